@@ -338,8 +338,7 @@ final class PodPlacement {
   /** A required affinity of the pods to each other. */
   private Optional<SourceLocation> keptTogether(Predicate<String> isLevel) {
     return items("affinity.podAffinity." + REQUIRED).stream()
-        // If the selectors also match other workloads, the pods may follow those instead of each
-        // other.
+        // If the labels of the pods are only guessed, the affinity may be to other pods.
         .filter(unused -> labels.others() != PodLabels.Others.SELECTED)
         .flatMap(term -> term(SpreadConstraint.PINNED, term).stream())
         .filter(term -> isLevel.test(term.key()) && term.doubt().isEmpty())

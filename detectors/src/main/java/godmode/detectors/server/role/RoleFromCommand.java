@@ -9,25 +9,27 @@ import java.util.regex.Pattern;
  * programs or sleeps is a toolbox.
  */
 public final class RoleFromCommand {
-  /** Catalog id of what runs to an end, or waits for a person to use it. */
+
+  /** The catalog id of a container that runs to completion, or waits for a person to use it. */
   public static final String TOOL = "command-line-client";
 
   /**
    * One role of an image.
    *
-   * @param image catalog id of what the image is taken for
+   * @param image the catalog id of the technology that the image is recognized as
    * @param command the program and, after a blank, the words that choose the role; or {@code tag=}
    *     and the tag of the image
-   * @param runs catalog id of what the role is
+   * @param runs the catalog id of the technology that runs in this role
    */
   private record Role(String image, Pattern command, String runs) {
     static Role of(String image, String command, String runs) {
+      // The program must start a word, or follow a folder, a quote or a shell operator.
       return new Role(image, Pattern.compile("(^|[\\s/\"'(;&])(" + command + ")\\b"), runs);
     }
   }
 
-  /** After the name of a program, and not of a file or host that begins with it. */
-  private static final String ENDS = "(?=$|[\\s\"')&;])";
+  /** Requires the end of a word, so that {@code mongod} does not match {@code mongod.conf}. */
+  private static final String END_OF_WORD = "(?=$|[\\s\"')&;])";
 
   private static final List<Role> ROLES =
       List.of(
@@ -45,12 +47,13 @@ public final class RoleFromCommand {
           Role.of("kafka", "kafka-mirror-maker(\\.sh)?", "kafka-connect"),
           Role.of("kafka", "schema-registry-start", "schema-registry"),
           Role.of("s3", "(^|weed(\\s+[-\\\\]\\S*)*\\s+)master(?=\\s|$)", "seaweedfs-master"),
-          // What keeps data first: a command may start it together with what does not.
-          Role.of("mongodb", "mongod" + ENDS, "mongodb"),
-          Role.of("mongodb", "mongos" + ENDS, "mongos"),
-          Role.of("vitess", "vttablet" + ENDS, "vitess"),
-          Role.of("vitess", "vtgate" + ENDS, "vitess-gateway"),
-          Role.of("vitess", "(vtctld|vtorc|vtadmin)" + ENDS, "vitess-control"),
+          // Roles that keep data come first, because one command may start them together with
+          // others.
+          Role.of("mongodb", "mongod" + END_OF_WORD, "mongodb"),
+          Role.of("mongodb", "mongos" + END_OF_WORD, "mongos"),
+          Role.of("vitess", "vttablet" + END_OF_WORD, "vitess"),
+          Role.of("vitess", "vtgate" + END_OF_WORD, "vitess-gateway"),
+          Role.of("vitess", "(vtctld|vtorc|vtadmin)" + END_OF_WORD, "vitess-control"),
           Role.of("clickhouse", "clickhouse[- ]keeper", "clickhouse-keeper"),
           Role.of("influxdb", "influxd-meta|tag=(\\S+-)?meta", "influxdb-meta"),
           Role.of("influxdb", "tag=(\\S+-)?data", "influxdb-data"),
@@ -59,8 +62,8 @@ public final class RoleFromCommand {
           Role.of("etcd", "etcd (grpc-proxy|gateway)", TOOL),
           Role.of("cockroachdb", "cockroach (init|sql|node|workload)", TOOL));
 
-  /** Programs that ask servers, and what scripts around them consist of. */
-  private static final Pattern CLIENT =
+  /** Matches client programs, and the shell utilities that scripts use around them. */
+  private static final Pattern CLIENT_PROGRAM =
       Pattern.compile(
           "sleep|tail|cat|watch|true|crond?|date|echo|printf|set|cd|mkdir|chown|chmod|cp|mv|ln|rm"
               + "|find|grep|sed|awk|test|\\[+|fi|done|export|source|trap|wait|until|curl|wget|nc|gzip"
@@ -70,43 +73,50 @@ public final class RoleFromCommand {
               + "|.*(-cli|-admin|-client|-perf|ctl|Cli)"
               + "|kafka-(topics|configs|acls|consumer-groups|console-\\w+|storage)|rabbitmqadmin");
 
-  /** A script that ends with a wait for people, and starts nothing beside itself. */
-  private static final Pattern IDLE =
+  /**
+   * Matches a script that ends in {@code sleep infinity} or a very long sleep, and starts nothing
+   * in the background.
+   */
+  private static final Pattern IDLE_SCRIPT =
       Pattern.compile("^[^&]*(&&[^&]*)*\\bsleep (infinity|inf|\\d{6,})[\\s;\"']*$");
 
-  /** What is left of a shell that is given a script. */
+  /**
+   * Matches a shell or its option {@code -c}, which remain when its script is parsed separately.
+   */
   private static final Pattern SHELL = Pattern.compile("(ba|da|a|z)?sh|-\\w*c");
 
   private RoleFromCommand() {}
 
   /**
-   * The catalog id of what runs.
+   * The catalog id of the technology that a container runs.
    *
-   * @param image catalog id of what the image is taken for
+   * @param image the catalog id of the technology that the image is recognized as
    * @param reference the image with its tag
-   * @param words entry point and arguments; none where the image decides
+   * @param words the entry point and arguments; empty if the image decides
    */
   public static String of(String image, String reference, List<String> words) {
     String command = String.join(" ", words);
+    // Removes the digest, and then everything up to the colon after the last slash.
     String tag = " tag=" + reference.replaceFirst("@.*", "").replaceFirst("^.*?(:(?!.*/)|$)", "");
     for (Role role : ROLES) {
       if (role.image().equals(image) && role.command().matcher(command + tag).find()) {
         return role.runs();
       }
     }
-    List<List<String>> started =
+    List<List<String>> programs =
         CommandParser.started(words).stream()
             .filter(program -> !SHELL.matcher(program.get(0)).matches())
             .toList();
     boolean isTool =
-        !started.isEmpty()
-            && (started.stream().allMatch(RoleFromCommand::isClient)
-                || IDLE.matcher(command).find());
+        !programs.isEmpty()
+            && (programs.stream().allMatch(RoleFromCommand::isClient)
+                || IDLE_SCRIPT.matcher(command).find());
     return isTool ? TOOL : image;
   }
 
   private static boolean isClient(List<String> program) {
     String name = program.get(0).replaceFirst("\\.sh$", "");
-    return CLIENT.matcher(name).matches() || name.startsWith("#");
+    // A comment in a script is parsed as a program, but starts nothing.
+    return CLIENT_PROGRAM.matcher(name).matches() || name.startsWith("#");
   }
 }

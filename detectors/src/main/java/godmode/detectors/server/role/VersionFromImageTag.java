@@ -6,10 +6,15 @@ import java.util.regex.Pattern;
 
 /** The version of a product by the tag of its image. */
 public final class VersionFromImageTag {
-  /** Not two numbers: {@code 2.13-2.8.1} is Kafka 2.8.1 for Scala 2.13. */
+
+  /**
+   * Captures the version in a tag such as {@code v3.5.1-alpine}. A tag with two versions does not
+   * match: {@code 2.13-2.8.1} is Kafka 2.8.1 for Scala 2.13.
+   */
   private static final Pattern VERSION =
       Pattern.compile("v?(\\d++(?:\\.\\d++)*+)(?:[-_+.](?!v?\\d+\\.\\d).*)?");
 
+  /** Matches {@code cp-kafka:7.6.1}. The groups are the major and minor version of the platform. */
   private static final Pattern CONFLUENT_KAFKA =
       Pattern.compile("cp-(?:kafka|server):([5-8])\\.(\\d)(?!\\d).*");
 
@@ -36,6 +41,7 @@ public final class VersionFromImageTag {
     return Optional.of(
         switch (platform.group(1)) {
           case "5" -> "2." + minor;
+          // Platform 6.0 has Kafka 2.6.
           case "6" -> "2." + (minor + 6);
           case "7" -> "3." + minor;
           default -> "4." + minor;

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
  */
 public final class CommandParser {
   /** What stands between the commands of a script. */
-  private static final Pattern BETWEEN = Pattern.compile("\n|&&|\\|\\||[;|&()`]");
+  private static final Pattern COMMAND_SEPARATOR = Pattern.compile("\n|&&|\\|\\||[;|&()`]");
 
   private static final Pattern ASSIGNMENT = Pattern.compile("\\w+=.*");
 
   /** Words before a program that run it. */
-  private static final Set<String> STARTERS =
+  private static final Set<String> COMMAND_PREFIXES =
       Set.of(
           "exec",
           "then",
@@ -37,62 +37,69 @@ public final class CommandParser {
           "dumb-init",
           "--");
 
-  private static final Set<String> AS_USER = Set.of("gosu", "su-exec");
+  /**
+   * Programs that take a user name before the program that they run: {@code gosu redis
+   * redis-server}.
+   */
+  private static final Set<String> USER_SWITCHERS = Set.of("gosu", "su-exec");
 
   private static final Pattern SPACE = Pattern.compile("\\s");
 
   private CommandParser() {}
 
   /**
-   * Each program by its name without a folder, and what it is given after it.
+   * Lists each started program as its name, without a folder, followed by its arguments.
    *
-   * @param words entry point and arguments; one with blanks is taken for a command of its own
+   * @param words the entry point and arguments; a word that contains blanks is parsed as a script
    */
   public static List<List<String>> started(List<String> words) {
-    List<List<String>> found = new ArrayList<>();
-    List<String> plain = words.stream().filter(word -> !isText(word)).toList();
-    add(plain, found);
-    for (String text : words) {
-      if (isText(text)) {
-        for (String command : BETWEEN.split(text.replaceAll("\\\\\r?\n", " "), -1)) {
-          add(List.of(command.strip().split("\\s+", -1)), found);
+    List<List<String>> programs = new ArrayList<>();
+    List<String> singleWords = words.stream().filter(word -> !isScript(word)).toList();
+    add(singleWords, programs);
+    for (String word : words) {
+      if (isScript(word)) {
+        // A backslash at the end of a line continues the command.
+        for (String command : COMMAND_SEPARATOR.split(word.replaceAll("\\\\\r?\n", " "), -1)) {
+          add(List.of(command.strip().split("\\s+", -1)), programs);
         }
       }
     }
-    return found;
+    return programs;
   }
 
-  private static boolean isText(String word) {
+  private static boolean isScript(String word) {
     return SPACE.matcher(word).find();
   }
 
-  private static void add(List<String> command, List<List<String>> into) {
+  private static void add(List<String> command, List<List<String>> programs) {
     List<String> words =
         command.stream()
             .map(word -> word.replaceAll("^[\"']+|[\"']+$", ""))
             .filter(word -> !word.isEmpty())
             .toList();
-    int first = 0;
-    while (first < words.size() - 1 && runsTheNext(words, first)) {
-      first += AS_USER.contains(name(words.get(first))) ? 2 : 1;
+    int programIndex = 0;
+    while (programIndex < words.size() - 1 && runsTheNext(words, programIndex)) {
+      programIndex += USER_SWITCHERS.contains(name(words.get(programIndex))) ? 2 : 1;
     }
-    if (first < words.size()) {
-      List<String> program = new ArrayList<>(words.subList(first, words.size()));
+    if (programIndex < words.size()) {
+      List<String> program = new ArrayList<>(words.subList(programIndex, words.size()));
       program.set(0, name(program.get(0)));
-      into.add(List.copyOf(program));
+      programs.add(List.copyOf(program));
     }
   }
 
   /** A script that is given a program starts it, as entry points of images do. */
-  private static boolean runsTheNext(List<String> words, int at) {
-    String word = words.get(at);
-    boolean option = at > 0 && ShellScript.isShell(words.get(at - 1)) && word.startsWith("-");
-    return STARTERS.contains(name(word))
-        || AS_USER.contains(name(word))
+  private static boolean runsTheNext(List<String> words, int index) {
+    String word = words.get(index);
+    boolean isShellOption =
+        index > 0 && ShellScript.isShell(words.get(index - 1)) && word.startsWith("-");
+    return COMMAND_PREFIXES.contains(name(word))
+        || USER_SWITCHERS.contains(name(word))
         || ASSIGNMENT.matcher(word).matches()
         || ShellScript.isShell(word)
-        || (word.endsWith(".sh") && !words.get(at + 1).matches("--?\\w.*"))
-        || option;
+        // A script that is followed by an option is the program itself.
+        || (word.endsWith(".sh") && !words.get(index + 1).matches("--?\\w.*"))
+        || isShellOption;
   }
 
   private static String name(String program) {

@@ -23,10 +23,11 @@ import java.util.stream.Stream;
  * wins.
  */
 public final class FactsFromSettings {
+
   /**
-   * A setting that is written and has no value in the repository.
+   * An attribute whose setting is present, but has no readable value in the repository.
    *
-   * @param why one clause
+   * @param why the reason, as one clause
    */
   public record Gap(Attribute<?> attribute, String why, SourceLocation at) {}
 
@@ -51,18 +52,19 @@ public final class FactsFromSettings {
     return List.copyOf(peers);
   }
 
-  /** Tells all of it about a component. */
-  public void report(String component, EvidenceSink.Scoped out) {
-    observed.forEach(one -> out.stated(new AttributeSeen(component, one), one.at()));
+  /** Reports all values and gaps as facts of a component. */
+  public void report(String component, EvidenceSink.Scoped sink) {
+    observed.forEach(value -> sink.stated(new AttributeSeen(component, value), value.at()));
     gaps.forEach(
-        gap -> out.stated(new AttributeUnread(component, gap.attribute(), gap.why()), gap.at()));
+        gap -> sink.stated(new AttributeUnread(component, gap.attribute(), gap.why()), gap.at()));
   }
 
   private boolean has(Attribute<?> attribute) {
-    return observed.stream().anyMatch(known -> known.attribute().equals(attribute))
+    return observed.stream().anyMatch(value -> value.attribute().equals(attribute))
         || gaps.stream().anyMatch(gap -> gap.attribute().equals(attribute));
   }
 
+  /** Records a stated value, unless the attribute already has a value or a gap. */
   <T> void say(Attribute<T> attribute, T value, SourceLocation at) {
     if (!has(attribute)) {
       observed.add(ObservedValue.stated(attribute, value, at));
@@ -70,10 +72,11 @@ public final class FactsFromSettings {
   }
 
   /**
-   * A value of the type that the attribute has; what cannot be read is a gap.
+   * Parses a text as the type of the attribute, and records the value. A text that cannot be parsed
+   * is recorded as a gap.
    *
-   * @param text the setting's own value, or what that means
-   * @param unit of a duration without one
+   * @param text the setting's own value, or what the catalog maps it to
+   * @param unit the unit of a duration that is written without one
    */
   void value(Attribute<?> attribute, String text, String unit, RawSetting setting) {
     value(attribute, text, unit, setting, InferenceLevel.STATED);
@@ -85,11 +88,12 @@ public final class FactsFromSettings {
       String unit,
       RawSetting setting,
       InferenceLevel inference) {
-    RawSetting meant = new RawSetting(setting.key(), text.strip(), setting.at());
-    if (attribute.equals(Attributes.PEERS) && !meant.value().matches("\\d+")) {
-      members(List.of(meant));
+    RawSetting effective = new RawSetting(setting.key(), text.strip(), setting.at());
+    // Peers are given either as a number or as a list of hosts.
+    if (attribute.equals(Attributes.PEERS) && !effective.value().matches("\\d+")) {
+      members(List.of(effective));
     } else if (!has(attribute)) {
-      typed(attribute, meant, unit)
+      x(attribute, effective, unit)
           .map(attribute.type()::cast)
           .ifPresentOrElse(
               value ->
@@ -100,13 +104,14 @@ public final class FactsFromSettings {
     }
   }
 
-  /** Several whole numbers are added. */
-  private static Optional<?> typed(Attribute<?> attribute, RawSetting meant, String unit) {
+  /** Parses a value as the type of the attribute. Several whole numbers are added. */
+  private static Optional<?> x(Attribute<?> attribute, RawSetting effective, String unit) {
     // Rules compare keywords in lower case, and servers take them in any.
     boolean isKeyword = attribute.type().isEnum() || attribute.equals(Attributes.EVICTION);
-    String text = isKeyword ? meant.value().toLowerCase(Locale.ROOT) : meant.value();
+    String text = isKeyword ? effective.value().toLowerCase(Locale.ROOT) : effective.value();
     Optional<Integer> sum =
         Optional.of(text)
+            // One number, or up to 100 separated by blanks; the limits keep the sum within an int.
             .filter(numbers -> numbers.matches("\\d{1,9}|\\d{1,6}( \\d{1,6}){1,99}"))
             .map(numbers -> Stream.of(numbers.split(" ", -1)).mapToInt(Integer::parseInt).sum());
     if (attribute.type().isEnum()) {
@@ -118,7 +123,9 @@ public final class FactsFromSettings {
       case "Duration" ->
           NumericSettingParser.of(sum.map(String::valueOf).orElse(text), unit)
               .map(ms -> Duration.ofMillis(ms.longValue()));
-      default -> Optional.of(text).filter(word -> !meant.hasUnknownParts() && !word.equals("?"));
+      // The catalog writes "?" for a value that cannot be read.
+      default ->
+          Optional.of(text).filter(word -> !effective.hasUnknownParts() && !word.equals("?"));
     };
   }
 
@@ -130,18 +137,22 @@ public final class FactsFromSettings {
   void members(List<RawSetting> lines) {
     List<String> hosts =
         lines.stream().flatMap(line -> MemberHosts.in(line.value()).stream()).toList();
-    Optional<RawSetting> open = lines.stream().filter(RawSetting::isExpression).findFirst();
+    Optional<RawSetting> unresolvedLine =
+        lines.stream().filter(RawSetting::isExpression).findFirst();
     SourceLocation at = lines.get(0).at();
-    if (open.isPresent() && lines.stream().allMatch(line -> line.key().matches(".*\\.\\d+"))) {
+    // ZooKeeper numbers its lines: server.1, server.2 and so on.
+    if (unresolvedLine.isPresent()
+        && lines.stream().allMatch(line -> line.key().matches(".*\\.\\d+"))) {
       say(Attributes.PEERS, lines.size(), at);
     }
     if (has(Attributes.PEERS) || hosts.isEmpty()) {
       return;
     }
-    if (open.isPresent()) {
-      gap(Attributes.PEERS, open.get());
+    if (unresolvedLine.isPresent()) {
+      gap(Attributes.PEERS, unresolvedLine.get());
       return;
     }
+    // Observers of ZooKeeper are members without a vote.
     long observers = hosts.stream().filter(host -> host.endsWith(":observer")).count();
     if (observers > 0) {
       say(Attributes.VOTERS, hosts.size() - (int) observers, at);

@@ -9,10 +9,15 @@ import java.util.regex.Pattern;
 
 /** Settings that an image gives its server where they differ from the defaults of the product. */
 public final class ImageDefaults {
+
+  /** Matches Bitnami's images of Redis and Valkey, which turn the append-only file on. */
   private static final Pattern BITNAMI_REDIS =
       Pattern.compile("(.*/)?bitnami[a-z]*/(redis|valkey)(-cluster)?([:@].*)?");
 
-  /** These start from Kafka's sample server.properties, which is made for one broker. */
+  /**
+   * Matches the images, before Kafka 4, that start from the sample server.properties, which is made
+   * for one broker.
+   */
   private static final Pattern SAMPLE_KAFKA =
       Pattern.compile("(.*/)?(bitnami[a-z]*|soldevelo|wurstmeister)/kafka(:(?![4-9]\\b).*|@.*)?");
 

@@ -8,11 +8,18 @@ import java.util.stream.Stream;
 
 /** Host names inside membership lists. */
 public final class MemberHosts {
-  /** What ZooKeeper has after a member: {@code zoo1:2888:3888;zoo1:2181}. */
+
+  /**
+   * Matches the ports of a ZooKeeper member (group 1) and the client address after them: {@code
+   * zoo1:2888:3888;zoo1:2181}.
+   */
   private static final Pattern CLIENT_ADDRESS =
       Pattern.compile("(:\\d+:\\d+(?::\\w+)?);[^\\s,;:]*:?\\d+(?=[\\s,]|$)");
 
-  /** Numbered hosts, as MinIO writes them: {@code minio{1...4}}. */
+  /**
+   * Matches numbered hosts, as MinIO writes them: <code>minio{1...4}</code>. The groups are prefix,
+   * first number, last number and suffix.
+   */
   private static final Pattern RANGE =
       Pattern.compile("([^{]*)\\{(\\d{1,3})\\.\\.\\.(\\d{1,3})}(.*)");
 
@@ -26,6 +33,7 @@ public final class MemberHosts {
     return Stream.of(CLIENT_ADDRESS.matcher(text).replaceAll("$1").split("[,;\\s\\[\\]\"']+", -1))
         .map(item -> withoutScheme(item.replaceFirst("^[^@]*@", "").replaceFirst("^[^:=]*=", "")))
         .flatMap(MemberHosts::expanded)
+        // An item of only digits and colons is a leftover port or id.
         .filter(item -> !item.replace(":", "").matches("\\d*"))
         .toList();
   }

@@ -9,23 +9,26 @@ import java.util.regex.Pattern;
 /** Files of settings that a server loads and that are not in the repository. */
 public final class MissingConfigFiles {
 
-  private static final Pattern FILE =
+  /** Matches the whole name of a configuration file, such as {@code redis.conf}. */
+  private static final Pattern SETTINGS_FILE =
       Pattern.compile(
           "(?<![\\w.-])[\\w.-]{1,100}\\.(properties|conf|cfg|cnf|ya?ml|toml|hcl)(?![\\w.-])");
 
   private MissingConfigFiles() {}
 
-  /** Whether a file is called as files of settings are. */
+  /** Whether a file is named like a configuration file. */
   public static boolean isSettingsFile(String path) {
-    return FILE.matcher(path.substring(path.lastIndexOf('/') + 1)).matches();
+    return SETTINGS_FILE.matcher(path.substring(path.lastIndexOf('/') + 1)).matches();
   }
 
   /**
-   * The marker for the first file of settings that a command or its script names. Leave out the
-   * files that the container is given. A file that the script writes itself does not count.
+   * A marker for the first configuration file that a command or its script names. The caller must
+   * leave out the files that the container is given. A file that the script writes itself, with
+   * {@code >}, does not count.
    */
   public static List<RawSetting> namedIn(String script, SourceLocation at) {
-    return FILE.matcher(script)
+    return SETTINGS_FILE
+        .matcher(script)
         .results()
         .map(MatchResult::group)
         .filter(

@@ -19,22 +19,26 @@ public final class ServerExecutables {
 
   private static final String SENTINEL = "sentinel";
 
-  private static final Set<String> SENTINELS = Set.of("redis-sentinel", "valkey-sentinel");
+  private static final Set<String> SENTINEL_PROGRAMS = Set.of("redis-sentinel", "valkey-sentinel");
 
+  /** Matches an image such as {@code docker.io/bitnami/redis-sentinel:7.2}. */
   private static final Pattern BITNAMI_SENTINEL =
       Pattern.compile("(.*/)?bitnami(legacy|secure)?/(redis|valkey)-sentinel([:@].*)?");
 
-  /** Several servers of Consul; one alone is for development. */
+  /**
+   * Matches {@code -bootstrap-expect=3}: Consul expects several servers. One alone is for
+   * development.
+   */
   private static final Pattern EXPECTS_SERVERS =
       Pattern.compile("-bootstrap-expect[= ](?:[2-9]|\\d{2})");
 
   private ServerExecutables() {}
 
   /**
-   * What a server is for. An agent of Consul that expects other servers is one of those that keep
-   * the data and vote; other agents answer and ask.
+   * The type of a server. A Consul agent that expects other servers keeps data and votes; other
+   * agents only forward requests.
    *
-   * @param command entry point and arguments in one text; may be empty
+   * @param command the entry point and arguments in one text; may be empty
    */
   public static ComponentType type(Technology technology, String command) {
     return technology.id().equals("consul") && EXPECTS_SERVERS.matcher(command).find()
@@ -52,16 +56,17 @@ public final class ServerExecutables {
     if (command.isEmpty() || hasSentinel(programs)) {
       return Optional.empty();
     }
-    List<String> started =
+    List<String> programNames =
         Stream.concat(
                 programs.stream().map(words -> words.get(0)),
-                // a script that may also start what follows it
+                // The parser skips a script that is followed by a program, but it may be the server
+                // itself.
                 command.stream()
                     .map(word -> word.substring(word.lastIndexOf('/') + 1))
                     .filter(word -> word.endsWith(".sh")))
             .toList();
     return catalog.all().stream()
-        .filter(technology -> !Collections.disjoint(technology.spelling().programs(), started))
+        .filter(technology -> !Collections.disjoint(technology.spelling().programs(), programNames))
         .findFirst();
   }
 
@@ -79,20 +84,21 @@ public final class ServerExecutables {
     return programs.stream()
         .anyMatch(
             program ->
-                SENTINELS.contains(program.get(0))
+                SENTINEL_PROGRAMS.contains(program.get(0))
                     || (!program.get(0).endsWith("-cli") && program.contains(SENTINEL_SWITCH)));
   }
 
   /**
-   * Whether a command starts a Sentinel, or a script that does: a container that is called so, and
-   * whose command starts nothing else that we know.
+   * Whether a command starts a Sentinel, or probably does: the container is named like one, and its
+   * command only runs scripts.
    *
-   * @param name of the container
+   * @param name the name of the container
    */
   public static boolean isSentinel(List<String> command, String name) {
-    boolean called = List.of(name.toLowerCase(Locale.ROOT).split("[^a-z]+", -1)).contains(SENTINEL);
+    boolean isNamedSentinel =
+        List.of(name.toLowerCase(Locale.ROOT).split("[^a-z]+", -1)).contains(SENTINEL);
     return isSentinel(command)
-        || (called
+        || (isNamedSentinel
             && CommandParser.started(command).stream()
                 .allMatch(program -> program.get(0).endsWith(".sh"))
             && !command.isEmpty());

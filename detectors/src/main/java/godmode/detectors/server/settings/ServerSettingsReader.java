@@ -25,130 +25,161 @@ import java.util.stream.Stream;
  */
 public final class ServerSettingsReader {
   private final Technology technology;
-  private final Map<String, List<RawSetting>> described = new LinkedHashMap<>();
-  private final List<RawSetting> others = new ArrayList<>();
-  private final FactsFromSettings reading = new FactsFromSettings();
+  private final Map<String, List<RawSetting>> settingsByCatalogKey = new LinkedHashMap<>();
+  private final List<RawSetting> undescribedSettings = new ArrayList<>();
+  private final FactsFromSettings facts = new FactsFromSettings();
 
-  private ServerSettingsReader(Technology technology, List<RawSetting> written) {
+  private ServerSettingsReader(Technology technology, List<RawSetting> rawSettings) {
     this.technology = technology;
     SettingNameIndex names = SettingNameIndex.of(technology);
-    List<RawSetting> withEmbedded = RawSettingParser.withEmbedded(written);
-    for (RawSetting one : withEmbedded) {
+    List<RawSetting> withEmbedded = RawSettingParser.withEmbedded(rawSettings);
+    for (RawSetting setting : withEmbedded) {
       names
-          .key(one.key())
-          .map(key -> described.computeIfAbsent(key, unused -> new ArrayList<>()))
-          .orElse(others)
-          .add(one);
+          .key(setting.key())
+          .map(key -> settingsByCatalogKey.computeIfAbsent(key, unused -> new ArrayList<>()))
+          .orElse(undescribedSettings)
+          .add(setting);
     }
-    for (List<RawSetting> same : described.values()) {
-      Stream<RawSetting> variables = same.stream().filter(RawSetting::isVariable);
-      int strongest = variables.mapToInt(one -> names.rank(one.key())).min().orElse(0);
-      same.removeIf(one -> one.isVariable() && names.rank(one.key()) > strongest);
+    // If variables with different prefixes set one key, only those with the strongest prefix count.
+    for (List<RawSetting> occurrences : settingsByCatalogKey.values()) {
+      Stream<RawSetting> variables = occurrences.stream().filter(RawSetting::isVariable);
+      int bestRank = variables.mapToInt(setting -> names.rank(setting.key())).min().orElse(0);
+      occurrences.removeIf(setting -> setting.isVariable() && names.rank(setting.key()) > bestRank);
     }
-    List<Map.Entry<String, RawSetting>> all = new ArrayList<>();
-    described.forEach((key, same) -> all.add(Map.entry(key, same.get(0))));
-    others.forEach(one -> all.add(Map.entry(one.key(), one)));
+    List<Map.Entry<String, RawSetting>> keyedSettings = new ArrayList<>();
+    settingsByCatalogKey.forEach(
+        (key, occurrences) -> keyedSettings.add(Map.entry(key, occurrences.get(0))));
+    undescribedSettings.forEach(setting -> keyedSettings.add(Map.entry(setting.key(), setting)));
     technology
         .spelling()
         .patterns()
-        .forEach(pattern -> new SettingExtractor(technology.id(), all).read(pattern, reading));
-    meanings();
-    UnmodelledSettings.read(technology, withEmbedded, this::valueOf, reading);
+        .forEach(
+            pattern -> new SettingExtractor(technology.id(), keyedSettings).read(pattern, facts));
+    applyMappings();
+    UnmodelledSettings.read(technology, withEmbedded, this::valueOf, facts);
   }
 
   /** What the settings give for an attribute, else the value of the setting of that name. */
   private Optional<String> valueOf(String name) {
-    return reading.values().stream()
+    return facts.values().stream()
         .filter(observed -> observed.attribute().name().equals(name))
         .map(observed -> observed.value().toString())
         .findFirst()
         .or(
             () ->
-                Optional.ofNullable(described.get(name)).map(same -> same.get(0).value().strip()));
+                Optional.ofNullable(settingsByCatalogKey.get(name))
+                    .map(occurrences -> occurrences.get(0).value().strip()));
   }
 
   /**
-   * What settings say of a server, and which of them nothing has judged.
+   * The facts that settings give for a server, including which relevant settings were not
+   * evaluated.
    *
-   * @param at where the server itself is written
+   * @param at where the server itself is defined
    */
   public static FactsFromSettings of(
-      Technology technology, List<RawSetting> written, SourceLocation at) {
-    ServerSettingsReader settings = new ServerSettingsReader(technology, written);
-    settings.values(written, at);
-    UncheckedSettings.read(technology, settings.others, settings.reading);
-    return settings.reading;
+      Technology technology, List<RawSetting> rawSettings, SourceLocation at) {
+    ServerSettingsReader reader = new ServerSettingsReader(technology, rawSettings);
+    reader.recordRawValues(rawSettings, at);
+    UncheckedSettings.read(technology, reader.undescribedSettings, reader.facts);
+    return reader.facts;
   }
 
-  /** Only what the catalog describes, out of settings that may be about anything. */
+  /**
+   * Like {@link #of(Technology, List, SourceLocation)}, for settings that may be about anything, so
+   * that undescribed ones are not reported.
+   */
   public static FactsFromSettings described(
-      Technology technology, List<RawSetting> written, SourceLocation at) {
-    ServerSettingsReader settings = new ServerSettingsReader(technology, written);
-    settings.values(written, at);
-    return settings.reading;
+      Technology technology, List<RawSetting> rawSettings, SourceLocation at) {
+    ServerSettingsReader reader = new ServerSettingsReader(technology, rawSettings);
+    reader.recordRawValues(rawSettings, at);
+    return reader.facts;
   }
 
-  /** What settings say in our vocabulary, of a server of which only the catalog id is known. */
-  public static FactsFromSettings of(String technology, List<RawSetting> written) {
+  /**
+   * The product-neutral facts that settings give for a server of which only the catalog id is
+   * known.
+   */
+  public static FactsFromSettings of(String technology, List<RawSetting> rawSettings) {
     return ServiceLoader.load(CatalogSource.class).stream()
         .flatMap(source -> source.get().technologies().byId(technology).stream())
         .findFirst()
-        .map(known -> new ServerSettingsReader(known, written).reading)
+        .map(entry -> new ServerSettingsReader(entry, rawSettings).facts)
         .orElseGet(FactsFromSettings::new);
   }
 
-  /** Each value under its key, for hazards; and where settings stand, rather in a file. */
-  private void values(List<RawSetting> written, SourceLocation server) {
-    described.forEach((key, same) -> reading.value(own(key), same.get(0).value(), "", same.get(0)));
-    written.stream()
+  /**
+   * Records each value under the product's own key, for the rules that test settings. Also records
+   * where the configuration is, preferring a file to variables.
+   */
+  private void recordRawValues(List<RawSetting> rawSettings, SourceLocation server) {
+    settingsByCatalogKey.forEach(
+        (key, occurrences) ->
+            facts.value(productSetting(key), occurrences.get(0).value(), "", occurrences.get(0)));
+    rawSettings.stream()
         .filter(RawSetting::isUnseen)
-        .forEach(one -> reading.say(own("unseen-configuration"), one.value(), one.at()));
-    written.stream()
+        .forEach(
+            setting ->
+                facts.say(productSetting("unseen-configuration"), setting.value(), setting.at()));
+    rawSettings.stream()
         .filter(RawSetting::isUnread)
-        .forEach(one -> reading.say(Attributes.UNREAD_CONFIGURATION, one.value(), one.at()));
+        .forEach(
+            setting -> facts.say(Attributes.UNREAD_CONFIGURATION, setting.value(), setting.at()));
     SourceLocation at =
-        written.stream()
-            .filter(one -> !one.isUnseen())
+        rawSettings.stream()
+            .filter(setting -> !setting.isUnseen())
             .min(Comparator.comparing(RawSetting::isVariable))
             .map(RawSetting::at)
             .orElse(server);
-    reading.say(own("configuration"), at.file().replaceFirst(".*/", ""), at);
+    facts.say(productSetting("configuration"), at.file().replaceFirst(".*/", ""), at);
   }
 
-  private Attribute<String> own(String key) {
+  private Attribute<String> productSetting(String key) {
     return Attribute.setting(technology.id(), key);
   }
 
-  /** Of several settings that say one thing, the catalog's first counts. */
-  private void meanings() {
-    boolean onlyVotes =
+  /**
+   * Derives attributes from settings. If several settings give one attribute, the first in the
+   * catalog counts.
+   */
+  private void applyMappings() {
+    // The catalog marks a vote-only server with a setting such as process.roles=controller.
+    boolean isVoteOnly =
         technology.spelling().voter().map(voter -> voter.split("=", 2)).stream()
             .anyMatch(
-                voter ->
-                    described.getOrDefault(voter[0], List.of()).stream()
-                        .anyMatch(one -> one.value().strip().equals(voter[1])));
+                keyAndValue ->
+                    settingsByCatalogKey.getOrDefault(keyAndValue[0], List.of()).stream()
+                        .anyMatch(setting -> setting.value().strip().equals(keyAndValue[1])));
     for (DocumentedSetting setting : technology.settings()) {
-      List<RawSetting> same = described.get(setting.key());
-      if (same != null && (!onlyVotes || setting.mappings().containsKey(Attributes.PEERS.name()))) {
-        setting.mappings().forEach((name, words) -> say(setting, name, words, same));
+      List<RawSetting> occurrences = settingsByCatalogKey.get(setting.key());
+      // A server without data says nothing about how data is kept; only its list of peers counts.
+      if (occurrences != null
+          && (!isVoteOnly || setting.mappings().containsKey(Attributes.PEERS.name()))) {
+        setting
+            .mappings()
+            .forEach(
+                (name, valueMapping) -> applyMapping(setting, name, valueMapping, occurrences));
       }
     }
   }
 
-  private void say(
-      DocumentedSetting setting, String name, Map<String, String> words, List<RawSetting> same) {
-    Attribute<?> attribute = Attributes.named(name).orElseThrow();
-    RawSetting first = same.get(0);
-    if (!words.isEmpty() && first.hasUnknownParts()) {
-      reading.value(attribute, "?", setting.unit(), first);
-    } else if (!words.isEmpty()) {
-      words.entrySet().stream()
-          .filter(word -> BooleanSettingParser.isSame(first.value(), word.getKey()))
-          .forEach(word -> reading.value(attribute, word.getValue(), setting.unit(), first));
+  private void applyMapping(
+      DocumentedSetting setting,
+      String attributeName,
+      Map<String, String> valueMapping,
+      List<RawSetting> occurrences) {
+    Attribute<?> attribute = Attributes.named(attributeName).orElseThrow();
+    RawSetting first = occurrences.get(0);
+    if (!valueMapping.isEmpty() && first.hasUnknownParts()) {
+      facts.value(attribute, "?", setting.unit(), first);
+    } else if (!valueMapping.isEmpty()) {
+      valueMapping.entrySet().stream()
+          .filter(entry -> BooleanSettingParser.isSame(first.value(), entry.getKey()))
+          .forEach(entry -> facts.value(attribute, entry.getValue(), setting.unit(), first));
     } else if (attribute.equals(Attributes.PEERS) && setting.key().endsWith("*")) {
-      reading.members(same); // one member each time
-    } else if (!first.value().strip().equals("-1")) { // as another setting has it
-      reading.value(attribute, first.value(), setting.unit(), first);
+      facts.members(occurrences); // Each line, such as server.1, names one member.
+    } else if (!first.value().strip().equals("-1")) { // -1 means that another setting decides.
+      facts.value(attribute, first.value(), setting.unit(), first);
     }
   }
 }

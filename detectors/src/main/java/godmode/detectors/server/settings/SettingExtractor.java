@@ -22,73 +22,88 @@ import java.util.stream.IntStream;
  * @param settings each under its key in the catalog, or as it is written if it has none
  */
 record SettingExtractor(String technology, List<Map.Entry<String, RawSetting>> settings) {
-  /** Only the first setting that fits counts. What it has several times is said as a list. */
-  void read(FactExtractionPattern pattern, FactsFromSettings into) {
-    Pattern key = FactExtractionPattern.pattern(pattern.key().orElse(".*"));
-    Pattern value = inAnyCase(pattern.value());
-    for (Map.Entry<String, RawSetting> one : settings) {
-      List<MatchResult> found =
-          pattern.in().isEmpty() && key.matcher(one.getKey()).matches()
-              ? value.matcher(one.getValue().value().strip()).results().toList()
+
+  /**
+   * Applies a pattern to the first setting that it matches. If the value matches several times,
+   * each group becomes a list separated by blanks.
+   */
+  void read(FactExtractionPattern pattern, FactsFromSettings facts) {
+    Pattern keyPattern = FactExtractionPattern.pattern(pattern.key().orElse(".*"));
+    Pattern valuePattern = inAnyCase(pattern.value());
+    for (Map.Entry<String, RawSetting> entry : settings) {
+      List<MatchResult> matches =
+          // A pattern with file suffixes extracts settings from files, and is applied elsewhere.
+          pattern.in().isEmpty() && keyPattern.matcher(entry.getKey()).matches()
+              ? valuePattern.matcher(entry.getValue().value().strip()).results().toList()
               : List.of();
-      if (!found.isEmpty()) {
-        around(pattern, groups(found))
-            .ifPresent(all -> report(pattern, all, found.size(), one.getValue(), into));
+      if (!matches.isEmpty()) {
+        withContext(pattern, groups(matches))
+            .ifPresent(
+                allGroups -> report(pattern, allGroups, matches.size(), entry.getValue(), facts));
         return;
       }
     }
   }
 
-  /** The groups with those of the other settings; empty if these are not as the clue needs them. */
-  private Optional<List<String>> around(FactExtractionPattern pattern, List<String> own) {
-    List<String> groups = new ArrayList<>(own);
-    for (String needed : pattern.with()) {
-      Optional<Matcher> found = first(needed);
-      if (found.isEmpty()) {
+  /**
+   * Adds the groups of the settings that the pattern requires. The result is empty if one of them
+   * is missing, or if a forbidden setting is present.
+   */
+  private Optional<List<String>> withContext(
+      FactExtractionPattern pattern, List<String> ownGroups) {
+    List<String> groups = new ArrayList<>(ownGroups);
+    for (String requiredPrefix : pattern.with()) {
+      Optional<Matcher> match = firstStartingWith(requiredPrefix);
+      if (match.isEmpty()) {
         return Optional.empty();
       }
-      groups.addAll(groups(List.of(found.get())));
+      groups.addAll(groups(List.of(match.get())));
     }
     List<String> quoted = groups.stream().map(Pattern::quote).toList();
     return pattern.without().stream()
-            .anyMatch(one -> first(FactExtractionPattern.substitute(one, quoted)).isPresent())
+            .anyMatch(
+                forbiddenPrefix ->
+                    firstStartingWith(FactExtractionPattern.substitute(forbiddenPrefix, quoted))
+                        .isPresent())
         ? Optional.empty()
         : Optional.of(groups);
   }
 
-  private Optional<Matcher> first(String start) {
-    Pattern pattern = inAnyCase(start);
+  private Optional<Matcher> firstStartingWith(String prefixRegex) {
+    Pattern pattern = inAnyCase(prefixRegex);
     return settings.stream()
-        .map(one -> pattern.matcher(one.getKey() + "=" + one.getValue().value().strip()))
+        .map(entry -> pattern.matcher(entry.getKey() + "=" + entry.getValue().value().strip()))
         .filter(Matcher::lookingAt)
         .findFirst();
   }
 
   /** A server either takes a keyword in any case or does not start, so case decides nothing. */
-  private static Pattern inAnyCase(String written) {
-    return FactExtractionPattern.pattern("(?i)" + written);
+  private static Pattern inAnyCase(String regex) {
+    return FactExtractionPattern.pattern("(?i)" + regex);
   }
 
-  private static List<String> groups(List<? extends MatchResult> found) {
-    return IntStream.rangeClosed(1, found.get(0).groupCount())
-        .mapToObj(i -> found.stream().map(one -> one.group(i)).collect(Collectors.joining(" ")))
+  private static List<String> groups(List<? extends MatchResult> matches) {
+    return IntStream.rangeClosed(1, matches.get(0).groupCount())
+        .mapToObj(
+            i -> matches.stream().map(match -> match.group(i)).collect(Collectors.joining(" ")))
         .toList();
   }
 
   private void report(
       FactExtractionPattern pattern,
       List<String> groups,
-      int times,
+      int matchCount,
       RawSetting setting,
-      FactsFromSettings into) {
+      FactsFromSettings facts) {
     InferenceLevel inference = pattern.inferred() ? InferenceLevel.INFERRED : InferenceLevel.STATED;
     pattern
         .says()
         .forEach(
             (name, text) ->
-                into.value(
+                facts.value(
                     Attributes.named(name).orElseGet(() -> Attribute.setting(technology, name)),
-                    FactExtractionPattern.substitute(text.replace("$#", "" + times), groups),
+                    FactExtractionPattern.substitute(text.replace("$#", "" + matchCount), groups),
+                    // An extracted duration without a unit is in seconds.
                     "s",
                     setting,
                     inference));

@@ -53,6 +53,7 @@ public final class StorePurposeDetector implements Detector {
     Evidence.Source source =
         new Evidence.Source(module.folder(), SourceFileKind.APPLICATION, Environment.DEFAULT);
     ObservedValue<String> observed =
+        // The attribute uses-redis.as, for example, gets the value "queue".
         ObservedValue.stated(
             Attribute.setting("uses-" + technology.id(), "as"), use, dependency.at());
     sink.of(id(), source)

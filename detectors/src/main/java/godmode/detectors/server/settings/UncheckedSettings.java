@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Settings that decide about replication, durability or failover, as their names show, and that
- * nothing else has read. A review that does not know them cannot call a system sound.
+ * Finds the settings whose names show that they affect replication, durability or failover, but
+ * that nothing has evaluated. A review that ignores such a setting cannot call a system sound.
  */
 final class UncheckedSettings {
-  private static final int NAMED_MAX = 3;
+  private static final int MAX_LISTED_NAMES = 3;
 
   /** Words in the names of such settings, in whatever product. */
-  private static final Pattern RELEVANT =
+  private static final Pattern RELEVANT_WORD =
       Pattern.compile(
           "(?i)(^|[-_.])(replicas?|replicat\\w*|repl|quorum|f?sync\\w*|flush\\w*|isr|insync|acks?"
               + "|elections?|leaders?|masters?|primary|failover|peers?|joins?|retry_join|seeds?"
@@ -23,38 +23,44 @@ final class UncheckedSettings {
               + "|journal\\w*|durab\\w*|consistency|factor|partition_handling|split|recover\\w*"
               + "|quarantine|arbiter|witness|voters?|votes?)([-_.]|$)");
 
-  /** Where something is, and who may use it, decides nothing of that. */
-  private static final Pattern ADDRESS =
+  /** Matches keys that give a location or a credential, which do not affect replication. */
+  private static final Pattern ADDRESS_OR_CREDENTIAL =
       Pattern.compile(
           "(?i).*(urls?|address(es)?|hosts?|ports?|names?|path|dir|file|user\\w*|passw\\w*|secret"
               + "|token|key|enabled_protocols)");
 
   private UncheckedSettings() {}
 
-  /** Of the settings that the catalog does not describe, those that no clue is about. */
-  static void read(Technology technology, List<RawSetting> written, FactsFromSettings into) {
-    List<Pattern> extractions =
+  /**
+   * Records those of the undescribed settings that look relevant and that no extraction pattern
+   * covers.
+   */
+  static void read(Technology technology, List<RawSetting> undescribed, FactsFromSettings facts) {
+    List<Pattern> extractedKeys =
         technology.spelling().patterns().stream()
             .flatMap(extraction -> extraction.key().stream())
             .map(FactExtractionPattern::pattern)
             .toList();
-    List<RawSetting> others =
-        written.stream()
-            .filter(setting -> RELEVANT.matcher(setting.key()).find())
+    List<RawSetting> unchecked =
+        undescribed.stream()
+            .filter(setting -> RELEVANT_WORD.matcher(setting.key()).find())
             .filter(setting -> !setting.key().contains("$")) // a line of a script
-            .filter(setting -> !ADDRESS.matcher(setting.key()).matches())
+            .filter(setting -> !ADDRESS_OR_CREDENTIAL.matcher(setting.key()).matches())
             .filter(
                 setting ->
-                    extractions.stream().noneMatch(key -> key.matcher(setting.key()).matches()))
+                    extractedKeys.stream().noneMatch(key -> key.matcher(setting.key()).matches()))
             .toList();
-    if (!others.isEmpty()) {
-      List<String> names = others.stream().map(RawSetting::key).distinct().sorted().toList();
-      int more = names.size() - NAMED_MAX;
+    if (!unchecked.isEmpty()) {
+      List<String> names = unchecked.stream().map(RawSetting::key).distinct().sorted().toList();
+      int hiddenCount = names.size() - MAX_LISTED_NAMES;
       String text =
-          more < 1
+          hiddenCount < 1
               ? String.join(", ", names)
-              : String.join(", ", names.subList(0, NAMED_MAX)) + " and " + more + " more";
-      into.say(Attributes.UNCHECKED_SETTINGS, text, others.get(0).at());
+              : String.join(", ", names.subList(0, MAX_LISTED_NAMES))
+                  + " and "
+                  + hiddenCount
+                  + " more";
+      facts.say(Attributes.UNCHECKED_SETTINGS, text, unchecked.get(0).at());
     }
   }
 }

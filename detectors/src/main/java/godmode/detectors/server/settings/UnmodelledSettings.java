@@ -22,8 +22,11 @@ import java.util.stream.Collectors;
  */
 final class UnmodelledSettings {
   private static final Pattern SEPARATOR = Pattern.compile("[-_.]");
+
+  /** Matches what is not part of a value: a trailing comment, quotes, and a final semicolon. */
   private static final Pattern COMMENT_OR_QUOTE = Pattern.compile("\\s#.*|[\"']|;$");
-  private static final Map<String, Pattern> SPELLINGS = new ConcurrentHashMap<>();
+
+  private static final Map<String, Pattern> PATTERNS_BY_KEY = new ConcurrentHashMap<>();
 
   private UnmodelledSettings() {}
 
@@ -34,19 +37,20 @@ final class UnmodelledSettings {
    */
   static void read(
       Technology technology,
-      List<RawSetting> written,
+      List<RawSetting> settings,
       Function<String, Optional<String>> valueOf,
-      FactsFromSettings into) {
+      FactsFromSettings facts) {
     for (UnmodelledSetting unmodelled :
         technology.replication().map(ReplicationProfile::unmodelled).orElse(List.of())) {
-      Pattern key = SPELLINGS.computeIfAbsent(unmodelled.key(), UnmodelledSettings::spellings);
-      for (RawSetting setting : written) {
+      Pattern key =
+          PATTERNS_BY_KEY.computeIfAbsent(unmodelled.key(), UnmodelledSettings::spellings);
+      for (RawSetting setting : settings) {
         if (key.matcher(setting.key()).find()
             && hasEffect(setting, unmodelled)
             && !unmodelled.isExcepted(valueOf)) {
           unmodelled
               .changes()
-              .forEach(changed -> into.say(changed.unmodelled(), setting.key(), setting.at()));
+              .forEach(changed -> facts.say(changed.unmodelled(), setting.key(), setting.at()));
         }
       }
     }
@@ -58,6 +62,7 @@ final class UnmodelledSettings {
     return !value.isEmpty() && (setting.isExpression() || unmodelled.hasEffect(value));
   }
 
+  /** A pattern that allows up to two separators between any two letters of the key. */
   private static Pattern spellings(String key) {
     String letters =
         SEPARATOR
@@ -66,6 +71,7 @@ final class UnmodelledSettings {
             .chars()
             .mapToObj(letter -> letter == '*' ? ".{0,200}" : Character.toString(letter))
             .collect(Collectors.joining("[-_.]{0,2}"));
+    // A single word must be the whole key; longer keys may follow a prefix.
     String start = key.matches("[a-z]+") ? "^" : "(?<![a-z\\d])";
     return Pattern.compile(start + letters + "$", Pattern.CASE_INSENSITIVE);
   }

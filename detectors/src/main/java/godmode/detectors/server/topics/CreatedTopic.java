@@ -24,37 +24,46 @@ public record CreatedTopic(
     SourceLocation at) {
 
   /**
-   * How a tool is told what to create.
+   * A command-line tool that creates topics. The options are regular expressions.
    *
-   * @param call the command with all its options
-   * @param name option or position of the name
+   * @param call matches the command with all its options
    */
   private record Tool(
-      String technology, Pattern call, String name, String copies, String parts, String server) {}
+      String technology,
+      Pattern call,
+      String beforeName,
+      String replicasOption,
+      String partitionsOption,
+      String serverOption) {}
 
-  private static final String CHARACTER = "(?:\\\\\\s*\\n|[^;&|\\n])";
-  private static final String TO_ITS_END = CHARACTER + "*+";
-  private static final String TO_CREATE = "(?:(?!--create)" + CHARACTER + ")*+--create";
+  /**
+   * Matches one character of a shell command, or a backslash that continues it on the next line.
+   */
+  private static final String COMMAND_CHARACTER = "(?:\\\\\\s*\\n|[^;&|\\n])";
+
+  private static final String REST_OF_COMMAND = COMMAND_CHARACTER + "*+";
+  private static final String UP_TO_CREATE_OPTION =
+      "(?:(?!--create)" + COMMAND_CHARACTER + ")*+--create";
 
   private static final List<Tool> TOOLS =
       List.of(
           new Tool(
               "kafka",
-              Pattern.compile("kafka-topics" + TO_CREATE + TO_ITS_END),
+              Pattern.compile("kafka-topics" + UP_TO_CREATE_OPTION + REST_OF_COMMAND),
               "--topic[=\\s]+",
               "--replication-factor",
               "--partitions",
               "--bootstrap-server|--broker-list"),
           new Tool(
               "redpanda",
-              Pattern.compile("rpk\\s+topic\\s+create" + TO_ITS_END),
+              Pattern.compile("rpk\\s+topic\\s+create" + REST_OF_COMMAND),
               "create\\s+",
               "-r|--replicas",
               "-p|--partitions",
               "--brokers"),
           new Tool(
               "nats",
-              Pattern.compile("nats\\s+(?:stream|str|s)\\s+(?:add|create)" + TO_ITS_END),
+              Pattern.compile("nats\\s+(?:stream|str|s)\\s+(?:add|create)" + REST_OF_COMMAND),
               "(?:add|create)\\s+",
               "--replicas",
               "--partitions",
@@ -70,39 +79,46 @@ public record CreatedTopic(
    * @param start where the first character of the text stands
    */
   public static List<CreatedTopic> in(String text, SourceLocation start) {
-    List<CreatedTopic> found = new ArrayList<>();
+    List<CreatedTopic> topics = new ArrayList<>();
     for (Tool tool : TOOLS) {
       Matcher call = tool.call().matcher(text);
       while (call.find()) {
-        int line = (int) text.substring(0, call.start()).chars().filter(c -> c == '\n').count();
-        SourceLocation at = new SourceLocation(start.file(), start.line() + line, start.column());
-        after(call.group(), tool.name())
+        int lineOffset =
+            (int) text.substring(0, call.start()).chars().filter(c -> c == '\n').count();
+        SourceLocation at =
+            new SourceLocation(start.file(), start.line() + lineOffset, start.column());
+        wordAfter(call.group(), tool.beforeName())
+            // Kafka allows these characters and at most 249 of them; a name with a variable fails
+            // the test.
             .filter(name -> name.matches("[\\w.-]{1,249}"))
-            .ifPresent(name -> found.add(of(tool, name, call.group(), at)));
+            .ifPresent(name -> topics.add(of(tool, name, call.group(), at)));
       }
     }
-    return found;
+    return topics;
   }
 
   private static CreatedTopic of(Tool tool, String name, String command, SourceLocation at) {
     List<ObservedValue<?>> properties = new ArrayList<>();
-    number(command, tool.parts(), Attributes.PARTITIONS, at).ifPresent(properties::add);
-    number(command, tool.copies(), Attributes.REPLICATION_FACTOR, at).ifPresent(properties::add);
-    String server = after(command, "(?:" + tool.server() + ")[=\\s]+").orElse("");
+    number(command, tool.partitionsOption(), Attributes.PARTITIONS, at).ifPresent(properties::add);
+    number(command, tool.replicasOption(), Attributes.REPLICATION_FACTOR, at)
+        .ifPresent(properties::add);
+    String server = wordAfter(command, "(?:" + tool.serverOption() + ")[=\\s]+").orElse("");
     return new CreatedTopic(tool.technology(), server, name, properties, at);
   }
 
   private static Optional<ObservedValue<Integer>> number(
       String command, String option, Attribute<Integer> attribute, SourceLocation at) {
-    return after(command, "\\s(?:" + option + ")[=\\s]+")
+    return wordAfter(command, "\\s(?:" + option + ")[=\\s]+")
         .filter(text -> text.matches("\\d{1,6}"))
         .map(text -> ObservedValue.stated(attribute, Integer.valueOf(text), at));
   }
 
-  /** The word behind an option, without quotes. */
-  private static Optional<String> after(String command, String option) {
-    Matcher found =
+  /**
+   * The word after an option, without quotes. A word that starts with a dash is the next option.
+   */
+  private static Optional<String> wordAfter(String command, String option) {
+    Matcher word =
         Pattern.compile(option + "[\"']?([^\\s\"'\\\\-][^\\s\"'\\\\]*)").matcher(command);
-    return found.find() ? Optional.of(found.group(1)) : Optional.empty();
+    return word.find() ? Optional.of(word.group(1)) : Optional.empty();
   }
 }

@@ -29,40 +29,48 @@ public final class TopicsInJvmCodeDetector implements Detector {
   private static final String ID = "coded-topics";
 
   /**
-   * How a client library is told to create one.
+   * A call with which a client library creates a topic, such as {@code new NewTopic("orders", 3,
+   * (short) 1)}.
    *
-   * @param technology catalog id of the broker
-   * @param word what every such file contains
+   * @param technology the catalog id of the broker
+   * @param word the class name that every file with such a call contains
    * @param call has the groups {@code name} and {@code replicas}
    */
   private record Call(String technology, String word, Pattern call) {
-    static Call of(String technology, String word, String between, String beforeReplicas) {
+    static Call of(String technology, String word, String beforeName, String beforeReplicas) {
       return new Call(
           technology,
           word,
           Pattern.compile(
               word
-                  + between
+                  + beforeName
                   + "\\s*(?<name>[\"'][\\w.-]+[\"']|\\w+)(?=\\s*[,)])"
                   + beforeReplicas
                   + "\\s*(?<replicas>\\d{1,2})\\s*[,)}]"));
     }
   }
 
-  private static final String CHAIN = "[^;]{0,400}?\\.replicas\\(";
+  /** Skips the calls of a builder, within one statement, up to {@code .replicas(}. */
+  private static final String UP_TO_REPLICAS_CALL = "[^;]{0,400}?\\.replicas\\(";
 
   private static final List<Call> CALLS =
       List.of(
-          Call.of("kafka", "TopicBuilder", "\\s*\\.name\\(", CHAIN),
+          Call.of("kafka", "TopicBuilder", "\\s*\\.name\\(", UP_TO_REPLICAS_CALL),
           Call.of("kafka", "NewTopic", "\\(", "\\s*,\\s*\\w+\\s*,\\s*(?:\\(short\\))?"),
-          Call.of("nats", "StreamConfiguration", "\\s*\\.builder\\(\\)\\s*\\.name\\(", CHAIN));
+          Call.of(
+              "nats",
+              "StreamConfiguration",
+              "\\s*\\.builder\\(\\)\\s*\\.name\\(",
+              UP_TO_REPLICAS_CALL));
 
   /** Code that only runs in some environments, or in a test. */
   private static final Pattern CONDITIONAL = Pattern.compile("@(Profile|Conditional\\w*|Test)\\b");
 
-  private static final Pattern TEST = Pattern.compile("src/test/|[_.](test|spec)\\.|(^|/)test_");
+  /** Matches paths of tests, such as {@code src/test/…}, {@code a.spec.ts} or {@code test_a.py}. */
+  private static final Pattern TEST_PATH =
+      Pattern.compile("src/test/|[_.](test|spec)\\.|(^|/)test_");
 
-  private static final Pattern COMMENT = Pattern.compile("\\s*(//|#|/?\\*).*");
+  private static final Pattern COMMENT_START = Pattern.compile("\\s*(//|#|/?\\*).*");
 
   @Override
   public String id() {
@@ -83,9 +91,9 @@ public final class TopicsInJvmCodeDetector implements Detector {
     }
   }
 
-  /** Whether a file is no test. */
+  /** Whether a file is production code, and not a test. */
   public static boolean isDeployed(SourceFile file) {
-    return !TestFolders.isIn(file.path()) && !TEST.matcher(file.path()).find();
+    return !TestFolders.isIn(file.path()) && !TEST_PATH.matcher(file.path()).find();
   }
 
   /** Where the topics of a file in any language are stated. */
@@ -96,32 +104,35 @@ public final class TopicsInJvmCodeDetector implements Detector {
 
   /** States a topic of the broker with this catalog id. */
   public static void report(
-      String technology, String name, int replicas, SourceLocation at, EvidenceSink.Scoped out) {
+      String technology, String name, int replicas, SourceLocation at, EvidenceSink.Scoped sink) {
     ObservedValue<Integer> observed =
         ObservedValue.stated(Attributes.REPLICATION_FACTOR, replicas, at);
-    out.stated(new ChannelSeen("tech:" + technology, name, List.of(observed)), at);
+    sink.stated(new ChannelSeen("tech:" + technology, name, List.of(observed)), at);
   }
 
-  private static void search(Call call, String text, String path, EvidenceSink.Scoped out) {
-    Matcher found = call.call().matcher(text);
-    while (found.find()) {
-      String before = text.substring(text.lastIndexOf('\n', found.start()) + 1, found.start());
-      Optional<String> name = name(found.group("name"), text);
-      int replicas = Integer.parseInt(found.group("replicas"));
-      if (name.isPresent() && replicas > 0 && !COMMENT.matcher(before).matches()) {
-        long above = text.chars().limit(found.start("replicas")).filter(c -> c == '\n').count();
-        SourceLocation at = new SourceLocation(path, (int) above + 1, 1);
-        report(call.technology(), name.get(), replicas, at, out);
+  private static void search(Call call, String text, String path, EvidenceSink.Scoped sink) {
+    Matcher match = call.call().matcher(text);
+    while (match.find()) {
+      String linePrefix = text.substring(text.lastIndexOf('\n', match.start()) + 1, match.start());
+      Optional<String> name = name(match.group("name"), text);
+      int replicas = Integer.parseInt(match.group("replicas"));
+      if (name.isPresent() && replicas > 0 && !COMMENT_START.matcher(linePrefix).matches()) {
+        long precedingLines =
+            text.chars().limit(match.start("replicas")).filter(c -> c == '\n').count();
+        SourceLocation at = new SourceLocation(path, (int) precedingLines + 1, 1);
+        report(call.technology(), name.get(), replicas, at, sink);
       }
     }
   }
 
-  private static Optional<String> name(String written, String text) {
-    if (!written.matches("\\w+")) {
-      return Optional.of(written.substring(1, written.length() - 1));
+  /** The text of a quoted literal, or the value of a constant that the same file defines. */
+  private static Optional<String> name(String literalOrConstant, String text) {
+    if (!literalOrConstant.matches("\\w+")) {
+      return Optional.of(literalOrConstant.substring(1, literalOrConstant.length() - 1));
     }
     Matcher constant =
-        Pattern.compile("(?m)\\b" + written + "\\s*=\\s*[\"']([\\w.-]+)[\"'];?\\s*$").matcher(text);
+        Pattern.compile("(?m)\\b" + literalOrConstant + "\\s*=\\s*[\"']([\\w.-]+)[\"'];?\\s*$")
+            .matcher(text);
     return constant.find() ? Optional.of(constant.group(1)) : Optional.empty();
   }
 }

@@ -32,39 +32,40 @@ public final class TopicsInScriptsDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (SourceFile file : repository.files().ending(List.of("sh", "bash"))) {
       if (!TestFolders.isIn(file.path())) {
-        EvidenceSink.Scoped out =
+        EvidenceSink.Scoped scopedSink =
             sink.of(
                 id(),
                 new Evidence.Source(file.path(), SourceFileKind.APPLICATION, Environment.DEFAULT));
-        file.text().ifPresent(text -> report(text, SourceLocation.startOf(file.path()), out));
+        file.text()
+            .ifPresent(text -> report(text, SourceLocation.startOf(file.path()), scopedSink));
       }
     }
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
-      EvidenceSink.Scoped out = sink.of(id(), objects.source());
+      EvidenceSink.Scoped scopedSink = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
-        PodSpecs.containers(object).forEach(container -> commands(container, out));
+        PodSpecs.containers(object).forEach(container -> reportCommands(container, scopedSink));
       }
     }
   }
 
   /** A script in one argument, or a command whose words are arguments. */
-  private static void commands(ConfigNode container, EvidenceSink.Scoped out) {
+  private static void reportCommands(ConfigNode container, EvidenceSink.Scoped scopedSink) {
     List<ConfigNode> words =
         Stream.of("command", "args")
             .flatMap(field -> container.at(field).map(ConfigNode::items).orElse(List.of()).stream())
             .toList();
     List<ConfigNode> scripts = words.stream().filter(word -> word.written().contains(" ")).toList();
-    scripts.forEach(script -> report(script.written(), script.textPlace(), out));
+    scripts.forEach(script -> report(script.written(), script.textPlace(), scopedSink));
     if (scripts.isEmpty() && !words.isEmpty()) {
       String command = words.stream().map(ConfigNode::written).collect(Collectors.joining(" "));
-      report(command, words.get(0).place(), out);
+      report(command, words.get(0).place(), scopedSink);
     }
   }
 
-  private static void report(String text, SourceLocation start, EvidenceSink.Scoped out) {
+  private static void report(String text, SourceLocation start, EvidenceSink.Scoped scopedSink) {
     for (CreatedTopic topic : CreatedTopic.in(text, start)) {
       String broker = "tech:" + topic.technology();
-      out.stated(new ChannelSeen(broker, topic.name(), topic.properties()), topic.at());
+      scopedSink.stated(new ChannelSeen(broker, topic.name(), topic.properties()), topic.at());
     }
   }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Collects the facts about a server that the upgrade guide of its product asks for. */
 public final class ServerFacts {
-  private static final String OWN_HOST = "{hostname}";
+  private static final String HOSTNAME_PLACEHOLDER = "{hostname}";
   private static final UpgradeGuide NO_GUIDE =
       new UpgradeGuide(List.of(), List.of(), Map.of(), Map.of(), List.of(), Map.of(), List.of());
 
@@ -51,16 +51,19 @@ public final class ServerFacts {
    */
   public void image(String reference, SourceLocation at) {
     String repository = ImageName.parse(reference).map(ImageName::repository).orElse("");
-    String last = reference.substring(reference.lastIndexOf('/') + 1);
-    String tagAndDigest = last.replaceFirst("^[^:@]*:?", "");
+    String lastSegment = reference.substring(reference.lastIndexOf('/') + 1);
+    String tagAndDigest = lastSegment.replaceFirst("^[^:@]*:?", "");
     String tag = tagAndDigest.replaceFirst("@.*$", "");
     // A tag such as "latest" may bring another version whenever it or its digest changes.
     put(Server.VERSION, FieldValue.unknown(tagAndDigest.replaceFirst("^latest", "")), at);
-    guide.factsOf(repository + ":" + tag).forEach((name, it) -> put(name, FieldValue.of(it), at));
+    guide
+        .factsOf(repository + ":" + tag)
+        .forEach((name, value) -> put(name, FieldValue.of(value), at));
   }
 
   /** Replaces the version of the image by one that is written on its own. */
   public void version(String written, SourceLocation at) {
+    // v15.4-alpine becomes 15.4.
     String numbers = written.replaceFirst("^v", "").replaceFirst("-.*$", "");
     put(
         Server.VERSION,
@@ -82,31 +85,36 @@ public final class ServerFacts {
    * The server with its settings. One that is not written has the default of the image, or else
    * that of the product.
    *
-   * @param written highest precedence first
+   * @param settings highest precedence first
    */
-  public Server with(List<RawSetting> written, SourceLocation at) {
-    List<RawSetting> all =
-        guide.settings().isEmpty() ? List.of() : RawSettingParser.withEmbedded(written);
-    boolean isPartlyUnread = all.stream().anyMatch(RawSetting::isUnread);
-    Map<String, Server.Fact> complete = new HashMap<>(facts);
+  public Server with(List<RawSetting> settings, SourceLocation at) {
+    List<RawSetting> allSettings =
+        guide.settings().isEmpty() ? List.of() : RawSettingParser.withEmbedded(settings);
+    boolean isPartlyUnread = allSettings.stream().anyMatch(RawSetting::isUnread);
+    Map<String, Server.Fact> allFacts = new HashMap<>(facts);
     for (UpgradeGuide.Setting setting : guide.settings()) {
-      Optional<RawSetting> found =
-          all.stream().filter(it -> setting.isCalled(it.key())).findFirst();
-      FieldValue usual = byDefault(setting);
+      Optional<RawSetting> configured =
+          allSettings.stream().filter(it -> setting.isCalled(it.key())).findFirst();
+      FieldValue defaultValue = byDefault(setting);
       // Settings that cannot be read may override the default, but are no sign that it changes.
-      FieldValue unwritten = isPartlyUnread ? new FieldValue("", usual.compared(), false) : usual;
-      complete.put(
+      FieldValue valueIfUnset =
+          isPartlyUnread ? new FieldValue("", defaultValue.compared(), false) : defaultValue;
+      allFacts.put(
           setting.name(),
-          found
-              .map(it -> new Server.Fact(it.key(), value(setting, it), it.at()))
-              .orElse(new Server.Fact(setting.name(), unwritten, placeOfDefault(setting, at))));
+          configured
+              .map(raw -> new Server.Fact(raw.key(), value(setting, raw), raw.at()))
+              .orElse(new Server.Fact(setting.name(), valueIfUnset, placeOfDefault(setting, at))));
     }
-    return new Server(technology.id(), complete, at);
+    return new Server(technology.id(), allFacts, at);
   }
 
+  /**
+   * A default that contains the host name changes with it, so it is cited where the host name is
+   * set.
+   */
   private SourceLocation placeOfDefault(UpgradeGuide.Setting setting, SourceLocation server) {
     return Optional.ofNullable(facts.get(Server.HOSTNAME))
-        .filter(host -> setting.byDefault().contains(OWN_HOST))
+        .filter(host -> setting.byDefault().contains(HOSTNAME_PLACEHOLDER))
         .map(Server.Fact::at)
         .orElse(server);
   }
@@ -114,12 +122,13 @@ public final class ServerFacts {
   private FieldValue byDefault(UpgradeGuide.Setting setting) {
     String text = text(setting.name()).isEmpty() ? setting.byDefault() : text(setting.name());
     String host = text(Server.HOSTNAME);
-    return text.contains(OWN_HOST) && host.isEmpty()
+    return text.contains(HOSTNAME_PLACEHOLDER) && host.isEmpty()
         ? FieldValue.unknown("")
-        : setting.value(text.replace(OWN_HOST, host));
+        : setting.value(text.replace(HOSTNAME_PLACEHOLDER, host));
   }
 
   private static FieldValue value(UpgradeGuide.Setting setting, RawSetting written) {
+    // Removes matching quotes around the value.
     String text = written.value().strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
     return written.isExpression() ? FieldValue.unknown(text) : setting.value(text);
   }

@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 public final class CeleryRedisQueues {
   private CeleryRedisQueues() {}
 
-  /** What the application uses these stores as; nothing where no variable says it. */
+  /**
+   * The fact that the application uses Redis or Valkey as a queue; empty if no variable shows that.
+   */
   public static List<ObservedValue<String>> in(List<RawSetting> settings) {
     return settings.stream()
         .filter(setting -> setting.key().matches("\\w*CELERY_+BROKER(_URL)?"))
@@ -18,6 +20,7 @@ public final class CeleryRedisQueues {
         .limit(1)
         .flatMap(
             broker ->
+                // The URL does not tell which of the two compatible products answers.
                 Stream.of("uses-redis", "uses-valkey")
                     .map(
                         store ->

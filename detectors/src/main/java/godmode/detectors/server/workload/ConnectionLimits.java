@@ -20,9 +20,14 @@ public final class ConnectionLimits {
    *     </a>
    * @see <a href="https://dev.mysql.com/doc/refman/8.4/en/server-system-variables.html">MySQL</a>
    */
-  private static final Map<String, Integer> STANDARD = Map.of("postgresql", 100, "mysql", 151);
+  private static final Map<String, Integer> DEFAULT_MAX_CONNECTIONS =
+      Map.of("postgresql", 100, "mysql", 151);
 
-  private static final Pattern POOL =
+  /**
+   * Matches the pool sizes of Hikari, Quarkus and Keycloak, and common names such as {@code
+   * DB_POOL_SIZE}.
+   */
+  private static final Pattern POOL_SIZE_VARIABLE =
       Pattern.compile(
           "SPRING_DATASOURCE_HIKARI_MAXIMUM_?POOL_?SIZE|QUARKUS_DATASOURCE_JDBC_MAX_SIZE"
               + "|(KC_)?(DB|DATABASE)_POOL(_MAX)?(_SIZE)?");
@@ -30,17 +35,17 @@ public final class ConnectionLimits {
   private ConnectionLimits() {}
 
   /**
-   * The limit of a server.
+   * The connection limit of a server.
    *
-   * @param at where it is said that nothing is set
+   * @param at the location to cite if the default applies
    */
   public static Optional<ObservedValue<Integer>> of(
       String technology, List<RawSetting> settings, SourceLocation at) {
-    Integer standard = STANDARD.get(technology);
-    if (standard == null) {
+    Integer defaultLimit = DEFAULT_MAX_CONNECTIONS.get(technology);
+    if (defaultLimit == null) {
       return Optional.empty();
     }
-    Optional<RawSetting> written =
+    Optional<RawSetting> configured =
         settings.stream()
             .filter(
                 setting ->
@@ -50,10 +55,10 @@ public final class ConnectionLimits {
                         .replace('-', '_')
                         .matches("(postgres(ql)?_|mysql_)?max_connections"))
             .findFirst();
-    if (written.isEmpty()) {
-      return Optional.of(ObservedValue.byDefault(Attributes.MAX_CONNECTIONS, standard, at));
+    if (configured.isEmpty()) {
+      return Optional.of(ObservedValue.byDefault(Attributes.MAX_CONNECTIONS, defaultLimit, at));
     }
-    return written
+    return configured
         .filter(setting -> setting.value().matches("\\d{1,6}"))
         .map(
             setting ->
@@ -64,7 +69,7 @@ public final class ConnectionLimits {
   /** The size of the pool that a variable gives an application whose sources may be elsewhere. */
   public static Optional<ObservedValue<Integer>> pool(List<RawSetting> settings) {
     return settings.stream()
-        .filter(setting -> POOL.matcher(setting.key()).matches())
+        .filter(setting -> POOL_SIZE_VARIABLE.matcher(setting.key()).matches())
         .filter(setting -> setting.value().matches("[1-9]\\d{0,3}"))
         .findFirst()
         .map(

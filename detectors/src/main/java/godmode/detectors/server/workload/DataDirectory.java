@@ -14,29 +14,46 @@ import java.util.regex.Pattern;
 /**
  * Where an image stores data, from {@code data-directories.tsv}.
  *
- * @param path {@code $HOSTNAME} in it stands for the name of the container
+ * @param path the data directory; {@code $HOSTNAME} in it stands for the name of the container
  * @param declared the volume that the image declares itself; empty if none. Without a mount of
  *     exactly this folder a container gets a new, anonymous volume there
  */
 public record DataDirectory(String path, String declared) {
-  /** Images of PostgreSQL extensions name the version of the server in their tag. */
+
+  /**
+   * Captures the major version in a tag such as {@code 2.14-pg16}, as images of PostgreSQL
+   * extensions write it.
+   */
   private static final Pattern POSTGRES_VERSION = Pattern.compile("(?:.*-)?pg(\\d{1,3})(\\D.*)?");
 
-  /** Four digits are a year, which says nothing about the layout. */
+  /**
+   * Captures the major version in a tag such as {@code 16.2}. Four digits are a year, which says
+   * nothing about the layout.
+   */
   private static final Pattern VERSION = Pattern.compile("v?(\\d{1,3})(\\D.*)?");
 
-  private static final int ANY = -1;
+  private static final int NO_VERSION = -1;
 
-  /** One line of the table. */
+  /**
+   * One line of the table.
+   *
+   * @param fromVersion the first major version to which the row applies
+   * @param belowVersion the first major version to which it does not apply any more
+   * @param settings the variables and options that change the directory
+   * @param refusedMounts the folders that must not be mounted, or the image does not start
+   * @param requiredVariable if present, the row counts only if the name of a variable matches it
+   */
   private record Row(
       List<String> images,
-      int from,
-      int below,
+      int fromVersion,
+      int belowVersion,
       DataDirectory directory,
       List<String> settings,
-      List<String> refused,
-      Optional<Pattern> given) {
+      List<String> refusedMounts,
+      Optional<Pattern> requiredVariable) {
     static Row of(String line) {
+      // The columns are images, from, below, directory, declared, settings, refused, source and,
+      // optionally, given. A dash means none.
       String[] cells = line.split("\t", -1);
       return new Row(
           list(cells[0]),
@@ -53,40 +70,43 @@ public record DataDirectory(String path, String declared) {
     }
 
     private static int number(String cell) {
-      return cell.equals("-") ? ANY : Integer.parseInt(cell);
+      return cell.equals("-") ? NO_VERSION : Integer.parseInt(cell);
     }
 
     boolean isChosenBy(Map<String, String> environment) {
-      return given
+      return requiredVariable
           .filter(it -> environment.keySet().stream().anyMatch(it.asMatchPredicate()))
           .isPresent();
     }
 
     boolean isFor(String image, int version) {
-      boolean known = version != ANY || (from == ANY && below == ANY);
-      return known
+      boolean isVersionDecidable =
+          version != NO_VERSION || (fromVersion == NO_VERSION && belowVersion == NO_VERSION);
+      return isVersionDecidable
           && images.contains(image)
-          && (from == ANY || version >= from)
-          && (below == ANY || version < below);
+          && (fromVersion == NO_VERSION || version >= fromVersion)
+          && (belowVersion == NO_VERSION || version < belowVersion);
     }
   }
 
-  private static final List<Row> KNOWN = read("data-directories.tsv");
+  private static final List<Row> ROWS = read("data-directories.tsv");
 
   /**
    * The rows of an image. Variables can replace its configuration file, and its default with it.
    */
   private static List<Row> rows(String image, Map<String, String> environment) {
-    List<Row> all = KNOWN.stream().filter(row -> row.images().contains(image)).toList();
-    List<Row> chosen = all.stream().filter(row -> row.isChosenBy(environment)).toList();
-    return chosen.isEmpty() ? all.stream().filter(row -> row.given().isEmpty()).toList() : chosen;
+    List<Row> imageRows = ROWS.stream().filter(row -> row.images().contains(image)).toList();
+    List<Row> chosen = imageRows.stream().filter(row -> row.isChosenBy(environment)).toList();
+    return chosen.isEmpty()
+        ? imageRows.stream().filter(row -> row.requiredVariable().isEmpty()).toList()
+        : chosen;
   }
 
   /**
-   * Where the data of a container is; empty where that is not known.
+   * Where the data of a container is; empty if that is not known.
    *
-   * @param image with registry and tag
-   * @param environment variables of the container; a value that is not known as it is written
+   * @param image the image with registry and tag
+   * @param environment the variables of the container; an unresolved value appears as it is written
    * @param command the words of its command
    */
   public static Optional<DataDirectory> of(
@@ -96,7 +116,7 @@ public record DataDirectory(String path, String declared) {
     return rows(name, environment).stream()
         .filter(row -> row.isFor(name, version))
         .findFirst()
-        .flatMap(row -> row.directory().with(row.settings(), environment, command));
+        .flatMap(row -> row.directory().withOverrides(row.settings(), environment, command));
   }
 
   /**
@@ -118,26 +138,32 @@ public record DataDirectory(String path, String declared) {
    */
   public static Candidates candidates(
       String image, Map<String, String> environment, List<String> command, List<String> mounted) {
-    if (version(image) != ANY) {
+    if (version(image) != NO_VERSION) {
       return new Candidates(of(image, environment, command).stream().toList(), true);
     }
     String name = name(image);
     List<Row> rows = rows(name, environment);
     return new Candidates(
         rows.stream()
-            .filter(row -> row.refused().stream().noneMatch(mounted::contains))
-            .flatMap(row -> row.directory().with(row.settings(), environment, command).stream())
+            .filter(row -> row.refusedMounts().stream().noneMatch(mounted::contains))
+            .flatMap(
+                row -> row.directory().withOverrides(row.settings(), environment, command).stream())
             .toList(),
-        rows.stream().anyMatch(row -> row.below() == ANY));
+        // Without a row for the newest versions, one of them may use another directory.
+        rows.stream().anyMatch(row -> row.belowVersion() == NO_VERSION));
   }
 
-  private Optional<DataDirectory> with(
+  /**
+   * Applies the first variable or option that moves the directory; empty if its value is no plain
+   * absolute path.
+   */
+  private Optional<DataDirectory> withOverrides(
       List<String> settings, Map<String, String> environment, List<String> command) {
     for (String setting : settings) {
-      Optional<String> given =
+      Optional<String> override =
           Optional.ofNullable(environment.get(setting)).or(() -> option(setting, command));
-      if (given.isPresent()) {
-        String value = given.get().replaceFirst("(?<=.)/+$", "");
+      if (override.isPresent()) {
+        String value = override.get().replaceFirst("(?<=.)/+$", "");
         return value.matches("/[\\w./@-]*")
             ? Optional.of(new DataDirectory(value, declared))
             : Optional.empty();
@@ -161,15 +187,19 @@ public record DataDirectory(String path, String declared) {
 
   /** Whether what a server writes there is on a volume that is mounted at a folder. */
   public boolean isIn(String folder) {
-    boolean hidden = declared.startsWith(folder + "/");
-    return !hidden && (isBelow(path, folder) || isBelow(folder, path));
+    // The image's own volume below the mount gets an anonymous volume, which hides the mounted one.
+    boolean isShadowed = declared.startsWith(folder + "/");
+    return !isShadowed && (isBelow(path, folder) || isBelow(folder, path));
   }
 
   private static boolean isBelow(String path, String folder) {
     return path.equals(folder) || path.startsWith(folder.endsWith("/") ? folder : folder + "/");
   }
 
-  /** Where a volume belongs. One at the folder of a major version is lost with the next. */
+  /**
+   * Where a volume belongs. One at a folder such as {@code /var/lib/postgresql/18/docker} would be
+   * lost with the next major version.
+   */
   public String mountPoint() {
     return path.matches(Pattern.quote(declared) + "/\\d+/docker") ? declared : path;
   }
@@ -179,21 +209,23 @@ public record DataDirectory(String path, String declared) {
     return path.contains("$HOSTNAME");
   }
 
-  /** Without registry and tag; images of Docker's own by their name alone. */
+  /** The image without registry, tag and digest, as the table spells it. */
   private static String name(String image) {
-    String bare = image.replaceFirst("@.*$", "").replaceFirst(":[^/]*$", "");
-    List<String> parts = Arrays.asList(bare.split("/", -1));
-    boolean host = parts.size() > 1 && parts.get(0).matches("localhost|.*[.:].*");
-    String name = String.join("/", host ? parts.subList(1, parts.size()) : parts);
+    String withoutTag = image.replaceFirst("@.*$", "").replaceFirst(":[^/]*$", "");
+    List<String> parts = Arrays.asList(withoutTag.split("/", -1));
+    boolean hasRegistry = parts.size() > 1 && parts.get(0).matches("localhost|.*[.:].*");
+    String name = String.join("/", hasRegistry ? parts.subList(1, parts.size()) : parts);
     return name.replaceFirst("^library/", "").replaceFirst("^bitnami(legacy|secure)/", "bitnami/");
   }
 
   private static int version(String image) {
-    String last = image.substring(image.lastIndexOf('/') + 1).replaceFirst("@.*$", "");
-    String tag = last.substring(last.indexOf(':') + 1);
+    String lastSegment = image.substring(image.lastIndexOf('/') + 1).replaceFirst("@.*$", "");
+    String tag = lastSegment.substring(lastSegment.indexOf(':') + 1);
     Matcher matcher =
         (POSTGRES_VERSION.matcher(tag).matches() ? POSTGRES_VERSION : VERSION).matcher(tag);
-    return last.contains(":") && matcher.matches() ? Integer.parseInt(matcher.group(1)) : ANY;
+    return lastSegment.contains(":") && matcher.matches()
+        ? Integer.parseInt(matcher.group(1))
+        : NO_VERSION;
   }
 
   private static List<Row> read(String resource) {

@@ -13,24 +13,29 @@ import java.util.stream.Stream;
 /** Compares where an image stores data with the folders at which its volumes are mounted. */
 public final class DataDirectoryMountCheck {
   /** A word in the path of a folder that is mounted in order to keep data. */
-  private static final Pattern KEEPS =
+  private static final Pattern DATA_WORD =
       Pattern.compile(
           "(?i)\\w*(data|db|storage)\\d*|data(base|dir|store)s?|store"
               + "|(mysql|maria|postgres|pg|mongo|redis|valkey|kafka|rabbit|elastic|opensearch"
               + "|cassandra|influx|neo4j|clickhouse|couch|mssql|bitnami)[a-z0-9]*");
 
-  private static final Pattern KEEPS_OTHER =
+  /** Matches folders for anything but the store's data, such as backups, logs or scripts. */
+  private static final Pattern NON_DATA_PATH =
       Pattern.compile(
           "(?i).*(backup|dump|/logs?(/|$)|init|script|conf|cert|ssl|tls|secret|import|export|plugin"
               + "|snapshot|migration|seed|fixture|/sql(/|$)|archive|extension|/etc|/tmp|/run).*");
 
-  /** What servers identify themselves with, and whom they trust. */
-  private static final Pattern KEYS =
+  /** Matches paths of keys, certificates and other credentials. */
+  private static final Pattern CREDENTIALS_PATH =
       Pattern.compile(
           "(?i).*(key-?(store|tab|ring|file)|trust-?store|cert|secret|credential|passw|licen[sc]e"
               + "|(^|[^a-z])(keys?|jks|pki|ssl|tls|jaas|kerberos|krb5?|sasl|wallet)([^a-z]|$)).*");
 
-  private static final Pattern FILE = Pattern.compile("(.*/)?[^/.$}][^/$}]*\\.[A-Za-z]\\w*");
+  /**
+   * Matches a path that ends in a file name with an extension, but not in a hidden folder or a
+   * variable.
+   */
+  private static final Pattern FILE_PATH = Pattern.compile("(.*/)?[^/.$}][^/$}]*\\.[A-Za-z]\\w*");
 
   private DataDirectoryMountCheck() {}
 
@@ -45,32 +50,36 @@ public final class DataDirectoryMountCheck {
      * Whether its name says that it is for data, and nothing says that it is for something else.
      */
     public boolean isForData() {
-      return Arrays.stream(path.split("[^A-Za-z0-9]+", -1)).anyMatch(KEEPS.asMatchPredicate())
-          && !KEEPS_OTHER.matcher(path).matches()
+      return Arrays.stream(path.split("[^A-Za-z0-9]+", -1)).anyMatch(DATA_WORD.asMatchPredicate())
+          && !NON_DATA_PATH.matcher(path).matches()
           && Stream.of(path, source)
-              .noneMatch(one -> KEYS.matcher(one).matches() || FILE.matcher(one).matches());
+              .noneMatch(
+                  text ->
+                      CREDENTIALS_PATH.matcher(text).matches()
+                          || FILE_PATH.matcher(text).matches());
     }
   }
 
   /**
-   * What is said of the data directory: where it is, if no volume is there though one is meant for
-   * it, or if it is named after the container.
+   * Reports the data directory in two cases: no volume holds it although one is meant for data, or
+   * it is named after the container.
    *
-   * @param folders with a volume each
-   * @param stable whether a replaced container keeps its name
-   * @param at where the container is written
+   * @param folders the folders that have a volume
+   * @param hasStableHostname whether a replaced container keeps its name
+   * @param at where the container is defined
    */
   public static List<ObservedValue<?>> compare(
-      DataDirectory directory, List<Folder> folders, boolean stable, SourceLocation at) {
+      DataDirectory directory, List<Folder> folders, boolean hasStableHostname, SourceLocation at) {
     List<ObservedValue<?>> observed = new ArrayList<>();
-    Optional<Folder> holding =
+    Optional<Folder> holdingFolder =
         folders.stream().filter(folder -> directory.isIn(folder.path())).findFirst();
-    if (holding.isPresent() && directory.isNamedAfterContainer()) {
+    if (holdingFolder.isPresent() && directory.isNamedAfterContainer()) {
       observed.add(
-          ObservedValue.byDefault(Attributes.DATA_DIRECTORY, directory.path(), holding.get().at()));
-      observed.add(ObservedValue.byDefault(Attributes.STABLE_HOSTNAME, stable, at));
+          ObservedValue.byDefault(
+              Attributes.DATA_DIRECTORY, directory.path(), holdingFolder.get().at()));
+      observed.add(ObservedValue.byDefault(Attributes.STABLE_HOSTNAME, hasStableHostname, at));
     }
-    if (holding.isEmpty()) {
+    if (holdingFolder.isEmpty()) {
       folders.stream()
           .filter(Folder::isForData)
           .findFirst()

@@ -12,12 +12,18 @@ import java.util.regex.Pattern;
 
 /** The library for background jobs that a workload's command or variables name. */
 public final class JobLibraries {
+
+  /**
+   * Captures the library in a command such as {@code bundle exec sidekiq} or {@code rq worker}, but
+   * not in the name of a folder.
+   */
   private static final Pattern PROGRAM =
       Pattern.compile(
           "(?:^|[\\s/])(sidekiq|celery|dramatiq|resque(?=:work|-pool)|rq(?= ?worker)|huey(?=_consumer))(?![\\w.-]*/)(?:worker)?(?![a-z])");
 
   private static final Pattern CELERY_WORKER = Pattern.compile("\\sworker(\\s|$)");
 
+  /** Captures the library in the name of a variable, such as {@code CELERY_BROKER_URL}. */
   private static final Pattern VARIABLE =
       Pattern.compile("(?:^|_)(SIDEKIQ|CELERY|DRAMATIQ|RESQUE|BULLMQ|RQ)_");
 
@@ -26,41 +32,49 @@ public final class JobLibraries {
 
   private JobLibraries() {}
 
-  /** Empty, too, if a variable for the library names another broker than Redis. */
+  /**
+   * The library that the command or a variable names; empty if a variable names a broker other than
+   * Redis.
+   */
   public static Optional<ObservedValue<String>> in(
       List<String> command, SourceLocation commandAt, List<RawSetting> settings) {
     if (settings.stream()
         .anyMatch(
-            it -> it.key().contains("BROKER") && OTHER_BROKER.matcher(it.value()).matches())) {
+            setting ->
+                setting.key().contains("BROKER")
+                    && OTHER_BROKER.matcher(setting.value()).matches())) {
       return Optional.empty();
     }
-    return named(PROGRAM, String.join(" ", command), commandAt)
+    return libraryIn(PROGRAM, String.join(" ", command), commandAt)
         .or(
             () ->
                 settings.stream()
-                    .flatMap(it -> named(VARIABLE, it.key(), it.at()).stream())
+                    .flatMap(it -> libraryIn(VARIABLE, it.key(), it.at()).stream())
                     .findFirst());
   }
 
   /** The library whose worker a command starts. Celery's other programs run no tasks. */
   public static Optional<ObservedValue<String>> worker(List<String> command, SourceLocation at) {
     String line = String.join(" ", command);
-    return named(PROGRAM, line, at)
+    return libraryIn(PROGRAM, line, at)
         .map(ObservedValue::value)
         .map(
-            it -> it.equals("celery") && !CELERY_WORKER.matcher(line).find() ? JobWorkers.TOOL : it)
-        .map(it -> ObservedValue.stated(JobWorkers.STARTED, it, at));
+            library ->
+                library.equals("celery") && !CELERY_WORKER.matcher(line).find()
+                    ? JobWorkers.TOOL
+                    : library)
+        .map(library -> ObservedValue.stated(JobWorkers.STARTED, library, at));
   }
 
-  private static Optional<ObservedValue<String>> named(
+  private static Optional<ObservedValue<String>> libraryIn(
       Pattern pattern, String text, SourceLocation at) {
     return pattern
         .matcher(text)
         .results()
         .findFirst()
         .map(
-            it ->
+            match ->
                 ObservedValue.stated(
-                    Attributes.JOB_LIBRARY, it.group(1).toLowerCase(Locale.ROOT), at));
+                    Attributes.JOB_LIBRARY, match.group(1).toLowerCase(Locale.ROOT), at));
   }
 }

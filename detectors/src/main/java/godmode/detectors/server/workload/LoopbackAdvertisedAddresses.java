@@ -16,11 +16,15 @@ import java.util.regex.Pattern;
  * Kafka, Pulsar or a replica set use the address from the first response for everything else.
  */
 public final class LoopbackAdvertisedAddresses {
-  private static final Pattern LOCAL =
+
+  /**
+   * Finds a loopback host within an address or a list, as in {@code PLAINTEXT://localhost:9092}.
+   */
+  private static final Pattern LOOPBACK_HOST =
       Pattern.compile("(?i)(^|[/@'\":, ])(localhost|127\\.0\\.0\\.1|\\[::1])(?=[:/'\", ]|$)");
 
   /** The settings by catalog id, with dots for all separators, in lower case. */
-  private static final Map<String, Pattern> SETTINGS =
+  private static final Map<String, Pattern> ADVERTISING_KEYS =
       Map.of(
           "kafka", Pattern.compile("(.*\\.)?advertised\\.(listeners|host\\.name)"),
           "redpanda", Pattern.compile("advertise\\.kafka\\.addr"),
@@ -32,7 +36,16 @@ public final class LoopbackAdvertisedAddresses {
           "elasticsearch", Pattern.compile("network\\.publish\\.host"),
           "nats", Pattern.compile("client\\.advertise"));
 
+  /**
+   * Matches a Kafka listener such as {@code INTERNAL://kafka:9092}. The groups are name, host and
+   * port.
+   */
   private static final Pattern LISTENER = Pattern.compile("(\\w+)://([^:/,]*|\\[[^]]*]):(\\d+)");
+
+  /**
+   * Matches a script that starts a MongoDB replica set. Group 2 is the quoted host of its first
+   * member.
+   */
   private static final Pattern REPLICA_SET =
       Pattern.compile(
           "(?s)(rs\\.initiate|replSetInitiate).*?['\"]?host['\"]?\\s*:\\s*(['\"][^'\"]+['\"])");
@@ -40,51 +53,52 @@ public final class LoopbackAdvertisedAddresses {
   private LoopbackAdvertisedAddresses() {}
 
   /**
-   * The address that clients elsewhere cannot reach.
+   * The advertised address that clients elsewhere cannot reach.
    *
-   * @param technology catalog id of the server
-   * @param settings of the server
-   * @param ports at which clients on other machines or in other containers connect
+   * @param technology the catalog id of the server
+   * @param settings the settings of the server
+   * @param ports the ports at which clients on other machines or in other containers connect
    */
   public static Optional<ObservedValue<String>> unreachable(
       String technology, List<RawSetting> settings, Set<Integer> ports) {
     if (technology.equals("mongodb") && !ports.isEmpty()) {
       return replicaSet(settings);
     }
-    Pattern wanted = SETTINGS.get(technology);
-    if (wanted == null || ports.isEmpty()) {
+    Pattern keyPattern = ADVERTISING_KEYS.get(technology);
+    if (keyPattern == null || ports.isEmpty()) {
       return Optional.empty();
     }
     Optional<RawSetting> advertised =
-        settings.stream().filter(s -> wanted.matcher(key(s)).matches()).findFirst();
-    boolean listed = advertised.filter(s -> LISTENER.matcher(s.value()).find()).isPresent();
-    return listed
+        settings.stream().filter(setting -> keyPattern.matcher(key(setting)).matches()).findFirst();
+    boolean hasListeners =
+        advertised.filter(setting -> LISTENER.matcher(setting.value()).find()).isPresent();
+    return hasListeners
         ? advertised.flatMap(setting -> listener(setting, settings, ports))
         : advertised
-            .filter(setting -> LOCAL.matcher(setting.value()).find())
+            .filter(setting -> LOOPBACK_HOST.matcher(setting.value()).find())
             .map(setting -> observed(setting.value(), setting));
   }
 
   /**
-   * The same where the files only declare ports, and do not show which one clients use. One
-   * listener that they can reach is then enough.
+   * Like {@link #unreachable}, where the files only declare ports and do not show which one clients
+   * use. One listener that they can reach is then enough.
    */
   public static Optional<ObservedValue<String>> unreachableOnAllPorts(
       String technology, List<RawSetting> settings, Set<Integer> declared) {
     return unreachable(technology, settings, declared)
         .filter(
-            found ->
+            address ->
                 settings.stream()
-                    .filter(setting -> setting.at().equals(found.at()))
+                    .filter(setting -> setting.at().equals(address.at()))
                     .flatMap(setting -> LISTENER.matcher(setting.value()).results())
                     .filter(listener -> declared.contains(Integer.valueOf(listener.group(3))))
-                    .allMatch(listener -> LOCAL.matcher(listener.group(2)).find()));
+                    .allMatch(listener -> LOOPBACK_HOST.matcher(listener.group(2)).find()));
   }
 
   private static Optional<ObservedValue<String>> replicaSet(List<RawSetting> settings) {
     for (RawSetting setting : settings) {
       Matcher member = REPLICA_SET.matcher(setting.value());
-      if (member.find() && LOCAL.matcher(member.group(2)).find()) {
+      if (member.find() && LOOPBACK_HOST.matcher(member.group(2)).find()) {
         return Optional.of(observed(member.group(2).replaceAll("['\"]", ""), setting));
       }
     }
@@ -94,19 +108,24 @@ public final class LoopbackAdvertisedAddresses {
   /** Of several listeners, the one that has the port at which clients connect. */
   private static Optional<ObservedValue<String>> listener(
       RawSetting advertised, List<RawSetting> settings, Set<Integer> ports) {
-    String bound =
+    String boundListeners =
         settings.stream()
             .filter(setting -> key(setting).matches("(kafka\\.)?(cfg\\.)?listeners"))
             .map(RawSetting::value)
             .findFirst()
             .orElse(advertised.value());
-    Matcher each = LISTENER.matcher(bound);
-    while (each.find()) {
-      if (ports.contains(Integer.valueOf(each.group(3)))) {
-        Matcher told = LISTENER.matcher(advertised.value());
-        while (told.find()) {
-          if (told.group(1).equals(each.group(1)) && LOCAL.matcher(told.group(2)).find()) {
-            return Optional.of(observed(told.group(2) + ":" + told.group(3), advertised));
+    Matcher boundListener = LISTENER.matcher(boundListeners);
+    while (boundListener.find()) {
+      if (ports.contains(Integer.valueOf(boundListener.group(3)))) {
+        Matcher advertisedListener = LISTENER.matcher(advertised.value());
+        while (advertisedListener.find()) {
+          // Kafka answers with the advertised listener that has the name of the one the client
+          // reached.
+          if (advertisedListener.group(1).equals(boundListener.group(1))
+              && LOOPBACK_HOST.matcher(advertisedListener.group(2)).find()) {
+            return Optional.of(
+                observed(
+                    advertisedListener.group(2) + ":" + advertisedListener.group(3), advertised));
           }
         }
       }

@@ -13,11 +13,15 @@ import java.util.regex.Pattern;
 
 /** The memory that a process takes by its own settings, and that its container allows. */
 public final class MemorySizes {
+
+  /** Matches {@code 512Mi} or {@code 1.5g}. Group 1 is the number, and group 2 the unit. */
   private static final Pattern SIZE = Pattern.compile("(\\d{1,15}(?:\\.\\d{1,6})?)\\s*([a-zA-Z]*)");
+
+  /** Captures the size in a JVM option such as {@code -Xmx512m}. */
   private static final Pattern HEAP = Pattern.compile("-Xmx(\\d{1,12}[kKmMgGtT]?)\\b");
 
   /** Settings of servers that reserve their largest part of memory. */
-  private static final Pattern RESERVED =
+  private static final Pattern CACHE_SIZE_KEY =
       Pattern.compile(
           "(.*_)?(maxmemory|innodb_buffer_pool_size|shared_buffers)|(storage\\.wiredtiger\\."
               + "engineconfig\\.|wiredtiger)cachesizegb");
@@ -32,7 +36,8 @@ public final class MemorySizes {
     if (!matcher.matches()) {
       return Optional.empty();
     }
-    long unit =
+    // Kubernetes writes decimal units in capitals; Compose and the JVM mean binary ones.
+    long bytesPerUnit =
         switch (matcher.group(2)) {
           case "", "b", "B" -> 1;
           case "K" -> 1000;
@@ -45,9 +50,12 @@ public final class MemorySizes {
           case "t", "tb", "Ti", "TB" -> 1024L * 1024 * 1024 * 1024;
           default -> 0;
         };
-    BigDecimal size = new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit));
+    BigDecimal size = new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(bytesPerUnit));
     return Optional.of(size.divideToIntegralValue(MIB))
-        .filter(n -> n.signum() > 0 && n.compareTo(BigDecimal.valueOf(Integer.MAX_VALUE)) < 0)
+        .filter(
+            wholeMebibytes ->
+                wholeMebibytes.signum() > 0
+                    && wholeMebibytes.compareTo(BigDecimal.valueOf(Integer.MAX_VALUE)) < 0)
         .map(BigDecimal::intValue);
   }
 
@@ -60,21 +68,25 @@ public final class MemorySizes {
   public static Optional<ObservedValue<Integer>> own(List<RawSetting> settings) {
     for (RawSetting setting : settings) {
       Matcher heap = HEAP.matcher(setting.key() + " " + setting.value());
-      boolean reserved =
-          RESERVED.matcher(setting.key().toLowerCase(Locale.ROOT).replace('-', '_')).matches();
+      boolean isCacheSize =
+          CACHE_SIZE_KEY
+              .matcher(setting.key().toLowerCase(Locale.ROOT).replace('-', '_'))
+              .matches();
       Optional<Integer> size =
           heap.find()
               ? mebibytes(heap.group(1).toLowerCase(Locale.ROOT))
-              : reserved ? mebibytes(inBytes(setting)) : Optional.empty();
+              : isCacheSize ? mebibytes(withUnit(setting)) : Optional.empty();
       if (size.isPresent()) {
-        return size.map(n -> ObservedValue.stated(Attributes.OWN_MEMORY, n, setting.at()));
+        return size.map(
+            mebibytes -> ObservedValue.stated(Attributes.OWN_MEMORY, mebibytes, setting.at()));
       }
     }
     return Optional.empty();
   }
 
-  private static String inBytes(RawSetting setting) {
-    boolean gigabytes = setting.key().toLowerCase(Locale.ROOT).endsWith("gb");
-    return setting.value().toLowerCase(Locale.ROOT) + (gigabytes ? "g" : "");
+  private static String withUnit(RawSetting setting) {
+    // MongoDB has the unit in the key: cacheSizeGB.
+    boolean isInGigabytes = setting.key().toLowerCase(Locale.ROOT).endsWith("gb");
+    return setting.value().toLowerCase(Locale.ROOT) + (isInGigabytes ? "g" : "");
   }
 }

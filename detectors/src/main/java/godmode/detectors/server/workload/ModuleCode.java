@@ -16,20 +16,26 @@ import java.util.regex.Pattern;
 
 /** The files in JavaScript, TypeScript, Python, Go and Ruby that each process of a module runs. */
 public final class ModuleCode {
-  private static final List<String> LANGUAGES = List.of("js", "mjs", "cjs", "ts", "py", "go", "rb");
+  private static final List<String> SOURCE_EXTENSIONS =
+      List.of("js", "mjs", "cjs", "ts", "py", "go", "rb");
 
+  /** Matches the paths of dependencies, build output, tests, examples and tools. */
   private static final Pattern NOT_RUN =
       Pattern.compile(
           "(.*/)?(node_modules|vendor|dist|build|tests?|__tests__|spec|examples?|docs|scripts)/.*"
               + "|.*([._](test|spec)\\.\\w+|_test\\.go|/test_\\w+\\.py)");
 
-  private static final Pattern GUARDED =
+  /**
+   * Matches signs that only one instance runs a schedule: a lock, a leader check, or a variable
+   * that turns it on.
+   */
+  private static final Pattern GUARD =
       Pattern.compile(
           "(?i)redlock|advisory_?lock|distributed.?lock|node_app_instance|instance_id|isprimary"
               + "|ismaster|is_?leader|leader.?elect|setnx|\\bnx\\s*[:=]\\s*true|acquire_?lock|filelock"
               + "|(env|environ|getenv)\\W{1,3}\\w*(cron|sched|worker|leader)\\w*");
 
-  /** Each match of {@link #GUARDED} has one of these, which are much faster to find. */
+  /** Each match of {@link #GUARD} has one of these, which are much faster to find. */
   private static final List<String> GUARD_WORDS =
       List.of(
           "redlock",
@@ -47,20 +53,21 @@ public final class ModuleCode {
           "sched",
           "worker");
 
-  /** How far a match of {@link #GUARDED} is sought on either side of such a word. */
+  /** How far a match of {@link #GUARD} is sought on either side of such a word. */
   private static final int GUARD_LENGTH_MAX = 60;
 
-  private final Map<String, List<SourceFile>> byFolder = new HashMap<>();
+  private final Map<String, List<SourceFile>> filesByModuleFolder = new HashMap<>();
 
   private ModuleCode(ParsedRepository repository) {
     Modules modules = Modules.of(repository);
-    for (SourceFile file : repository.files().ending(LANGUAGES)) {
+    for (SourceFile file : repository.files().ending(SOURCE_EXTENSIONS)) {
       String folder = file.folder();
+      // A file belongs to the nearest module above it.
       while (!folder.isEmpty() && modules.in(folder).isEmpty()) {
         folder = RepositoryPath.folder(folder);
       }
       if (!NOT_RUN.matcher(file.path()).matches()) {
-        byFolder.computeIfAbsent(folder, unused -> new ArrayList<>()).add(file);
+        filesByModuleFolder.computeIfAbsent(folder, unused -> new ArrayList<>()).add(file);
       }
     }
   }
@@ -69,7 +76,7 @@ public final class ModuleCode {
   public static List<SourceFile> filesOf(Module module, ParsedRepository repository) {
     return repository
         .shared(ModuleCode.class, ModuleCode::new)
-        .byFolder
+        .filesByModuleFolder
         .getOrDefault(module.folder(), List.of());
   }
 
@@ -83,11 +90,13 @@ public final class ModuleCode {
 
   private static boolean mentionsGuard(String text) {
     String lowerCase = text.toLowerCase(Locale.ROOT);
-    Matcher guard = GUARDED.matcher(lowerCase).useTransparentBounds(true);
+    Matcher guard = GUARD.matcher(lowerCase).useTransparentBounds(true);
     for (String word : GUARD_WORDS) {
-      for (int at = lowerCase.indexOf(word); at >= 0; at = lowerCase.indexOf(word, at + 1)) {
-        int end = Math.min(lowerCase.length(), at + GUARD_LENGTH_MAX);
-        if (guard.region(Math.max(0, at - GUARD_LENGTH_MAX), end).find()) {
+      for (int wordStart = lowerCase.indexOf(word);
+          wordStart >= 0;
+          wordStart = lowerCase.indexOf(word, wordStart + 1)) {
+        int end = Math.min(lowerCase.length(), wordStart + GUARD_LENGTH_MAX);
+        if (guard.region(Math.max(0, wordStart - GUARD_LENGTH_MAX), end).find()) {
           return true;
         }
       }

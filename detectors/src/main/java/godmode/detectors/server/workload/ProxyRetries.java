@@ -13,27 +13,34 @@ import java.util.regex.Pattern;
  * name.
  */
 public final class ProxyRetries {
-  private static final Pattern AFTERWARDS =
+
+  /**
+   * Matches HAProxy's retry conditions that can occur after the server has processed the request.
+   */
+  private static final Pattern AFTER_PROCESSING =
       Pattern.compile(
           ".*\\b(all-retryable-errors|empty-response|response-timeout|junk-response|500|502|503|504)\\b.*");
 
-  private static final String ALL = "GET,POST";
+  private static final String ALL_METHODS = "GET,POST";
 
   private ProxyRetries() {}
 
   /** The methods that are repeated, if POST is among them. */
   public static Optional<ObservedValue<String>> in(List<RawSetting> settings) {
-    boolean onlyReads =
+    // HAProxy's disable-l7-retry is the documented way to exclude methods such as POST.
+    boolean exemptsWrites =
         settings.stream().anyMatch(setting -> setting.value().contains("disable-l7-retry"));
     return settings.stream()
         .filter(
             setting ->
                 switch (setting.key()) {
                   case "proxy_next_upstream" -> setting.value().contains("non_idempotent");
-                  case "retry-on" -> !onlyReads && AFTERWARDS.matcher(setting.value()).matches();
+                  case "retry-on" ->
+                      !exemptsWrites && AFTER_PROCESSING.matcher(setting.value()).matches();
                   default -> false;
                 })
         .findFirst()
-        .map(setting -> ObservedValue.stated(Attributes.RETRIED_METHODS, ALL, setting.at()));
+        .map(
+            setting -> ObservedValue.stated(Attributes.RETRIED_METHODS, ALL_METHODS, setting.at()));
   }
 }
