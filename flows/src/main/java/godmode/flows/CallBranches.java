@@ -17,20 +17,21 @@ public final class CallBranches {
    * Whether two calls exclude each other: they are in different branches, the first ends the
    * method, or the second runs only if the first failed or changed nothing.
    */
-  public static boolean areExclusive(JavaType.Method method, CallSite one, CallSite other) {
-    return method.body().any(code -> code.is(Kind.IF) && isApart(code, one.call(), other.call()))
-        || InfeasibleBranches.after(one.call(), method).has(other.call());
+  public static boolean areExclusive(JavaType.Method method, CallSite first, CallSite second) {
+    return method.body().any(code -> code.is(Kind.IF) && isApart(code, first.call(), second.call()))
+        || InfeasibleBranches.after(first.call(), method).has(second.call());
   }
 
-  private static boolean isApart(AstNode choice, AstNode one, AstNode other) {
-    int first = branch(choice, one);
-    int second = branch(choice, other);
-    if (first > 0 && second > 0) {
-      return first != second;
+  private static boolean isApart(AstNode choice, AstNode firstCall, AstNode secondCall) {
+    int firstBranch = branchIndex(choice, firstCall);
+    int secondBranch = branchIndex(choice, secondCall);
+    if (firstBranch > 0 && secondBranch > 0) {
+      return firstBranch != secondBranch;
     }
     // Only the branch of an "if" returns for certain: one of a switch may fall through.
-    return first == 1
-        && second < 0
+    // An "if" has at most three parts: the condition, the "then" branch (1) and the "else" branch.
+    return firstBranch == 1
+        && secondBranch < 0
         && choice.parts().size() <= 3
         && choice.part(1).has(Kind.RETURN);
   }
@@ -48,7 +49,7 @@ public final class CallBranches {
   }
 
   /** The branch that contains a call: 0 for the condition, negative for none. */
-  private static int branch(AstNode choice, AstNode call) {
+  private static int branchIndex(AstNode choice, AstNode call) {
     return choice.parts().stream().map(part -> part.has(call)).toList().indexOf(true);
   }
 
@@ -59,23 +60,26 @@ public final class CallBranches {
         .flatMap(CallBranches::parts)
         .filter(CallBranches::saysAbsent)
         .map(BranchCondition::condition)
-        .anyMatch(missing -> method.dependsOnValue(missing, lookup));
+        .anyMatch(condition -> method.dependsOnValue(condition, lookup));
   }
 
   /** The operands of a compound condition, each with the truth value that leads into the branch. */
   public static Stream<BranchCondition> parts(BranchCondition choice) {
-    AstNode asked = choice.condition();
-    return asked.is(Kind.BINARY, "&&") || asked.is(Kind.BINARY, "||")
-        ? asked.parts().stream().flatMap(part -> parts(new BranchCondition(part, choice.holds())))
+    AstNode condition = choice.condition();
+    return condition.is(Kind.BINARY, "&&") || condition.is(Kind.BINARY, "||")
+        ? condition.parts().stream()
+            .flatMap(part -> parts(new BranchCondition(part, choice.holds())))
         : Stream.of(choice);
   }
 
   /** Whether a condition implies that a value is null, empty, 0 or false. */
   private static boolean saysAbsent(BranchCondition choice) {
-    AstNode asked = choice.condition();
-    return asked.is(Kind.BINARY)
-        ? asked.parts().stream().anyMatch(side -> side.text().matches("null|0"))
-            && asked.text().matches("==|<=") == choice.holds()
-        : asked.text().matches("is(Null|Empty|Blank)") == choice.holds();
+    AstNode condition = choice.condition();
+    // "x == null" and "n <= 0" imply that if they hold, and other comparisons with null or 0 if
+    // they do not.
+    return condition.is(Kind.BINARY)
+        ? condition.parts().stream().anyMatch(side -> side.text().matches("null|0"))
+            && condition.text().matches("==|<=") == choice.holds()
+        : condition.text().matches("is(Null|Empty|Blank)") == choice.holds();
   }
 }

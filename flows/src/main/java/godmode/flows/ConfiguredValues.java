@@ -21,17 +21,20 @@ import java.util.Optional;
 
 /** Resolves strings and numbers in code against the configuration of their module. */
 public final class ConfiguredValues {
-  private static final int STEPS_MAX = 3;
+
+  /** At most this many settings are cited for one value. */
+  private static final int MAX_CITED_SETTINGS = 3;
 
   private static final Map<String, String> UNITS = LibraryNames.of("values.yaml").table("units");
 
-  private final Map<String, SpringConfiguration> settings = new HashMap<>();
+  private final Map<String, SpringConfiguration> configurationsByFolder = new HashMap<>();
 
   private final ModuleTypes modules;
 
   private ConfiguredValues(ParsedRepository repository) {
     for (SpringApplication application : repository.of(SpringApplication.class)) {
-      settings.put(application.folder(), application.view(SpringApplication.Activation.NONE));
+      configurationsByFolder.put(
+          application.folder(), application.view(SpringApplication.Activation.NONE));
     }
     this.modules = ModuleTypes.of(repository);
   }
@@ -47,10 +50,14 @@ public final class ConfiguredValues {
   /** A time, and the settings that it comes from. */
   public record Time(Duration duration, List<CodeFlowStep> from) {}
 
-  /** The configuration of the module of a type. A library of one service is configured with it. */
+  /**
+   * Returns the configuration of a type's module. A library that one service uses has that
+   * service's configuration.
+   */
   public Optional<SpringConfiguration> settings(JavaType type) {
     return Optional.ofNullable(
-        settings.getOrDefault(type.folder(), settings.get(modules.owner(type.folder()))));
+        configurationsByFolder.getOrDefault(
+            type.folder(), configurationsByFolder.get(modules.owner(type.folder()))));
   }
 
   /** The same, or an empty configuration if the module has none. */
@@ -66,16 +73,18 @@ public final class ConfiguredValues {
     if (!text.text().contains("${")) {
       return Optional.of(new Value(text.text(), List.of()));
     }
-    SpringConfiguration known = settingsOrDefaults(type);
-    String value = known.replaced(text.text()).strip();
-    List<CodeFlowStep> from =
-        known.namedIn(text.text()).stream()
-            .filter(one -> one.value().isScalar())
-            .limit(STEPS_MAX)
+    SpringConfiguration configuration = settingsOrDefaults(type);
+    String value = configuration.replaced(text.text()).strip();
+    List<CodeFlowStep> sourceSteps =
+        configuration.namedIn(text.text()).stream()
+            .filter(property -> property.value().isScalar())
+            .limit(MAX_CITED_SETTINGS)
             .map(
-                one -> new CodeFlowStep(one.key() + " is " + one.value().written(), one.keyPlace()))
+                property ->
+                    new CodeFlowStep(
+                        property.key() + " is " + property.value().written(), property.keyPlace()))
             .toList();
-    return value.contains("${") ? Optional.empty() : Optional.of(new Value(value, from));
+    return value.contains("${") ? Optional.empty() : Optional.of(new Value(value, sourceSteps));
   }
 
   /** Resolves an argument that is a duration or part of one. */
@@ -89,13 +98,18 @@ public final class ConfiguredValues {
     return SpringApplication.withoutFiles(type.folder()).view(SpringApplication.Activation.NONE);
   }
 
-  /** {@code 10, TimeUnit.SECONDS}: a number and its unit. */
+  /** Resolves a number and its unit, as in {@code 10, TimeUnit.SECONDS}. */
   public Optional<Time> time(JavaType type, AstNode number, AstNode unit) {
-    String known = UNITS.get(unit.text());
-    return known == null ? Optional.empty() : of(type, number).flatMap(value -> time(value, known));
+    String unitSuffix = UNITS.get(unit.text());
+    return unitSuffix == null
+        ? Optional.empty()
+        : of(type, number).flatMap(value -> time(value, unitSuffix));
   }
 
-  /** {@code Duration.ofSeconds(10)}, or a time that the configuration gives. */
+  /**
+   * Resolves {@code Duration.ofSeconds(10)}, where the method's name gives the unit, or a time that
+   * the configuration gives.
+   */
   public Optional<Time> time(JavaType type, AstNode code) {
     return code.is(Kind.CALL) && code.arguments().size() == 1
         ? time(type, code.last(), code)
@@ -108,6 +122,7 @@ public final class ConfiguredValues {
   }
 
   private static Optional<Time> time(Value value, String unit) {
+    // A long literal ends with L.
     return duration(value.text().replaceFirst("[lL]$", ""), unit)
         .map(duration -> new Time(duration, value.from()));
   }
@@ -116,6 +131,7 @@ public final class ConfiguredValues {
   public static Optional<Duration> duration(String written, String unit) {
     String text = written.strip().toLowerCase(Locale.ROOT);
     try {
+      // Durations in ISO 8601 start with P.
       return text.startsWith("p")
           ? Optional.of(Duration.parse(text))
           : QuantityWithUnitParser.duration(text.matches("\\d+") ? text + unit : text);

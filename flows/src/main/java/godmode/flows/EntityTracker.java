@@ -15,15 +15,24 @@ import java.util.regex.Pattern;
 
 /** Tracks where the objects in a method's variables are loaded from and saved to. */
 public final class EntityTracker {
+
+  /** Matches the names of calls that generate a new ID. */
   private static final Pattern FRESH = LibraryNames.of("updates.yaml").pattern("fresh");
-  private static final int ORIGINS_MAX = 12;
+
+  /** Bounds the search for origins. */
+  private static final int MAX_ORIGINS = 12;
 
   /** The maximum number of callers through which a row is traced. */
-  private static final int CALLS_MAX = 2;
+  private static final int MAX_CALLER_DEPTH = 2;
 
   private EntityTracker() {}
 
-  /** An object under its name in a called method; {@code this} for the receiver. */
+  /**
+   * An object that is passed to another method.
+   *
+   * @param to the called method
+   * @param as the object's name there; {@code this} for the receiver
+   */
   public record PassedObject(TracedMethod to, String as) {}
 
   /**
@@ -31,43 +40,51 @@ public final class EntityTracker {
    * item : items)}.
    */
   public static List<AstNode> origins(TracedMethod method, String variable) {
-    List<AstNode> found = new ArrayList<>(given(method, variable));
-    for (int i = 0; i < found.size() && found.size() < ORIGINS_MAX; i++) {
-      String holder = found.get(i).variable(Kind.CALL, Kind.UNARY).orElse("");
-      given(method, holder).stream().filter(value -> !found.contains(value)).forEach(found::add);
+    List<AstNode> origins = new ArrayList<>(assignedValues(method, variable));
+    for (int i = 0; i < origins.size() && origins.size() < MAX_ORIGINS; i++) {
+      String holder = origins.get(i).variable(Kind.CALL, Kind.UNARY).orElse("");
+      assignedValues(method, holder).stream()
+          .filter(value -> !origins.contains(value))
+          .forEach(origins::add);
     }
-    return found;
+    return origins;
   }
 
   /** A lambda's parameter gets the value that the lambda is applied to. */
-  private static List<AstNode> given(TracedMethod method, String variable) {
-    List<AstNode> found = new ArrayList<>(method.values().of(variable));
-    if (found.isEmpty() && !variable.isEmpty()) {
+  private static List<AstNode> assignedValues(TracedMethod method, String variable) {
+    List<AstNode> values = new ArrayList<>(method.values().of(variable));
+    if (values.isEmpty() && !variable.isEmpty()) {
       method.body().all(Kind.CALL).stream()
-          .filter(call -> call.arguments().stream().anyMatch(one -> one.is(Kind.LAMBDA, variable)))
-          .forEach(call -> found.add(call.receiver()));
+          .filter(
+              call ->
+                  call.arguments().stream()
+                      .anyMatch(argument -> argument.is(Kind.LAMBDA, variable)))
+          .forEach(call -> values.add(call.receiver()));
     }
-    return found;
+    return values;
   }
 
   /** Whether a variable can hold a database result, here or in every caller. */
   public static boolean isRead(TracedMethod method, String variable) {
-    return isRead(method, variable, CALLS_MAX);
+    return isRead(method, variable, MAX_CALLER_DEPTH);
   }
 
-  private static boolean isRead(TracedMethod method, String variable, int calls) {
+  private static boolean isRead(TracedMethod method, String variable, int remainingDepth) {
     List<AstNode> origins = origins(method, variable);
-    Predicate<CallSite> gives =
+    Predicate<CallSite> isOrigin =
         callSite -> origins.stream().anyMatch(value -> value.has(callSite.call()));
-    if (method.anyCallSite(gives.and(callSite -> method.leadsTo(callSite, EntityTracker::reads)))) {
+    if (method.anyCallSite(
+        isOrigin.and(callSite -> method.leadsTo(callSite, EntityTracker::reads)))) {
       return true;
     }
     int position = method.parameter(variable);
-    List<TracedMethod> callers = position < 0 || calls == 0 ? List.of() : method.callers();
+    List<TracedMethod> callers = position < 0 || remainingDepth == 0 ? List.of() : method.callers();
     for (TracedMethod caller : callers) {
       for (CallSite callSite : caller.callsOf(method)) {
         if (!isRead(
-            caller, callSite.call().argument(position).map(AstNode::name).orElse(""), calls - 1)) {
+            caller,
+            callSite.call().argument(position).map(AstNode::name).orElse(""),
+            remainingDepth - 1)) {
           return false;
         }
       }
@@ -90,11 +107,11 @@ public final class EntityTracker {
    * The single value of a variable, ignoring self-derived values; otherwise the expression itself.
    */
   public static AstNode value(TracedMethod method, AstNode expression) {
-    List<AstNode> given =
+    List<AstNode> assigned =
         method.values().of(expression.name()).stream()
             .filter(value -> !value.mentions(expression.name()))
             .toList();
-    return given.size() == 1 ? given.get(0) : expression;
+    return assigned.size() == 1 ? assigned.get(0) : expression;
   }
 
   /** Whether an expression makes an object, by a constructor or a builder. */
@@ -108,7 +125,8 @@ public final class EntityTracker {
     return value.any(
         code ->
             code.calls(FRESH)
-                && code.arguments().stream().allMatch(given -> given.is(Kind.LITERAL, Kind.TEXT)));
+                && code.arguments().stream()
+                    .allMatch(argument -> argument.is(Kind.LITERAL, Kind.TEXT)));
   }
 
   /** Whether an effect reads a database. */
@@ -118,20 +136,25 @@ public final class EntityTracker {
 
   /** The names through which an object can be passed: its own and those of its containers. */
   public static Set<String> holders(TracedMethod method, String variable) {
-    Set<String> found = new HashSet<>(Set.of(variable));
+    Set<String> names = new HashSet<>(Set.of(variable));
     origins(method, variable)
-        .forEach(value -> value.variable(Kind.CALL, Kind.UNARY).ifPresent(found::add));
+        .forEach(value -> value.variable(Kind.CALL, Kind.UNARY).ifPresent(names::add));
     for (AstNode add : method.all(code -> code.calls("add", 1))) {
       if (add.last().is(Kind.NAME, variable)) {
-        found.add(add.receiver().text());
+        names.add(add.receiver().text());
       }
     }
-    return found;
+    return names;
   }
 
   /** Whether the transaction's commit writes the changes to a loaded entity. */
   public static boolean isManaged(TracedMethod method, TypeReference entity) {
-    return method.program().resolve(entity).filter(own -> own.has("Entity")).isPresent()
+    return method
+            .program()
+            .resolve(entity)
+            .filter(entityType -> entityType.has("Entity"))
+            .isPresent()
+        // A private method bypasses the transaction proxy.
         && !method.method().isPrivate()
         && method.inTransaction();
   }
@@ -141,14 +164,15 @@ public final class EntityTracker {
       TracedMethod method, CallSite callSite, String variable) {
     AstNode call = callSite.call();
     int position = call.arguments().stream().map(AstNode::name).toList().indexOf(variable);
-    List<PassedObject> found = new ArrayList<>();
+    List<PassedObject> passedObjects = new ArrayList<>();
     for (TracedMethod target : method.targets(callSite).toList()) {
       if (call.is(Kind.CALL) && call.receiver().is(Kind.NAME, variable)) {
-        found.add(new PassedObject(target, "this"));
+        passedObjects.add(new PassedObject(target, "this"));
       } else if (position >= 0 && position < target.method().parameters().size()) {
-        found.add(new PassedObject(target, target.method().parameters().get(position).name()));
+        passedObjects.add(
+            new PassedObject(target, target.method().parameters().get(position).name()));
       }
     }
-    return found;
+    return passedObjects;
   }
 }

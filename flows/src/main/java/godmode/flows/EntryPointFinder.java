@@ -17,7 +17,7 @@ public final class EntryPointFinder {
   private static final LibraryNames NAMES = LibraryNames.of("containers.yaml");
 
   /** A method with more transitive callers than this is taken to be in general use. */
-  private static final int CALLERS_MAX = 50;
+  private static final int MAX_CALLERS = 50;
 
   private EntryPointFinder() {}
 
@@ -47,25 +47,25 @@ public final class EntryPointFinder {
 
   private static boolean allChainsEndIn(TracedMethod method, Predicate<TracedMethod> isRoot) {
     UncalledMethods uncalled = UncalledMethods.of(method.repository());
-    Set<JavaType.Method> seen = new HashSet<>(Set.of(method.method()));
-    Deque<TracedMethod> open = new ArrayDeque<>(List.of(method));
-    while (!open.isEmpty()) {
-      TracedMethod next = open.remove();
-      if (seen.size() > CALLERS_MAX || keepsServing(next)) {
+    Set<JavaType.Method> visited = new HashSet<>(Set.of(method.method()));
+    Deque<TracedMethod> pending = new ArrayDeque<>(List.of(method));
+    while (!pending.isEmpty()) {
+      TracedMethod current = pending.remove();
+      if (visited.size() > MAX_CALLERS || keepsServing(current)) {
         return false;
       }
-      if (isRoot.test(next) || uncalled.isUncalled(next.type(), next.method())) {
+      if (isRoot.test(current) || uncalled.isUncalled(current.type(), current.method())) {
         continue;
       }
-      if (!uncalled.areAllCallersKnown(next.type(), next.method())) {
+      if (!uncalled.areAllCallersKnown(current.type(), current.method())) {
         return false;
       }
-      for (TracedMethod caller : next.callers()) {
-        if (caller.callsOf(next).stream().anyMatch(CallSite::mayRunElsewhere)) {
+      for (TracedMethod caller : current.callers()) {
+        if (caller.callsOf(current).stream().anyMatch(CallSite::mayRunElsewhere)) {
           return false; // a registered handler or a worker thread
         }
-        if (seen.add(caller.method())) {
-          open.add(caller);
+        if (visited.add(caller.method())) {
+          pending.add(caller);
         }
       }
     }

@@ -15,15 +15,18 @@ import java.util.stream.Stream;
 public final class FrameworkAnnotations {
   private static final Set<String> BEANS = LibraryNames.of("containers.yaml").all("beans");
   private static final Set<String> RUNNERS = Set.of("CommandLineRunner", "ApplicationRunner");
-  private static final Set<String> STARTED =
+  private static final Set<String> STARTUP_EVENTS =
       Set.of("ApplicationReadyEvent", "ApplicationStartedEvent", "ContextRefreshedEvent");
-  private static final Set<String> OUTSIDE = Set.of("NOT_SUPPORTED", "NEVER", "SUPPORTS");
+
+  /** The propagations with which {@code @Transactional} opens no transaction. */
+  private static final Set<String> NON_OPENING_PROPAGATIONS =
+      Set.of("NOT_SUPPORTED", "NEVER", "SUPPORTS");
 
   private FrameworkAnnotations() {}
 
   /** Whether a dependency injection container instantiates a type. */
   public static boolean isBean(Program program, JavaType type) {
-    return program.withSupertypes(type).stream().anyMatch(above -> above.has(BEANS))
+    return program.withSupertypes(type).stream().anyMatch(supertype -> supertype.has(BEANS))
         || program.isCreatedByBeanMethod(type);
   }
 
@@ -42,7 +45,7 @@ public final class FrameworkAnnotations {
         || method.has("PostConstruct")
         || RUNNERS.contains(method.result())
         || (method.name().equals("run") && type.supertypes().stream().anyMatch(RUNNERS::contains))
-        || events.anyMatch(STARTED::contains);
+        || events.anyMatch(STARTUP_EVENTS::contains);
   }
 
   /** The annotation by which a method runs in a transaction that may write. */
@@ -70,15 +73,15 @@ public final class FrameworkAnnotations {
    */
   private static boolean isOutside(JavaType type, AnnotationUse use) {
     return use.first("value").stream().anyMatch(value -> !value.isKnown())
-        && OUTSIDE.stream().anyMatch(type.imports()::containsKey);
+        && NON_OPENING_PROPAGATIONS.stream().anyMatch(type.imports()::containsKey);
   }
 
   private static boolean isOutside(StringValue value) {
-    return OUTSIDE.stream().anyMatch(value.text()::endsWith);
+    return NON_OPENING_PROPAGATIONS.stream().anyMatch(value.text()::endsWith);
   }
 
   /** Whether an attribute of an annotation has a value. */
   public static boolean hasValue(AnnotationUse use, String attribute, String value) {
-    return use.first(attribute).stream().anyMatch(found -> found.text().equals(value));
+    return use.first(attribute).stream().anyMatch(actual -> actual.text().equals(value));
   }
 }

@@ -14,8 +14,8 @@ public final class IdempotentWriteBackCheck {
   private IdempotentWriteBackCheck() {}
 
   /**
-   * A write differs between runs only if it stores a sum, or an object created because none was
-   * found.
+   * Whether repeating the write stores the same again. It differs between runs only if it stores a
+   * sum, or an object created because none was found.
    */
   public static boolean isWriteBack(TracedMethod from, TracedSideEffect write) {
     List<TracedMethod> path = from.path(write);
@@ -24,34 +24,42 @@ public final class IdempotentWriteBackCheck {
       return false;
     }
     // An update may be given another object that stands for the row: new OrderRow(order).
-    boolean adds = write.callSite().call().text().matches("(insert|add|create|persist).*");
-    List<AstNode> given = write.callSite().call().arguments();
+    boolean isInsert = write.callSite().call().text().matches("(insert|add|create|persist).*");
+    List<AstNode> rowArguments = write.callSite().call().arguments();
+    // The written row is traced back through the callers, up to the one that loaded it.
     for (int i = path.size() - 1; i >= 0; i--) {
       TracedMethod method = path.get(i);
-      if (given.stream()
+      if (rowArguments.stream()
           .anyMatch(
               row ->
                   method.parameter(row.name()) < 0 && EntityTracker.isFound(method, row.name()))) {
         return true;
       }
-      List<AstNode> passed = i == 0 ? List.of() : write.callSites().get(i - 1).call().arguments();
+      List<AstNode> callerArguments =
+          i == 0 ? List.of() : write.callSites().get(i - 1).call().arguments();
       // The later argument of a callback, as in send(order, this::mark), is unknown; a new row is
       // unlikely.
-      if (!adds && given.size() == 1 && passed.size() == 2 && passed.get(1).is(Kind.LITERAL, "")) {
-        return EntityTracker.origins(method, given.get(0).name()).stream()
+      if (!isInsert
+          && rowArguments.size() == 1
+          && callerArguments.size() == 2
+          && callerArguments.get(1).is(Kind.LITERAL, "")) {
+        return EntityTracker.origins(method, rowArguments.get(0).name()).stream()
             .noneMatch(EntityTracker::isConstructed);
       }
-      List<AstNode> rows = given;
-      given = new ArrayList<>();
-      for (int at = 0; at < Math.min(passed.size(), method.method().parameters().size()); at++) {
-        String name = method.method().parameters().get(at).name();
-        Predicate<AstNode> held = row -> EntityTracker.holders(method, row.name()).contains(name);
-        if (rows.stream()
+      List<AstNode> calleeRows = rowArguments;
+      rowArguments = new ArrayList<>();
+      for (int position = 0;
+          position < Math.min(callerArguments.size(), method.method().parameters().size());
+          position++) {
+        String name = method.method().parameters().get(position).name();
+        Predicate<AstNode> isHeldByParameter =
+            row -> EntityTracker.holders(method, row.name()).contains(name);
+        if (calleeRows.stream()
             .anyMatch(
-                adds
-                    ? held
+                isInsert
+                    ? isHeldByParameter
                     : row -> method.dependsOnValue(row, part -> part.is(Kind.NAME, name)))) {
-          given.add(passed.get(at));
+          rowArguments.add(callerArguments.get(position));
         }
       }
     }

@@ -15,7 +15,12 @@ import java.util.stream.Stream;
 
 /** Recognizes message listeners by annotation or interface. */
 public final class MessageListeners {
-  private static final LibraryNames KNOWN = LibraryNames.of("listeners.yaml");
+  private static final LibraryNames NAMES = LibraryNames.of("listeners.yaml");
+
+  /**
+   * Matches a return type such as {@code Consumer<Order>}. Functions of Kafka Streams are no
+   * listeners.
+   */
   private static final Pattern FUNCTION =
       Pattern.compile("(Consumer|Function)<(?!KStream|KTable).*");
 
@@ -27,7 +32,7 @@ public final class MessageListeners {
 
   /** Whether an annotation is that of a listening method. */
   public static boolean isListener(AnnotationUse use) {
-    return KNOWN.has("methods", use.name());
+    return NAMES.has("methods", use.name());
   }
 
   /**
@@ -35,33 +40,42 @@ public final class MessageListeners {
    * interface counts as an annotation without values.
    */
   public static Optional<AnnotationUse> of(JavaType type, Method method) {
-    boolean called = method.name().equals("onMessage");
-    if (method.has(KNOWN.all("methods"))) {
-      return method.annotation(KNOWN.all("methods"));
+    boolean isOnMessage = method.name().equals("onMessage");
+    if (method.has(NAMES.all("methods"))) {
+      return method.annotation(NAMES.all("methods"));
     }
-    if (method.has(KNOWN.all("handlers")) || (called && type.has("RocketMQMessageListener"))) {
-      return type.annotation(KNOWN.all("types"));
+    if (method.has(NAMES.all("handlers")) || (isOnMessage && type.has("RocketMQMessageListener"))) {
+      return type.annotation(NAMES.all("types"));
     }
-    return (called ? type.supertypes().stream() : Stream.<String>empty())
-        .map(written -> new TypeReference(written, type).simple())
-        .filter(name -> KNOWN.has("interfaces", type.imports().getOrDefault(name, "")))
+    return (isOnMessage ? type.supertypes().stream() : Stream.<String>empty())
+        .map(supertype -> new TypeReference(supertype, type).simple())
+        .filter(name -> NAMES.has("interfaces", type.imports().getOrDefault(name, "")))
         .map(name -> new AnnotationUse(name, Map.of(), method.at()))
         .findFirst();
   }
 
-  /** The same, or the {@code @Bean} of a function that Spring Cloud Stream binds. */
+  /**
+   * Returns the listener annotation of a method, or the {@code @Bean} of a function that Spring
+   * Cloud Stream binds.
+   */
   public static Optional<AnnotationUse> of(TracedMethod method) {
-    Method own = method.method();
-    boolean bound = own.has("Bean") && FUNCTION.matcher(own.result()).matches() && isBound(method);
-    return bound ? own.annotation("Bean") : of(method.type(), own);
+    Method declaration = method.method();
+    boolean isBoundFunction =
+        declaration.has("Bean")
+            && FUNCTION.matcher(declaration.result()).matches()
+            && isBound(method);
+    return isBoundFunction ? declaration.annotation("Bean") : of(method.type(), declaration);
   }
 
-  /** The only function of a module needs no setting to be bound. */
+  /**
+   * Whether Spring Cloud Stream binds a function: a setting names its input {@code name-in-0}, the
+   * definition lists it, or it is the only function of its module.
+   */
   private static boolean isBound(TracedMethod function) {
     String name = function.method().name();
     String folder = function.type().folder();
-    String defined = function.setting("spring.cloud.function.definition").orElse("");
-    Stream<Method> all =
+    String definition = function.setting("spring.cloud.function.definition").orElse("");
+    Stream<Method> functionBeans =
         function.program().inModule(folder).stream()
             .flatMap(type -> type.methods().stream())
             .filter(
@@ -69,8 +83,8 @@ public final class MessageListeners {
                     other.has("Bean") && other.result().matches("(Consumer|Function|Supplier)<.*"));
     return function.settings("spring.cloud.stream").stream()
             .anyMatch(property -> property.key().contains(name + "-in-0"))
-        || List.of(defined.split("[;|]", -1)).contains(name)
-        || (function.dependsOn(BINDER) && all.allMatch(function.method()::equals));
+        || List.of(definition.split("[;|]", -1)).contains(name)
+        || (function.dependsOn(BINDER) && functionBeans.allMatch(function.method()::equals));
   }
 
   /** Describes the trigger with its topics or queues, if known: {@code a message of orders}. */
@@ -78,6 +92,7 @@ public final class MessageListeners {
     List<String> names =
         channels(method, listener)
             .map(ConfiguredValues.Value::text)
+            // Only plain channel names are shown, not expressions.
             .filter(text -> text.matches("[\\w.:/-]{1,100}"))
             .toList();
     return names.isEmpty() ? "a message" : "a message of " + String.join(" and ", names);

@@ -19,26 +19,39 @@ import java.util.stream.Stream;
  * Keys are lowercase and have no dashes.
  */
 public final class ModuleSettings {
-  private static final Pattern REMOTE =
+
+  /**
+   * Matches the client libraries of configuration services, whose settings are not in the
+   * repository.
+   */
+  private static final Pattern REMOTE_CONFIG_CLIENT =
       Pattern.compile(
           ".*(nacos-config|consul-config|zookeeper-config|kubernetes-.*config|vault|apollo-client"
               + "|appconfig|parameter-store|secrets-manager).*|.*:nacos-spring.*");
-  private static final Pattern SERVER =
+
+  /** Matches the client of Spring Cloud Config, whose server may be in the repository. */
+  private static final Pattern CONFIG_SERVER_CLIENT =
       Pattern.compile(".*spring-cloud-(starter-config|config-client)");
-  private static final Pattern FETCHING =
+
+  /**
+   * Matches a key that makes a module fetch settings, such as {@code
+   * spring.cloud.nacos.config.group}.
+   */
+  private static final Pattern REMOTE_CONFIG_KEY =
       Pattern.compile("(spring\\.cloud\\.(nacos|consul)\\.config|apollo\\.bootstrap).*");
-  private static final long SIZE_MAX = 1_000_000;
+
+  private static final long MAX_FILE_BYTES = 1_000_000;
 
   private final ParsedRepository repository;
-  private final Map<String, SpringApplication> applications = new HashMap<>();
-  private final Map<String, List<Property>> settings = new ConcurrentHashMap<>();
-  private final Map<Pattern, Boolean> written = new ConcurrentHashMap<>();
+  private final Map<String, SpringApplication> applicationsByFolder = new HashMap<>();
+  private final Map<String, List<Property>> settingsByFolder = new ConcurrentHashMap<>();
+  private final Map<Pattern, Boolean> isWrittenByPattern = new ConcurrentHashMap<>();
 
   private ModuleSettings(ParsedRepository repository) {
     this.repository = repository;
     repository
         .of(SpringApplication.class)
-        .forEach(found -> applications.put(found.folder(), found));
+        .forEach(application -> applicationsByFolder.put(application.folder(), application));
   }
 
   public static ModuleSettings of(ParsedRepository repository) {
@@ -47,13 +60,13 @@ public final class ModuleSettings {
 
   /** Whether the module in a folder has a configuration. */
   public boolean knows(String folder) {
-    return applications.containsKey(folder);
+    return applicationsByFolder.containsKey(folder);
   }
 
   /** The settings whose key matches. */
-  public Stream<Property> all(String folder, Predicate<String> key) {
-    return settings.computeIfAbsent(folder, this::read).stream()
-        .filter(property -> key.test(plain(property.key())));
+  public Stream<Property> all(String folder, Predicate<String> isWantedKey) {
+    return settingsByFolder.computeIfAbsent(folder, this::read).stream()
+        .filter(property -> isWantedKey.test(normalized(property.key())));
   }
 
   public boolean has(String folder, Predicate<String> key) {
@@ -62,13 +75,13 @@ public final class ModuleSettings {
 
   /** The values that a key has. */
   public List<String> values(String folder, String key) {
-    return all(folder, plain(key)::equals)
+    return all(folder, normalized(key)::equals)
         .map(property -> property.value().text().orElse(""))
         .distinct()
         .toList();
   }
 
-  /** The value of the first key that has one; empty if its profiles disagree. */
+  /** Returns the value of the first key that has one; an empty text if its profiles disagree. */
   public Optional<String> value(String folder, String... keys) {
     return Stream.of(keys)
         .map(key -> values(folder, key))
@@ -77,12 +90,16 @@ public final class ModuleSettings {
         .map(values -> values.size() == 1 ? values.get(0) : "");
   }
 
-  private static String plain(String key) {
+  /**
+   * Normalizes a key as Spring's relaxed binding does: {@code a.max-Size[0]} becomes {@code
+   * a.maxsize.0}.
+   */
+  private static String normalized(String key) {
     return key.toLowerCase(Locale.ROOT).replaceAll("[-_\\]]", "").replaceAll("\\.?\\[", ".");
   }
 
   private List<Property> read(String folder) {
-    SpringApplication application = applications.get(folder);
+    SpringApplication application = applicationsByFolder.get(folder);
     return application == null
         ? List.of()
         : Stream.concat(
@@ -94,14 +111,23 @@ public final class ModuleSettings {
 
   /** Whether a module fetches unknown settings at startup. */
   public boolean isRemote(String folder) {
-    String own = folder.isEmpty() ? "src/" : folder + "/src/";
-    boolean served = all(folder, key -> true).anyMatch(s -> !s.keyPlace().file().startsWith(own));
-    return has(folder, FETCHING.asMatchPredicate())
+    String sourceFolder = folder.isEmpty() ? "src/" : folder + "/src/";
+    // Settings from outside the module's sources come from a config server in the repository.
+    boolean isServedFromRepository =
+        all(folder, key -> true)
+            .anyMatch(property -> !property.keyPlace().file().startsWith(sourceFolder));
+    return has(folder, REMOTE_CONFIG_KEY.asMatchPredicate())
         || all(folder, key -> key.startsWith("spring.config.import"))
-            .anyMatch(from -> !served || !from.value().written().contains("configserver:"))
+            .anyMatch(
+                configImport ->
+                    !isServedFromRepository
+                        || !configImport.value().written().contains("configserver:"))
         || Modules.of(repository)
             .in(folder)
-            .filter(module -> module.dependsOn(REMOTE) || (module.dependsOn(SERVER) && !served))
+            .filter(
+                module ->
+                    module.dependsOn(REMOTE_CONFIG_CLIENT)
+                        || (module.dependsOn(CONFIG_SERVER_CLIENT) && !isServedFromRepository))
             .isPresent();
   }
 
@@ -112,11 +138,11 @@ public final class ModuleSettings {
 
   /** The same for files with these suffixes. The result is cached per pattern. */
   public boolean isWritten(Pattern words, String... endings) {
-    return written.computeIfAbsent(
+    return isWrittenByPattern.computeIfAbsent(
         words,
         unused ->
             repository.files().ending(endings).stream()
-                .filter(file -> file.size() <= SIZE_MAX)
+                .filter(file -> file.size() <= MAX_FILE_BYTES)
                 .anyMatch(file -> words.matcher(file.text().orElse("")).find()));
   }
 }

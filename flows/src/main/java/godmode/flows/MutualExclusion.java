@@ -18,13 +18,19 @@ import java.util.stream.Stream;
 
 /** Recognizes mechanisms that let only one instance of a service act at a time. */
 public final class MutualExclusion {
-  private static final Set<String> TAKING = LibraryNames.of("locks.yaml").all("guarding");
-  private static final NamePattern ANNOTATION = NamePattern.of("(?i).*(lock|leader|singleton).*");
-  private static final NamePattern CAREFUL =
+  private static final Set<String> LOCKING_METHODS = LibraryNames.of("locks.yaml").all("guarding");
+  private static final NamePattern GUARD_ANNOTATION =
+      NamePattern.of("(?i).*(lock|leader|singleton).*");
+
+  /** Matches the name of a query method that locks rows, such as {@code findByIdForUpdate}. */
+  private static final NamePattern ROW_LOCKING_METHOD =
       NamePattern.of("(?i).*(forupdate|skiplocked|withlock|pessimistic).*");
+
+  /** Finds {@code FOR UPDATE} or {@code SKIP LOCKED} in SQL. */
   private static final Pattern LOCKING_ROWS =
       Pattern.compile("(?i)\\b(for\\s+(no\\s+key\\s+)?update|skip\\s+locked)\\b");
-  private static final int CALLS_MAX = 3;
+
+  private static final int MAX_CALL_DEPTH = 3;
 
   private MutualExclusion() {}
 
@@ -39,23 +45,24 @@ public final class MutualExclusion {
   /** The guard on the path to an effect. Rows locked after the effect do not protect it. */
   public static Optional<Guard> of(TracedMethod from, TracedSideEffect effect) {
     return from.callChain(effect).stream()
-        .flatMap(next -> of(next.in(), site -> next.in().isBefore(site, next.callSite())).stream())
+        .flatMap(step -> of(step.in(), site -> step.in().isBefore(site, step.callSite())).stream())
         .findFirst();
   }
 
   private static Optional<Guard> of(TracedMethod method, Predicate<CallSite> mayLockRows) {
     for (AnnotationUse use : method.method().annotations()) {
-      boolean heeded =
+      // ShedLock's annotation does nothing unless the application enables it.
+      boolean isEffective =
           !use.name().equals("SchedulerLock")
               || method.program().disabledCode().locksSchedules(method.type());
-      if (heeded && ANNOTATION.matches(use.name())) {
+      if (isEffective && GUARD_ANNOTATION.matches(use.name())) {
         return Optional.of(new Guard("@" + use.name(), use.at()));
       }
     }
     for (CallSite site : method.callSites()) {
-      if (takes(method, site)
+      if (acquiresLock(method, site)
           || runsUnderLock(method, site)
-          || (mayLockRows.test(site) && locksRows(method, site, CALLS_MAX))) {
+          || (mayLockRows.test(site) && locksRows(method, site, MAX_CALL_DEPTH))) {
         return Optional.of(new Guard(site.call().text(), site.call().at()));
       }
     }
@@ -63,39 +70,43 @@ public final class MutualExclusion {
   }
 
   /** Whether a call acquires any kind of lock, or claims work in a database. */
-  private static boolean takes(TracedMethod method, CallSite site) {
+  private static boolean acquiresLock(TracedMethod method, CallSite site) {
     String name = site.call().text();
-    boolean claims = name.matches("(claim|lock)([A-Z]\\w*)?") && site.isResultUsed();
-    return TAKING.contains(name)
+    boolean looksLikeClaim = name.matches("(claim|lock)([A-Z]\\w*)?") && site.isResultUsed();
+    return LOCKING_METHODS.contains(name)
         || locksRows(method, site, 0)
-        || (claims && method.leadsTo(site, effect -> effect.is(SideEffect.Kind.DATABASE)));
+        || (looksLikeClaim && method.leadsTo(site, effect -> effect.is(SideEffect.Kind.DATABASE)));
   }
 
   /** Whether work is handed to a method that takes a lock: {@code alone("mail", this::send)}. */
   private static boolean runsUnderLock(TracedMethod method, CallSite site) {
-    return site.call().arguments().stream().anyMatch(given -> given.is(Kind.LAMBDA, Kind.REFERENCE))
-        && method.targets(site).anyMatch(on -> on.anyCallSite(one -> takes(on, one)));
+    return site.call().arguments().stream()
+            .anyMatch(argument -> argument.is(Kind.LAMBDA, Kind.REFERENCE))
+        && method
+            .targets(site)
+            .anyMatch(target -> target.anyCallSite(innerSite -> acquiresLock(target, innerSite)));
   }
 
   /**
    * Whether a call locks rows: by its name, by {@code @Lock}, by its statement, or further down.
    */
-  private static boolean locksRows(TracedMethod method, CallSite site, int calls) {
+  private static boolean locksRows(TracedMethod method, CallSite site, int remainingDepth) {
     AstNode call = site.call();
     Stream<AnnotationUse> uses =
         method.receiver(site).stream()
             .flatMap(store -> store.methods(call.text(), call.arguments().size()).stream())
             .flatMap(declared -> declared.annotations().stream());
-    Stream<TracedMethod> deeper = method.targets(site).filter(any -> calls > 0);
-    return CAREFUL.matches(call.text())
+    Stream<TracedMethod> callees = method.targets(site).filter(unused -> remainingDepth > 0);
+    return ROW_LOCKING_METHOD.matches(call.text())
         || uses.anyMatch(MutualExclusion::locksRows)
-        || call.arguments().stream().anyMatch(given -> isLocking(method, given))
-        || deeper.anyMatch(on -> on.anyCallSite(next -> locksRows(on, next, calls - 1)));
+        || call.arguments().stream().anyMatch(argument -> isLocking(method, argument))
+        || callees.anyMatch(
+            callee -> callee.anyCallSite(next -> locksRows(callee, next, remainingDepth - 1)));
   }
 
   /** A statement that locks rows, also in a variable or a constant. */
-  private static boolean isLocking(TracedMethod method, AstNode given) {
-    AstNode value = method.type().field(given.name()).map(Variable::value).orElse(given);
+  private static boolean isLocking(TracedMethod method, AstNode argument) {
+    AstNode value = method.type().field(argument.name()).map(Variable::value).orElse(argument);
     return method.dependsOnValue(value, text -> text.is(Kind.TEXT) && locksRows(text.text()));
   }
 

@@ -12,32 +12,34 @@ import java.util.Optional;
  * A read or write of a property through an accessor, a builder or a field.
  *
  * @param object the root of the call chain; {@code this} for a field of the method's type
+ * @param at the node that makes the access
  * @param value the assigned value, or the whole node for a read or an update such as {@code n -= 2}
  */
 public record PropertyAccess(AstNode object, String property, AstNode at, AstNode value) {
   /** The properties that a node of a method reads. */
   public static List<PropertyAccess> reads(TracedMethod method, AstNode within) {
-    List<PropertyAccess> found = new ArrayList<>();
+    List<PropertyAccess> reads = new ArrayList<>();
     for (AstNode code : within.all(node -> true)) {
       if (code.is(Kind.CALL) && code.arguments().isEmpty()) {
-        found.add(
+        reads.add(
             new PropertyAccess(
                 object(code.receiver()), JavaNames.property(code.text()), code, code));
       } else {
-        field(method, code, code, code).ifPresent(found::add);
+        field(method, code, code, code).ifPresent(reads::add);
       }
     }
-    return found;
+    return reads;
   }
 
   static List<PropertyAccess> sets(TracedMethod method) {
-    List<PropertyAccess> found = new ArrayList<>();
+    List<PropertyAccess> writes = new ArrayList<>();
     for (AstNode code : method.all(node -> true)) {
       if (code.is(Kind.CALL) && code.arguments().size() == 1) {
+        // A builder's method is named like the property, and a setter has a prefix.
         String property = isBuilder(code.receiver()) ? code.text() : "";
         property = code.text().matches("set.+") ? JavaNames.property(code.text()) : property;
         if (!property.isEmpty()) {
-          found.add(
+          writes.add(
               new PropertyAccess(
                   object(code.receiver().root(Kind.CALL)), property, code, code.last()));
         }
@@ -48,10 +50,10 @@ public record PropertyAccess(AstNode object, String property, AstNode at, AstNod
                 code.part(0),
                 code,
                 ArithmeticExpressions.isArithmetic(code) ? code : code.last())
-            .ifPresent(found::add);
+            .ifPresent(writes::add);
       }
     }
-    return found;
+    return writes;
   }
 
   private static Optional<PropertyAccess> field(
@@ -60,20 +62,21 @@ public record PropertyAccess(AstNode object, String property, AstNode at, AstNod
       return Optional.of(new PropertyAccess(field.part(0), field.text(), at, value));
     }
     return field.is(Kind.NAME) && !method.isVariable(field.text())
-        ? Optional.of(new PropertyAccess(self(field), field.text(), at, value))
+        ? Optional.of(new PropertyAccess(thisNode(field), field.text(), at, value))
         : Optional.empty();
   }
 
   private static AstNode object(AstNode receiver) {
-    return receiver.is(Kind.NONE) ? self(receiver) : receiver;
+    return receiver.is(Kind.NONE) ? thisNode(receiver) : receiver;
   }
 
-  private static AstNode self(AstNode at) {
-    return new AstNode(Kind.NAME, "this", "", List.of(), at.at());
+  private static AstNode thisNode(AstNode node) {
+    return new AstNode(Kind.NAME, "this", "", List.of(), node.at());
   }
 
   /** Whether a call chain obtains a builder. */
   public static boolean isBuilder(AstNode chain) {
+    // The methods are builder(), toBuilder() and newBuilder().
     return chain.chainedCalls().stream()
         .anyMatch(link -> link.text().matches("(b|toB|newB)uilder"));
   }

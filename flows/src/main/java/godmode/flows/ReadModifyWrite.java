@@ -29,40 +29,46 @@ public record ReadModifyWrite(
   private static final String VERSION = "version";
 
   /** How many methods an object is followed through. */
-  private static final int CALLS_MAX = 4;
+  private static final int MAX_CALL_DEPTH = 4;
 
-  /** All of a method, in the order of the code. */
+  /** Returns all such updates in a method, in the order of the code. */
   public static List<ReadModifyWrite> in(TracedMethod method) {
-    List<ReadModifyWrite> found = new ArrayList<>();
+    List<ReadModifyWrite> updates = new ArrayList<>();
+    // First case: the method computes the new value itself, as in setStock(getStock() - n).
     for (PropertyAccess access : method.propertyWrites()) {
       operands(method, access).stream()
-          .filter(old -> !old.variable().equals("this") && isOfSameRow(method, old, access))
           .filter(
-              old ->
-                  access.property().equals(VERSION) || EntityTracker.isRead(method, old.variable()))
+              oldRead -> !oldRead.variable().equals("this") && isOfSameRow(method, oldRead, access))
+          .filter(
+              oldRead ->
+                  access.property().equals(VERSION)
+                      || EntityTracker.isRead(method, oldRead.variable()))
           .findFirst()
-          .flatMap(old -> method.typeOf(old.object()))
+          .flatMap(oldRead -> method.typeOf(oldRead.object()))
           .filter(entity -> !isText(method.program(), entity, access.property()))
           .flatMap(entity -> of(method, entity, access.property(), access.at(), access.variable()))
-          .ifPresent(found::add);
+          .ifPresent(updates::add);
     }
+    // Second case: the object computes it, as in stock.decrease(n).
     for (CallSite site : method.callSites()) {
       for (AstNode object : site.targets().isEmpty() ? List.<AstNode>of() : site.call().parts()) {
         String row = object.is(Kind.NAME) ? object.text() : "this";
-        changed(method, site, row, row.equals("this") ? 0 : CALLS_MAX)
+        changedProperties(method, site, row, row.equals("this") ? 0 : MAX_CALL_DEPTH)
             .findFirst()
             .filter(
-                name ->
+                unused ->
                     !EntityTracker.origins(method, row).isEmpty()
                         && EntityTracker.isRead(method, row))
             .flatMap(
-                name ->
-                    method.typeOf(object).flatMap(own -> of(method, own, name, site.call(), row)))
-            .ifPresent(found::add);
+                property ->
+                    method
+                        .typeOf(object)
+                        .flatMap(entity -> of(method, entity, property, site.call(), row)))
+            .ifPresent(updates::add);
       }
     }
-    found.sort(Comparator.comparing(one -> one.computed.at()));
-    return found;
+    updates.sort(Comparator.comparing(update -> update.computed.at()));
+    return updates;
   }
 
   /** Whether the number is a version counter, for which any new value will do. */
@@ -89,60 +95,67 @@ public record ReadModifyWrite(
         && !call.arguments().isEmpty()
         && method.callSite(call).stream()
             .flatMap(site -> site.targets().stream())
-            .anyMatch(on -> ArithmeticExpressions.returns(on.member()));
+            .anyMatch(target -> ArithmeticExpressions.returns(target.member()));
   }
 
-  /** The object that was read, or another one that gets its key. */
+  /** Whether the write goes to the object that was read, or to another one that gets its key. */
   private static boolean isOfSameRow(
-      TracedMethod method, PropertyAccess old, PropertyAccess access) {
-    if (old.variable().equals(access.variable())) {
+      TracedMethod method, PropertyAccess oldRead, PropertyAccess access) {
+    if (oldRead.variable().equals(access.variable())) {
       return true;
     }
     return method.propertyWrites().stream()
         .filter(
             key ->
                 key.object().isEquivalent(access.object()) && NAMES.matches("key", key.property()))
-        .anyMatch(key -> isKeyOf(method, old, key));
+        .anyMatch(key -> isKeyOf(method, oldRead, key));
   }
 
-  /** {@code setId(old.getId())}, or {@code setId(id)} if the old one was found by that ID. */
-  private static boolean isKeyOf(TracedMethod method, PropertyAccess old, PropertyAccess key) {
-    boolean foundBy =
+  /**
+   * Whether the key is that of the row that was read: {@code setId(old.getId())}, or {@code
+   * setId(id)} if that row was found by the ID.
+   */
+  private static boolean isKeyOf(TracedMethod method, PropertyAccess oldRead, PropertyAccess key) {
+    boolean wasFoundByKey =
         key.property().equals("id")
-            && method.typeOf(old.object()).equals(method.typeOf(key.object()))
-            && method.dependsOnValue(old.object(), key.value()::isEquivalent);
-    return foundBy
+            && method.typeOf(oldRead.object()).equals(method.typeOf(key.object()))
+            && method.dependsOnValue(oldRead.object(), key.value()::isEquivalent);
+    return wasFoundByKey
         || PropertyAccess.reads(method, key.value()).stream()
-            .anyMatch(read -> read.is(old.variable(), key.property()));
+            .anyMatch(read -> read.is(oldRead.variable(), key.property()));
   }
 
   /** Whether a property is a string, so that a sum is a concatenation. */
   private static boolean isText(Program program, TypeReference entity, String property) {
     return program
         .resolve(entity)
-        .flatMap(own -> program.field(own, property))
+        .flatMap(entityType -> program.field(entityType, property))
         .map(field -> field.member().type().equals("String"))
         .orElseGet(() -> NAMES.matches("text", property));
   }
 
   /** The numeric properties that a call makes an object update: {@code stock.decrease(n)}. */
-  private static Stream<String> changed(TracedMethod method, CallSite site, String row, int calls) {
-    List<EntityTracker.PassedObject> all =
-        calls == 0 ? List.of() : EntityTracker.passedTo(method, site, row);
-    return all.stream().flatMap(handed -> changed(handed.to(), handed.as(), calls));
+  private static Stream<String> changedProperties(
+      TracedMethod method, CallSite site, String row, int remainingDepth) {
+    List<EntityTracker.PassedObject> passedObjects =
+        remainingDepth == 0 ? List.of() : EntityTracker.passedTo(method, site, row);
+    return passedObjects.stream()
+        .flatMap(passed -> changedProperties(passed.to(), passed.as(), remainingDepth));
   }
 
-  private static Stream<String> changed(TracedMethod method, String row, int calls) {
+  private static Stream<String> changedProperties(
+      TracedMethod method, String row, int remainingDepth) {
     return row.equals("this")
         ? method.propertyWrites().stream()
             .filter(access -> isOwnSum(method, access))
             .map(PropertyAccess::property)
-        : method.callSites().stream().flatMap(next -> changed(method, next, row, calls - 1));
+        : method.callSites().stream()
+            .flatMap(next -> changedProperties(method, next, row, remainingDepth - 1));
   }
 
   private static boolean isOwnSum(TracedMethod method, PropertyAccess access) {
     return access.variable().equals("this")
-        && operands(method, access).stream().anyMatch(old -> old.variable().equals("this"))
+        && operands(method, access).stream().anyMatch(oldRead -> oldRead.variable().equals("this"))
         && method
             .type()
             .field(access.property())
@@ -156,15 +169,16 @@ public record ReadModifyWrite(
     Set<String> holders = row.isEmpty() ? Set.of() : EntityTracker.holders(method, row);
     for (CallSite site : method.callSites()) {
       AstNode call = site.call();
-      boolean later = change.isBefore(call) && !change.has(call);
-      boolean given =
+      boolean isLater = change.isBefore(call) && !change.has(call);
+      boolean isGivenRow =
           call.arguments().stream()
-              .anyMatch(one -> one.has(change) || (later && one.mentions(holders)));
-      boolean own =
-          later
+              .anyMatch(
+                  argument -> argument.has(change) || (isLater && argument.mentions(holders)));
+      boolean isCalledOnRow =
+          isLater
               && site.has(effect -> effect.target().equals(entity.simple()))
               && (call.receiver().is(Kind.NAME, row) || isNextInChain(method, call, change));
-      if ((given || own) && method.leadsTo(site, SideEffect::changesDatabase)) {
+      if ((isGivenRow || isCalledOnRow) && method.leadsTo(site, SideEffect::changesDatabase)) {
         return Optional.of(new ReadModifyWrite(entity, property, change, call));
       }
     }
@@ -173,7 +187,10 @@ public record ReadModifyWrite(
             unused -> EntityTracker.isManaged(method, entity) && EntityTracker.isRead(method, row));
   }
 
-  /** {@code .doOnNext(item -> item.setCount(…)).flatMap(items::save)}. */
+  /**
+   * Whether the write follows the change in a reactive chain: {@code .doOnNext(item ->
+   * item.setCount(…)).flatMap(items::save)}.
+   */
   private static boolean isNextInChain(TracedMethod method, AstNode write, AstNode change) {
     return method.any(
         chain ->

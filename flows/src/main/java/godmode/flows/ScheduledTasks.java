@@ -24,11 +24,11 @@ public final class ScheduledTasks {
   private static final Pattern REPEATING =
       Pattern.compile(
           "schedule(AtFixedRate|WithFixedDelay)?|add(FixedDelay|FixedRate|Trigger|Cron)Task");
-  private static final NamePattern POOL =
+  private static final NamePattern SCHEDULER_TYPE =
       NamePattern.of(".*(Scheduled\\w*Executor\\w*|TaskScheduler|ScheduledTaskRegistrar)|Timer");
 
-  private final List<Registration> starts = new ArrayList<>();
-  private final Set<Program.Declared<Method>> started = new LinkedHashSet<>();
+  private final List<Registration> registrations = new ArrayList<>();
+  private final Set<Program.Declared<Method>> scheduledMethods = new LinkedHashSet<>();
 
   /**
    * A call that schedules a recurring task.
@@ -40,15 +40,17 @@ public final class ScheduledTasks {
       JavaType type, Method method, AstNode call, List<Program.Declared<Method>> tasks) {
     /** Whether another call of the method is a part of the task. */
     public boolean repeats(CallSite callSite) {
-      Predicate<AstNode> same = code -> code.at().equals(callSite.call().at());
-      return call.arguments().stream().anyMatch(given -> given.any(same));
+      Predicate<AstNode> isThatCall = code -> code.at().equals(callSite.call().at());
+      return call.arguments().stream().anyMatch(argument -> argument.any(isThatCall));
     }
   }
 
   private ScheduledTasks(ParsedRepository repository) {
-    for (TracedMethod one : TracedMethod.all(repository).toList()) {
-      schedule(one.method()).ifPresent(use -> started.add(one.declared()));
-      one.callSites(ScheduledTasks::isRepeating).forEach(callSite -> add(one, callSite.call()));
+    for (TracedMethod method : TracedMethod.all(repository).toList()) {
+      schedule(method.method()).ifPresent(use -> scheduledMethods.add(method.declared()));
+      method
+          .callSites(ScheduledTasks::isRepeating)
+          .forEach(callSite -> add(method, callSite.call()));
     }
   }
 
@@ -64,33 +66,34 @@ public final class ScheduledTasks {
   /** {@code schedule} runs a task once, unless it is given a trigger, or a timer a period. */
   private static boolean isRepeating(CallSite callSite) {
     AstNode call = callSite.call();
-    if (!POOL.matches(callSite.on()) || !call.calls(REPEATING)) {
+    if (!SCHEDULER_TYPE.matches(callSite.on()) || !call.calls(REPEATING)) {
       return false;
     }
     return call.calls("schedule", 2)
+        // "rigger" matches both "trigger" and "cronTrigger".
         ? call.last().any(code -> code.type().endsWith("Trigger") || code.text().endsWith("rigger"))
         : !call.calls("schedule") || callSite.on().equals("Timer");
   }
 
   private void add(TracedMethod method, AstNode call) {
     List<Program.Declared<Method>> tasks = new ArrayList<>();
-    Registration start = new Registration(method.type(), method.method(), call, tasks);
-    method.callSites(start::repeats).forEach(callSite -> tasks.addAll(callSite.targets()));
-    for (AstNode given : call.arguments()) {
-      Optional<JavaType> task = method.typeOf(given).flatMap(method.program()::resolve);
-      task.ifPresent(own -> tasks.addAll(method.program().methods(own, "run", 0)));
+    Registration registration = new Registration(method.type(), method.method(), call, tasks);
+    method.callSites(registration::repeats).forEach(callSite -> tasks.addAll(callSite.targets()));
+    for (AstNode argument : call.arguments()) {
+      Optional<JavaType> task = method.typeOf(argument).flatMap(method.program()::resolve);
+      task.ifPresent(taskType -> tasks.addAll(method.program().methods(taskType, "run", 0)));
     }
-    started.addAll(tasks);
-    starts.add(start);
+    scheduledMethods.addAll(tasks);
+    registrations.add(registration);
   }
 
   /** The calls that schedule recurring tasks. */
   public List<Registration> starts() {
-    return Collections.unmodifiableList(starts);
+    return Collections.unmodifiableList(registrations);
   }
 
   /** The scheduled methods. */
   public Set<Program.Declared<Method>> started() {
-    return Collections.unmodifiableSet(started);
+    return Collections.unmodifiableSet(scheduledMethods);
   }
 }

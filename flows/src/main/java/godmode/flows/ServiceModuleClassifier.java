@@ -16,12 +16,12 @@ final class ServiceModuleClassifier {
   private final ModuleTypes types;
 
   /** The folders of the programs that handle requests, messages or schedules. */
-  private final Set<String> services;
+  private final Set<String> serviceFolders;
 
   private ServiceModuleClassifier(ParsedRepository repository) {
     this.modules = Modules.of(repository);
     this.types = ModuleTypes.of(repository);
-    this.services =
+    this.serviceFolders =
         TracedMethod.all(repository)
             .filter(ServiceModuleClassifier::isEntryPoint)
             .map(method -> method.type().folder())
@@ -36,9 +36,9 @@ final class ServiceModuleClassifier {
 
   /** Whether the repository has services, and only other programs run the module in a folder. */
   boolean isTool(String folder) {
-    return !services.isEmpty()
+    return !serviceFolders.isEmpty()
         && types.startedFrom(folder).stream()
-            .allMatch(program -> modules.isStartable(program) && !services.contains(program));
+            .allMatch(program -> modules.isStartable(program) && !serviceFolders.contains(program));
   }
 
   private static boolean isEntryPoint(TracedMethod method) {

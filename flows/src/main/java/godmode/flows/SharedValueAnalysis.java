@@ -19,12 +19,12 @@ public record SharedValueAnalysis(TracedMethod method) {
   }
 
   /** Whether a value reaches both calls, or the result of one reaches the other. */
-  public boolean link(AstNode one, AstNode other) {
-    Inputs first = inputs(one);
-    Inputs second = inputs(other);
+  public boolean link(AstNode firstCall, AstNode secondCall) {
+    Inputs first = inputs(firstCall);
+    Inputs second = inputs(secondCall);
     return !Collections.disjoint(first.variables(), second.variables())
-        || first.contain(other)
-        || second.contain(one);
+        || first.contain(secondCall)
+        || second.contain(firstCall);
   }
 
   private Inputs inputs(AstNode call) {
@@ -51,14 +51,17 @@ public record SharedValueAnalysis(TracedMethod method) {
 
   /** Variables, and fields that are passed as values. Collaborators and constants are neither. */
   private Stream<String> variables(AstNode expression) {
-    Stream<AstNode> passed =
+    Stream<AstNode> passedValues =
         expression.all(node -> node.is(Kind.CALL, Kind.NEW)).stream()
             .flatMap(call -> call.arguments().stream())
+            // Constants and types start with a capital letter.
             .filter(argument -> argument.name().matches("\\p{Ll}.*"));
-    Stream<AstNode> local =
+    Stream<AstNode> localNames =
         expression.all(Kind.NAME).stream()
             .filter(name -> method.isVariable(name.text()) || isLambdaParameter(name));
-    return Stream.concat(passed, local).map(AstNode::name).filter(name -> !name.isEmpty());
+    return Stream.concat(passedValues, localNames)
+        .map(AstNode::name)
+        .filter(name -> !name.isEmpty());
   }
 
   private boolean isLambdaParameter(AstNode name) {

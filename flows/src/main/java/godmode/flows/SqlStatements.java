@@ -27,14 +27,27 @@ public final class SqlStatements {
   static final String EACH = "/* each */";
 
   private static final Set<String> ANNOTATIONS = LibraryNames.of("stores.yaml").all("statements");
-  private static final Pattern FILE = Pattern.compile("(?i)mapper|dao|mybatis|sqlmap|repository");
+
+  /** Finds a word in the path of a file that may be a MyBatis mapper. */
+  private static final Pattern MAPPER_PATH =
+      Pattern.compile("(?i)mapper|dao|mybatis|sqlmap|repository");
+
+  /** Finds {@code <mapper namespace="a.b.OrderMapper">}; group 1 is the namespace. */
   private static final Pattern NAMESPACE =
       Pattern.compile("<mapper\\s[^>]*namespace\\s*=\\s*[\"']([\\w.$]+)[\"']");
+
+  /**
+   * Finds a whole element such as {@code <update id="pay">…</update>}; the groups are the tag and
+   * the ID.
+   */
   private static final Pattern STATEMENT =
       Pattern.compile("(?s)<(update|select|sql)\\s[^>]*\\bid\\s*=\\s*[\"'](\\w+)[\"'].*?</\\1>");
+
+  /** Finds {@code <include refid="columns"/>}; group 1 is the ID without its namespace. */
   private static final Pattern INCLUDE =
       Pattern.compile("<include\\s[^>]*\\brefid\\s*=\\s*[\"'](?:[\\w.]*\\.)?(\\w+)[\"'][^>]*>");
-  private static final long SIZE_MAX = 500_000;
+
+  private static final long MAX_FILE_BYTES = 500_000;
 
   /** The elements of mapper files, by namespace and ID. */
   private final Map<String, String> elements = new HashMap<>();
@@ -44,14 +57,17 @@ public final class SqlStatements {
   private SqlStatements(ParsedRepository repository) {
     program = Program.of(repository);
     for (SourceFile file : repository.files().ending("xml")) {
-      boolean mapper = file.size() <= SIZE_MAX && FILE.matcher(file.path()).find();
-      String text = mapper ? file.text().orElse("") : "";
+      boolean mayBeMapper =
+          file.size() <= MAX_FILE_BYTES && MAPPER_PATH.matcher(file.path()).find();
+      String text = mayBeMapper ? file.text().orElse("") : "";
       Matcher namespace = NAMESPACE.matcher(text);
       if (namespace.find()) {
         STATEMENT
             .matcher(text)
             .results()
-            .forEach(one -> elements.put(namespace.group(1) + "." + one.group(2), one.group()));
+            .forEach(
+                statement ->
+                    elements.put(namespace.group(1) + "." + statement.group(2), statement.group()));
       }
     }
   }
@@ -67,7 +83,7 @@ public final class SqlStatements {
     Optional<JavaType> store = callSite.receiver().flatMap(program::resolve);
     if (store.isEmpty()) {
       return call.arguments().stream()
-          .filter(one -> one.is(Kind.TEXT))
+          .filter(argument -> argument.is(Kind.TEXT))
           .map(AstNode::text)
           .findFirst();
     }
@@ -83,12 +99,12 @@ public final class SqlStatements {
           return Optional.of(text.contains("<script>") ? plain(text) : text);
         }
       }
-      Function<String, String> element =
+      Function<String, String> elementById =
           id -> elements.getOrDefault(owner.fullName() + "." + id, "");
       String xml =
           INCLUDE
-              .matcher(element.apply(call.text()))
-              .replaceAll(piece -> Matcher.quoteReplacement(element.apply(piece.group(1))));
+              .matcher(elementById.apply(call.text()))
+              .replaceAll(include -> Matcher.quoteReplacement(elementById.apply(include.group(1))));
       if (!xml.isEmpty()) {
         return Optional.of(plain(xml));
       }
@@ -96,7 +112,10 @@ public final class SqlStatements {
     return Optional.empty();
   }
 
-  /** Strips XML elements. Conditional fragments count as present. */
+  /**
+   * Turns MyBatis XML into SQL. Conditional fragments count as present, {@code <set>} and {@code
+   * <where>} become their keywords, and a loop over updates is marked with {@link #EACH}.
+   */
   private static String plain(String xml) {
     return xml.replaceAll("(?s)<!--.*?-->", " ")
         .replaceAll("(?is)<foreach\\s[^>]*>(?=\\s*update\\b)", " " + EACH + " ")

@@ -16,15 +16,28 @@ import java.util.regex.Pattern;
  *     the first
  */
 public record SqlUpdate(Map<String, String> sets, String where, boolean each) {
+
+  /** Finds a parameter such as {@code #{id}}, {@code :id} or {@code @id}. */
   private static final Pattern PARAMETER = Pattern.compile("[#$]\\{[^}]*}|[:@]\\w+(\\.\\w+)*|\\{}");
+
+  /** Matches an update; the groups are the assignments and the condition. */
   private static final Pattern UPDATE =
       Pattern.compile("(?s).*?\\bupdate\\b.*?\\bset\\b(.*?)(?:\\bwhere\\b(.*))?");
+
+  /** Finds one assignment; the groups are the column and its value. */
   private static final Pattern SET = Pattern.compile("(\\w+)\\s*=([^,=]*)");
-  private static final String VERSION = "(lock_?|row_?|opt_?lock_?)?(version|revision)(_?no)?";
-  private static final String STATE = "\\w*(status|state|stage)";
-  private static final String DONE =
+
+  /** Matches the name of a version column, such as {@code lock_version}. */
+  private static final String VERSION_COLUMN =
+      "(lock_?|row_?|opt_?lock_?)?(version|revision)(_?no)?";
+
+  private static final String STATE_COLUMN = "\\w*(status|state|stage)";
+
+  /** Matches a flag that can guard a change of state, such as {@code is_paid}. */
+  private static final String DONE_FLAG_COLUMN =
       "(is_)?(paid|payed|used|received|shipped|refunded|confirmed|settled)";
-  private static final String COMPARED = "(=|<>|!=|<|>|in\\b|is\\b|not\\b)";
+
+  private static final String COMPARISON = "(=|<>|!=|<|>|in\\b|is\\b|not\\b)";
 
   /** What a statement requires of a row besides its key. */
   public enum Condition {
@@ -37,7 +50,7 @@ public record SqlUpdate(Map<String, String> sets, String where, boolean each) {
     NONE
   }
 
-  /** Empty for other statements. */
+  /** Parses an update; empty for other statements. */
   public static Optional<SqlUpdate> of(String statement) {
     String plain = PARAMETER.matcher(statement).replaceAll("?").replaceAll("[`\"]", "");
     Matcher update = UPDATE.matcher(plain.toLowerCase(Locale.ROOT));
@@ -57,24 +70,26 @@ public record SqlUpdate(Map<String, String> sets, String where, boolean each) {
 
   private Condition condition(String column) {
     // Adding to all rows above a bound renumbers them; nothing can run out.
-    String enough =
+    String amountComparison =
         sets.getOrDefault(column, "").contains("-") ? "([-+][^<>=]*)?>" : "[-+][^<>=]*>";
-    if (column.matches(VERSION) && asks(column, "=")) {
+    if (column.matches(VERSION_COLUMN) && hasCondition(column, "=")) {
       return Condition.VERSION;
     }
-    if (isComputed(column) && asks(column, enough)) {
+    if (isComputedFromItself(column) && hasCondition(column, amountComparison)) {
       return Condition.AMOUNT;
     }
-    return asks(column.matches(STATE) ? STATE + "|" + DONE : column, COMPARED)
+    return hasCondition(
+            column.matches(STATE_COLUMN) ? STATE_COLUMN + "|" + DONE_FLAG_COLUMN : column,
+            COMPARISON)
         ? Condition.MARK
         : Condition.NONE;
   }
 
-  private boolean asks(String column, String comparison) {
+  private boolean hasCondition(String column, String comparison) {
     return where.matches("(?s).*\\b(" + column + ")\\s*" + comparison + ".*");
   }
 
-  private boolean isComputed(String column) {
+  private boolean isComputedFromItself(String column) {
     return sets.getOrDefault(column, "").matches("(?s).*\\b" + column + "\\s*[-+].*");
   }
 
@@ -89,7 +104,8 @@ public record SqlUpdate(Map<String, String> sets, String where, boolean each) {
    * amount.
    */
   public boolean isRelativeUpdate() {
-    return sets.keySet().stream().anyMatch(name -> isComputed(name) && !name.matches(VERSION))
+    return sets.keySet().stream()
+            .anyMatch(name -> isComputedFromItself(name) && !name.matches(VERSION_COLUMN))
         && (condition() == Condition.AMOUNT || condition() == Condition.NONE);
   }
 }

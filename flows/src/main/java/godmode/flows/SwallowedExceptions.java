@@ -17,27 +17,37 @@ public final class SwallowedExceptions {
   private SwallowedExceptions() {}
 
   /** The catch-all handler, if every handler does nothing but log or run allowed code. */
-  public static Optional<AstNode> handler(AstNode attempt, Predicate<AstNode> allowed) {
-    boolean all = attempt.parts(Kind.CATCH).stream().allMatch(one -> onlyLogs(one, allowed));
-    return all ? lastHandler(attempt, allowed) : Optional.empty();
+  public static Optional<AstNode> handler(AstNode tryBlock, Predicate<AstNode> allowed) {
+    boolean doAllOnlyLog =
+        tryBlock.parts(Kind.CATCH).stream().allMatch(catchClause -> onlyLogs(catchClause, allowed));
+    return doAllOnlyLog ? lastHandler(tryBlock, allowed) : Optional.empty();
   }
 
-  /** The same, ignoring the handlers of specific exceptions. */
-  public static Optional<AstNode> lastHandler(AstNode attempt, Predicate<AstNode> allowed) {
-    return attempt.parts(Kind.CATCH).stream()
-        .filter(one -> ALL_FAILURES.matcher(one.type()).matches() && onlyLogs(one, allowed))
+  /**
+   * Returns the catch-all handler if it only logs or runs allowed code, whatever the handlers of
+   * specific exceptions do.
+   */
+  public static Optional<AstNode> lastHandler(AstNode tryBlock, Predicate<AstNode> allowed) {
+    return tryBlock.parts(Kind.CATCH).stream()
+        .filter(
+            catchClause ->
+                ALL_FAILURES.matcher(catchClause.type()).matches()
+                    && onlyLogs(catchClause, allowed))
         .findFirst();
   }
 
   /** Whether a handler for one of some types of exception does nothing but log. */
-  public static boolean areLogged(AstNode attempt, Set<String> types) {
-    return attempt.parts(Kind.CATCH).stream()
-        .anyMatch(one -> types.contains(one.type()) && onlyLogs(one, code -> false));
+  public static boolean areLogged(AstNode tryBlock, Set<String> types) {
+    return tryBlock.parts(Kind.CATCH).stream()
+        .anyMatch(
+            catchClause ->
+                types.contains(catchClause.type()) && onlyLogs(catchClause, code -> false));
   }
 
   private static boolean onlyLogs(AstNode handler, Predicate<AstNode> allowed) {
-    List<AstNode> done = handler.last().parts();
-    return !done.isEmpty() && done.stream().allMatch(code -> logs(code) || allowed.test(code));
+    List<AstNode> statements = handler.last().parts();
+    return !statements.isEmpty()
+        && statements.stream().allMatch(code -> logs(code) || allowed.test(code));
   }
 
   /** Whether a statement writes to a log. */

@@ -31,13 +31,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A method as queries see it: its calls, its effects, its callers and the values in it. */
+/**
+ * A Java method as detectors query it: its calls, its effects (such as database writes or remote
+ * calls), its callers and the values in it.
+ */
 public final class TracedMethod {
   private final CallTracer tracer;
   private final Program.Declared<Method> declared;
-  private @Nullable VariableDefinitions values;
-  private @Nullable Set<String> locals;
-  private @Nullable List<PropertyAccess> sets;
+  private @Nullable VariableDefinitions definitions;
+  private @Nullable Set<String> localNames;
+  private @Nullable List<PropertyAccess> propertyWrites;
 
   private TracedMethod(CallTracer tracer, Program.Declared<Method> declared) {
     this.tracer = tracer;
@@ -47,7 +50,8 @@ public final class TracedMethod {
   /** Every method with a body, in the order of the files. */
   public static Stream<TracedMethod> all(ParsedRepository repository) {
     CallTracer tracer = CallTracer.of(repository);
-    return tracer.program().methods().stream().map(one -> new TracedMethod(tracer, one));
+    return tracer.program().methods().stream()
+        .map(declaration -> new TracedMethod(tracer, declaration));
   }
 
   /** The methods of a type. */
@@ -119,10 +123,10 @@ public final class TracedMethod {
 
   /** The properties that it sets. */
   public List<PropertyAccess> propertyWrites() {
-    if (sets == null) {
-      sets = PropertyAccess.sets(this);
+    if (propertyWrites == null) {
+      propertyWrites = PropertyAccess.sets(this);
     }
-    return sets;
+    return propertyWrites;
   }
 
   /** The type of the repository on which a call is made. */
@@ -161,7 +165,7 @@ public final class TracedMethod {
     return tracer.effects(declared);
   }
 
-  /** The same, and those one call further away. */
+  /** Returns its effects, traced one call deeper than {@link #tracedEffects()} does. */
   public List<TracedSideEffect> distantEffects() {
     return tracer.distantEffects(declared);
   }
@@ -180,7 +184,7 @@ public final class TracedMethod {
     return tracedEffects(
             effect ->
                 test.test(effect.effect())
-                    && !effect.anyCallSite(a -> a.is(CallSite.Context.HANDLER)))
+                    && !effect.anyCallSite(site -> site.is(CallSite.Context.HANDLER)))
         .toList();
   }
 
@@ -223,27 +227,28 @@ public final class TracedMethod {
   /** Its calls that run another method. */
   public List<CallSite> callsOf(TracedMethod called) {
     return callSites(
-            site -> site.targets().stream().anyMatch(on -> on.member().equals(called.method())))
+            site ->
+                site.targets().stream().anyMatch(target -> target.member().equals(called.method())))
         .toList();
   }
 
   /** This method and its transitive callers up to a depth, nearest first. */
-  public List<TracedMethod> withCallers(int calls) {
-    Map<Method, TracedMethod> found = new LinkedHashMap<>(Map.of(method(), this));
-    for (int i = 0; i < calls; i++) {
-      for (TracedMethod known : List.copyOf(found.values())) {
-        known.callers().forEach(caller -> found.putIfAbsent(caller.method(), caller));
+  public List<TracedMethod> withCallers(int depth) {
+    Map<Method, TracedMethod> methods = new LinkedHashMap<>(Map.of(method(), this));
+    for (int i = 0; i < depth; i++) {
+      for (TracedMethod callee : List.copyOf(methods.values())) {
+        callee.callers().forEach(caller -> methods.putIfAbsent(caller.method(), caller));
       }
     }
-    return List.copyOf(found.values());
+    return List.copyOf(methods.values());
   }
 
   /** The definitions of its variables. */
   public VariableDefinitions values() {
-    if (values == null) {
-      values = new VariableDefinitions(body());
+    if (definitions == null) {
+      definitions = new VariableDefinitions(body());
     }
-    return values;
+    return definitions;
   }
 
   /** The index of a parameter; negative if there is none of that name. */
@@ -253,10 +258,10 @@ public final class TracedMethod {
 
   /** Whether a name is a parameter or local variable, as opposed to a field. */
   public boolean isVariable(String name) {
-    if (locals == null) {
-      locals = body().all(Kind.LOCAL).stream().map(AstNode::text).collect(Collectors.toSet());
+    if (localNames == null) {
+      localNames = body().all(Kind.LOCAL).stream().map(AstNode::text).collect(Collectors.toSet());
     }
-    return locals.contains(name) || parameter(name) >= 0;
+    return localNames.contains(name) || parameter(name) >= 0;
   }
 
   /** The SQL that a call sends; empty if it is unknown. */
@@ -280,7 +285,7 @@ public final class TracedMethod {
   public List<Property> settings(String prefix) {
     return ConfiguredValues.of(repository())
         .settings(type())
-        .map(all -> all.below(prefix))
+        .map(configuration -> configuration.below(prefix))
         .orElse(List.of());
   }
 
@@ -324,7 +329,7 @@ public final class TracedMethod {
     return new CodeFlowMatch(type(), name(), kind);
   }
 
-  /** The same, with its first step. */
+  /** Begins to describe such a flow with its first step. */
   public CodeFlowMatch flow(CodeFlowKind kind, String step, AstNode at) {
     return flow(kind).step(step, at);
   }

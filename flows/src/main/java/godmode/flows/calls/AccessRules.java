@@ -12,7 +12,7 @@ import java.util.Set;
 /** The rules of Spring Security in one application, which say what routes ask for a token. */
 final class AccessRules {
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
-  private static final RequestPattern ANY = RequestPattern.of("", "/**");
+  private static final RequestPattern ANY_REQUEST = RequestPattern.of("", "/**");
 
   /** Whether a request must be authenticated. */
   enum Access {
@@ -39,11 +39,14 @@ final class AccessRules {
     }
   }
 
-  /** No rule can follow one for all requests, so the next belongs to another branch of the code. */
+  /**
+   * Splits the rules of one method into chains. No rule can follow one for all requests, so the
+   * next belongs to another branch of the code.
+   */
   private void addChains(List<Rule> rules) {
     int start = 0;
     for (int end = 1; end <= rules.size(); end++) {
-      if (end == rules.size() || rules.get(end - 1).patterns().contains(ANY)) {
+      if (end == rules.size() || rules.get(end - 1).patterns().contains(ANY_REQUEST)) {
         chains.add(rules.subList(start, end));
         start = end;
       }
@@ -80,8 +83,9 @@ final class AccessRules {
     String verb = hasVerb ? arguments.get(0).text() : "";
     List<AstNode> paths = arguments.subList(hasVerb ? 1 : 0, arguments.size());
     if (paths.isEmpty()) {
-      return List.of(new RequestPattern(verb, ANY.path()));
+      return List.of(new RequestPattern(verb, ANY_REQUEST.path()));
     }
+    // A computed path, or a wildcard for several segments in the middle, cannot be compared.
     return paths.stream().allMatch(it -> it.is(AstNode.Kind.TEXT) && !it.text().contains("**/"))
         ? paths.stream()
             .map(it -> new RequestPattern(verb, RequestPattern.of("", it.text()).path()))
@@ -91,23 +95,24 @@ final class AccessRules {
 
   /** What all filter chains say of a route, whose path is without the prefix of the server. */
   Access of(RequestPattern route) {
-    List<Access> found = chains.stream().map(rules -> of(route, rules)).distinct().toList();
-    return found.size() == 1 ? found.get(0) : Access.UNKNOWN;
+    List<Access> verdicts = chains.stream().map(rules -> of(route, rules)).distinct().toList();
+    return verdicts.size() == 1 ? verdicts.get(0) : Access.UNKNOWN;
   }
 
   /** The first rule that matches decides; an earlier one that may match must agree with it. */
   private static Access of(RequestPattern route, List<Rule> rules) {
-    Set<Access> possible = EnumSet.noneOf(Access.class);
+    Set<Access> possibleAccess = EnumSet.noneOf(Access.class);
     for (Rule rule : rules) {
       if (rule.patterns().isEmpty()
           || rule.patterns().stream()
               .anyMatch(
-                  it ->
-                      route.overlaps(it) || (route.path().contains("**") && it.overlaps(route)))) {
-        possible.add(rule.access());
+                  pattern ->
+                      route.overlaps(pattern)
+                          || (route.path().contains("**") && pattern.overlaps(route)))) {
+        possibleAccess.add(rule.access());
       }
       if (rule.patterns().stream().anyMatch(route::isWithin)) {
-        return possible.size() == 1 ? rule.access() : Access.UNKNOWN;
+        return possibleAccess.size() == 1 ? rule.access() : Access.UNKNOWN;
       }
     }
     return Access.UNKNOWN;

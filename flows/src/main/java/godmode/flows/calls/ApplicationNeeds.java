@@ -25,77 +25,81 @@ final class ApplicationNeeds {
   /** A schedule sends the rows of an outbox. */
   private record Relay(EntryMethod job, UsedTarget send) {}
 
-  private final List<EntryMethod> starts;
+  private final List<EntryMethod> entries;
   private final UsedTargets targets;
   private final Function<Environment, EvidenceSink.Scoped> sinks;
   private final Optional<TokenNeeds> tokens;
-  private final Map<String, Relay> relays = new HashMap<>();
+  private final Map<String, Relay> relaysByOutbox = new HashMap<>();
 
   ApplicationNeeds(
-      List<EntryMethod> starts,
+      List<EntryMethod> entries,
       UsedTargets targets,
       Function<Environment, EvidenceSink.Scoped> sinks) {
-    this.starts = starts;
+    this.entries = entries;
     this.targets = targets;
     this.sinks = sinks;
-    this.tokens = TokenNeeds.of(starts.get(0).method());
-    for (EntryMethod start : starts) {
-      if (start.kind() == Wiring.EntryKind.SCHEDULE) {
-        addRelays(start, targets.of(start.method()));
+    this.tokens = TokenNeeds.of(entries.get(0).method());
+    for (EntryMethod entry : entries) {
+      if (entry.kind() == Wiring.EntryKind.SCHEDULE) {
+        addRelays(entry, targets.of(entry.method()));
       }
     }
   }
 
   private void addRelays(EntryMethod job, List<UsedTarget> uses) {
-    for (UsedTarget rows : uses.stream().filter(it -> it.isOutbox() && !it.writes()).toList()) {
+    for (UsedTarget outboxRead :
+        uses.stream().filter(it -> it.isOutbox() && !it.writes()).toList()) {
       uses.stream()
           .filter(used -> used.kind() == UsedTarget.Kind.BROKER)
-          .forEach(send -> relays.putIfAbsent(rows.detail(), new Relay(job, send)));
+          .forEach(send -> relaysByOutbox.putIfAbsent(outboxRead.detail(), new Relay(job, send)));
     }
   }
 
   void report() {
-    starts.stream().filter(it -> !NAMES.matches("operational", it.path())).forEach(this::report);
+    entries.stream().filter(it -> !NAMES.matches("operational", it.path())).forEach(this::report);
   }
 
-  private void report(EntryMethod start) {
+  private void report(EntryMethod entry) {
     EvidenceSink.Scoped out = sinks.apply(Environment.DEFAULT);
     out.inferred(
         new Claim.WiringSeen(
-            new Wiring.Entry(start.function(), start.kind(), start.owner(), List.of())),
-        start.method().method().at());
-    List<UsedTarget> uses = targets.of(start.method());
-    List<Relay> sending =
+            new Wiring.Entry(entry.function(), entry.kind(), entry.owner(), List.of())),
+        entry.method().method().at());
+    List<UsedTarget> uses = targets.of(entry.method());
+    // A relay concerns the entries that write to its outbox, and its own schedule.
+    List<Relay> involvedRelays =
         uses.stream()
             .filter(UsedTarget::isOutbox)
             .flatMap(
-                rows ->
-                    Stream.ofNullable(relays.get(rows.detail()))
-                        .filter(relay -> rows.writes() || relay.job().equals(start)))
+                outboxUse ->
+                    Stream.ofNullable(relaysByOutbox.get(outboxUse.detail()))
+                        .filter(relay -> outboxUse.writes() || relay.job().equals(entry)))
             .distinct()
             .toList();
     List<UsedTarget> needs =
         merged(
             Stream.concat(
-                uses.stream().filter(it -> sending.stream().noneMatch(by -> by.send().equals(it))),
-                sending.stream().map(relay -> relay.send().with(RELAYED))));
-    needs.forEach(used -> report(start, used, out));
-    reportUnrelayedOutbox(start, uses, out);
+                uses.stream()
+                    .filter(
+                        it -> involvedRelays.stream().noneMatch(relay -> relay.send().equals(it))),
+                involvedRelays.stream().map(relay -> relay.send().with(RELAYED))));
+    needs.forEach(used -> report(entry, used, out));
+    reportUnrelayedOutbox(entry, uses, out);
     targets
-        .overrides(start.method())
+        .overrides(entry.method())
         .forEach(
-            (environment, own) ->
-                own.forEach(used -> report(start, used, sinks.apply(environment))));
-    for (Relay relay : sending.stream().filter(it -> !it.job().equals(start)).toList()) {
+            (environment, overridingUses) ->
+                overridingUses.forEach(used -> report(entry, used, sinks.apply(environment))));
+    for (Relay relay : involvedRelays.stream().filter(it -> !it.job().equals(entry)).toList()) {
       String job = relay.job().function();
       out.inferred(
-          need(start, start.owner(), job, EdgeType.QUEUED, job + " sends its messages"),
+          need(entry, entry.owner(), job, EdgeType.QUEUED, job + " sends its messages"),
           relay.job().method().method().at());
     }
     tokens
-        .flatMap(it -> it.of(start, uses))
-        .ifPresent(need -> out.inferred(new Claim.WiringSeen(need), start.method().method().at()));
-    MessageListeners.of(start.method()).ifPresent(it -> reportBroker(start, it, needs, out));
+        .flatMap(it -> it.of(entry, uses))
+        .ifPresent(need -> out.inferred(new Claim.WiringSeen(need), entry.method().method().at()));
+    MessageListeners.of(entry.method()).ifPresent(it -> reportBroker(entry, it, needs, out));
   }
 
   /** The most harmful use of each target. */
@@ -110,12 +114,12 @@ final class ApplicationNeeds {
     return List.copyOf(needs.values());
   }
 
-  private static void report(EntryMethod start, UsedTarget used, EvidenceSink.Scoped out) {
+  private static void report(EntryMethod entry, UsedTarget used, EvidenceSink.Scoped out) {
     if (used.isAddressed()) {
       Wiring.Need need =
           new Wiring.Need(
-              start.owner(),
-              start.function(),
+              entry.owner(),
+              entry.function(),
               used.target(),
               used.targetRoute(),
               used.type(),
@@ -125,51 +129,55 @@ final class ApplicationNeeds {
               need.conditional(used.isConditional() && used.type() == EdgeType.WAITS)),
           used.at());
     } else {
+      // A request without a known path may go to any service.
       String target =
           used.request().filter(WrittenRequest::hasNoPath).isPresent() ? Wiring.Need.ANYWHERE : "";
       String because = used.user() + " makes a call that was not followed";
       out.inferred(
           new Claim.WiringSeen(
-              Wiring.Need.unfollowed(start.owner(), start.function(), target, because)),
+              Wiring.Need.unfollowed(entry.owner(), entry.function(), target, because)),
           used.at());
     }
   }
 
-  /** Something that the code does not show sends these rows, such as change data capture. */
+  /**
+   * Reports a queued need of a broker for an outbox that no schedule sends. Something that the code
+   * does not show sends these rows, such as change data capture.
+   */
   private void reportUnrelayedOutbox(
-      EntryMethod start, List<UsedTarget> uses, EvidenceSink.Scoped out) {
+      EntryMethod entry, List<UsedTarget> uses, EvidenceSink.Scoped out) {
     if (uses.stream().noneMatch(it -> it.kind() == UsedTarget.Kind.BROKER)) {
       uses.stream()
-          .filter(it -> it.isOutbox() && it.writes() && !relays.containsKey(it.detail()))
+          .filter(it -> it.isOutbox() && it.writes() && !relaysByOutbox.containsKey(it.detail()))
           .filter(it -> LibraryNames.of("messages.yaml").matches("outboxes", it.detail()))
           .findFirst()
           .ifPresent(
-              it ->
+              outboxWrite ->
                   out.inferred(
                       need(
-                          start,
+                          entry,
                           UsedTargets.TECHNOLOGY + "broker",
                           "",
                           EdgeType.QUEUED,
-                          it.user() + " writes to an outbox"),
-                      it.at()));
+                          outboxWrite.user() + " writes to an outbox"),
+                      outboxWrite.at()));
     }
   }
 
   private static void reportBroker(
-      EntryMethod start, AnnotationUse listener, List<UsedTarget> needs, EvidenceSink.Scoped out) {
+      EntryMethod entry, AnnotationUse listener, List<UsedTarget> needs, EvidenceSink.Scoped out) {
     String broker =
         UsedTargets.TECHNOLOGY + NAMES.table("listeners").getOrDefault(listener.name(), "broker");
     if (needs.stream().noneMatch(it -> it.target().equals(broker) && it.type() == EdgeType.WAITS)) {
       out.inferred(
-          need(start, broker, "", EdgeType.QUEUED, start.function() + " gets its messages from it"),
+          need(entry, broker, "", EdgeType.QUEUED, entry.function() + " gets its messages from it"),
           listener.at());
     }
   }
 
   private static Claim need(
-      EntryMethod start, String target, String targetRoute, EdgeType type, String because) {
+      EntryMethod entry, String target, String targetRoute, EdgeType type, String because) {
     return new Claim.WiringSeen(
-        new Wiring.Need(start.owner(), start.function(), target, targetRoute, type, because));
+        new Wiring.Need(entry.owner(), entry.function(), target, targetRoute, type, because));
   }
 }

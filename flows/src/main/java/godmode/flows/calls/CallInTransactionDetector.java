@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Finds calls to other processes while a transaction of a database is open. */
 @AutoService(Detector.class)
 public final class CallInTransactionDetector extends JavaCodeDetector {
-  private static final int NAMED_MAX = 3;
+  private static final int MAX_NAMED_CALLS = 3;
 
   public CallInTransactionDetector() {
     super("java-transactions");
@@ -30,24 +30,25 @@ public final class CallInTransactionDetector extends JavaCodeDetector {
 
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
-    boolean whole =
+    // Constructors and private methods bypass the transaction proxy.
+    boolean isWholeMethodTransactional =
         !method.method().name().equals("new")
             && !method.method().isPrivate()
             && FrameworkAnnotations.requestedTransaction(
                     method.program(), method.type(), method.method())
                 .isPresent();
-    Predicate<TracedSideEffect> within =
+    Predicate<TracedSideEffect> isCallInTransaction =
         effect ->
             (effect.effect().is(SideEffect.Kind.REMOTE_CALL)
                     || effect.effect().is(SideEffect.Kind.MAIL))
                 && effect.isInline()
-                && (whole
+                && (isWholeMethodTransactional
                     ? !endsBefore(method, effect)
                     : effect.first().is(CallSite.Context.TEMPLATE));
-    List<TracedSideEffect> calls = method.tracedEffects(within).toList();
-    if (calls.isEmpty() && whole) {
+    List<TracedSideEffect> calls = method.tracedEffects(isCallInTransaction).toList();
+    if (calls.isEmpty() && isWholeMethodTransactional) {
       // Clients are often behind layers that only delegate.
-      calls = method.distantEffects().stream().filter(within).toList();
+      calls = method.distantEffects().stream().filter(isCallInTransaction).toList();
     }
     return calls.isEmpty() ? Stream.empty() : Stream.of(flow(method, calls));
   }
@@ -59,54 +60,61 @@ public final class CallInTransactionDetector extends JavaCodeDetector {
   private static boolean endsBefore(TracedMethod from, TracedSideEffect effect) {
     return effect.path().stream()
         .skip(1)
-        .filter(on -> !on.member().isPrivate())
+        .filter(callee -> !callee.member().isPrivate())
         .anyMatch(
-            on -> from.program().annotation(on.type(), on.member(), "Transactional").isPresent());
+            callee ->
+                from.program()
+                    .annotation(callee.type(), callee.member(), "Transactional")
+                    .isPresent());
   }
 
-  private static CodeFlowMatch flow(TracedMethod method, List<TracedSideEffect> found) {
+  private static CodeFlowMatch flow(TracedMethod method, List<TracedSideEffect> remoteCalls) {
     // A remote change survives a rollback, so it is reported first.
     List<TracedSideEffect> calls =
-        found.stream().sorted(Comparator.comparing(effect -> !effect.effect().writes())).toList();
-    TracedSideEffect first = calls.get(0);
-    boolean open =
-        first.first().is(CallSite.Context.TEMPLATE)
+        remoteCalls.stream()
+            .sorted(Comparator.comparing(effect -> !effect.effect().writes()))
+            .toList();
+    TracedSideEffect mainCall = calls.get(0);
+    boolean isTransactionOpen =
+        mainCall.first().is(CallSite.Context.TEMPLATE)
             || method.program().disabledCode().opensTransactions(method.type());
     CodeFlowMatch flow = method.flow(CodeFlowKind.CALL_IN_TRANSACTION);
-    flow.step("{} " + (open ? "begins" : "requests") + " a transaction", method.method().at());
+    flow.step(
+        "{} " + (isTransactionOpen ? "begins" : "requests") + " a transaction",
+        method.method().at());
     calls.forEach(call -> flow.steps(call.steps()));
-    List<String> called =
-        calls.stream().map(SagaDetector::words).distinct().limit(NAMED_MAX).toList();
+    List<String> calledNames =
+        calls.stream().map(SagaDetector::words).distinct().limit(MAX_NAMED_CALLS).toList();
     Optional<AnnotationUse> coordinator = SagaDetector.coordinator(method);
-    SourceLocation at = first.callSite().call().at();
-    flow.fact(Attributes.CALLED, String.join(", ", called), at)
-        .fact(Attributes.MODIFIES_STATE, first.effect().writes(), at);
-    String by =
+    SourceLocation at = mainCall.callSite().call().at();
+    flow.fact(Attributes.CALLED, String.join(", ", calledNames), at)
+        .fact(Attributes.MODIFIES_STATE, mainCall.effect().writes(), at);
+    String coordinatedBy =
         coordinator
             .map(use -> "@" + use.name())
-            .orElse(open ? "nothing" : "no transaction manager");
+            .orElse(isTransactionOpen ? "nothing" : "no transaction manager");
     flow.fact(
         Attributes.COORDINATED_BY,
-        by,
+        coordinatedBy,
         coordinator.map(AnnotationUse::at).orElse(method.method().at()));
-    return writtenBefore(method, found)
+    return writtenBefore(method, remoteCalls)
         .map(
-            one ->
+            write ->
                 flow.fact(
-                    Attributes.WRITTEN_TYPE, one.effect().target(), one.callSite().call().at()))
+                    Attributes.WRITTEN_TYPE, write.effect().target(), write.callSite().call().at()))
         .orElse(flow);
   }
 
   /** An earlier write whose row locks are held during a modifying call. */
   private static Optional<TracedSideEffect> writtenBefore(
       TracedMethod method, List<TracedSideEffect> calls) {
-    List<TracedSideEffect> events = method.distantEffects();
+    List<TracedSideEffect> allEffects = method.distantEffects();
     return calls.stream()
         .filter(call -> call.effect().writes())
         .flatMap(
             call ->
-                events.stream()
-                    .limit(Math.max(0, events.lastIndexOf(call)))
+                allEffects.stream()
+                    .limit(Math.max(0, allEffects.lastIndexOf(call)))
                     .filter(effect -> effect.effect().changesDatabase() && effect.isInline())
                     .filter(write -> !SagaDetector.areApart(write, call))
                     .limit(1))
