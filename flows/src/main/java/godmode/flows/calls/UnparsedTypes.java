@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class UnparsedTypes {
   private final ParsedRepository repository;
-  private final Map<String, List<JavaType>> byPath = new ConcurrentHashMap<>();
+  private final Map<String, List<JavaType>> typesByPath = new ConcurrentHashMap<>();
 
   private UnparsedTypes(ParsedRepository repository) {
     this.repository = repository;
@@ -40,7 +40,7 @@ final class UnparsedTypes {
         String path =
             RepositoryPath.join(folder, "src/main/java/" + name.replace('.', '/') + ".java");
         if (repository.files().has(path)) {
-          return byPath.computeIfAbsent(path, unused -> read(path, folder)).stream()
+          return typesByPath.computeIfAbsent(path, unused -> read(path, folder)).stream()
               .filter(it -> it.name().equals(type.simple()))
               .findFirst();
         }

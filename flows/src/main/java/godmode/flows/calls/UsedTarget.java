@@ -64,11 +64,13 @@ record UsedTarget(
 
   /** The same use behind code that lets no more harm than this through. */
   UsedTarget atMost(FailureHandling.Outcome limit) {
+    // Edge types are ordered from the least to the most harmful.
     return limit.type().compareTo(type()) < 0 ? with(limit) : this;
   }
 
-  UsedTarget with(FailureHandling.Outcome other) {
-    return new UsedTarget(kind, target, detail, request, writes, other, user, at, isConditional);
+  UsedTarget with(FailureHandling.Outcome newOutcome) {
+    return new UsedTarget(
+        kind, target, detail, request, writes, newOutcome, user, at, isConditional);
   }
 
   /** The same call, sent to this route of a service. */
@@ -78,17 +80,21 @@ record UsedTarget(
 
   /** The more harmful of two uses. A caller can still make an empty result harmless. */
   UsedTarget or(UsedTarget other) {
-    int order = other.type().compareTo(type());
-    if (order == 0 && type() == EdgeType.WAITS && isConditional != other.isConditional) {
+    int harmOrder = other.type().compareTo(type());
+    // Of two awaited uses, the one that always runs is the stronger evidence.
+    if (harmOrder == 0 && type() == EdgeType.WAITS && isConditional != other.isConditional) {
       return isConditional ? other : this;
     }
-    return order > 0 || (order == 0 && outcome.equals(FailureHandling.EMPTY)) ? other : this;
+    return harmOrder > 0 || (harmOrder == 0 && outcome.equals(FailureHandling.EMPTY))
+        ? other
+        : this;
   }
 
   /** The same use, with the path that a caller passes to the method that makes the request. */
   UsedTarget calledFrom(TracedMethod caller, CallSite call) {
-    Optional<WrittenRequest> filled = request.map(it -> it.calledFrom(caller, call));
-    return new UsedTarget(kind, target, detail, filled, writes, outcome, user, at, isConditional);
+    Optional<WrittenRequest> callerRequest = request.map(it -> it.calledFrom(caller, call));
+    return new UsedTarget(
+        kind, target, detail, callerRequest, writes, outcome, user, at, isConditional);
   }
 
   /** The same use, in a branch that may not run. */

@@ -33,20 +33,20 @@ final class UsedTargets {
   private static final Set<String> CACHING = LibraryNames.of("clients.yaml").all("caching");
 
   /** Calls that are nested more deeply are not followed. */
-  private static final int DEPTH_MAX = 40;
+  private static final int MAX_DEPTH = 40;
 
   private final ParsedRepository repository;
-  private final Map<JavaType.Method, List<UsedTarget>> known = new HashMap<>();
+  private final Map<JavaType.Method, List<UsedTarget>> usesByMethod = new HashMap<>();
 
-  private final Map<UsedTarget, Map<Environment, UsedTarget>> addressed = new HashMap<>();
-  private final Set<String> folders;
+  private final Map<UsedTarget, Map<Environment, UsedTarget>> addressedByUse = new HashMap<>();
+  private final Set<String> visibleFolders;
   private final RequestTargets requests;
   private final FrameworkCallbacks callbacks;
 
   /** For the application in a folder. */
   UsedTargets(ParsedRepository repository, String folder) {
     this.repository = repository;
-    this.folders = Set.copyOf(ModuleTypes.of(repository).foldersSeenBy(folder));
+    this.visibleFolders = Set.copyOf(ModuleTypes.of(repository).foldersSeenBy(folder));
     this.requests = new RequestTargets(repository, folder);
     this.callbacks = new FrameworkCallbacks(repository, folder);
   }
@@ -58,49 +58,55 @@ final class UsedTargets {
         .toList();
   }
 
-  /** The filters and the like to which no method that was asked for leads. */
+  /** Returns the filters and similar hooks that none of the summarized methods leads to. */
   List<TracedMethod> unvisitedHooks() {
     return callbacks.aroundAllWork().stream().filter(it -> !isVisited(it)).toList();
   }
 
   /** Whether a method has been asked for, or is called by one that has. */
   boolean isVisited(TracedMethod method) {
-    return known.containsKey(method.method());
+    return usesByMethod.containsKey(method.method());
   }
 
   /** The calls of a method to which a deployment gives another address. */
   Map<Environment, List<UsedTarget>> overrides(TracedMethod method) {
-    Map<Environment, List<UsedTarget>> found = new TreeMap<>();
+    Map<Environment, List<UsedTarget>> overridesByEnvironment = new TreeMap<>();
     for (UsedTarget used : throughProxy(method, 0)) {
-      Map<Environment, UsedTarget> all = addressed(used);
-      all.forEach(
-          (environment, own) -> {
-            if (!own.equals(all.get(Environment.DEFAULT))) {
-              found.computeIfAbsent(environment, unused -> new ArrayList<>()).add(own);
+      Map<Environment, UsedTarget> useByEnvironment = addressed(used);
+      useByEnvironment.forEach(
+          (environment, environmentUse) -> {
+            if (!environmentUse.equals(useByEnvironment.get(Environment.DEFAULT))) {
+              overridesByEnvironment
+                  .computeIfAbsent(environment, unused -> new ArrayList<>())
+                  .add(environmentUse);
             }
           });
     }
-    return found;
+    return overridesByEnvironment;
   }
 
   private Map<Environment, UsedTarget> addressed(UsedTarget used) {
-    return addressed.computeIfAbsent(used, requests::of);
+    return addressedByUse.computeIfAbsent(used, requests::of);
   }
 
+  /**
+   * Returns the uses of a method as a caller sees them through Spring's proxy, which adds
+   * fallbacks, advice and caching.
+   */
   private List<UsedTarget> throughProxy(TracedMethod method, int depth) {
-    List<UsedTarget> found = new ArrayList<>();
-    List<UsedTarget> uses = inside(method, depth);
-    boolean stores = uses.stream().anyMatch(UsedTarget::storesData);
+    List<UsedTarget> proxiedUses = new ArrayList<>();
+    List<UsedTarget> uses = usesInBody(method, depth);
+    boolean storesData = uses.stream().anyMatch(UsedTarget::storesData);
     for (UsedTarget used : uses) {
-      found.add(used.atMost(new FailureHandling(method, used.kind()).byProxy(stores)));
+      proxiedUses.add(used.atMost(new FailureHandling(method, used.kind()).byProxy(storesData)));
     }
-    callbacks.around(method).forEach(advice -> found.addAll(inside(advice, depth + 1)));
-    method.method().annotation(CACHING).ifPresent(use -> found.add(cached(method, use)));
-    return found;
+    callbacks.around(method).forEach(advice -> proxiedUses.addAll(usesInBody(advice, depth + 1)));
+    method.method().annotation(CACHING).ifPresent(use -> proxiedUses.add(cacheUse(method, use)));
+    return proxiedUses;
   }
 
   /** The annotation shows neither which cache it is, nor what an error handler does. */
-  private static UsedTarget cached(TracedMethod method, AnnotationUse use) {
+  private static UsedTarget cacheUse(TracedMethod method, AnnotationUse use) {
     return new UsedTarget(
         UsedTarget.Kind.KEY_VALUE,
         TECHNOLOGY + "redis",
@@ -112,45 +118,48 @@ final class UsedTargets {
         use.at());
   }
 
-  private List<UsedTarget> inside(TracedMethod method, int depth) {
-    if (depth > DEPTH_MAX) {
+  private List<UsedTarget> usesInBody(TracedMethod method, int depth) {
+    if (depth > MAX_DEPTH) {
       return List.of();
     }
     // Reaching this method again before it is summed up means a cycle.
-    List<UsedTarget> earlier = known.putIfAbsent(method.method(), List.of());
-    if (earlier != null) {
-      return earlier;
+    List<UsedTarget> knownUses = usesByMethod.putIfAbsent(method.method(), List.of());
+    if (knownUses != null) {
+      return knownUses;
     }
-    Map<List<?>, UsedTarget> found = new LinkedHashMap<>();
+    Map<List<?>, UsedTarget> usesByTarget = new LinkedHashMap<>();
     for (CallSite call : method.callSites()) {
       Map<UsedTarget.Kind, UnaryOperator<UsedTarget>> handlings =
           new EnumMap<>(UsedTarget.Kind.class);
-      List<UsedTarget> uses = behind(method, call, depth);
+      List<UsedTarget> uses = usesBehind(method, call, depth);
       boolean isInBranch = !uses.isEmpty() && isInBranch(method.body(), call.call());
       for (UsedTarget used : uses) {
         UnaryOperator<UsedTarget> handling =
             handlings.computeIfAbsent(
                 used.kind(), kind -> new FailureHandling(method, kind).at(call));
-        found.merge(
+        usesByTarget.merge(
             List.of(
                 used.target(),
                 used.detail(),
                 used.request(),
                 used.writes(),
+                // Unknown targets are kept apart by their callers, because they may differ.
                 used.isAddressed() ? "" : used.user()),
             handling.apply(isInBranch ? used.inBranch() : used),
             UsedTarget::or);
       }
     }
-    List<UsedTarget> all = List.copyOf(found.values());
-    known.put(method.method(), all);
-    return all;
+    List<UsedTarget> summary = List.copyOf(usesByTarget.values());
+    usesByMethod.put(method.method(), summary);
+    return summary;
   }
 
   /** A branch whose alternative throws is the only way to succeed. */
   private static boolean isInBranch(AstNode body, AstNode call) {
     AstNode inner = call;
     for (AstNode outer : body.ancestors(call)) {
+      // Part 0 is the condition, which always runs. An "if" without "else" has an implicit branch
+      // that succeeds.
       if (outer.is(AstNode.Kind.IF, AstNode.Kind.CONDITIONAL)
           && outer.parts().indexOf(inner) > 0
           && outer.branches().stream().filter(it -> !endsWithThrow(it)).count()
@@ -169,7 +178,7 @@ final class UsedTargets {
         : branch.is(AstNode.Kind.THROW);
   }
 
-  private List<UsedTarget> behind(TracedMethod method, CallSite call, int depth) {
+  private List<UsedTarget> usesBehind(TracedMethod method, CallSite call, int depth) {
     if (call.effect().isPresent()) {
       return byEffect(method, call, call.effect().get()).stream().toList();
     }
@@ -182,28 +191,31 @@ final class UsedTargets {
           .stream()
           .toList();
     }
-    List<UsedTarget> found = new ArrayList<>();
+    List<UsedTarget> uses = new ArrayList<>();
     for (TracedMethod target : targets) {
       // A self-invocation bypasses the proxy that applies annotations.
-      (call.call().isOwnCall() ? inside(target, depth + 1) : throughProxy(target, depth + 1))
-          .forEach(used -> found.add(used.calledFrom(method, call)));
+      (call.call().isOwnCall() ? usesInBody(target, depth + 1) : throughProxy(target, depth + 1))
+          .forEach(used -> uses.add(used.calledFrom(method, call)));
     }
-    return found;
+    return uses;
   }
 
   /** Of the implementations of a library's interface, an application runs only those it has. */
   private List<TracedMethod> targets(TracedMethod method, CallSite call) {
-    List<TracedMethod> all =
+    List<TracedMethod> implementations =
         Stream.concat(method.targets(call), callbacks.behind(call).stream()).toList();
-    return all.stream()
+    return implementations.stream()
         .filter(
-            it ->
-                folders.contains(it.type().folder())
-                    || !Modules.of(repository).isStartable(it.type().folder()))
+            implementation ->
+                visibleFolders.contains(implementation.type().folder())
+                    || !Modules.of(repository).isStartable(implementation.type().folder()))
         .toList();
   }
 
-  /** An HTTP interface is such code if nothing else has its file parsed. */
+  /**
+   * Describes a call of code that was not followed. It may be a repository, or an HTTP interface
+   * whose file nothing else has had parsed.
+   */
   private Optional<UsedTarget> byUnknownCode(TracedMethod method, CallSite call) {
     if (!UnfollowedCalls.mayLeaveProcess(method, call)) {
       return Optional.empty();
@@ -238,21 +250,21 @@ final class UsedTargets {
                   .map(it -> use(UsedTarget.Kind.SERVICE, TECHNOLOGY + it, "", method, call))
                   .orElseGet(() -> remote(new RemoteCall(method, call))));
       case DATABASE -> {
-        boolean outbox =
+        boolean isOutbox =
             LibraryNames.of("messages.yaml").matches("outboxes", effect.target())
                 || NAMES.matches("event-tables", effect.target());
         yield Optional.of(
-            use(UsedTarget.Kind.DATABASE, product, outbox ? effect.target() : "", method, call));
+            use(UsedTarget.Kind.DATABASE, product, isOutbox ? effect.target() : "", method, call));
       }
       case PUBLISH -> {
-        UsedTarget sent = use(UsedTarget.Kind.BROKER, product, "", method, call);
-        boolean waits =
+        UsedTarget sendUse = use(UsedTarget.Kind.BROKER, product, "", method, call);
+        boolean seesFailure =
             NAMES.has("throwing-brokers", effect.technology())
                 || method.body().chainFrom(call.call()).calls(NAMES.all("awaiting"));
         yield Optional.of(
-            waits
-                ? sent
-                : sent.atMost(
+            seesFailure
+                ? sendUse
+                : sendUse.atMost(
                     new FailureHandling.Outcome(
                         EdgeType.UNKNOWN, "through a client that may block or lose the message")));
       }
@@ -262,14 +274,14 @@ final class UsedTargets {
   }
 
   private UsedTarget remote(RemoteCall call) {
-    Optional<TracedMethod> answering = HttpEndpoints.of(repository).answering(call);
+    Optional<TracedMethod> answeringMethod = HttpEndpoints.of(repository).answering(call);
     String route =
-        answering
+        answeringMethod
             .flatMap(HttpEndpoints.of(repository)::route)
             .or(() -> RpcServers.procedure(call.site()))
             .orElse("");
     Optional<String> target =
-        answering
+        answeringMethod
             .map(method -> Module.id(ModuleTypes.of(repository).owner(method.type().folder())))
             .or(call::host);
     UsedTarget used =
@@ -279,7 +291,7 @@ final class UsedTargets {
             route,
             WrittenRequest.of(call),
             call.site().has(SideEffect::writes),
-            byFeign(call),
+            feignOutcome(call),
             call.in().name(),
             call.site().call().at());
     return call.declaredMethod()
@@ -287,10 +299,11 @@ final class UsedTargets {
         .orElse(used);
   }
 
-  private FailureHandling.Outcome byFeign(RemoteCall call) {
+  private FailureHandling.Outcome feignOutcome(RemoteCall call) {
     if (call.declared().filter(InactiveFeignFallbackDetector::hasFallback).isEmpty()) {
       return FailureHandling.PASSED_ON;
     }
+    // The fallback of a Feign client applies only if a circuit breaker is enabled for it.
     if (!new CircuitBreakers(repository).breaksFeign(call.in().type().folder())) {
       return FailureHandling.UNCLEAR;
     }

@@ -27,7 +27,14 @@ import java.util.stream.Stream;
  * @param client the name of the class or interface that makes it
  */
 record WrittenRequest(String verb, List<String> urls, int pathParameter, String client) {
-  private static final Pattern BASE = Pattern.compile("^(\\w+://[^/]*|(\\$\\{[^}]*}|\\{})/*)+");
+
+  /**
+   * Matches the start of a URL before its path: {@code http://host}, {@code ${setting}} or an
+   * unknown part.
+   */
+  private static final Pattern BASE_ADDRESS =
+      Pattern.compile("^(\\w+://[^/]*|(\\$\\{[^}]*}|\\{})/*)+");
+
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
   private static final Set<String> VERBS = Set.of("GET", "POST", "PUT", "PATCH", "DELETE");
 
@@ -59,6 +66,7 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
     Optional<AnnotationUse> feign = client.annotation("FeignClient");
     if (feign.isEmpty()) {
       RemoteTargets targets = RemoteTargets.of(call.in().repository());
+      // The base address is set where the proxy for the interface is created.
       Optional<String> base =
           baseIn(
                   call,
@@ -69,9 +77,9 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
                               code ->
                                   code.is(AstNode.Kind.CLASS) && code.type().equals(client.name())))
               .or(() -> targets.onlyBase(call.in().type()));
-      return behind(base, verb, path, -1, client);
+      return withBase(base, verb, path, -1, client);
     }
-    String rest = "/" + feign.get().text("path").orElse("") + "/" + path;
+    String fullPath = "/" + feign.get().text("path").orElse("") + "/" + path;
     Optional<String> url = feign.get().text("url").filter(text -> !text.isBlank());
     Optional<String> name = feign.get().text("name", "value");
     // A setting whose default is empty leaves the target to the name.
@@ -83,7 +91,7 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
                 name.filter(unused -> url.stream().allMatch(it -> it.endsWith(":}")))
                     .map(it -> it.contains("://") ? it : "http://" + it))
             .flatMap(Optional::stream);
-    return new WrittenRequest(verb, bases.map(base -> base + rest).toList(), -1, client.name());
+    return new WrittenRequest(verb, bases.map(base -> base + fullPath).toList(), -1, client.name());
   }
 
   private static WrittenRequest direct(RemoteCall call) {
@@ -97,23 +105,26 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
             .orElseGet(() -> RequestPattern.of(code.text(), "").verb());
     List<AstNode> chain = call.in().body().chainFrom(code).chainedCalls();
     Optional<AstNode> uri = chain.stream().filter(link -> link.calls("uri")).findFirst();
+    // A client that is not fluent, such as RestTemplate, takes the whole URL as its first argument.
     if (uri.isEmpty() && !RemoteTargets.FLUENT.contains(call.site().on())) {
-      return behind(
+      return withBase(
           Optional.empty(),
           verb,
           address(call.in(), code, 0),
           endingParameter(call.in(), code, 0),
           call.in().type());
     }
-    String field = code.root(AstNode.Kind.CALL).name();
+    String clientField = code.root(AstNode.Kind.CALL).name();
     Optional<String> base =
         chain.stream()
             .filter(RemoteTargets::givesBase)
             .findFirst()
             .flatMap(targets::firstArgument)
-            .or(() -> baseIn(call, method -> method.has("Bean") && method.name().equals(field)))
+            .or(
+                () ->
+                    baseIn(call, method -> method.has("Bean") && method.name().equals(clientField)))
             .or(() -> targets.onlyBase(call.in().type()));
-    return behind(
+    return withBase(
         base,
         verb,
         uri.map(it -> address(call.in(), it, 0)).orElse(""),
@@ -126,14 +137,14 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
     if (pathParameter < 0) {
       return this;
     }
-    String given = address(caller, call.call(), pathParameter);
+    String passedPath = address(caller, call.call(), pathParameter);
     return new WrittenRequest(
         verb,
         urls.stream()
             .map(
                 it ->
                     it.endsWith(StringValue.UNKNOWN)
-                        ? it.substring(0, it.length() - StringValue.UNKNOWN.length()) + given
+                        ? it.substring(0, it.length() - StringValue.UNKNOWN.length()) + passedPath
                         : it)
             .toList(),
         endingParameter(caller, call.call(), pathParameter),
@@ -143,11 +154,12 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
   /** What follows its base address. */
   RequestPattern pattern() {
     return RequestPattern.of(
-        verb, BASE.matcher(urls.isEmpty() ? "" : urls.get(0)).replaceFirst(""));
+        verb, BASE_ADDRESS.matcher(urls.isEmpty() ? "" : urls.get(0)).replaceFirst(""));
   }
 
   /** The keys of the settings with which its URLs begin. */
   Stream<String> settings() {
+    // Cuts "${orders.url:default}/path" at the colon or the closing brace.
     return urls.stream().filter(it -> it.startsWith("${")).map(it -> it.split("[:}]", -1)[0]);
   }
 
@@ -170,6 +182,7 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
         : String.join("/", steps);
   }
 
+  /** Returns the index of the method's parameter with which an argument of a call ends, or -1. */
   private static int endingParameter(TracedMethod method, AstNode call, int index) {
     return call.argument(index)
         .map(method.values()::resolved)
@@ -177,14 +190,18 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
         .filter(value -> value.is(AstNode.Kind.NAME))
         .map(value -> method.parameter(value.text()))
         .filter(
-            it ->
-                it >= 0
+            parameterIndex ->
+                parameterIndex >= 0
                     && NAMES.matches(
-                        "address-parameters", method.method().parameters().get(it).name()))
+                        "address-parameters",
+                        method.method().parameters().get(parameterIndex).name()))
         .orElse(-1);
   }
 
-  /** The one base address that the methods give which make a client. */
+  /**
+   * Returns the base address that the methods which create a client give it; empty unless there is
+   * exactly one.
+   */
   private static Optional<String> baseIn(RemoteCall call, Predicate<JavaType.Method> makesClient) {
     RemoteTargets targets = RemoteTargets.of(call.in().repository());
     List<String> bases =
@@ -198,11 +215,14 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
     return bases.size() == 1 ? Optional.of(bases.get(0)) : Optional.empty();
   }
 
-  private static WrittenRequest behind(
+  private static WrittenRequest withBase(
       Optional<String> base, String verb, String address, int pathParameter, JavaType client) {
-    Stream<String> joined =
+    Stream<String> urlWithBase =
         base.filter(unused -> !address.contains("://")).map(it -> it + "/" + address).stream();
     return new WrittenRequest(
-        verb, Stream.concat(Stream.of(address), joined).toList(), pathParameter, client.name());
+        verb,
+        Stream.concat(Stream.of(address), urlWithBase).toList(),
+        pathParameter,
+        client.name());
   }
 }

@@ -28,24 +28,28 @@ final class CassandraOperations {
           "ANY LOCAL_ONE ONE TWO LOCAL_QUORUM LOCAL_SERIAL THREE QUORUM SERIAL EACH_QUORUM ALL"
               .split(" ", -1));
 
-  private static final Pattern SETTER =
+  /** Matches methods such as {@code setConsistencyLevel} and {@code setExecutionProfileName}. */
+  private static final Pattern LEVEL_SETTER =
       Pattern.compile("(setC|withC|c)onsistencyLevel|(setE|e)xecutionProfile(Name)?");
+
+  /** Matches a statement such as {@code SELECT * FROM shop.orders}; group 2 is the table. */
   private static final Pattern CQL =
       Pattern.compile(
           "(?is)\\s*(select\\s.+?\\sfrom|insert\\s+into|update|delete\\b.*?\\bfrom)\\s+(?:\\w+\\.)?\"?(\\w+).*");
 
   /** Matches conditional writes, which the replicas decide together. */
-  private static final Pattern DECIDED =
+  private static final Pattern CONDITIONAL_WRITE =
       Pattern.compile("(?is).*\\bif\\s+(not\\s+exists|exists|\\w+\\s*[=<>]).*");
 
   private final List<Statement> statements = new ArrayList<>();
 
   /** Calls that set a level on a statement which is not seen. */
-  private final List<AstNode> loose = new ArrayList<>();
+  private final List<AstNode> unattachedSetters = new ArrayList<>();
 
   /**
    * A read or write of one table.
    *
+   * @param shown the name in reports: the table, or the class of its rows
    * @param level how the code names its own level; empty if it has none
    */
   record Statement(
@@ -59,23 +63,28 @@ final class CassandraOperations {
   CassandraOperations(ParsedRepository repository, JavaType type) {
     Map<AstNode, VariableDefinitions> setters = new LinkedHashMap<>();
     for (AstNode body : type.bodies()) {
-      body.all(code -> code.calls(SETTER) && !isForAll(code))
-          .forEach(set -> setters.put(set, new VariableDefinitions(body)));
+      body.all(code -> code.calls(LEVEL_SETTER) && !isForAll(code))
+          .forEach(setter -> setters.put(setter, new VariableDefinitions(body)));
     }
-    loose.addAll(setters.keySet());
-    VariableDefinitions all = new VariableDefinitions(type);
+    unattachedSetters.addAll(setters.keySet());
+    VariableDefinitions typeDefinitions = new VariableDefinitions(type);
     for (AstNode body : type.bodies()) {
-      for (AstNode made : body.all(CassandraOperations::isCql)) {
+      for (AstNode cqlText : body.all(CassandraOperations::isCql)) {
 
-        Predicate<AstNode> holds =
+        Predicate<AstNode> holdsStatement =
             code ->
-                code.equals(made)
-                    || (type.field(code.name()).isPresent() && all.dependsOn(code, made::equals));
-        List<AstNode> own =
+                code.equals(cqlText)
+                    || (type.field(code.name()).isPresent()
+                        && typeDefinitions.dependsOn(code, cqlText::equals));
+        List<AstNode> statementSetters =
             setters.keySet().stream()
-                .filter(set -> setters.getOrDefault(set, all).dependsOn(set.receiver(), holds))
+                .filter(
+                    setter ->
+                        setters
+                            .getOrDefault(setter, typeDefinitions)
+                            .dependsOn(setter.receiver(), holdsStatement))
                 .toList();
-        add(made, own);
+        add(cqlText, statementSetters);
       }
     }
     TracedMethod.in(repository, type)
@@ -102,44 +111,46 @@ final class CassandraOperations {
    * unknown.
    */
   boolean decidesForOthers() {
-    return !loose.isEmpty();
+    return !unattachedSetters.isEmpty();
   }
 
   private static boolean isCql(AstNode code) {
     return code.is(Kind.TEXT) && CQL.matcher(code.text()).matches();
   }
 
-  private void add(AstNode made, List<AstNode> setters) {
-    loose.removeAll(setters);
-    String table = CQL.matcher(made.text()).replaceFirst("$2");
-    Optional<String> level = setters.stream().map(set -> set.last().text()).findFirst();
-    if (!DECIDED.matcher(made.text()).matches()) {
-      boolean writes = !made.text().matches("(?is)\\s*select.*");
-      statements.add(new Statement(table, table, writes, level, made.at()));
+  private void add(AstNode cqlText, List<AstNode> setters) {
+    unattachedSetters.removeAll(setters);
+    String table = CQL.matcher(cqlText.text()).replaceFirst("$2");
+    Optional<String> level = setters.stream().map(setter -> setter.last().text()).findFirst();
+    if (!CONDITIONAL_WRITE.matcher(cqlText.text()).matches()) {
+      boolean writes = !cqlText.text().matches("(?is)\\s*select.*");
+      statements.add(new Statement(table, table, writes, level, cqlText.at()));
     }
   }
 
   /** A call of a repository. */
-  private void add(TracedMethod in, CallSite callSite) {
-    JavaType store = in.receiver(callSite).orElse(null);
-    if (store == null || callSite.effect().isEmpty() || !isOf(store)) {
+  private void add(TracedMethod caller, CallSite callSite) {
+    JavaType repositoryType = caller.receiver(callSite).orElse(null);
+    if (repositoryType == null || callSite.effect().isEmpty() || !isOf(repositoryType)) {
       return;
     }
     SideEffect effect = callSite.effect().get();
     Optional<AnnotationUse> table =
-        OptimisticLocking.entity(in.program(), callSite)
+        OptimisticLocking.entity(caller.program(), callSite)
             .flatMap(entity -> entity.annotation("Table"));
     Optional<AnnotationUse> level =
-        store.methods(callSite.call().text()).stream()
+        repositoryType.methods(callSite.call().text()).stream()
             .findFirst()
             .flatMap(method -> method.annotation("Consistency"))
-            .or(() -> store.annotation("Consistency"));
+            .or(() -> repositoryType.annotation("Consistency"));
     String name = value(table).orElse(effect.target());
     statements.add(
         new Statement(name, effect.target(), effect.writes(), value(level), callSite.call().at()));
   }
 
   private static Optional<String> value(Optional<AnnotationUse> use) {
-    return use.flatMap(found -> found.text("value")).map(text -> text.replaceFirst(".*\\.", ""));
+    // Drops the qualifier of a constant such as DefaultConsistencyLevel.QUORUM.
+    return use.flatMap(annotation -> annotation.text("value"))
+        .map(text -> text.replaceFirst(".*\\.", ""));
   }
 }

@@ -27,68 +27,77 @@ record CheckThenWrite(TracedMethod method) {
    * A check of a row's state.
    *
    * @param at a conditional, an assertion, or a call that throws in some states
-   * @param to the state that such a call gives the row
+   * @param newState the state that such a call gives the row
    */
   private record StateCheck(
-      AstNode row, String property, AstNode at, AstNode condition, Optional<AstNode> to) {}
+      AstNode row, String property, AstNode at, AstNode condition, Optional<AstNode> newState) {}
 
   /** The first such write of a method. */
   Optional<CodeFlowMatch> first() {
-    List<StateCheck> questions = new ArrayList<>(asked(method));
-    method.callSites().forEach(callSite -> questions.addAll(refused(callSite)));
-    return questions.stream()
-        .filter(question -> EntityTracker.isFound(method, question.row().text()))
+    List<StateCheck> stateChecks = new ArrayList<>(directChecks(method));
+    method.callSites().forEach(callSite -> stateChecks.addAll(checksInCallees(callSite)));
+    return stateChecks.stream()
+        .filter(stateCheck -> EntityTracker.isFound(method, stateCheck.row().text()))
         .flatMap(
-            question -> method.typeOf(question.row()).flatMap(row -> after(question, row)).stream())
+            stateCheck ->
+                method
+                    .typeOf(stateCheck.row())
+                    .flatMap(row -> dependentWrite(stateCheck, row))
+                    .stream())
         .findFirst()
         .map(rewrite -> rewrite.flow("decides by", "writes based on it"));
   }
 
   /** The states that the choices and checks of a method read. */
-  private static List<StateCheck> asked(TracedMethod method) {
-    List<StateCheck> found = new ArrayList<>();
+  private static List<StateCheck> directChecks(TracedMethod method) {
+    List<StateCheck> stateChecks = new ArrayList<>();
     for (AstNode check : method.all(code -> code.is(Kind.IF) || isCheck(code))) {
+      // Part 0 of a call is its receiver, so an assertion has its condition in part 1.
       AstNode condition = check.part(check.is(Kind.IF) ? 0 : 1);
       for (PropertyAccess read : PropertyAccess.reads(method, condition)) {
         if (NAMES.matches("state", read.property()) && !read.variable().isEmpty()) {
-          found.add(
+          stateChecks.add(
               new StateCheck(read.object(), read.property(), check, condition, Optional.empty()));
         }
       }
     }
-    return found;
+    return stateChecks;
   }
 
   /**
-   * {@code bill.pay()}, {@code checkOpen(bill)} and {@code bill = openBill(id)}, which can throw.
+   * Finds the checks in called methods that can throw, such as {@code bill.pay()}, {@code
+   * checkOpen(bill)} and {@code bill = openBill(id)}.
    */
-  private List<StateCheck> refused(CallSite callSite) {
-    List<StateCheck> found = new ArrayList<>();
-    for (TracedMethod on :
-        method.targets(callSite).filter(on -> on.any(CheckThenWrite::fails)).toList()) {
-      for (StateCheck inner : asked(on)) {
-        boolean own = inner.row().text().equals("this");
-        Optional<AstNode> to =
-            change(on, "this", inner.property()).filter(access -> own).map(PropertyAccess::value);
+  private List<StateCheck> checksInCallees(CallSite callSite) {
+    List<StateCheck> stateChecks = new ArrayList<>();
+    for (TracedMethod callee :
+        method.targets(callSite).filter(callee -> callee.any(CheckThenWrite::fails)).toList()) {
+      for (StateCheck inner : directChecks(callee)) {
+        boolean isOnReceiver = inner.row().text().equals("this");
+        Optional<AstNode> newState =
+            firstWriteOf(callee, "this", inner.property())
+                .filter(access -> isOnReceiver)
+                .map(PropertyAccess::value);
+        // A method of the row itself counts only if it also changes the state.
         if (inner.at().is(Kind.IF)
             && inner.at().any(CheckThenWrite::fails)
-            && (!own || to.isPresent())) {
-          Optional<AstNode> row = outside(callSite.call(), on, inner.row().text());
+            && (!isOnReceiver || newState.isPresent())) {
+          Optional<AstNode> row = nameInCaller(callSite.call(), callee, inner.row().text());
           if (row.isPresent() && row.get().is(Kind.NAME)) {
-            found.add(
+            stateChecks.add(
                 new StateCheck(
-                    row.get(), inner.property(), callSite.call(), inner.condition(), to));
+                    row.get(), inner.property(), callSite.call(), inner.condition(), newState));
           }
         }
       }
     }
-    return found;
+    return stateChecks;
   }
 
   /** How the caller names what a called method has in a variable. */
-  private Optional<AstNode> outside(AstNode call, TracedMethod called, String variable) {
+  private Optional<AstNode> nameInCaller(AstNode call, TracedMethod called, String variable) {
     if (variable.equals("this")) {
-      return Optional.of(call).filter(one -> one.is(Kind.CALL)).map(AstNode::receiver);
+      return Optional.of(call).filter(node -> node.is(Kind.CALL)).map(AstNode::receiver);
     }
     if (called.parameter(variable) >= 0) {
       return call.argument(called.parameter(variable));
@@ -107,7 +116,7 @@ record CheckThenWrite(TracedMethod method) {
     return code.is(Kind.THROW) || code.calls(NAMES.pattern("failing"));
   }
 
-  private static Optional<PropertyAccess> change(
+  private static Optional<PropertyAccess> firstWriteOf(
       TracedMethod method, String variable, String property) {
     return method.propertyWrites().stream()
         .filter(access -> access.is(variable, property))
@@ -115,32 +124,39 @@ record CheckThenWrite(TracedMethod method) {
   }
 
   /** The write that depends on a check, if other code can change the state in between. */
-  private Optional<ReadModifyWriteSite> after(StateCheck question, TypeReference entity) {
-    Optional<PropertyAccess> set = change(method, question.row().text(), question.property());
-    Optional<AstNode> to = question.to().or(() -> set.map(PropertyAccess::value));
-    if (to.filter(state -> question.condition().any(state::isEquivalent)).isPresent()) {
+  private Optional<ReadModifyWriteSite> dependentWrite(
+      StateCheck stateCheck, TypeReference entity) {
+    Optional<PropertyAccess> stateWrite =
+        firstWriteOf(method, stateCheck.row().text(), stateCheck.property());
+    Optional<AstNode> newState =
+        stateCheck.newState().or(() -> stateWrite.map(PropertyAccess::value));
+    if (newState.filter(state -> stateCheck.condition().any(state::isEquivalent)).isPresent()) {
       return Optional.empty(); // it only checks whether there is anything to do
     }
-    Predicate<Optional<AstNode>> contested =
+    Predicate<Optional<AstNode>> isContested =
         state ->
             StateTransitions.of(method.repository())
-                .isContested(entity, question.property(), question.condition(), state);
-    Optional<AstNode> changed =
-        question.to().isPresent()
-            ? Optional.of(question.at())
-            : set.map(PropertyAccess::at).filter(at -> decides(question.at(), at));
+                .isContested(entity, stateCheck.property(), stateCheck.condition(), state);
+    Optional<AstNode> stateChange =
+        stateCheck.newState().isPresent()
+            ? Optional.of(stateCheck.at())
+            : stateWrite.map(PropertyAccess::at).filter(at -> decides(stateCheck.at(), at));
     return method
-        .callSites(callSite -> decides(question.at(), callSite.call()) && isUnconditional(callSite))
-        .filter(callSite -> writes(callSite, question, to, contested))
+        .callSites(
+            callSite -> decides(stateCheck.at(), callSite.call()) && isUnconditional(callSite))
+        .filter(callSite -> writes(callSite, stateCheck, newState, isContested))
         .map(CallSite::call)
         .findFirst()
         .or(
+            // A managed entity is written at the commit, without a call.
             () ->
-                changed.filter(
-                    unused -> EntityTracker.isManaged(method, entity) && contested.test(to)))
+                stateChange.filter(
+                    unused ->
+                        EntityTracker.isManaged(method, entity) && isContested.test(newState)))
         .map(
             write ->
-                ReadModifyWriteSite.of(method, entity, question.property(), question.at(), write));
+                ReadModifyWriteSite.of(
+                    method, entity, stateCheck.property(), stateCheck.at(), write));
   }
 
   /** Whether a node is in a branch of a conditional, or after a check that can end the method. */
@@ -154,42 +170,49 @@ record CheckThenWrite(TracedMethod method) {
   /** Whether a call writes without a statement or version that detects a concurrent write. */
   private boolean isUnconditional(CallSite callSite) {
     List<CallSite> writes =
-        method.effects(callSite).filter(one -> one.has(SideEffect::changesDatabase)).toList();
+        method
+            .effects(callSite)
+            .filter(effectCall -> effectCall.has(SideEffect::changesDatabase))
+            .toList();
     return !writes.isEmpty()
         && writes.stream()
             .noneMatch(
-                one ->
-                    ConditionalWrite.isOne(method, one)
-                        || (!one.equals(callSite)
-                            && OptimisticLocking.isVersioned(method.program(), one)));
+                write ->
+                    ConditionalWrite.isOne(method, write)
+                        || (!write.equals(callSite)
+                            && OptimisticLocking.isVersioned(method.program(), write)));
   }
 
   /** Whether a call writes the row itself, a new object with another state, or that column. */
   private boolean writes(
       CallSite callSite,
-      StateCheck question,
-      Optional<AstNode> to,
-      Predicate<Optional<AstNode>> contested) {
+      StateCheck stateCheck,
+      Optional<AstNode> newState,
+      Predicate<Optional<AstNode>> isContested) {
     AstNode call = callSite.call();
-    String row = question.row().text();
+    String row = stateCheck.row().text();
+    // A custom statement counts if it takes the row and sets the column of the state.
     if (!call.calls(NAMES.pattern("by-key"))
         || call.arguments().size() != 1
         || ConditionalWrite.mayBeOne(method, callSite)) {
-      return call.arguments().stream().anyMatch(given -> given.mentions(row))
-          && method.update(callSite).filter(update -> update.sets(question.property())).isPresent()
-          && contested.test(Optional.empty());
+      return call.arguments().stream().anyMatch(argument -> argument.mentions(row))
+          && method
+              .update(callSite)
+              .filter(update -> update.sets(stateCheck.property()))
+              .isPresent()
+          && isContested.test(Optional.empty());
     }
     if (EntityTracker.holders(method, row).contains(call.last().name())) {
-      return contested.test(to);
+      return isContested.test(newState);
     }
     AstNode object = call.last().root(Kind.CALL);
     return EntityTracker.isConstructed(EntityTracker.value(method, call.last()))
-        && method.typeOf(object).equals(method.typeOf(question.row()))
+        && method.typeOf(object).equals(method.typeOf(stateCheck.row()))
         && method.propertyWrites().stream()
             .filter(
                 access ->
-                    access.property().equals(question.property())
+                    access.property().equals(stateCheck.property())
                         && access.object().isEquivalent(object))
-            .anyMatch(access -> contested.test(Optional.of(access.value())));
+            .anyMatch(access -> isContested.test(Optional.of(access.value())));
   }
 }

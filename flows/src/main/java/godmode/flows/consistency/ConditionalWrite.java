@@ -21,29 +21,31 @@ final class ConditionalWrite {
   private static final LibraryNames NAMES = LibraryNames.of("updates.yaml");
 
   /** The maximum number of methods through which a result is traced. */
-  private static final int CALLS_MAX = 2;
+  private static final int MAX_CALL_DEPTH = 2;
 
+  /** The conditions whose failure the caller must notice. */
   private static final Set<SqlUpdate.Condition> TO_CHECK =
       Set.of(SqlUpdate.Condition.VERSION, SqlUpdate.Condition.AMOUNT);
 
   private ConditionalWrite() {}
 
+  /** A conditional write, with what checks its success, as the report words it. */
   private record Found(AstNode call, String checkedBy) {}
 
   /** The method's conditional write whose result is ignored, or else its first. */
   static Optional<CodeFlowMatch> in(TracedMethod method) {
     return method.callSites().stream()
         .flatMap(callSite -> of(method, callSite).stream())
-        .min(Comparator.comparing(found -> found.checkedBy().equals("its result")))
+        .min(Comparator.comparing(write -> write.checkedBy().equals("its result")))
         .map(
-            found ->
+            write ->
                 method
                     .flow(
                         CodeFlowKind.CONDITIONAL_UPDATE,
                         "{} runs a conditional update",
-                        found.call())
-                    .fact(Attributes.CALLED, found.call().text())
-                    .fact(Attributes.CONFLICT_CHECK, found.checkedBy()));
+                        write.call())
+                    .fact(Attributes.CALLED, write.call().text())
+                    .fact(Attributes.CONFLICT_CHECK, write.checkedBy()));
   }
 
   /** Whether a call's statement checks the old value of what it sets. */
@@ -61,46 +63,50 @@ final class ConditionalWrite {
         && !NAMES.matches("generated", name)
         && method.statement(callSite).isEmpty()
         && method.receiver(callSite).stream()
-            .anyMatch(on -> method.program().declares(on, name, 1));
+            .anyMatch(receiverType -> method.program().declares(receiverType, name, 1));
   }
 
   private static Optional<Found> of(TracedMethod method, CallSite callSite) {
-    boolean used = callSite.isResultUsed();
+    boolean isResultUsed = callSite.isResultUsed();
     // A similar call within the class itself swaps a value in memory.
     if (NAMES.matches("optimistic", callSite.call().text())
-        && counting(method, callSite).anyMatch(on -> !on.type().equals(method.type()))) {
-      return Optional.of(new Found(callSite.call(), used ? "its result" : "nothing"));
+        && countingTargets(method, callSite)
+            .anyMatch(callee -> !callee.type().equals(method.type()))) {
+      return Optional.of(new Found(callSite.call(), isResultUsed ? "its result" : "nothing"));
     }
     Optional<SqlUpdate> update =
-        update(method, callSite, CALLS_MAX)
+        update(method, callSite, MAX_CALL_DEPTH)
             .filter(unused -> !NAMES.matches("undoing", method.method().name()));
     // A row that already has its new state needs no check.
-    boolean matters = update.map(SqlUpdate::condition).filter(TO_CHECK::contains).isPresent();
-    boolean each = callSite.effect().isPresent() && update.filter(SqlUpdate::each).isPresent();
-    String result = each ? "the first result" : "its result";
-    return Optional.of(new Found(callSite.call(), used ? result : "nothing"))
-        .filter(any -> matters);
+    boolean needsCheck = update.map(SqlUpdate::condition).filter(TO_CHECK::contains).isPresent();
+    boolean runsPerItem =
+        callSite.effect().isPresent() && update.filter(SqlUpdate::each).isPresent();
+    String result = runsPerItem ? "the first result" : "its result";
+    return Optional.of(new Found(callSite.call(), isResultUsed ? result : "nothing"))
+        .filter(unused -> needsCheck);
   }
 
   /** The methods behind a call that can return their update count. */
-  private static Stream<TracedMethod> counting(TracedMethod method, CallSite callSite) {
-    return method.targets(callSite).filter(on -> NAMES.has("counts", on.method().result()));
+  private static Stream<TracedMethod> countingTargets(TracedMethod method, CallSite callSite) {
+    return method.targets(callSite).filter(callee -> NAMES.has("counts", callee.method().result()));
   }
 
   /** The statement behind a call, also through methods that return its result. */
-  private static Optional<SqlUpdate> update(TracedMethod method, CallSite callSite, int calls) {
+  private static Optional<SqlUpdate> update(
+      TracedMethod method, CallSite callSite, int remainingDepth) {
     if (callSite.has(SideEffect::changesDatabase)) {
       return method.update(callSite);
     }
-    List<SqlUpdate> found = new ArrayList<>();
-    for (TracedMethod on :
-        counting(method, callSite)
-            .filter(one -> calls > 0 && !one.tracedEffects().isEmpty())
+    List<SqlUpdate> updates = new ArrayList<>();
+    for (TracedMethod callee :
+        countingTargets(method, callSite)
+            .filter(target -> remainingDepth > 0 && !target.tracedEffects().isEmpty())
             .toList()) {
-      on.returned()
-          .flatMap(result -> on.callSites(next -> result.has(next.call())))
-          .forEach(next -> update(on, next, calls - 1).ifPresent(found::add));
+      callee
+          .returned()
+          .flatMap(result -> callee.callSites(next -> result.has(next.call())))
+          .forEach(next -> update(callee, next, remainingDepth - 1).ifPresent(updates::add));
     }
-    return found.stream().findFirst();
+    return updates.stream().findFirst();
   }
 }

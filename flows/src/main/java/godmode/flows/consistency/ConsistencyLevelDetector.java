@@ -32,9 +32,13 @@ import java.util.stream.Stream;
 @AutoService(Detector.class)
 public final class ConsistencyLevelDetector extends JavaCodeDetector {
   /** The default of the drivers since 2.1.10, 3.0 and 4.0. */
-  private static final String DEFAULT = "LOCAL_ONE";
+  private static final String DEFAULT_LEVEL = "LOCAL_ONE";
 
-  private static final Pattern CONF =
+  /**
+   * Finds {@code consistency = QUORUM} in application.conf, outside a comment; group 1 is the
+   * level.
+   */
+  private static final Pattern CONSISTENCY_SETTING =
       Pattern.compile("(?m)^[^#/\\n]*(?<![\\w-])consistency\\s*[=:]\\s*\"?(\\w+)");
 
   public ConsistencyLevelDetector() {
@@ -43,40 +47,41 @@ public final class ConsistencyLevelDetector extends JavaCodeDetector {
 
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository) {
-    List<CodeFlowMatch> found = new ArrayList<>();
+    List<CodeFlowMatch> flows = new ArrayList<>();
     Program program = Program.of(repository);
-    Map<String, List<CassandraOperations>> modules = new TreeMap<>();
+    Map<String, List<CassandraOperations>> operationsByFolder = new TreeMap<>();
     for (JavaType type : program.types().stream().filter(CassandraOperations::isOf).toList()) {
-      modules.computeIfAbsent(
+      operationsByFolder.computeIfAbsent(
           type.folder(),
-          in ->
-              program.inModule(in).stream()
-                  .map(one -> new CassandraOperations(repository, one))
+          folder ->
+              program.inModule(folder).stream()
+                  .map(moduleType -> new CassandraOperations(repository, moduleType))
                   .toList());
     }
-    boolean elsewhere =
-        modules.values().stream()
+    boolean isLevelSetElsewhere =
+        operationsByFolder.values().stream()
             .flatMap(List::stream)
             .anyMatch(CassandraOperations::decidesForOthers);
-    for (Map.Entry<String, List<CassandraOperations>> module : modules.entrySet()) {
+    for (Map.Entry<String, List<CassandraOperations>> module : operationsByFolder.entrySet()) {
       JavaType type = program.inModule(module.getKey()).get(0);
-      String usual = elsewhere ? "" : usual(repository, type);
+      String defaultLevel = isLevelSetElsewhere ? "" : defaultLevelOf(repository, type);
       module.getValue().stream()
           .flatMap(code -> code.statements().stream())
           .collect(Collectors.groupingBy(Statement::key, TreeMap::new, Collectors.toList()))
           .values()
-          .forEach(table -> pair(repository, type, table, usual).ifPresent(found::add));
+          .forEach(table -> pair(repository, type, table, defaultLevel).ifPresent(flows::add));
     }
-    return found.stream();
+    return flows.stream();
   }
 
   /** The level of statements that name none, as it is written; empty if there are several. */
-  private static String usual(ParsedRepository repository, JavaType type) {
+  private static String defaultLevelOf(ParsedRepository repository, JavaType type) {
     String file = RepositoryPath.join(type.folder(), "src/main/resources/application.conf");
-    List<String> written =
-        CONF.matcher(repository.snapshot().file(file).flatMap(SourceFile::text).orElse(""))
+    List<String> levelsInConf =
+        CONSISTENCY_SETTING
+            .matcher(repository.snapshot().file(file).flatMap(SourceFile::text).orElse(""))
             .results()
-            .map(found -> found.group(1))
+            .map(match -> match.group(1))
             .toList();
     return Program.of(repository).inModule(type.folder()).stream()
         .flatMap(other -> AstNodeContext.in(other, CassandraOperations::isForAll).stream())
@@ -84,46 +89,57 @@ public final class ConsistencyLevelDetector extends JavaCodeDetector {
         .findFirst()
         .or(() -> setting(repository, type, "request.consistency"))
         .or(() -> setting(repository, type, "consistency-level"))
-        .orElse(written.isEmpty() ? DEFAULT : String.join(" ", written));
+        .orElse(levelsInConf.isEmpty() ? DEFAULT_LEVEL : String.join(" ", levelsInConf));
   }
 
   private static Optional<String> setting(ParsedRepository repository, JavaType type, String key) {
     return Stream.of("spring.cassandra.", "spring.data.cassandra.")
         .flatMap(
-            in ->
+            prefix ->
                 ConfiguredValues.of(repository)
                     .settings(type)
-                    .flatMap(all -> all.text(in + key))
+                    .flatMap(settings -> settings.text(prefix + key))
                     .stream())
         .findFirst();
   }
 
   private static Optional<CodeFlowMatch> pair(
-      ParsedRepository repository, JavaType type, List<Statement> table, String usual) {
+      ParsedRepository repository,
+      JavaType type,
+      List<Statement> tableStatements,
+      String defaultLevel) {
     Function<Statement, String> level =
-        one -> one.level().orElse(usual).toUpperCase(Locale.ROOT).replace('-', '_');
+        statement ->
+            statement.level().orElse(defaultLevel).toUpperCase(Locale.ROOT).replace('-', '_');
     // An unknown level comes first: it may be weaker than all others.
     Comparator<Statement> weakest =
         Comparator.comparing(level.andThen(CassandraOperations.LEVELS::indexOf));
-    Statement read = table.stream().filter(one -> !one.writes()).min(weakest).orElse(null);
-    Statement write = table.stream().filter(one -> one.writes()).min(weakest).orElse(null);
+    Statement read =
+        tableStatements.stream().filter(statement -> !statement.writes()).min(weakest).orElse(null);
+    Statement write =
+        tableStatements.stream().filter(statement -> statement.writes()).min(weakest).orElse(null);
     if (read == null || write == null) {
       return Optional.empty();
     }
     String row = "a row of " + read.shown();
     CodeFlowMatch flow = new CodeFlowMatch(type.folder(), read.shown(), CodeFlowKind.LEVELLED_READ);
     flow.step(row + " is written", write.at()).step(row + " is read", read.at());
-    for (Statement one : List.of(read, write)) {
-      Attribute<String> of = one.writes() ? Attributes.WRITE_LEVEL : Attributes.READ_LEVEL;
-      if (CassandraOperations.LEVELS.contains(level.apply(one))) {
-        flow.fact(of, level.apply(one), one.at());
+    for (Statement statement : List.of(read, write)) {
+      Attribute<String> attribute =
+          statement.writes() ? Attributes.WRITE_LEVEL : Attributes.READ_LEVEL;
+      if (CassandraOperations.LEVELS.contains(level.apply(statement))) {
+        flow.fact(attribute, level.apply(statement), statement.at());
       }
     }
-    boolean local =
+    boolean isPerDataCenter =
         Stream.of(read, write).map(level).allMatch(name -> name.matches("LOCAL_.*|EACH_QUORUM"));
     Keyspace.of(repository, setting(repository, type, "keyspace-name").orElse(""))
-        .filter(keyspace -> local || keyspace.copies().size() == 1)
-        .ifPresent(one -> flow.fact(Attributes.REPLICATION_FACTOR, one.copies().get(0), one.at()));
+        // With several data centers, the factor of one applies only to levels that count per data
+        // center.
+        .filter(keyspace -> isPerDataCenter || keyspace.copies().size() == 1)
+        .ifPresent(
+            keyspace ->
+                flow.fact(Attributes.REPLICATION_FACTOR, keyspace.copies().get(0), keyspace.at()));
     return Optional.of(flow);
   }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 final class InMemoryDeduplication {
   private static final LibraryNames NAMES = InMemoryUserState.NAMES;
-  private static final Set<String> ASKING =
+  private static final Set<String> LOOKUP_METHODS =
       Set.of("contains", "containsKey", "getIfPresent", "get", "add", "putIfAbsent");
 
   private InMemoryDeduplication() {}
@@ -33,18 +33,22 @@ final class InMemoryDeduplication {
     JavaType type = method.type();
     for (TracedSideEffect work : method.normalEffects(SideEffect::writes)) {
       for (BranchCondition choice : BranchCondition.before(method.body(), work.first().call())) {
-        for (AstNode asked :
-            choice.condition().all(code -> code.calls(ASKING) && !code.arguments().isEmpty())) {
-          Optional<Variable> memory =
-              type.field(asked.root(Kind.CALL).name())
-                  .filter(field -> remembers(method, field, asked.part(1)));
-          if (memory.isPresent()) {
+        for (AstNode lookup :
+            choice
+                .condition()
+                .all(code -> code.calls(LOOKUP_METHODS) && !code.arguments().isEmpty())) {
+          Optional<Variable> memoryField =
+              type.field(lookup.root(Kind.CALL).name())
+                  .filter(field -> remembers(method, field, lookup.part(1)));
+          if (memoryField.isPresent()) {
             return Optional.of(
                 new CodeFlowMatch(
-                        type, type.name() + "." + memory.get().name(), CodeFlowKind.PROCESS_STATE)
-                    .step(method.name() + " skips what it has already seen", asked)
-                    .step(type.name() + " remembers that in memory", memory.get().at())
-                    .fact(Attributes.LOCAL_STATE_HOLDER, memory.get().type()));
+                        type,
+                        type.name() + "." + memoryField.get().name(),
+                        CodeFlowKind.PROCESS_STATE)
+                    .step(method.name() + " skips what it has already seen", lookup)
+                    .step(type.name() + " remembers that in memory", memoryField.get().at())
+                    .fact(Attributes.LOCAL_STATE_HOLDER, memoryField.get().type()));
           }
         }
       }
@@ -53,7 +57,9 @@ final class InMemoryDeduplication {
   }
 
   /**
-   * Code that removes the key again holds a lock; code that also checks a store only saves a query.
+   * Whether a field is a lasting collection of processed keys. Code that removes the key again
+   * holds a lock, code that returns from the field is a cache, and code that also checks a store
+   * only saves a query.
    */
   private static boolean remembers(TracedMethod method, Variable field, AstNode key) {
     List<AstNode> calls = method.values().callsOn(field.name());

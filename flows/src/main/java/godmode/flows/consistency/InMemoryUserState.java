@@ -25,8 +25,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A collection field that holds user data, as opposed to the process's own working state.
+ * A collection field that holds user data, as opposed to the process's own working state. The names
+ * that tell them apart are in {@code memory.yaml}.
  *
+ * @param put the call in the method that adds to the collection
  * @param owner the type that declares the field
  */
 record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Variable field) {
@@ -38,9 +40,10 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
 
   /** The state that a call modifies, unless the code shows that it is not user state. */
   static Optional<InMemoryUserState> changedBy(TracedMethod method, AstNode call) {
+    // Adding only constants fills a fixed table, which is not user data.
     if (!call.calls(NAMES.all("putting"))
         || !call.receiver().is(Kind.NAME, Kind.FIELD)
-        || call.arguments().stream().allMatch(given -> given.is(Kind.TEXT, Kind.LITERAL))) {
+        || call.arguments().stream().allMatch(argument -> argument.is(Kind.TEXT, Kind.LITERAL))) {
       return Optional.empty();
     }
     return method
@@ -52,41 +55,49 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
   }
 
   private boolean isCollection() {
-    return value().filter(made -> !NAMES.matches("fixed", made.text())).isPresent()
+    return initialValue()
+            .filter(initialValue -> !NAMES.matches("fixed", initialValue.text()))
+            .isPresent()
         && (NAMES.matches("maps", field.type())
-            || (NAMES.matches("caches", field.type()) && isGiven())
+            || (NAMES.matches("caches", field.type()) && holdsUserTokens())
             || (NAMES.matches("lists", field.type())
                 && (field.isStatic() || FrameworkAnnotations.isBean(method.program(), owner))));
   }
 
   /** The field's initial value, also if a constructor assigns it. */
-  private Optional<AstNode> value() {
-    Stream<AstNode> made =
+  private Optional<AstNode> initialValue() {
+    Stream<AstNode> assignedValues =
         owner.methods("new").stream()
             .flatMap(
                 constructor ->
                     new VariableDefinitions(constructor.body()).of(field.name()).stream());
     return field.value().is(Kind.NONE)
-        ? made.filter(value -> value.is(Kind.NEW) || value.calls("build")).findFirst()
+        ? assignedValues.filter(value -> value.is(Kind.NEW) || value.calls("build")).findFirst()
         : Optional.of(field.value());
   }
 
-  private boolean isGiven() {
+  /**
+   * Whether it holds what a user must present again, such as a verification code, or counts
+   * attempts.
+   */
+  private boolean holdsUserTokens() {
     return NAMES.matches("given", field.name()) || NAMES.matches("given", field.type());
   }
 
   /** Orders are user state even when pending; other such words indicate the process's own work. */
   private boolean isOwnWork() {
-    boolean business = LibraryNames.of("stores.yaml").hasWord("business", field.name());
-    String name = business ? field.name().replaceAll("(?i)pending|context", "") : field.name();
-    String made = value().map(AstNode::text).orElse("");
-    String names = String.join(" ", name, method.type().name(), owner.name(), made);
+    boolean isBusinessName = LibraryNames.of("stores.yaml").hasWord("business", field.name());
+    String name =
+        isBusinessName ? field.name().replaceAll("(?i)pending|context", "") : field.name();
+    String initializer = initialValue().map(AstNode::text).orElse("");
+    String names = String.join(" ", name, method.type().name(), owner.name(), initializer);
     Stream<String> words = WORDS.splitAsStream(names).map(word -> word.toLowerCase(Locale.ROOT));
-    Optional<JavaType> held =
+    Optional<JavaType> elementType =
         new TypeReference(field.type(), owner).element().flatMap(method.program()::resolve);
     return NAMES.matches("working", field.type())
-        || (!isGiven() && words.anyMatch(word -> NAMES.matches("transient", word)))
-        || held.map(JavaType::fields).orElse(List.of()).stream()
+        || (!holdsUserTokens() && words.anyMatch(word -> NAMES.matches("transient", word)))
+        // An element with a future or a callback ends with the work that waits for it.
+        || elementType.map(JavaType::fields).orElse(List.of()).stream()
             .anyMatch(part -> NAMES.matches("awaited", part.type()));
   }
 
@@ -103,21 +114,25 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
   /** Whether the field outlives a request, and its type is the one that runs in production. */
   private boolean isLasting() {
     Program program = method.program();
-    boolean variant =
+    // A class such as InMemoryOrders beside another implementation is probably not the one in
+    // production.
+    boolean isInMemoryVariant =
         owner.name().matches("(In)?Mem(ory)?[A-Z].*|.*InMemory.*")
             && owner.supertypes().stream()
-                .anyMatch(above -> program.naming(new TypeReference(above, owner)).size() > 1);
-    List<JavaType> kinds =
+                .anyMatch(
+                    supertype -> program.naming(new TypeReference(supertype, owner)).size() > 1);
+    List<JavaType> relatedTypes =
         Stream.concat(Stream.of(owner, method.type()), program.subtypes(owner).stream()).toList();
-    return !variant
-        && kinds.stream()
-            .flatMap(kind -> kind.annotations().stream())
-            .noneMatch(InMemoryUserState::isPassing)
+    return !isInMemoryVariant
+        && relatedTypes.stream()
+            .flatMap(relatedType -> relatedType.annotations().stream())
+            .noneMatch(InMemoryUserState::marksScopedOrSubstitute)
         && !owner.name().matches("(Mock|Fake|Dummy|Stub)[A-Z].*")
-        && (field.isStatic() || kinds.stream().anyMatch(kind -> isHeld(program, kind)));
+        && (field.isStatic()
+            || relatedTypes.stream().anyMatch(relatedType -> isHeld(program, relatedType)));
   }
 
-  private static boolean isPassing(AnnotationUse use) {
+  private static boolean marksScopedOrSubstitute(AnnotationUse use) {
     List<String> values = use.all().stream().map(StringValue::text).toList();
     return NAMES.matches("passing", use.name())
         || (use.name().equals("Scope") && !values.contains("singleton"))
@@ -136,22 +151,28 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
         || FrameworkAnnotations.isBean(program, type)
         || program.types().stream()
             .flatMap(holder -> holder.fields().stream())
-            .anyMatch(held -> Stream.of(held.type().split("\\W+", -1)).anyMatch(names::contains));
+            .anyMatch(
+                holderField ->
+                    Stream.of(holderField.type().split("\\W+", -1)).anyMatch(names::contains));
   }
 
   /** Whether anything reads it, other than a scheduled job that flushes it. */
   boolean isRead() {
+    // These annotations of Lombok generate a getter.
     return owner.has(Set.of("Data", "Getter", "Value"))
         || Stream.of(owner, method.type())
-            .flatMap(one -> one.methods().stream())
+            .flatMap(type -> type.methods().stream())
             .anyMatch(this::reads);
   }
 
-  private boolean reads(Method other) {
-    List<AstNode> uses = other.body().all(code -> code.name().equals(field.name()));
-    boolean drains =
-        ScheduledTasks.schedule(other).isPresent() && !calls(other, "taking").isEmpty();
-    return uses.size() > calls(other, "putting").size() && !drains && !other.name().equals("new");
+  private boolean reads(Method candidate) {
+    List<AstNode> uses = candidate.body().all(code -> code.name().equals(field.name()));
+    boolean isFlushingJob =
+        ScheduledTasks.schedule(candidate).isPresent() && !calls(candidate, "taking").isEmpty();
+    // A use that is not an addition is a read. "new" is the name of a constructor.
+    return uses.size() > calls(candidate, "putting").size()
+        && !isFlushingJob
+        && !candidate.name().equals("new");
   }
 
   /**
@@ -159,19 +180,21 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
    * accumulates amounts, waits for a due time, or is consumed by another method.
    */
   boolean isAwaited() {
-    Stream<CallSite> elsewhere =
+    Stream<CallSite> removalsInOtherMethods =
         TracedMethod.in(method.repository(), owner)
             .filter(other -> !other.method().equals(method.method()))
             .flatMap(other -> other.callSites().stream())
             .filter(
                 callSite ->
                     callSite.call().calls("remove")
+                        // A removal whose result is used consumes the entry.
                         && !callSite.statement().equals(callSite.call()));
-    return isGiven()
+    return holdsUserTokens()
         || NAMES.matches("tokens", field.name())
         || isSum()
         || isDue()
-        || elsewhere.anyMatch(callSite -> callSite.call().receiver().name().equals(field.name()));
+        || removalsInOtherMethods.anyMatch(
+            callSite -> callSite.call().receiver().name().equals(field.name()));
   }
 
   /**
@@ -196,8 +219,11 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
             .noneMatch(caller -> FrameworkAnnotations.isStartup(caller.type(), caller.method()));
   }
 
-  private List<AstNode> calls(Method in, String meaning) {
-    return in.body()
-        .all(code -> code.calls(NAMES.all(meaning)) && code.receiver().text().equals(field.name()));
+  private List<AstNode> calls(Method enclosingMethod, String nameGroup) {
+    return enclosingMethod
+        .body()
+        .all(
+            code ->
+                code.calls(NAMES.all(nameGroup)) && code.receiver().text().equals(field.name()));
   }
 }

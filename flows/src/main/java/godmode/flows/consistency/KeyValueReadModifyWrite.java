@@ -33,6 +33,8 @@ final class KeyValueReadModifyWrite {
     for (CallSite write : method.callSites()) {
       Optional<String> store =
           WRITING.matches(write.call().text()) ? store(method, write, "writing") : Optional.empty();
+      // The store's own client classes, and methods that use a transaction or a script, are left
+      // out.
       if (store.isEmpty()
           || product(method.type().fullName()).isPresent()
           || method.any(code -> code.calls(NAMES.all("atomic")))) {
@@ -41,7 +43,7 @@ final class KeyValueReadModifyWrite {
       for (CallSite read : method.callSites().subList(0, method.callSites().indexOf(write))) {
         if (store(method, read, "reading").isPresent()
             && isSameKey(read.call(), write.call())
-            && depends(method, read.call(), write.call())) {
+            && writeDependsOnRead(method, read.call(), write.call())) {
           ReadModifyWriteSite rewrite =
               new ReadModifyWriteSite(
                   method, Optional.empty(), "a value of " + store.get(), read.call(), write.call());
@@ -54,25 +56,27 @@ final class KeyValueReadModifyWrite {
   }
 
   /** The store that a call reads or writes, itself or by a method around its client. */
-  private static Optional<String> store(TracedMethod method, CallSite callSite, String does) {
+  private static Optional<String> store(TracedMethod method, CallSite callSite, String access) {
     Stream<TracedMethod> wrappers =
-        callSite.call().calls(NAMES.pattern("wrapped-" + does))
+        callSite.call().calls(NAMES.pattern("wrapped-" + access))
             ? method.targets(callSite)
             : Stream.empty();
     Stream<String> wrapped =
-        wrappers.flatMap(on -> on.callSites().stream().flatMap(inner -> client(on, inner, does)));
-    return Stream.concat(client(method, callSite, does), wrapped).findFirst();
+        wrappers.flatMap(
+            wrapper ->
+                wrapper.callSites().stream().flatMap(inner -> client(wrapper, inner, access)));
+    return Stream.concat(client(method, callSite, access), wrapped).findFirst();
   }
 
-  private static Stream<String> client(TracedMethod method, CallSite callSite, String does) {
-    if (!callSite.call().calls(NAMES.pattern(does)) || !callSite.targets().isEmpty()) {
+  private static Stream<String> client(TracedMethod method, CallSite callSite, String access) {
+    if (!callSite.call().calls(NAMES.pattern(access)) || !callSite.targets().isEmpty()) {
       return Stream.empty();
     }
-    Program all = method.program();
+    Program program = method.program();
     return method.typeOf(callSite.call().root(Kind.CALL)).stream()
         .flatMap(
             receiverType ->
-                all.resolve(receiverType).isEmpty()
+                program.resolve(receiverType).isEmpty()
                     ? receiverType.fullNames().stream()
                     : Stream.of(receiverType.simple()))
         .flatMap(
@@ -85,28 +89,32 @@ final class KeyValueReadModifyWrite {
 
   /** A bucket, or what {@code boundValueOps(key)} gives, has the key in the object. */
   private static boolean isSameKey(AstNode read, AstNode write) {
-    int length = read.calls("getOrDefault") ? 1 : read.arguments().size();
-    boolean bound =
-        length == 0 || (read.receiver().is(Kind.CALL) && write.receiver().is(Kind.CALL));
-    return write.arguments().size() > length
-        && (!bound || read.receiver().isEquivalent(write.receiver()))
-        && IntStream.rangeClosed(1, length)
-            .allMatch(i -> plain(read.part(i)).isEquivalent(plain(write.part(i))));
+    int keyLength = read.calls("getOrDefault") ? 1 : read.arguments().size();
+    boolean isKeyInReceiver =
+        keyLength == 0 || (read.receiver().is(Kind.CALL) && write.receiver().is(Kind.CALL));
+    return write.arguments().size() > keyLength
+        && (!isKeyInReceiver || read.receiver().isEquivalent(write.receiver()))
+        // Part 0 is the receiver, so the arguments start at 1.
+        && IntStream.rangeClosed(1, keyLength)
+            .allMatch(i -> unconverted(read.part(i)).isEquivalent(unconverted(write.part(i))));
   }
 
   /** A key as it is before it becomes bytes or text. */
-  private static AstNode plain(AstNode key) {
+  private static AstNode unconverted(AstNode key) {
     return key.calls(NAMES.pattern("converting"))
-        ? plain(key.argument(0).orElse(key.receiver()))
+        ? unconverted(key.argument(0).orElse(key.receiver()))
         : key;
   }
 
-  private static boolean depends(TracedMethod method, AstNode read, AstNode write) {
-    Predicate<AstNode> old = code -> method.dependsOnValue(code, read::equals);
-    Predicate<AstNode> adds =
-        sum -> ArithmeticExpressions.isArithmetic(sum) && !sum.has(Kind.TEXT) && old.test(sum);
+  private static boolean writeDependsOnRead(TracedMethod method, AstNode read, AstNode write) {
+    Predicate<AstNode> usesOldValue = code -> method.dependsOnValue(code, read::equals);
+    Predicate<AstNode> computesFromOldValue =
+        sum ->
+            ArithmeticExpressions.isArithmetic(sum)
+                && !sum.has(Kind.TEXT)
+                && usesOldValue.test(sum);
     if (method.values().definitionsBefore(write.arguments(), write.at()).stream()
-        .anyMatch(one -> one.any(adds))) {
+        .anyMatch(definition -> definition.any(computesFromOldValue))) {
       return true;
     }
     // Writing after a miss fills a cache, unless it is a lock, which two callers may both find
@@ -116,7 +124,7 @@ final class KeyValueReadModifyWrite {
           || write.part(1).any(part -> NAMES.matches("locks", part.text()));
     }
     return method.all(code -> changes(code, write) || asksForVersion(code)).stream()
-        .anyMatch(code -> code.isBefore(write) && old.test(code.part(0)));
+        .anyMatch(code -> code.isBefore(write) && usesOldValue.test(code.part(0)));
   }
 
   /** Whether a node changes an object that is then written. */
@@ -126,7 +134,7 @@ final class KeyValueReadModifyWrite {
             ? code.calls(NAMES.pattern("growing")) && !code.arguments().isEmpty()
             : !code.is(Kind.BINARY) && ArithmeticExpressions.isArithmetic(code);
     String object = code.root(Kind.CALL, Kind.FIELD, Kind.ASSIGN, Kind.UNARY).text();
-    return changes && write.arguments().stream().anyMatch(given -> given.mentions(object));
+    return changes && write.arguments().stream().anyMatch(argument -> argument.mentions(object));
   }
 
   /** The code compares a version itself, and the store does not. */

@@ -21,62 +21,83 @@ import java.util.regex.Pattern;
  * @param copies the replication factor in each data center
  */
 record Keyspace(String name, List<Integer> copies, SourceLocation at) {
-  private static final Pattern CREATED =
+
+  /**
+   * Finds a {@code CREATE KEYSPACE} statement; group 1 is the name and group 2 the replication
+   * options.
+   */
+  private static final Pattern CREATE_KEYSPACE =
       Pattern.compile(
           "(?is)create\\s+keyspace\\s+(?:if\\s+not\\s+exists\\s+)?(\\S+)\\s+with\\s[^;{]*\\{([^}]*)}");
-  private static final Pattern COPIES = Pattern.compile(":\\s*['\"]?(\\d{1,3})\\b");
-  private static final Pattern ASIDE =
+
+  /** Finds a factor in options such as {@code 'dc1': 3}, as group 1. */
+  private static final Pattern REPLICATION_FACTOR = Pattern.compile(":\\s*['\"]?(\\d{1,3})\\b");
+
+  private static final Pattern TEST_OR_DOCS_FOLDER =
       Pattern.compile("(.*/)?(src/(test|it)|tests?|docs?|testdata)/");
-  private static final Set<String> SIMPLE = Set.of("withSimpleReplication", "withSimpleStrategy");
-  private static final long SIZE_MAX = 200_000;
+  private static final Set<String> SIMPLE_REPLICATION_METHODS =
+      Set.of("withSimpleReplication", "withSimpleStrategy");
+  private static final long MAX_FILE_BYTES = 200_000;
 
   /**
    * The keyspace of that name, or else any, if all have the same replication factor in each data
    * center.
    */
   static Optional<Keyspace> of(ParsedRepository repository, String name) {
-    List<Keyspace> all = repository.derived(Keyspace.class, () -> all(repository));
+    List<Keyspace> keyspaces = repository.derived(Keyspace.class, () -> all(repository));
     List<Keyspace> named =
-        all.stream().filter(one -> !name.isEmpty() && one.name.equalsIgnoreCase(name)).toList();
-    List<Keyspace> meant = named.isEmpty() ? all : named;
-    return meant.stream()
+        keyspaces.stream()
+            .filter(keyspace -> !name.isEmpty() && keyspace.name.equalsIgnoreCase(name))
+            .toList();
+    List<Keyspace> candidates = named.isEmpty() ? keyspaces : named;
+    return candidates.stream()
         .findFirst()
         .filter(first -> Set.copyOf(first.copies).size() == 1)
-        .filter(first -> meant.stream().allMatch(other -> other.copies.equals(first.copies)));
+        .filter(first -> candidates.stream().allMatch(other -> other.copies.equals(first.copies)));
   }
 
   private static List<Keyspace> all(ParsedRepository repository) {
-    List<Keyspace> found = new ArrayList<>();
+    List<Keyspace> keyspaces = new ArrayList<>();
     for (SourceFile file : repository.files().ending("cql", "cqlsh", "ddl", "sh", "yaml", "yml")) {
       String text =
-          file.size() > SIZE_MAX || ASIDE.matcher(file.path()).lookingAt()
+          file.size() > MAX_FILE_BYTES || TEST_OR_DOCS_FOLDER.matcher(file.path()).lookingAt()
               ? ""
               : file.text().orElse("");
-      for (MatchResult created : CREATED.matcher(text).results().toList()) {
+      for (MatchResult created : CREATE_KEYSPACE.matcher(text).results().toList()) {
         int line = text.substring(0, created.start()).split("\n", -1).length;
-        found.add(of(created, new SourceLocation(file.path(), line, 1)));
+        keyspaces.add(of(created, new SourceLocation(file.path(), line, 1)));
       }
     }
     for (JavaType type : Program.of(repository).types()) {
       for (AstNodeContext site :
-          AstNodeContext.in(type, code -> code.is(Kind.TEXT) || code.calls(SIMPLE))) {
+          AstNodeContext.in(
+              type, code -> code.is(Kind.TEXT) || code.calls(SIMPLE_REPLICATION_METHODS))) {
         AstNode code = site.code();
-        CREATED.matcher(code.text()).results().forEach(one -> found.add(of(one, code.at())));
+        CREATE_KEYSPACE
+            .matcher(code.text())
+            .results()
+            .forEach(match -> keyspaces.add(of(match, code.at())));
         if (code.is(Kind.CALL)) {
+          // Without an argument, the builder's replication factor is 1.
           String factor = code.argument(0).map(AstNode::text).orElse("1");
-          found.add(new Keyspace("", copies(":" + factor), code.at()));
+          keyspaces.add(new Keyspace("", copies(":" + factor), code.at()));
         }
       }
     }
-    return found;
+    return keyspaces;
   }
 
   private static Keyspace of(MatchResult created, SourceLocation at) {
     return new Keyspace(
+        // Removes the quotes and the marks of a shell variable from the name.
         created.group(1).replaceAll("[{}$\"\\\\]", ""), copies(created.group(2)), at);
   }
 
   private static List<Integer> copies(String options) {
-    return COPIES.matcher(options).results().map(site -> Integer.valueOf(site.group(1))).toList();
+    return REPLICATION_FACTOR
+        .matcher(options)
+        .results()
+        .map(match -> Integer.valueOf(match.group(1)))
+        .toList();
   }
 }

@@ -32,7 +32,10 @@ public final class LostUpdateDetector extends JavaCodeDetector {
     return true;
   }
 
-  /** A version that the framework compares. Without the annotation it may count runs. */
+  /**
+   * Finds a version field that the framework compares. Without the annotation, such a field may
+   * only count runs.
+   */
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository, JavaType type) {
     return type.field("version").stream()
@@ -51,20 +54,22 @@ public final class LostUpdateDetector extends JavaCodeDetector {
       return Stream.concat(
           KeyValueReadModifyWrite.in(method).stream(), ConditionalWrite.in(method).stream());
     }
-    List<ReadModifyWrite> numbers = ReadModifyWrite.in(method);
-    Optional<CodeFlowMatch> rewritten =
-        computed(method, numbers)
+    List<ReadModifyWrite> numericUpdates = ReadModifyWrite.in(method);
+    Optional<CodeFlowMatch> firstRewrite =
+        computed(method, numericUpdates)
             .or(() -> new CheckThenWrite(method).first())
             .or(() -> KeyValueReadModifyWrite.in(method));
     return Stream.concat(
-        numbers.stream().filter(update -> isInert(method, update)).map(one -> inert(method, one)),
-        Stream.concat(rewritten.stream(), ConditionalWrite.in(method).stream()));
+        numericUpdates.stream()
+            .filter(update -> isUncheckedVersion(method, update))
+            .map(versionUpdate -> uncheckedVersionFlow(method, versionUpdate)),
+        Stream.concat(firstRewrite.stream(), ConditionalWrite.in(method).stream()));
   }
 
   /** The first unprotected number, or else the first protected one. */
   private static Optional<CodeFlowMatch> computed(
-      TracedMethod method, List<ReadModifyWrite> numbers) {
-    return numbers.stream()
+      TracedMethod method, List<ReadModifyWrite> numericUpdates) {
+    return numericUpdates.stream()
         .filter(update -> !update.isVersion())
         .map(update -> ReadModifyWriteSite.of(method, update))
         .min(Comparator.comparing(rewrite -> rewrite.noticedBy().isPresent()))
@@ -75,19 +80,23 @@ public final class LostUpdateDetector extends JavaCodeDetector {
    * Whether a version is incremented and written by a library method, which compares only annotated
    * fields. A custom statement may compare it.
    */
-  private static boolean isInert(TracedMethod method, ReadModifyWrite update) {
+  private static boolean isUncheckedVersion(TracedMethod method, ReadModifyWrite update) {
     Program program = method.program();
     AstNode write = update.written();
     Optional<JavaType> entity = program.resolve(update.entity());
     Optional<JavaType> store = method.callSite(write).flatMap(method::receiver);
     return update.isVersion()
-        && entity.filter(own -> !OptimisticLocking.isVersioned(program, own)).isPresent()
+        && entity
+            .filter(entityType -> !OptimisticLocking.isVersioned(program, entityType))
+            .isPresent()
         && store
-            .filter(own -> !program.declares(own, write.text(), write.arguments().size()))
+            .filter(
+                repositoryType ->
+                    !program.declares(repositoryType, write.text(), write.arguments().size()))
             .isPresent();
   }
 
-  private static CodeFlowMatch inert(TracedMethod method, ReadModifyWrite version) {
+  private static CodeFlowMatch uncheckedVersionFlow(TracedMethod method, ReadModifyWrite version) {
     return new CodeFlowMatch(method.type(), version.entity().simple(), CodeFlowKind.VERSION_FIELD)
         .step(method.name() + " increments the version", version.computed())
         .fact(Attributes.VALUE, "version")

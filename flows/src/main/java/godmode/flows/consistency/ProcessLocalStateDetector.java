@@ -28,15 +28,16 @@ import java.util.stream.Stream;
 /** Finds user-modified state that lives in a single process. */
 @AutoService(Detector.class)
 public final class ProcessLocalStateDetector extends JavaCodeDetector {
-  private static final Set<String> KEEPERS = LibraryNames.of("stores.yaml").all("in-memory");
+  private static final Set<String> IN_MEMORY_STORES =
+      LibraryNames.of("stores.yaml").all("in-memory");
   private static final LibraryNames NAMES = InMemoryUserState.NAMES;
 
   /**
    * The store that loses a Kafka connector's offsets, so that the next start resends everything.
    */
-  private static final String OFFSETS = "MemoryOffsetBackingStore";
+  private static final String MEMORY_OFFSET_STORE = "MemoryOffsetBackingStore";
 
-  private static final int CALLS_MAX = 3;
+  private static final int MAX_CALL_DEPTH = 3;
 
   public ProcessLocalStateDetector() {
     super("java-state");
@@ -45,7 +46,7 @@ public final class ProcessLocalStateDetector extends JavaCodeDetector {
   /** Finds in-memory stores of libraries, unless a condition can substitute another store. */
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository, JavaType type) {
-    return AstNodeContext.in(type, code -> !keeper(code).isEmpty()).stream()
+    return AstNodeContext.in(type, code -> !inMemoryStoreName(code).isEmpty()).stream()
         .filter(
             site ->
                 site.method().body().ancestors(site.code()).stream()
@@ -53,42 +54,48 @@ public final class ProcessLocalStateDetector extends JavaCodeDetector {
         .map(
             site ->
                 CodeFlowMatch.at(site, CodeFlowKind.PROCESS_STATE, "{} keeps them in memory")
-                    .fact(Attributes.LOCAL_STATE_HOLDER, keeper(site.code())));
+                    .fact(Attributes.LOCAL_STATE_HOLDER, inMemoryStoreName(site.code())));
   }
 
-  private static String keeper(AstNode code) {
+  /**
+   * Returns the name of the in-memory store that a node creates or names; empty if there is none.
+   */
+  private static String inMemoryStoreName(AstNode code) {
     if (code.is(Kind.TEXT, Kind.CLASS)) {
-      return code.text().endsWith(OFFSETS) || code.type().endsWith(OFFSETS) ? OFFSETS : "";
+      return code.text().endsWith(MEMORY_OFFSET_STORE) || code.type().endsWith(MEMORY_OFFSET_STORE)
+          ? MEMORY_OFFSET_STORE
+          : "";
     }
-    return code.is(Kind.NEW) && KEEPERS.contains(code.type()) ? code.type() : "";
+    return code.is(Kind.NEW) && IN_MEMORY_STORES.contains(code.type()) ? code.type() : "";
   }
 
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
-    List<AnnotationUse> uses = method.method().annotations();
+    List<AnnotationUse> annotations = method.method().annotations();
     // A request that only reads, or that also writes to a store, may just fill a cache.
-    boolean onlyHere =
-        uses.stream().anyMatch(HttpMappings::changes)
+    boolean changesOnlyMemory =
+        annotations.stream().anyMatch(HttpMappings::changes)
             && !method.has(SideEffect.Kind.DATABASE)
             && !method.has(SideEffect.Kind.REMOTE_CALL);
-    Stream<CodeFlowMatch> kept =
-        uses.stream().anyMatch(HttpMappings::isMapping)
-            ? follow(method, List.of(), onlyHere).stream()
+    Stream<CodeFlowMatch> stateFlows =
+        annotations.stream().anyMatch(HttpMappings::isMapping)
+            ? follow(method, List.of(), changesOnlyMemory).stream()
             : Stream.empty();
-    return Stream.concat(kept, InMemoryDeduplication.in(method).stream());
+    return Stream.concat(stateFlows, InMemoryDeduplication.in(method).stream());
   }
 
   /** From a request to the first collection in which it leaves state. */
   private static Optional<CodeFlowMatch> follow(
-      TracedMethod method, List<CodeFlowStep> steps, boolean onlyHere) {
-    if (steps.size() > CALLS_MAX || NAMES.matches("reloading", method.method().name())) {
+      TracedMethod method, List<CodeFlowStep> steps, boolean changesOnlyMemory) {
+    // A method that reloads external data fills a cache.
+    if (steps.size() > MAX_CALL_DEPTH || NAMES.matches("reloading", method.method().name())) {
       return Optional.empty();
     }
     for (CallSite callSite : method.callSites()) {
       AstNode call = callSite.call();
       Optional<Variable> field =
           InMemoryUserState.changedBy(method, call)
-              .filter(state -> onlyHere ? state.isRead() : state.isAwaited())
+              .filter(state -> changesOnlyMemory ? state.isRead() : state.isAwaited())
               .map(InMemoryUserState::field);
       if (field.isPresent()) {
         String owner = method.type().name();
@@ -104,15 +111,15 @@ public final class ProcessLocalStateDetector extends JavaCodeDetector {
       if (!callSite.targets().isEmpty()
           && call.is(Kind.CALL)
           && !method.values().resolved(call.receiver()).is(Kind.NEW)) {
-        List<CodeFlowStep> way = new ArrayList<>(steps);
-        way.add(new CodeFlowStep(method.name() + " calls " + call.text(), call.at()));
-        Optional<CodeFlowMatch> found =
+        List<CodeFlowStep> stepsToCallee = new ArrayList<>(steps);
+        stepsToCallee.add(new CodeFlowStep(method.name() + " calls " + call.text(), call.at()));
+        Optional<CodeFlowMatch> flowInCallee =
             method
                 .targets(callSite)
-                .flatMap(next -> follow(next, way, onlyHere).stream())
+                .flatMap(next -> follow(next, stepsToCallee, changesOnlyMemory).stream())
                 .findFirst();
-        if (found.isPresent()) {
-          return found;
+        if (flowInCallee.isPresent()) {
+          return flowInCallee;
         }
       }
     }

@@ -50,16 +50,17 @@ record ReadModifyWriteSite(
         .fact(Attributes.VALUE, value)
         .step("{} " + writes, written)
         .fact(Attributes.CONFLICT_CHECK, noticedBy().orElse("nothing"))
-        .steps(way());
+        .steps(stepsToTable());
   }
 
   /**
    * The steps from the call that writes to the table of the entity, if other methods lead there.
    */
-  private List<CodeFlowStep> way() {
+  private List<CodeFlowStep> stepsToTable() {
     return writes()
         .filter(effect -> entity.isPresent())
         .filter(effect -> effect.effect().target().startsWith(entity.orElseThrow().simple()))
+        // The first step is the writing call, which the flow already has.
         .map(effect -> effect.steps().subList(1, effect.steps().size()))
         .findFirst()
         .orElse(List.of());
@@ -73,8 +74,8 @@ record ReadModifyWriteSite(
   /** The mechanism that detects or prevents a concurrent write. */
   Optional<String> noticedBy() {
     Program program = method.program();
-    Optional<JavaType> own = entity.flatMap(program::resolve);
-    if (own.filter(row -> OptimisticLocking.isVersioned(program, row)).isPresent()) {
+    Optional<JavaType> entityType = entity.flatMap(program::resolve);
+    if (entityType.filter(row -> OptimisticLocking.isVersioned(program, row)).isPresent()) {
       return Optional.of("a version");
     }
     if (writes().anyMatch(write -> OptimisticLocking.isVersioned(program, write.callSite()))) {
@@ -85,7 +86,7 @@ record ReadModifyWriteSite(
         .anyMatch(level -> level.text().endsWith("SERIALIZABLE"))) {
       return Optional.of("serializable isolation");
     }
-    if (own.filter(row -> row.imports("org.springframework.data.mongodb.")).isPresent()
+    if (entityType.filter(row -> row.imports("org.springframework.data.mongodb.")).isPresent()
         && method.inTransaction()) {
       return Optional.of("a MongoDB transaction, which aborts on a write conflict");
     }
@@ -112,6 +113,7 @@ record ReadModifyWriteSite(
     return MutualExclusion.of(method).map(MutualExclusion.Guard::what);
   }
 
+  /** Returns a lock only if every caller holds one. */
   private Optional<String> lockOfCallers() {
     List<Optional<String>> locks =
         method.callers().stream().map(ReadModifyWriteSite::lock).toList();

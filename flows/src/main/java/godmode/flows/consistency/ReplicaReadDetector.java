@@ -19,13 +19,14 @@ import java.util.stream.Stream;
 /** Finds writes that depend on a value read from a replica. */
 @AutoService(Detector.class)
 public final class ReplicaReadDetector extends JavaCodeDetector {
-  private static final Set<String> SECONDARY = Set.of("secondary", "secondaryPreferred", "nearest");
+  private static final Set<String> REPLICA_READ_PREFERENCES =
+      Set.of("secondary", "secondaryPreferred", "nearest");
 
   public ReplicaReadDetector() {
     super("java-replica-reads");
   }
 
-  /** Finds a write that takes such a value or is guarded by it. */
+  /** Finds a write that takes a value read from a replica, or is guarded by it. */
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
     return method
@@ -36,16 +37,18 @@ public final class ReplicaReadDetector extends JavaCodeDetector {
   }
 
   private static Stream<CallSite> basedOn(TracedMethod method, AstNode read) {
-    Predicate<AstNode> value = code -> code.is(Kind.NAME, read.text());
+    Predicate<AstNode> isReadValue = code -> code.is(Kind.NAME, read.text());
     return method
         .callSites(callSite -> callSite.has(SideEffect::changesDatabase))
         .filter(
-            callSite -> callSite.call().any(value) || method.isDecidedBy(callSite.call(), value));
+            callSite ->
+                callSite.call().any(isReadValue)
+                    || method.isDecidedBy(callSite.call(), isReadValue));
   }
 
   /** Whether code selects replica reads in the MongoDB or DynamoDB driver, or in Lettuce. */
   private static boolean asksReplica(AstNode code) {
-    return (code.calls(SECONDARY) && code.receiver().text().equals("ReadPreference"))
+    return (code.calls(REPLICA_READ_PREFERENCES) && code.receiver().text().equals("ReadPreference"))
         || (code.calls("consistentRead", 1) && code.last().text().equals("false"))
         || (code.is(Kind.FIELD)
             && code.part(0).text().equals("ReadFrom")
@@ -53,16 +56,20 @@ public final class ReplicaReadDetector extends JavaCodeDetector {
   }
 
   private static CodeFlowMatch flow(TracedMethod method, AstNode read, CallSite write) {
-    boolean compared =
+    boolean comparesVersion =
         OptimisticLocking.isVersioned(method.program(), write)
             || write.call().any(ReplicaReadDetector::compares);
     return method
         .flow(CodeFlowKind.REPLICA_READ, "{} reads " + read.text() + " from a replica", read)
         .fact(Attributes.VALUE, read.text())
         .step("{} writes based on it", write.call())
-        .fact(Attributes.CONFLICT_CHECK, compared ? "a version" : "nothing");
+        .fact(Attributes.CONFLICT_CHECK, comparesVersion ? "a version" : "nothing");
   }
 
+  /**
+   * Whether a node makes a write conditional, as DynamoDB's {@code attribute_exists} or a version
+   * does.
+   */
   private static boolean compares(AstNode code) {
     return code.calls("conditionExpression")
         || (code.is(Kind.TEXT) && code.text().matches("(?i).*(version|revision|attribute_).*"));

@@ -18,16 +18,19 @@ import java.util.regex.Pattern;
 /** Collects the states that the code assigns to stored rows. */
 final class StateTransitions {
   private static final LibraryNames NAMES = LibraryNames.of("updates.yaml");
+
+  /** Matches a constant such as {@code PAID} or {@code 2}. */
   private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z0-9_]*|\\d+");
 
   /** A state that the caller supplies, which may differ each time. */
-  private static final String ANY = "?";
+  private static final String ANY_STATE = "?";
 
   /** By type and property. */
-  private final Map<String, Set<String>> states = new HashMap<>();
+  private final Map<String, Set<String>> statesByProperty = new HashMap<>();
 
   private StateTransitions(ParsedRepository repository) {
     TracedMethod.all(repository)
+        // Constructors and setters only pass on a state that other code chooses.
         .filter(method -> !method.method().name().matches("new|set.+"))
         .forEach(this::add);
   }
@@ -45,7 +48,7 @@ final class StateTransitions {
             method.typeOf(access.object()).map(TypeReference::simple).orElse("")
                 + "."
                 + access.property();
-        states.computeIfAbsent(key, unused -> new HashSet<>()).add(state(access.value()));
+        statesByProperty.computeIfAbsent(key, unused -> new HashSet<>()).add(state(access.value()));
       }
     }
   }
@@ -62,25 +65,27 @@ final class StateTransitions {
     AstNode root = value.root(Kind.CALL);
     return root.is(Kind.LITERAL, Kind.TEXT) || CONSTANT.matcher(root.text()).matches()
         ? root.text()
-        : ANY;
+        : ANY_STATE;
   }
 
   /**
    * Whether other code can change a row's state, and that state is more than an on/off flag.
    *
-   * @param question the check of the state before the write
-   * @param to the state that the write sets; empty if it is unchanged
+   * @param check the check of the state before the write
+   * @param newState the state that the write sets; empty if it is unchanged
    */
   boolean isContested(
-      TypeReference entity, String property, AstNode question, Optional<AstNode> to) {
-    Set<String> known = states.getOrDefault(entity.simple() + "." + property, Set.of());
-    String own = to.map(StateTransitions::state).orElse("");
-    Set<String> named = new HashSet<>(known);
-    named.add(own);
-    question.walk(code -> named.add(code.text()));
-    return named.stream()
+      TypeReference entity, String property, AstNode check, Optional<AstNode> newState) {
+    Set<String> assignedStates =
+        statesByProperty.getOrDefault(entity.simple() + "." + property, Set.of());
+    String writtenState = newState.map(StateTransitions::state).orElse("");
+    Set<String> mentionedStates = new HashSet<>(assignedStates);
+    mentionedStates.add(writtenState);
+    check.walk(code -> mentionedStates.add(code.text()));
+    return mentionedStates.stream()
             .anyMatch(
                 state -> CONSTANT.matcher(state).matches() && !NAMES.matches("switches", state))
-        && (own.equals(ANY) || known.stream().anyMatch(state -> !state.equals(own)));
+        && (writtenState.equals(ANY_STATE)
+            || assignedStates.stream().anyMatch(state -> !state.equals(writtenState)));
   }
 }

@@ -14,7 +14,7 @@ final class TimestampId {
   private static final LibraryNames NAMES = WallClockDetector.NAMES;
 
   /** This many distinct IDs per second are enough. */
-  private static final double PER_SECOND_MAX = 1e7;
+  private static final double ENOUGH_IDS_PER_SECOND = 1e7;
 
   private static final double UNKNOWN = Double.POSITIVE_INFINITY;
 
@@ -23,11 +23,13 @@ final class TimestampId {
   /** The clock reading in a method that generates IDs for others. */
   static Optional<AstNode> in(TracedMethod method) {
     List<AstNode> clocks = method.all(WallClockDetector::isClock);
-    boolean makes =
+    boolean generatesId =
         NAMES.matches("making", method.method().name())
             && method.method().result().matches("String|[lL]ong");
-    boolean used = makes && clocks.size() == 1 && !method.callers().isEmpty();
-    return used && isScarce(method.body()) ? Optional.of(clocks.get(0)) : Optional.empty();
+    boolean isUsedGenerator = generatesId && clocks.size() == 1 && !method.callers().isEmpty();
+    return isUsedGenerator && isScarce(method.body())
+        ? Optional.of(clocks.get(0))
+        : Optional.empty();
   }
 
   /**
@@ -40,33 +42,46 @@ final class TimestampId {
         && value.all(code -> code.is(Kind.BINARY, Kind.TEXT)).stream()
             .flatMap(joined -> joined.parts().stream())
             .noneMatch(
+                // A variable that is not a constant, or a getter other than getTime, may differ
+                // between instances.
                 part -> part.text().matches(part.is(Kind.NAME) ? ".*[a-z].*" : "get(?!Time).*"));
   }
 
+  /**
+   * Whether the code can produce too few IDs per second, and has no part that is specific to a
+   * process or user.
+   */
   private static boolean isScarce(AstNode code) {
-    boolean millis =
+    boolean hasMilliseconds =
         code.any(part -> part.text().matches("currentTimeMillis|toEpochMilli|getTime|.*SSS.*"));
-    return (millis ? 1000 : 1) * chances(code) < PER_SECOND_MAX
+    return (hasMilliseconds ? 1000 : 1) * randomValueCount(code) < ENOUGH_IDS_PER_SECOND
         && !code.any(part -> NAMES.matches("apart", part.text() + " " + part.type()));
   }
 
   /** The number of random values that a node can produce; infinite if it is unknown. */
-  private static double chances(AstNode code) {
+  private static double randomValueCount(AstNode code) {
+    // As in Math.random() * 1000, where the literal is the number of values.
     if (code.is(Kind.BINARY, "*") && code.any(part -> part.calls("random", 0))) {
       return Math.min(number(code.part(0)), number(code.part(1)));
     }
-    double all = code.parts().stream().mapToDouble(TimestampId::chances).reduce(1, (a, b) -> a * b);
-    if (code.is(Kind.LOOP) && all > 1) {
-      Optional<AstNode> until = code.condition().filter(condition -> condition.is(Kind.BINARY));
-      return Math.pow(all, until.map(end -> number(end.last())).orElse(UNKNOWN));
+    double combinations =
+        code.parts().stream().mapToDouble(TimestampId::randomValueCount).reduce(1, (a, b) -> a * b);
+    // A loop that appends a random digit n times gives the n-th power.
+    if (code.is(Kind.LOOP) && combinations > 1) {
+      Optional<AstNode> loopCondition =
+          code.condition().filter(condition -> condition.is(Kind.BINARY));
+      return Math.pow(
+          combinations, loopCondition.map(condition -> number(condition.last())).orElse(UNKNOWN));
     }
     if (!code.is(Kind.CALL)) {
-      return all;
+      return combinations;
     }
     return switch (code.text()) {
-      case "nextInt", "nextLong", "randomInt" -> all * number(code.last());
-      case "randomNumbers", "randomNumeric" -> all * Math.pow(10, number(code.last()));
-      default -> code.isOwnCall() || code.text().matches("(?i).*(rand|next).*") ? UNKNOWN : all;
+      case "nextInt", "nextLong", "randomInt" -> combinations * number(code.last());
+      case "randomNumbers", "randomNumeric" -> combinations * Math.pow(10, number(code.last()));
+      // An own method or another random call may add any number of values.
+      default ->
+          code.isOwnCall() || code.text().matches("(?i).*(rand|next).*") ? UNKNOWN : combinations;
     };
   }
 

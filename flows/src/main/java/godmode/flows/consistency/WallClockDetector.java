@@ -51,36 +51,40 @@ public final class WallClockDetector extends JavaCodeDetector {
 
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
-    List<CodeFlowMatch> found = new ArrayList<>();
-    race(method).ifPresent(at -> found.add(flow(method, at, "the writer's wall clock", NEWER)));
+    List<CodeFlowMatch> flows = new ArrayList<>();
+    race(method)
+        .ifPresent(
+            comparison -> flows.add(flow(method, comparison, "the writer's wall clock", NEWER)));
     // Code that is run manually does not race with other processes.
     if (!method.any(WallClockDetector::isClock) || method.method().name().equals("main")) {
-      return found.stream();
+      return flows.stream();
     }
     for (AstNode local : method.body().all(Kind.LOCAL)) {
       if (NAMES.matches("ids", local.assigned()) && TimestampId.is(local.last())) {
-        found.add(flow(method, local, CLOCK, "which " + local.text() + " it gets"));
+        flows.add(flow(method, local, CLOCK, "which " + local.text() + " it gets"));
       }
     }
     for (PropertyAccess access : method.propertyWrites()) {
-      boolean named =
+      boolean setsIdOrOrder =
           access.at().is(Kind.CALL)
               && (NAMES.matches("ids", access.property())
                   || NAMES.has("orders", access.property()));
-      if (named
+      // An ID in a response is not stored, so a collision does no harm.
+      if (setsIdOrOrder
           && TimestampId.is(access.value())
           && !NAMES.matches(
               "answers", method.typeOf(access.object()).map(TypeReference::text).orElse(""))) {
-        found.add(flow(method, access.at(), CLOCK, "which " + access.property() + " it gets"));
+        flows.add(flow(method, access.at(), CLOCK, "which " + access.property() + " it gets"));
       }
     }
     TimestampId.in(method)
-        .ifPresent(at -> found.add(flow(method, at, CLOCK, "which ID an item gets")));
+        .ifPresent(
+            clockReading -> flows.add(flow(method, clockReading, CLOCK, "which ID an item gets")));
     method
         .callSites(callSite -> endsLease(method, callSite))
         .limit(1)
-        .forEach(callSite -> found.add(flow(method, callSite.call(), CLOCK, EXPIRED)));
-    return found.stream();
+        .forEach(callSite -> flows.add(flow(method, callSite.call(), CLOCK, EXPIRED)));
+    return flows.stream();
   }
 
   /**
@@ -99,19 +103,20 @@ public final class WallClockDetector extends JavaCodeDetector {
 
   /** Finds a comparison of a writer's timestamp with a stored one that may reject the write. */
   private static Optional<AstNode> race(TracedMethod method) {
-    List<String> sent =
+    List<String> timestampParameters =
         method.method().parameters().stream()
             .map(Variable::name)
             .filter(name -> NAMES.matches("stamps", name))
             .toList();
-    if (sent.isEmpty() || NAMES.matches("logical", method.type().name())) {
+    // A logical or hybrid clock orders writes correctly.
+    if (timestampParameters.isEmpty() || NAMES.matches("logical", method.type().name())) {
       return Optional.empty();
     }
     List<AstNode> exits = method.all(code -> code.is(Kind.RETURN, Kind.THROW));
     return method.first(
         code ->
             compares(code)
-                && code.parts().stream().anyMatch(side -> sent.contains(side.name()))
+                && code.parts().stream().anyMatch(side -> timestampParameters.contains(side.name()))
                 && code.parts().stream().anyMatch(WallClockDetector::isStored)
                 && exits.stream().anyMatch(exit -> method.isDecidedBy(exit, code::equals)));
   }
@@ -126,10 +131,11 @@ public final class WallClockDetector extends JavaCodeDetector {
         && !side.calls("lastModified");
   }
 
-  private static CodeFlowMatch flow(TracedMethod method, AstNode at, String clock, String decides) {
+  private static CodeFlowMatch flow(
+      TracedMethod method, AstNode node, String clock, String decision) {
     return method
-        .flow(CodeFlowKind.CLOCK_READING, "{} reads a clock to decide " + decides, at)
+        .flow(CodeFlowKind.CLOCK_READING, "{} reads a clock to decide " + decision, node)
         .fact(Attributes.CLOCK, clock)
-        .fact(Attributes.DECIDES, decides);
+        .fact(Attributes.DECIDES, decision);
   }
 }
