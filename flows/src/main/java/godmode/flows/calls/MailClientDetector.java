@@ -27,7 +27,14 @@ public final class MailClientDetector extends JavaCodeDetector {
   private static final List<String> READ_TIMEOUTS =
       List.of(
           "spring.mail.properties.mail.smtp.timeout", "spring.mail.properties.mail.smtps.timeout");
+
+  /**
+   * Matches Spring's types {@code MailSender}, {@code JavaMailSender} and {@code
+   * JavaMailSenderImpl}.
+   */
   private static final Pattern SENDER = Pattern.compile("(Java)?MailSender(Impl)?");
+
+  /** Limits how many calls a finding lists as steps. */
   private static final int CALLS_MAX = 8;
 
   public MailClientDetector() {
@@ -36,7 +43,8 @@ public final class MailClientDetector extends JavaCodeDetector {
 
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository) {
-    return repository.of(SpringApplication.class).stream().flatMap(one -> find(repository, one));
+    return repository.of(SpringApplication.class).stream()
+        .flatMap(application -> find(repository, application));
   }
 
   private static Stream<CodeFlowMatch> find(
@@ -48,32 +56,34 @@ public final class MailClientDetector extends JavaCodeDetector {
     }
     List<JavaType> types = ModuleTypes.of(repository).seenBy(application.folder());
     List<TracedMethod> methods =
-        types.stream().flatMap(one -> TracedMethod.in(repository, one)).toList();
+        types.stream().flatMap(type -> TracedMethod.in(repository, type)).toList();
     List<RemoteCall> calls =
         methods.stream().flatMap(MailClientDetector::sending).limit(CALLS_MAX).toList();
-    boolean replaced =
+    // Spring Boot creates no client if the application declares one itself.
+    boolean hasOwnSenderBean =
         methods.stream()
             .map(TracedMethod::method)
             .anyMatch(method -> method.has("Bean") && SENDER.matcher(method.result()).matches());
-    if (calls.isEmpty() || replaced) {
+    if (calls.isEmpty() || hasOwnSenderBean) {
       return Stream.empty();
     }
-    boolean limited =
+    boolean hasTimeoutSetting =
         ModuleSettings.of(repository)
             .has(application.folder(), key -> key.matches("spring\\.mail\\..*timeout"));
     CodeFlowMatch flow = calls.get(0).in().flow(CodeFlowKind.REMOTE_CLIENT);
-    SourceLocation at = calls.get(0).site().call().at();
-    flow.step("{} sends mail with JavaMail", at);
+    SourceLocation location = calls.get(0).site().call().at();
+    flow.step("{} sends mail with JavaMail", location);
     Timeout timeout =
         ModuleSettings.of(repository)
             .value(application.folder(), READ_TIMEOUTS.toArray(String[]::new))
             .map(Timeout::set)
-            .orElse(limited ? Timeout.SET : Timeout.NONE);
-    RemoteClientDetector.facts(flow, "JavaMail", timeout, at);
+            .orElse(hasTimeoutSetting ? Timeout.SET : Timeout.NONE);
+    RemoteClientDetector.facts(flow, "JavaMail", timeout, location);
     calls.stream().skip(1).forEach(call -> flow.step(call.step("waits for it")));
     return Stream.of(flow.step(host.get().key() + " creates its client", host.get().keyPlace()));
   }
 
+  /** The first call in a method that sends mail. */
   private static Stream<RemoteCall> sending(TracedMethod method) {
     return method
         .callSites(site -> site.effect().isPresent() && SENDER.matcher(site.on()).matches())

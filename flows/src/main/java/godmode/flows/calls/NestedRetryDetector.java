@@ -22,9 +22,9 @@ public final class NestedRetryDetector extends JavaCodeDetector {
 
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod outer) {
-    Optional<Integer> tries = RetryAttempts.of(outer);
+    Optional<Integer> outerAttempts = RetryAttempts.of(outer);
     for (TracedSideEffect effect :
-        tries.isPresent() ? outer.tracedEffects() : List.<TracedSideEffect>of()) {
+        outerAttempts.isPresent() ? outer.tracedEffects() : List.<TracedSideEffect>of()) {
       List<TracedMethod> path = outer.path(effect);
       for (int i = 1; i < path.size(); i++) {
         TracedMethod inner = path.get(i);
@@ -32,14 +32,16 @@ public final class NestedRetryDetector extends JavaCodeDetector {
         if (!inner.type().equals(path.get(i - 1).type()) && RetryAttempts.of(inner).isPresent()) {
           return Stream.of(
               outer
+                  // Each attempt of the outer method runs all attempts of the inner one.
                   .flow(CodeFlowKind.RETRIED_CHAIN)
                   .step(Retry.step(retry(outer), outer))
                   .fact(
                       Attributes.MAX_ATTEMPTS,
-                      tries.orElseThrow() * RetryAttempts.of(inner).orElseThrow())
+                      outerAttempts.orElseThrow() * RetryAttempts.of(inner).orElseThrow())
                   .steps(effect.steps().subList(0, i))
                   .step(Retry.step(retry(inner), inner))
-                  .fact(Attributes.RETRIED_BY, words(outer) + " and " + words(inner))
+                  .fact(
+                      Attributes.RETRIED_BY, describeRetry(outer) + " and " + describeRetry(inner))
                   .steps(effect.steps().subList(i, effect.steps().size())));
         }
       }
@@ -51,7 +53,7 @@ public final class NestedRetryDetector extends JavaCodeDetector {
     return method.method().annotation(Retry.ANNOTATIONS).orElseThrow();
   }
 
-  private static String words(TracedMethod method) {
+  private static String describeRetry(TracedMethod method) {
     return "@" + retry(method).name() + " in " + method.name();
   }
 }

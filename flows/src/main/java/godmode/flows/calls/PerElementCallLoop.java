@@ -18,14 +18,22 @@ import java.util.stream.Stream;
  * @param over the collection
  */
 record PerElementCallLoop(AstNode loop, AstNode over) {
-  private static final Pattern EACH =
+
+  /**
+   * Matches the methods that run a lambda for each element, such as {@code forEach} and {@code
+   * mapToInt}.
+   */
+  private static final Pattern PER_ELEMENT_METHOD =
       Pattern.compile("forEach.*|map(To.*)?|flatMap|peek|filter|.*Match|removeIf|replaceAll");
-  private static final Set<String> STREAMS = Set.of("stream", "parallelStream");
-  private static final Pattern SEVERAL =
+
+  private static final Set<String> STREAM_METHODS = Set.of("stream", "parallelStream");
+
+  /** Matches the types of collections, such as {@code ArrayList} or Spring Data's {@code Page}. */
+  private static final Pattern COLLECTION_TYPE =
       Pattern.compile(".*(List|Set|Map)|Collection|Iterable|Stream|Page|Slice");
 
   /** Matches small collections: a batch, a constant, or the values of an enum. */
-  private static final Pattern FEW =
+  private static final Pattern SMALL_COLLECTION =
       Pattern.compile("(?i:.*(partition|chunk|batch|slice|window).*)|[A-Z0-9_]+|values|of|asList");
 
   /** The innermost loop around a call. */
@@ -34,23 +42,28 @@ record PerElementCallLoop(AstNode loop, AstNode over) {
         .flatMap(
             outer ->
                 over(method, outer, call).map(over -> new PerElementCallLoop(outer, over)).stream())
-        .filter(found -> !FEW.matcher(found.over.text()).matches() && !found.isOfBeans(method))
+        .filter(
+            candidate ->
+                !SMALL_COLLECTION.matcher(candidate.over.text()).matches()
+                    && !candidate.isOfBeans(method))
         .findFirst();
   }
 
+  /** The collection over which an enclosing node repeats the call; empty if it is no such loop. */
   private static Optional<AstNode> over(TracedMethod method, AstNode outer, AstNode call) {
-    if (outer.calls(EACH) && !outer.receiver().has(call)) {
+    // A call that only produces the collection runs once.
+    if (outer.calls(PER_ELEMENT_METHOD) && !outer.receiver().has(call)) {
       AstNode receiver = outer.receiver();
       return receiver.chainedCalls().stream()
-          .filter(link -> link.calls(STREAMS))
+          .filter(link -> link.calls(STREAM_METHODS))
           .map(AstNode::receiver)
           .findFirst()
           .or(
               () ->
                   method
                       .typeOf(receiver)
-                      .filter(ref -> SEVERAL.matcher(ref.simple()).matches())
-                      .map(ref -> receiver));
+                      .filter(type -> COLLECTION_TYPE.matcher(type.simple()).matches())
+                      .map(type -> receiver));
     }
     // A loop that returns on the first success makes further calls only after a failure.
     if (!outer.is(Kind.LOOP)
@@ -58,12 +71,17 @@ record PerElementCallLoop(AstNode loop, AstNode over) {
         || outer.last().any(code -> code.is(Kind.RETURN) && code.has(call))) {
       return Optional.empty();
     }
-    Optional<AstNode> counted =
-        outer.condition().flatMap(c -> c.first(n -> n.calls("size") || n.is(Kind.FIELD, "length")));
+    Optional<AstNode> sizeInCondition =
+        outer
+            .condition()
+            .flatMap(
+                condition ->
+                    condition.first(node -> node.calls("size") || node.is(Kind.FIELD, "length")));
+    // The collection is that of a for-each header, or the one whose size bounds a counting loop.
     return outer
         .part(0)
         .first(code -> code.is(Kind.UNARY, "each") && !code.has(call))
-        .or(() -> counted)
+        .or(() -> sizeInCondition)
         .map(code -> code.part(0));
   }
 
@@ -71,13 +89,17 @@ record PerElementCallLoop(AstNode loop, AstNode over) {
   private boolean isOfBeans(TracedMethod method) {
     Program program = method.program();
     return method.typeOf(over).flatMap(TypeReference::element).stream()
-        .flatMap(one -> Stream.concat(program.resolve(one).stream(), program.naming(one).stream()))
+        .flatMap(
+            elementType ->
+                Stream.concat(
+                    program.resolve(elementType).stream(), program.naming(elementType).stream()))
         .anyMatch(type -> FrameworkAnnotations.isBean(program, type));
   }
 
   /** The name of the collection. */
   String words() {
     String name = over.is(Kind.CALL) ? JavaNames.property(over.text()) : over.text();
+    // The word stands in for a collection that has no useful name.
     return name.isEmpty() || over.calls("split") || over.is(Kind.BLOCK) ? "several" : name;
   }
 }

@@ -15,11 +15,18 @@ import java.util.regex.Pattern;
 
 /** Recognizes requests that look like writes, such as a POST, but only read. */
 public final class ReadOnlyRequests {
-  private static final Pattern SEARCH = Pattern.compile(".*/_?(search|query)(/\\{}|\\?.*)?/?");
-  private static final Pattern CHANGING =
+
+  /** Matches the address of a search, such as {@code /orders/_search} or {@code /query?limit=5}. */
+  private static final Pattern SEARCH_ADDRESS =
+      Pattern.compile(".*/_?(search|query)(/\\{}|\\?.*)?/?");
+
+  /** Matches method names that suggest a change, such as {@code save} and {@code deleteAll}. */
+  private static final Pattern CHANGING_METHOD =
       Pattern.compile(
           "(save|store|insert|add|create|update|set|put|delete|remove|send|publish|write|execute)"
               + "([A-Z].*)?");
+
+  /** A handler that reaches more methods than this is assumed to change something. */
   private static final int METHODS_MAX = 16;
 
   private ReadOnlyRequests() {}
@@ -31,8 +38,10 @@ public final class ReadOnlyRequests {
     }
     RemoteCall call = RemoteCall.of(from, effect);
     return RpcCallRecognizer.isReadOnly(effect.callSite().call().text())
+        // The method that sends the request can be named like a query, if it is not the caller
+        // itself.
         || (effect.path().size() > 1 && asks(effect.last().member()))
-        || SEARCH
+        || SEARCH_ADDRESS
             .matcher(RemoteTargets.of(from.repository()).address(effect.callSite()).orElse(""))
             .matches()
         || HttpEndpoints.of(from.repository()).answering(call).stream()
@@ -44,23 +53,26 @@ public final class ReadOnlyRequests {
     return RpcCallRecognizer.isReadOnly(method.name()) || method.has("Cacheable");
   }
 
-  private static boolean mayChange(TracedMethod method, Set<Method> seen) {
-    return seen.add(method.method())
-        && (seen.size() > METHODS_MAX || method.anyCallSite(site -> mayChange(method, site, seen)));
+  private static boolean mayChange(TracedMethod method, Set<Method> visited) {
+    return visited.add(method.method())
+        && (visited.size() > METHODS_MAX
+            || method.anyCallSite(site -> mayChange(method, site, visited)));
   }
 
-  private static boolean mayChange(TracedMethod method, CallSite site, Set<Method> seen) {
+  private static boolean mayChange(TracedMethod method, CallSite site, Set<Method> visited) {
     if (site.effect().isPresent() || !site.targets().isEmpty()) {
       return site.has(SideEffect::writes)
-          || method.targets(site).anyMatch(next -> mayChange(next, seen));
+          || method.targets(site).anyMatch(callee -> mayChange(callee, visited));
     }
     // What a library does is known by the names of its methods at best.
     AstNode call = site.call();
-    String on = call.root(Kind.CALL, Kind.FIELD).text();
+    String receiverName = call.root(Kind.CALL, Kind.FIELD).text();
+    // A call on a field may change anything unless its name is that of a query. A static call must
+    // be named like a change.
     return call.is(Kind.CALL)
         && !SwallowedExceptions.logs(call)
-        && (method.program().field(method.type(), on).isPresent()
+        && (method.program().field(method.type(), receiverName).isPresent()
             ? !RpcCallRecognizer.isReadOnly(call.text())
-            : on.matches("\\p{Lu}.*") && call.calls(CHANGING));
+            : receiverName.matches("\\p{Lu}.*") && call.calls(CHANGING_METHOD));
   }
 }

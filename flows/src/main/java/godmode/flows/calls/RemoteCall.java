@@ -17,11 +17,16 @@ import java.util.stream.Stream;
 /**
  * A remote call, with the enclosing mechanisms that bound its wait regardless of the client's
  * timeout.
+ *
+ * @param in the method that makes the call
  */
 record RemoteCall(TracedMethod in, CallSite site) {
   private static final LibraryNames CLIENTS = LibraryNames.of("clients.yaml");
 
-  /** Its factory limits what it runs, by default to 1 s; that of Sentinel does not. */
+  /**
+   * Matches Spring Cloud's starter for Resilience4j. Its circuit breakers have a time limit, by
+   * default 1 s; those of Sentinel have none.
+   */
   private static final Pattern RESILIENCE4J = Pattern.compile(".*circuitbreaker.*resilience4j.*");
 
   /** The last call on the path to an effect. */
@@ -29,7 +34,10 @@ record RemoteCall(TracedMethod in, CallSite site) {
     return new RemoteCall(from.other(effect.last()), effect.callSite());
   }
 
-  /** The interface that it is made on, if a framework implements that by requests. */
+  /**
+   * The interface on which the call is made, if a framework such as Feign implements it with
+   * requests.
+   */
   Optional<JavaType> declared() {
     return (site.effect().isPresent()
             ? in.receiver(site)
@@ -66,8 +74,8 @@ record RemoteCall(TracedMethod in, CallSite site) {
     return RemoteTargets.of(in.repository()).host(this);
   }
 
-  CodeFlowStep step(String does) {
-    return new CodeFlowStep(in.name() + " " + does, site.call().at());
+  CodeFlowStep step(String action) {
+    return new CodeFlowStep(in.name() + " " + action, site.call().at());
   }
 
   /** Whether there are calls, and each has a time limit. */
@@ -78,32 +86,35 @@ record RemoteCall(TracedMethod in, CallSite site) {
   /** Whether every path to it has a time limit, up to the nearest callers. */
   boolean isLimited() {
     List<TracedMethod> callers = in.callers();
-    boolean annotated = isAnnotated(in);
+    boolean hasLimitAnnotation = isLimitedByAnnotation(in);
     // A self-invocation bypasses the proxy that applies the annotation.
-    return ends(in)
-        || ((annotated || !callers.isEmpty())
+    return setsTimeLimit(in)
+        || ((hasLimitAnnotation || !callers.isEmpty())
             && callers.stream()
-                .filter(caller -> !annotated || caller.type().equals(in.type()))
-                .allMatch(caller -> isAnnotated(caller) || ends(caller)));
+                .filter(caller -> !hasLimitAnnotation || caller.type().equals(in.type()))
+                .allMatch(caller -> isLimitedByAnnotation(caller) || setsTimeLimit(caller)));
   }
 
-  private static boolean isAnnotated(TracedMethod method) {
-    Set<String> limiting = CLIENTS.all("limiting");
+  private static boolean isLimitedByAnnotation(TracedMethod method) {
+    Set<String> limitingAnnotations = CLIENTS.all("limiting");
     // Abandoning a future does not interrupt its thread.
-    return (method.method().has(limiting) || method.type().has(limiting))
+    return (method.method().has(limitingAnnotations) || method.type().has(limitingAnnotations))
         && !method.method().has("Async")
         && !method.body().any(code -> code.calls("supplyAsync") || code.calls("runAsync"));
   }
 
   /** Whether a method puts a timeout on a reactive chain, or uses a circuit breaker with one. */
-  private static boolean ends(TracedMethod method) {
+  private static boolean setsTimeLimit(TracedMethod method) {
     return method.body().mentions("TimeLimiterOperator")
         || method.body().any(RemoteCall::isEnding)
         || (method.anyCallSite(site -> site.on().contains("CircuitBreaker"))
             && method.dependsOn(RESILIENCE4J));
   }
 
-  /** {@code block(time)}, {@code timeout(time)}. */
+  /**
+   * Whether a call puts a time limit on a reactive chain, as {@code block(time)} and {@code
+   * timeout(time)} do.
+   */
   static boolean isEnding(AstNode code) {
     return code.calls(CLIENTS.all("ending")) && !code.arguments().isEmpty();
   }

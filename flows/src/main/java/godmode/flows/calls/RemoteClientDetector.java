@@ -30,7 +30,11 @@ import java.util.stream.Stream;
 /** Finds where remote clients are constructed, and their timeouts. */
 @AutoService(Detector.class)
 public final class RemoteClientDetector extends JavaCodeDetector {
+
+  /** Matches a number, or a name that suggests a time, such as {@code readTimeoutMillis}. */
   private static final Pattern TIME = Pattern.compile("(?i)\\d+|.*(time|millis|second|wait).*");
+
+  /** Limits how many calls a finding lists as steps. */
   private static final int CALLS_MAX = 16;
 
   public RemoteClientDetector() {
@@ -44,44 +48,47 @@ public final class RemoteClientDetector extends JavaCodeDetector {
 
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository, JavaType type) {
-    List<CodeFlowMatch> found = new ArrayList<>();
-    Map<ClientLibrary, List<ConstructedClient>> requests = new LinkedHashMap<>();
+    List<CodeFlowMatch> flows = new ArrayList<>();
+    Map<ClientLibrary, List<ConstructedClient>> staticRequests = new LinkedHashMap<>();
     for (ConstructedClient client : ConstructedClient.in(repository, type)) {
+      // A library with static methods has no client object, so each request is judged by itself.
       if (!client.library().is("static")) {
-        made(client).ifPresent(found::add);
+        clientFlow(client).ifPresent(flows::add);
       } else if (isOpenRequest(client)) {
-        requests.computeIfAbsent(client.library(), unused -> new ArrayList<>()).add(client);
+        staticRequests.computeIfAbsent(client.library(), unused -> new ArrayList<>()).add(client);
       }
     }
-    requests.values().forEach(alike -> found.add(requests(alike)));
+    staticRequests.values().forEach(similar -> flows.add(requests(similar)));
     for (Variable field : type.fields()) {
+      // gRPC's starter injects blocking stubs such as StockBlockingStub, which have no deadline by
+      // default.
       if (field.has("GrpcClient") && field.type().matches(".*Blocking(V2)?Stub")) {
         ClientLibrary grpc = ClientLibrary.madeBy("*.newBlockingStub").orElseThrow();
         CodeFlowMatch flow = flow(type, type.name() + "." + field.name());
         flow.step("{} creates a client with gRPC", field.at());
-        boolean limited = ClientTimeoutResolver.isSetForAll(repository, type, grpc);
-        found.add(facts(flow, grpc.name(), limited ? Timeout.SET : Timeout.NONE, field.at()));
+        boolean hasDeadline = ClientTimeoutResolver.isSetForAll(repository, type, grpc);
+        flows.add(facts(flow, grpc.name(), hasDeadline ? Timeout.SET : Timeout.NONE, field.at()));
       }
     }
-    return found.stream();
+    return flows.stream();
   }
 
-  private static Optional<CodeFlowMatch> made(ConstructedClient client) {
-    ClientUsageFinder users = new ClientUsageFinder(client);
-    List<RemoteCall> calls = users.calls();
+  private static Optional<CodeFlowMatch> clientFlow(ConstructedClient client) {
+    ClientUsageFinder usage = new ClientUsageFinder(client);
+    List<RemoteCall> calls = usage.calls();
     // A library may be the only user of a bean or its parts, and set limits that are not seen.
-    boolean inside =
+    boolean mayBeUsedByLibrary =
         client.in().method().has("Bean")
             && (!client.isReturned() || client.library().is("per-request"));
-    boolean needsCalls = client.library().is("if-called") || inside;
-    boolean used = needsCalls ? !calls.isEmpty() : !users.types().isEmpty();
-    if (!used || RemoteCall.areLimited(calls)) {
+    boolean needsCalls = client.library().is("if-called") || mayBeUsedByLibrary;
+    boolean isUsed = needsCalls ? !calls.isEmpty() : !usage.types().isEmpty();
+    if (!isUsed || RemoteCall.areLimited(calls)) {
       return Optional.empty();
     }
-    return ClientTimeoutResolver.of(client).map(timeout -> made(client, timeout, calls));
+    return ClientTimeoutResolver.of(client).map(timeout -> clientFlow(client, timeout, calls));
   }
 
-  private static CodeFlowMatch made(
+  private static CodeFlowMatch clientFlow(
       ConstructedClient client, Timeout timeout, List<RemoteCall> calls) {
     String library = client.library().name();
     CodeFlowMatch flow = flow(client.type(), client.in().name());
@@ -90,10 +97,12 @@ public final class RemoteClientDetector extends JavaCodeDetector {
     if (calls.isEmpty() && !timeout.isSet()) {
       flow.fact(Attributes.CALLS_UNTRACED, true);
     }
-    Set<Method> listed = new HashSet<>();
+    Set<Method> listedMethods = new HashSet<>();
     return flow.steps(
         calls.stream()
-            .filter(call -> !timeout.isSet() && !call.isLimited() && listed.add(call.in().method()))
+            .filter(
+                call ->
+                    !timeout.isSet() && !call.isLimited() && listedMethods.add(call.in().method()))
             .limit(CALLS_MAX)
             .map(call -> call.step("waits for it"))
             .toList());
@@ -105,27 +114,34 @@ public final class RemoteClientDetector extends JavaCodeDetector {
    */
   private static boolean isOpenRequest(ConstructedClient request) {
     TracedMethod method = request.in();
-    AstNode last = request.code().last();
-    boolean timed =
+    AstNode lastArgument = request.code().last();
+    // A second argument may be a body instead, so it must look like a time.
+    boolean hasTimeout =
         request.code().arguments().size() > 2
             || (request.code().arguments().size() == 2
-                && (last.any(code -> !code.is(Kind.TEXT) && TIME.matcher(code.text()).matches())
-                    || method.typeOf(last).filter(ref -> ref.simple().equals("int")).isPresent()));
-    boolean run =
+                && (lastArgument.any(
+                        code -> !code.is(Kind.TEXT) && TIME.matcher(code.text()).matches())
+                    || method
+                        .typeOf(lastArgument)
+                        .filter(type -> type.simple().equals("int"))
+                        .isPresent()));
+    // A framework can call the methods of a bean, so these need no caller in the code.
+    boolean mayRun =
         !method.callers().isEmpty()
             || (!method.method().isStatic()
                 && FrameworkAnnotations.isBean(method.program(), method.type()));
-    return run
-        && !timed
+    return mayRun
+        && !hasTimeout
         && !UncalledMethods.of(method.repository()).isUncalled(method.type(), method.method())
         && ClientTimeoutResolver.of(request).equals(Optional.of(Timeout.NONE));
   }
 
-  private static CodeFlowMatch requests(List<ConstructedClient> alike) {
-    String library = alike.get(0).library().name();
-    CodeFlowMatch flow = flow(alike.get(0).type(), alike.get(0).in().name());
-    alike.forEach(one -> flow.step(one.in().name() + " calls with " + library, one.code()));
-    return facts(flow, library, Timeout.NONE, alike.get(0).code().at());
+  private static CodeFlowMatch requests(List<ConstructedClient> similar) {
+    String library = similar.get(0).library().name();
+    CodeFlowMatch flow = flow(similar.get(0).type(), similar.get(0).in().name());
+    similar.forEach(
+        request -> flow.step(request.in().name() + " calls with " + library, request.code()));
+    return facts(flow, library, Timeout.NONE, similar.get(0).code().at());
   }
 
   /**
@@ -134,18 +150,20 @@ public final class RemoteClientDetector extends JavaCodeDetector {
   private static Stream<CodeFlowMatch> feign(ParsedRepository repository) {
     record Alike(String folder, Timeout timeout) {}
     FeignClients feign = FeignClients.of(repository);
-    Map<Alike, List<JavaType>> alike = new LinkedHashMap<>();
+    Map<Alike, List<JavaType>> similar = new LinkedHashMap<>();
     for (JavaType type : feign.used()) {
+      // With this annotation, the calls go through Dubbo instead of Feign's HTTP client.
       if (!type.has("DubboTransported")
           && Program.of(repository).disabledCode().makesClients(type)
           && !RemoteCall.areLimited(feign.calls(type))) {
         feign
             .timeout(type)
             .map(timeout -> new Alike(type.folder(), timeout))
-            .ifPresent(key -> alike.computeIfAbsent(key, unused -> new ArrayList<>()).add(type));
+            .ifPresent(key -> similar.computeIfAbsent(key, unused -> new ArrayList<>()).add(type));
       }
     }
-    return alike.entrySet().stream().map(one -> feign(one.getValue(), one.getKey().timeout()));
+    return similar.entrySet().stream()
+        .map(entry -> feign(entry.getValue(), entry.getKey().timeout()));
   }
 
   private static CodeFlowMatch feign(List<JavaType> types, Timeout timeout) {

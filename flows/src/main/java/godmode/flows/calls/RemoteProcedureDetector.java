@@ -35,19 +35,20 @@ public final class RemoteProcedureDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     Program program = Program.of(repository);
-    RpcServers served = RpcServers.of(repository);
+    RpcServers servers = RpcServers.of(repository);
     Modules modules = Modules.of(repository);
-    Set<String> told = new HashSet<>();
+    Set<String> reportedPairs = new HashSet<>();
     for (JavaType type : program.types()) {
       for (JavaType.Variable field : type.fields()) {
-        boolean dubbo = RpcCallRecognizer.isReference(type, field);
+        boolean isDubbo = RpcCallRecognizer.isReference(type, field);
+        // The generated clients of gRPC end with "Stub".
         Optional<String> server =
-            modules.isStartable(type.folder()) && (dubbo || field.type().endsWith("Stub"))
-                ? served.server(new TypeReference(field.type(), type), type.folder())
+            modules.isStartable(type.folder()) && (isDubbo || field.type().endsWith("Stub"))
+                ? servers.server(new TypeReference(field.type(), type), type.folder())
                 : Optional.empty();
-        if (server.isPresent() && told.add(type.folder() + " " + server.get())) {
+        if (server.isPresent() && reportedPairs.add(type.folder() + " " + server.get())) {
           String owner = Module.id(type.folder());
-          String protocol = dubbo ? "dubbo" : "grpc";
+          String protocol = isDubbo ? "dubbo" : "grpc";
           SourceLocation at = field.at();
           sink.of(id(), new Evidence.Source(owner, SourceFileKind.APPLICATION, Environment.DEFAULT))
               .stated(ConnectionSeen.call(owner, Module.id(server.get()), protocol, at), at);

@@ -22,16 +22,25 @@ import java.util.stream.Stream;
 
 /** Resolves the target of a remote call, if the code contains its address. */
 final class RemoteTargets {
+
+  /**
+   * Matches a URL such as {@code http://stock:8080/items} or {@code lb://stock}; group 1 is the
+   * host, and group 2 the port with its colon.
+   */
   private static final Pattern HOST =
       Pattern.compile("(?:https?|lb)://([^/:{}$?\\s]+)(:\\d+)?(?:[/:?].*)?");
+
+  /** The clients that have a base address, to which each request adds a path. */
   static final Set<String> FLUENT = Set.of("WebClient", "RestClient");
-  private static final Set<String> DECLARED = LibraryNames.of("clients.yaml").all("requesting");
+
+  private static final Set<String> CLIENT_ANNOTATIONS =
+      LibraryNames.of("clients.yaml").all("requesting");
 
   private final ParsedRepository repository;
-  private final Map<SourceLocation, List<StringValue>> arguments = new HashMap<>();
+  private final Map<SourceLocation, List<StringValue>> argumentsByCall = new HashMap<>();
 
   /** The base addresses of clients, by file and by folder. */
-  private final Map<String, Set<String>> bases = new HashMap<>();
+  private final Map<String, Set<String>> baseAddresses = new HashMap<>();
 
   private RemoteTargets(ParsedRepository repository) {
     this.repository = repository;
@@ -48,11 +57,11 @@ final class RemoteTargets {
 
   private void add(JavaSource source, Invocation call) {
     String text = call.arguments().get(0).text();
-    arguments.put(call.at(), call.arguments());
+    argumentsByCall.put(call.at(), call.arguments());
     if (call.method().equals("baseUrl")
         || (call.method().equals("create") && FLUENT.contains(call.receiver()))) {
-      for (String where : List.of(source.path(), source.folder())) {
-        bases.computeIfAbsent(where, unused -> new HashSet<>()).add(text);
+      for (String fileOrFolder : List.of(source.path(), source.folder())) {
+        baseAddresses.computeIfAbsent(fileOrFolder, unused -> new HashSet<>()).add(text);
       }
     }
   }
@@ -64,7 +73,7 @@ final class RemoteTargets {
 
   /** The value of an argument of a call, with placeholders. */
   Optional<String> argument(AstNode call, int index) {
-    return arguments.getOrDefault(call.at(), List.of()).stream()
+    return argumentsByCall.getOrDefault(call.at(), List.of()).stream()
         .skip(index)
         .map(StringValue::text)
         .findFirst();
@@ -78,23 +87,27 @@ final class RemoteTargets {
 
   /** The only base address in the file of a type, or else in its module. */
   Optional<String> onlyBase(JavaType caller) {
-    Set<String> texts =
-        bases.getOrDefault(caller.at().file(), bases.getOrDefault(caller.folder(), Set.of()));
-    return texts.size() == 1 ? Optional.of(texts.iterator().next()) : Optional.empty();
+    Set<String> candidates =
+        baseAddresses.getOrDefault(
+            caller.at().file(), baseAddresses.getOrDefault(caller.folder(), Set.of()));
+    return candidates.size() == 1 ? Optional.of(candidates.iterator().next()) : Optional.empty();
   }
 
   /** The address that a call is given, or the path behind that of its client. */
   Optional<String> address(CallSite site) {
-    AstNode told = site.statement().first(code -> code.calls("uri")).orElse(site.call());
-    return firstArgument(told);
+    AstNode callWithAddress = site.statement().first(code -> code.calls("uri")).orElse(site.call());
+    return firstArgument(callWithAddress);
   }
 
+  /** The host or module that a call goes to; empty if the code does not show it. */
   Optional<String> host(RemoteCall call) {
     JavaType caller = call.in().type();
     CallSite site = call.site();
     if (call.declared().isPresent()) {
       return host(call.declared().get());
     }
+    // An RPC call has no address in the code, so its target is the module that implements the
+    // service.
     if (site.has(effect -> !effect.technology().equals("http"))) {
       return site.receiver()
           .flatMap(receiverType -> RpcServers.of(repository).server(receiverType, caller.folder()))
@@ -108,32 +121,33 @@ final class RemoteTargets {
   }
 
   private Optional<String> host(JavaType client) {
-    Stream<String> written =
-        client.annotation(DECLARED).stream()
-            .flatMap(use -> use.first("url", "baseUri").stream())
+    Stream<String> hostsFromUrl =
+        client.annotation(CLIENT_ANNOTATIONS).stream()
+            .flatMap(annotation -> annotation.first("url", "baseUri").stream())
             .flatMap(text -> host(client, text.text()).stream());
-    Stream<String> named =
+    Stream<String> hostsFromName =
         client.annotation("FeignClient").stream()
-            .flatMap(use -> use.first("name", "value").stream())
-            .map(text -> replaced(client, text.text()).replaceFirst("^https?://", ""))
+            .flatMap(annotation -> annotation.first("name", "value").stream())
+            .map(text -> withSettingsFilledIn(client, text.text()).replaceFirst("^https?://", ""))
+            // Other characters come from a placeholder that was not resolved.
             .filter(name -> name.matches("[\\w.-]+"));
-    return Stream.concat(written, named).findFirst();
+    return Stream.concat(hostsFromUrl, hostsFromName).findFirst();
   }
 
   private Optional<String> host(JavaType type, String address) {
-    Matcher url = HOST.matcher(replaced(type, address));
+    Matcher url = HOST.matcher(withSettingsFilledIn(type, address));
     if (!url.matches()) {
       return Optional.empty();
     }
     // One machine runs many processes, which only their ports distinguish.
-    boolean machine = url.group(1).matches("localhost|[\\d.]+") && url.group(2) != null;
-    return Optional.of(machine ? url.group(1) + url.group(2) : url.group(1));
+    boolean isMachineAddress = url.group(1).matches("localhost|[\\d.]+") && url.group(2) != null;
+    return Optional.of(isMachineAddress ? url.group(1) + url.group(2) : url.group(1));
   }
 
-  private String replaced(JavaType type, String text) {
+  private String withSettingsFilledIn(JavaType type, String text) {
     return ConfiguredValues.of(repository)
         .settings(type)
-        .map(known -> known.replaced(text))
+        .map(settings -> settings.replaced(text))
         .orElse(text)
         .strip();
   }

@@ -19,16 +19,26 @@ import java.util.stream.Stream;
 
 /** Decides which service gets an HTTP request of one application. */
 final class RequestTargets {
-  private static final Pattern LOCAL = Pattern.compile("(localhost|127\\.0\\.0\\.1)(:\\d+)?");
-  private static final Pattern ROLE = Pattern.compile("[-_]?(micro)?(service|svc|api|server)s?$");
 
+  /** Matches {@code localhost:8080} and {@code 127.0.0.1}. */
+  private static final Pattern LOCAL = Pattern.compile("(localhost|127\\.0\\.0\\.1)(:\\d+)?");
+
+  /** Matches the role at the end of a service's name, as in {@code stock-service}. */
+  private static final Pattern ROLE_SUFFIX =
+      Pattern.compile("[-_]?(micro)?(service|svc|api|server)s?$");
+
+  /**
+   * Matches hosts that no public name server knows, such as {@code gateway} and {@code shop.local}.
+   */
   private static final Pattern PRIVATE_HOST =
       Pattern.compile("[^.]*|.*\\.(local|localhost|internal|test)");
+
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
 
   /** A shorter path, such as {@code /messages}, may just as well be that of another system. */
-  private static final int TELLING_SEGMENTS = 2;
+  private static final int DISTINCTIVE_SEGMENTS_MIN = 2;
 
+  /** The most that can be said about a target that only a class name suggests. */
   private static final FailureHandling.Outcome BY_NAME =
       new FailureHandling.Outcome(EdgeType.UNKNOWN, "or a service of a similar name");
 
@@ -40,43 +50,55 @@ final class RequestTargets {
     this.folder = folder;
   }
 
-  /** A use, with the target that each configuration gives it. There is always a default. */
+  /**
+   * The target of a use in each environment that configures its address. The default environment is
+   * always present.
+   */
   Map<Environment, UsedTarget> of(UsedTarget used) {
-    Map<Environment, UsedTarget> found = new TreeMap<>();
+    Map<Environment, UsedTarget> targetsByEnvironment = new TreeMap<>();
     used.request()
         .ifPresent(
             request ->
                 ConfiguredAddresses.of(repository)
                     .resolve(Module.id(folder), request.urls())
-                    .forEach((environment, to) -> found.put(environment, sent(used, request, to))));
-    found.computeIfAbsent(
+                    .forEach(
+                        (environment, address) ->
+                            targetsByEnvironment.put(environment, sentTo(used, request, address))));
+    targetsByEnvironment.computeIfAbsent(
         Environment.DEFAULT,
         unused ->
             used.request()
                 .filter(it -> used.target().isEmpty() || LOCAL.matcher(used.target()).matches())
                 .map(request -> byPath(used, request))
                 .orElse(used));
-    return found;
+    return targetsByEnvironment;
   }
 
-  /** The route that the code shows to answer a call is more exact than the request. */
-  private UsedTarget sent(UsedTarget used, WrittenRequest request, ConfiguredAddresses.Address to) {
-    if (to.path().isEmpty() && PRIVATE_HOST.matcher(to.target()).matches()) {
+  /**
+   * The use, directed to a configured address. The route that the code shows to answer a call is
+   * more exact than the request, so it is kept.
+   */
+  private UsedTarget sentTo(
+      UsedTarget used, WrittenRequest request, ConfiguredAddresses.Address address) {
+    if (address.path().isEmpty() && PRIVATE_HOST.matcher(address.target()).matches()) {
       // Such a name belongs to an ingress or to a developer's machine.
-      UsedTarget found = byPath(used, request);
-      if (found.isAddressed()) {
-        return found;
+      UsedTarget matchedByPath = byPath(used, request);
+      if (matchedByPath.isAddressed()) {
+        return matchedByPath;
       }
     }
     String service =
         ModuleAndServiceNames.of(repository, Modules.of(repository))
-            .owner(to.target())
-            .orElse(to.target());
+            .owner(address.target())
+            .orElse(address.target());
     return service.equals(used.target()) && !used.detail().isEmpty()
         ? used
         : used.to(
-            to.target(),
-            to.path().map(path -> RequestPattern.of(request.verb(), path).toString()).orElse(""));
+            address.target(),
+            address
+                .path()
+                .map(path -> RequestPattern.of(request.verb(), path).toString())
+                .orElse(""));
   }
 
   /**
@@ -84,20 +106,25 @@ final class RequestTargets {
    * name of the calling class decides between several, and must confirm a short path.
    */
   private UsedTarget byPath(UsedTarget used, WrittenRequest request) {
-    RequestPattern asked = request.pattern();
-    List<EntryMethod> offered =
+    RequestPattern requested = request.pattern();
+    List<EntryMethod> matchingRoutes =
         EntryMethod.all(repository).stream()
-            .filter(it -> !it.owner().equals(Module.id(folder)) && answers(it, asked))
+            .filter(it -> !it.owner().equals(Module.id(folder)) && answers(it, requested))
             .toList();
-    List<EntryMethod> named = offered.stream().filter(it -> isNamed(it.owner(), request)).toList();
-    List<EntryMethod> meant =
-        named.isEmpty()
-            ? offered.stream()
-                .filter(it -> asked.path().size() >= TELLING_SEGMENTS && isWhole(it, asked))
+    List<EntryMethod> routesOfNamedService =
+        matchingRoutes.stream().filter(it -> isNamed(it.owner(), request)).toList();
+    List<EntryMethod> candidates =
+        routesOfNamedService.isEmpty()
+            ? matchingRoutes.stream()
+                .filter(
+                    it ->
+                        requested.path().size() >= DISTINCTIVE_SEGMENTS_MIN
+                            && coversWholePath(it, requested))
                 .toList()
-            : named;
-    return meant.stream().map(EntryMethod::owner).distinct().count() == 1
-        ? used.to(meant.get(0).owner(), meant.size() == 1 ? meant.get(0).function() : "")
+            : routesOfNamedService;
+    return candidates.stream().map(EntryMethod::owner).distinct().count() == 1
+        ? used.to(
+            candidates.get(0).owner(), candidates.size() == 1 ? candidates.get(0).function() : "")
         : byName(used, request);
   }
 
@@ -106,33 +133,36 @@ final class RequestTargets {
     ModuleAndServiceNames names = ModuleAndServiceNames.of(repository, Modules.of(repository));
     Matcher client = NAMES.pattern("client-names").matcher(request.client());
     String subject = client.matches() ? client.group(1).toLowerCase(Locale.ROOT) : "";
-    List<String> meant =
+    List<String> candidates =
         names.all().stream()
             .filter(it -> !subject.isEmpty() && subject(it).equals(subject))
             .map(it -> names.owner(it).orElse(it))
             .filter(it -> !it.equals(Module.id(folder)))
             .distinct()
             .toList();
-    return meant.size() == 1 ? used.to(meant.get(0), "").atMost(BY_NAME) : used.to("", "");
+    return candidates.size() == 1
+        ? used.to(candidates.get(0), "").atMost(BY_NAME)
+        : used.to("", "");
   }
 
-  private static boolean isWhole(EntryMethod route, RequestPattern asked) {
-    return RequestPattern.of("", route.path()).path().size() == asked.path().size();
+  private static boolean coversWholePath(EntryMethod route, RequestPattern requested) {
+    return RequestPattern.of("", route.path()).path().size() == requested.path().size();
   }
 
   /** The base address may hold the beginning of the path, so the ends are compared. */
-  private static boolean answers(EntryMethod entry, RequestPattern asked) {
+  private static boolean answers(EntryMethod entry, RequestPattern requested) {
     RequestPattern route = RequestPattern.parse(entry.function()).orElse(null);
     if (route == null
-        || route.path().size() < asked.path().size()
-        || !(asked.verb().isEmpty()
+        || route.path().size() < requested.path().size()
+        || !(requested.verb().isEmpty()
             || route.verb().isEmpty()
-            || route.verb().equals(asked.verb()))) {
+            || route.verb().equals(requested.verb()))) {
       return false;
     }
-    List<String> end =
-        shape(route).subList(route.path().size() - asked.path().size(), route.path().size());
-    return end.equals(shape(asked)) && end.stream().anyMatch(it -> !it.isEmpty());
+    List<String> routeEnd =
+        shape(route).subList(route.path().size() - requested.path().size(), route.path().size());
+    // A path of nothing but variables would match any route.
+    return routeEnd.equals(shape(requested)) && routeEnd.stream().anyMatch(it -> !it.isEmpty());
   }
 
   /** The segments of a path, with an empty one for each variable. */
@@ -151,8 +181,11 @@ final class RequestTargets {
                 it -> it.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "").contains(subject));
   }
 
+  /**
+   * What a service is about, without folder and role: {@code stock} for {@code shop/stock-service}.
+   */
   private static String subject(String service) {
     String name = service.replaceFirst(".*[/:]", "").toLowerCase(Locale.ROOT);
-    return ROLE.matcher(name).replaceFirst("").replaceAll("[^a-z0-9]", "");
+    return ROLE_SUFFIX.matcher(name).replaceFirst("").replaceAll("[^a-z0-9]", "");
   }
 }

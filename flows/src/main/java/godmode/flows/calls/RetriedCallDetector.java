@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 @AutoService(Detector.class)
 public final class RetriedCallDetector extends JavaCodeDetector {
   private static final LibraryNames WORDS = Retry.WORDS;
+
+  /** Limits how many calls a finding lists as steps. */
   private static final int CALLS_MAX = 8;
 
   public RetriedCallDetector() {
@@ -41,6 +43,8 @@ public final class RetriedCallDetector extends JavaCodeDetector {
   }
 
   private record Retried(TracedMethod method, Retry retry, TracedSideEffect effect) {
+
+    /** Whether an idempotency key or a version column makes a repetition harmless. */
     boolean hasKey() {
       return effect.path().stream().map(Declared::member).anyMatch(RetriedCallDetector::hasKey)
           || OptimisticLocking.isVersioned(method.program(), effect.callSite());
@@ -50,13 +54,16 @@ public final class RetriedCallDetector extends JavaCodeDetector {
   /** Reports each retry template once. */
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository, JavaType type) {
-    Map<CodeFlowStep, List<Retried>> found = new LinkedHashMap<>();
+    Map<CodeFlowStep, List<Retried>> callsByRetry = new LinkedHashMap<>();
     TracedMethod.in(repository, type)
         .filter(method -> !method.tracedEffects().isEmpty())
         .flatMap(RetriedCallDetector::retried)
         .forEach(
-            one -> found.computeIfAbsent(one.retry().start(), at -> new ArrayList<>()).add(one));
-    return found.values().stream().map(RetriedCallDetector::flow);
+            retried ->
+                callsByRetry
+                    .computeIfAbsent(retried.retry().start(), unused -> new ArrayList<>())
+                    .add(retried));
+    return callsByRetry.values().stream().map(RetriedCallDetector::flow);
   }
 
   private static Stream<Retried> retried(TracedMethod method) {
@@ -70,17 +77,20 @@ public final class RetriedCallDetector extends JavaCodeDetector {
     Predicate<TracedSideEffect> harmlessInTemplate =
         effect ->
             effect.effect().changesDatabase()
-                || effect.path().stream().anyMatch(on -> isHarmless(on.member()));
+                || effect.path().stream().anyMatch(declared -> isHarmless(declared.member()));
     return Stream.concat(
-        Retry.annotated(method).stream().flatMap(retry -> first(method, retry, harmlessInMethod)),
-        Retry.handed(method).flatMap(retry -> first(method, retry, harmlessInTemplate)));
+        Retry.annotated(method).stream()
+            .flatMap(retry -> firstHarmful(method, retry, harmlessInMethod)),
+        Retry.handed(method).flatMap(retry -> firstHarmful(method, retry, harmlessInTemplate)));
   }
 
-  private static Stream<Retried> first(
-      TracedMethod method, Retry retry, Predicate<TracedSideEffect> left) {
+  /** The first retried effect that does harm when it is repeated. */
+  private static Stream<Retried> firstHarmful(
+      TracedMethod method, Retry retry, Predicate<TracedSideEffect> isHarmless) {
     return method
         .tracedEffects(
-            effect -> retry.repeats(effect.first()) && adds(effect) && !left.test(effect))
+            effect ->
+                retry.repeats(effect.first()) && accumulates(effect) && !isHarmless.test(effect))
         .filter(
             effect ->
                 !IdempotentWriteBackCheck.isWriteBack(method, effect)
@@ -91,10 +101,11 @@ public final class RetriedCallDetector extends JavaCodeDetector {
   }
 
   /** Whether an effect accumulates with each repetition. */
-  private static boolean adds(TracedSideEffect effect) {
+  private static boolean accumulates(TracedSideEffect effect) {
     AstNode call = effect.callSite().call();
     return switch (effect.effect().kind()) {
       case REMOTE_CALL ->
+          // PUT and DELETE are idempotent.
           effect.effect().writes()
               && !call.calls(WORDS.pattern("setting"))
               && !call.mentions(Set.of("PUT", "DELETE"));
@@ -106,23 +117,25 @@ public final class RetriedCallDetector extends JavaCodeDetector {
 
   /** Whether it is a fire-and-forget message after which nothing can fail and trigger a retry. */
   private static boolean isSentLast(TracedMethod from, Retry retry, TracedSideEffect effect) {
-    boolean last =
+    boolean isLast =
         WORDS.has("unawaited", effect.effect().technology())
             && !effect.anyCallSite(site -> site.is(CallSite.Context.LOOP));
-    for (int i = 0; i < effect.callSites().size() && last; i++) {
+    for (int i = 0; i < effect.callSites().size() && isLast; i++) {
       TracedMethod method = from.other(effect.path().get(i));
-      CallSite way = effect.callSites().get(i);
-      boolean inner = i > 0;
-      last =
+      CallSite callOnPath = effect.callSites().get(i);
+      boolean isInCallee = i > 0;
+      // Later calls do not count if they only log, or lie in another branch.
+      isLast =
           method.callSites().stream()
-              .skip(method.callSites().indexOf(way) + 1L)
-              .filter(site -> (inner || retry.repeats(site)) && !site.is(CallSite.Context.HANDLER))
+              .skip(method.callSites().indexOf(callOnPath) + 1L)
+              .filter(
+                  site -> (isInCallee || retry.repeats(site)) && !site.is(CallSite.Context.HANDLER))
               .allMatch(
                   site ->
                       SwallowedExceptions.logs(site.statement())
-                          || CallBranches.areExclusive(method.method(), way, site));
+                          || CallBranches.areExclusive(method.method(), callOnPath, site));
     }
-    return last;
+    return isLast;
   }
 
   /** Whether a method is idempotent: it reads, sets a state or opens a session. */
@@ -132,24 +145,26 @@ public final class RetriedCallDetector extends JavaCodeDetector {
 
   /** Whether a method has an idempotency key. */
   static boolean hasKey(Method method) {
-    return method.parameters().stream().anyMatch(given -> WORDS.matches("keys", given.name()))
+    return method.parameters().stream()
+            .anyMatch(parameter -> WORDS.matches("keys", parameter.name()))
         || method.body().all(code -> WORDS.matches("keys", code.text())).stream()
+            // A key that is generated anew in each attempt identifies nothing.
             .anyMatch(key -> !(key.is(Kind.CALL) && EntityTracker.isFreshId(key)));
   }
 
-  private static CodeFlowMatch flow(List<Retried> alike) {
-    List<Retried> open = alike.stream().filter(one -> !one.hasKey()).toList();
-    List<Retried> told = open.isEmpty() ? alike : open;
-    Retried first = told.get(0);
+  private static CodeFlowMatch flow(List<Retried> calls) {
+    List<Retried> withoutKey = calls.stream().filter(call -> !call.hasKey()).toList();
+    List<Retried> reportedCalls = withoutKey.isEmpty() ? calls : withoutKey;
+    Retried first = reportedCalls.get(0);
     CodeFlowMatch flow = first.method().flow(CodeFlowKind.RETRIED_CALL).step(first.retry().start());
-    facts(flow, first.retry().by(), first.effect().effect().description(), open.isEmpty());
-    told.stream().limit(CALLS_MAX).forEach(one -> flow.steps(one.effect().steps()));
+    facts(flow, first.retry().by(), first.effect().effect().description(), withoutKey.isEmpty());
+    reportedCalls.stream().limit(CALLS_MAX).forEach(call -> flow.steps(call.effect().steps()));
     return flow;
   }
 
-  static CodeFlowMatch facts(CodeFlowMatch flow, String by, String effect, boolean keyed) {
-    return flow.fact(Attributes.RETRIED_BY, by)
+  static CodeFlowMatch facts(CodeFlowMatch flow, String retriedBy, String effect, boolean hasKey) {
+    return flow.fact(Attributes.RETRIED_BY, retriedBy)
         .fact(Attributes.EFFECT, effect)
-        .fact(Attributes.IDEMPOTENT_BY, keyed ? "a key" : "nothing");
+        .fact(Attributes.IDEMPOTENT_BY, hasKey ? "a key" : "nothing");
   }
 }

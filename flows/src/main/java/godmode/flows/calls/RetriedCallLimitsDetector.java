@@ -46,7 +46,7 @@ public final class RetriedCallLimitsDetector implements Detector {
         RetryAttempts.of(method).map(it -> Limit.Value.written(it)).orElse(Limit.Value.UNKNOWN);
     Limit.Setting annotation =
         new Limit.Setting("the attempts", "", Limit.Unit.NUMBER, retry.start().at());
-    String retrier = retry.by() + " in " + method.name();
+    String retrierName = retry.by() + " in " + method.name();
     Set<Limit> limits = new LinkedHashSet<>();
     for (TracedSideEffect effect : method.tracedEffects()) {
       if (!effect.effect().is(SideEffect.Kind.REMOTE_CALL) || !effect.isInline()) {
@@ -59,7 +59,7 @@ public final class RetriedCallLimitsDetector implements Detector {
             new Limit(
                 owner,
                 Limit.Layer.LIBRARY,
-                retrier,
+                retrierName,
                 scope.get(),
                 Limit.Kind.ATTEMPTS,
                 attempts,
@@ -78,6 +78,7 @@ public final class RetriedCallLimitsDetector implements Detector {
         .time()
         .map(
             time -> {
+              // The last step is where the value is written.
               SourceLocation at =
                   time.from().isEmpty()
                       ? call.site().call().at()

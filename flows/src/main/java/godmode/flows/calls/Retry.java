@@ -30,46 +30,58 @@ record Retry(String by, CodeFlowStep start, AstNode work) {
     return method
         .method()
         .annotation(ANNOTATIONS)
-        .filter(use -> isHeeded(method, method.type().imports().getOrDefault(use.name(), "")))
         .filter(
-            use ->
-                use.first("value", "include", "includes", "retryFor", "retryOn").stream()
-                    .noneMatch(fault -> WORDS.matches("races", fault.text())))
-        .map(use -> new Retry("@" + use.name(), step(use, method), method.body()));
+            annotation ->
+                takesEffect(method, method.type().imports().getOrDefault(annotation.name(), "")))
+        .filter(
+            annotation ->
+                annotation.first("value", "include", "includes", "retryFor", "retryOn").stream()
+                    .noneMatch(exception -> WORDS.matches("races", exception.text())))
+        .map(
+            annotation ->
+                new Retry("@" + annotation.name(), step(annotation, method), method.body()));
   }
 
-  static CodeFlowStep step(AnnotationUse use, TracedMethod method) {
-    return new CodeFlowStep("@" + use.name() + " repeats " + method.name(), use.at());
+  static CodeFlowStep step(AnnotationUse annotation, TracedMethod method) {
+    return new CodeFlowStep("@" + annotation.name() + " repeats " + method.name(), annotation.at());
   }
 
-  /** Spring retries through a proxy, which self-invocations bypass. */
-  private static boolean isHeeded(TracedMethod method, String annotation) {
-    boolean spring = annotation.startsWith("org.springframework.");
+  /**
+   * Whether a retry annotation takes effect. Spring and Resilience4j retry through a proxy, which
+   * self-invocations bypass, and Spring's retries must be enabled.
+   */
+  private static boolean takesEffect(TracedMethod method, String annotationType) {
+    boolean isSpring = annotationType.startsWith("org.springframework.");
     List<AstNode> calls =
         method.callers().stream()
             .flatMap(caller -> caller.callSites().stream())
             .map(CallSite::call)
             .filter(call -> call.calls(method.method().name()))
             .toList();
-    boolean passed = !calls.isEmpty() && calls.stream().allMatch(AstNode::isOwnCall);
-    return !(passed && (spring || annotation.startsWith("io.github.resilience4j.")))
-        && (!spring || method.program().disabledCode().retries(method.type()));
+    boolean isOnlySelfInvoked = !calls.isEmpty() && calls.stream().allMatch(AstNode::isOwnCall);
+    return !(isOnlySelfInvoked
+            && (isSpring || annotationType.startsWith("io.github.resilience4j.")))
+        && (!isSpring || method.program().disabledCode().retries(method.type()));
   }
 
   /** The retries that a method passes to a template, directly or through a helper. */
   static Stream<Retry> handed(TracedMethod method) {
-    Stream<Retry> helped =
+    Stream<Retry> throughHelpers =
         method
             .callSites(callSite -> !callSite.call().parts(Kind.LAMBDA).isEmpty())
             .flatMap(
                 callSite ->
-                    method.targets(callSite).flatMap(helper -> helped(helper, callSite.call())));
-    return Stream.concat(own(method), helped).filter(retry -> !isSelective(method));
+                    method
+                        .targets(callSite)
+                        .flatMap(helper -> retriesInHelper(helper, callSite.call())));
+    return Stream.concat(directRetries(method), throughHelpers)
+        .filter(retry -> !isSelective(method));
   }
 
-  private static Stream<Retry> helped(TracedMethod helper, AstNode call) {
+  /** The retries of a helper whose template runs a lambda that the call passes to it. */
+  private static Stream<Retry> retriesInHelper(TracedMethod helper, AstNode call) {
     List<Variable> parameters = helper.method().parameters();
-    return own(helper)
+    return directRetries(helper)
         .flatMap(
             retry ->
                 IntStream.range(0, Math.min(parameters.size(), call.arguments().size()))
@@ -78,7 +90,7 @@ record Retry(String by, CodeFlowStep start, AstNode work) {
                     .mapToObj(i -> new Retry(retry.by, retry.start, call.arguments().get(i))));
   }
 
-  private static Stream<Retry> own(TracedMethod method) {
+  private static Stream<Retry> directRetries(TracedMethod method) {
     return method
         .callSites(
             callSite -> callSite.on().startsWith("Retry") && !callSite.call().arguments().isEmpty())
@@ -91,19 +103,21 @@ record Retry(String by, CodeFlowStep start, AstNode work) {
         new CodeFlowStep(method.name() + " retries failed calls", callSite.call().at());
     return callSite.receiver().orElseThrow().fullNames().stream()
         .flatMap(name -> Stream.ofNullable(WORDS.table("templates").get(name)))
-        .map(by -> new Retry(by, start, method.values().resolved(callSite.call().part(1))));
+        .map(
+            templateName ->
+                new Retry(templateName, start, method.values().resolved(callSite.call().part(1))));
   }
 
   /** Whether the module's template retries only lost races, or has a custom policy. */
-  private static boolean isSelective(TracedMethod user) {
-    return user.program().inModule(user.type().folder()).stream()
+  private static boolean isSelective(TracedMethod method) {
+    return method.program().inModule(method.type().folder()).stream()
         .flatMap(type -> type.bodies().stream())
         .filter(body -> body.any(code -> WORDS.has("making", code.text() + code.type())))
         .flatMap(body -> body.all(code -> true).stream())
         .anyMatch(
-            one ->
-                one.calls(WORDS.all("deciding"))
-                    || WORDS.matches("races", one.text() + one.type()));
+            code ->
+                code.calls(WORDS.all("deciding"))
+                    || WORDS.matches("races", code.text() + code.type()));
   }
 
   /** Whether a call of the method is retried. */

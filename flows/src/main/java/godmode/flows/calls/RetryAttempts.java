@@ -9,9 +9,10 @@ import java.util.regex.Pattern;
 /** Reads how often a retry annotation runs its method. */
 final class RetryAttempts {
   /** The default of all libraries, whether they count the first attempt or not. */
-  private static final String DEFAULT = "3";
+  private static final String DEFAULT_COUNT = "3";
 
-  private static final String SHARED = "resilience4j.retry.configs.default.max-attempts";
+  private static final String DEFAULT_CONFIG_KEY =
+      "resilience4j.retry.configs.default.max-attempts";
 
   /** Spring 7 and MicroProfile count only the retries, not the first attempt. */
   private static final Pattern COUNTS_REPETITIONS =
@@ -25,16 +26,17 @@ final class RetryAttempts {
   }
 
   private static Optional<Integer> of(TracedMethod method, AnnotationUse retry) {
-    String from = method.type().imports().getOrDefault(retry.name(), "");
+    String annotationType = method.type().imports().getOrDefault(retry.name(), "");
     boolean omitsFirst =
-        COUNTS_REPETITIONS.matcher(from).matches() || !retry.first("maxRetries").isEmpty();
-    String written =
+        COUNTS_REPETITIONS.matcher(annotationType).matches()
+            || !retry.first("maxRetries").isEmpty();
+    String countText =
         retry
             .text("maxRetries", "maxRetriesString", "maxAttempts", "maxAttemptsExpression")
             .or(() -> configured(method, retry))
-            .orElse(DEFAULT);
-    return written.matches("\\d{1,4}")
-        ? Optional.of(Integer.parseInt(written) + (omitsFirst ? 1 : 0))
+            .orElse(DEFAULT_COUNT);
+    return countText.matches("\\d{1,4}")
+        ? Optional.of(Integer.parseInt(countText) + (omitsFirst ? 1 : 0))
         : Optional.empty();
   }
 
@@ -42,8 +44,10 @@ final class RetryAttempts {
    * The attempts in the Resilience4j settings. The name of a shared configuration is not a number.
    */
   private static Optional<String> configured(TracedMethod method, AnnotationUse retry) {
-    String own = "resilience4j.retry.instances." + retry.text("name").orElse("");
-    String[] keys = {own + ".max-attempts", own + ".base-config", SHARED};
+    String instancePrefix = "resilience4j.retry.instances." + retry.text("name").orElse("");
+    String[] keys = {
+      instancePrefix + ".max-attempts", instancePrefix + ".base-config", DEFAULT_CONFIG_KEY
+    };
     return retry
         .text("name")
         .flatMap(

@@ -27,26 +27,28 @@ public final class RetryLoopDetector extends JavaCodeDetector {
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
     return RetryLoops.in(method.type(), method.method()).stream()
         .min(RetryLoops.RetryLoop.WORST_FIRST)
-        .map(found -> flow(method, found))
+        .map(retryLoop -> flow(method, retryLoop))
         .stream();
   }
 
-  private static CodeFlowMatch flow(TracedMethod method, RetryLoops.RetryLoop found) {
-    boolean awaited =
+  private static CodeFlowMatch flow(TracedMethod method, RetryLoops.RetryLoop retryLoop) {
+    boolean isAwaited =
         method.withCallers(CALLS_MAX).stream()
             .flatMap(caller -> caller.method().annotations().stream())
-            .anyMatch(use -> HttpMappings.isAwaited(use) || MessageListeners.isListener(use));
+            .anyMatch(
+                annotation ->
+                    HttpMappings.isAwaited(annotation) || MessageListeners.isListener(annotation));
     CodeFlowMatch flow =
         method
-            .flow(CodeFlowKind.RETRY_LOOP, "{} repeats what fails", found.loop())
-            .fact(Attributes.ATTEMPTS_LIMITED, found.isLimited())
-            .fact(Attributes.HAS_BACKOFF, found.isPausing())
-            .fact(Attributes.SYNCHRONOUS, awaited);
+            .flow(CodeFlowKind.RETRY_LOOP, "{} repeats what fails", retryLoop.loop())
+            .fact(Attributes.ATTEMPTS_LIMITED, retryLoop.isLimited())
+            .fact(Attributes.HAS_BACKOFF, retryLoop.isPausing())
+            .fact(Attributes.SYNCHRONOUS, isAwaited);
     method
         .tracedEffects(effect -> !effect.effect().is(SideEffect.Kind.DATABASE))
-        .filter(effect -> found.loop().has(effect.first().call()))
+        .filter(effect -> retryLoop.loop().has(effect.first().call()))
         .findFirst()
         .ifPresent(effect -> flow.fact(Attributes.EFFECT, effect.effect().description()));
-    return flow.step("{} calls " + found.call().text(), found.call());
+    return flow.step("{} calls " + retryLoop.call().text(), retryLoop.call());
   }
 }

@@ -27,10 +27,20 @@ import java.util.stream.Stream;
 @AutoService(Detector.class)
 public final class RetryingClientDetector extends JavaCodeDetector {
   private static final String POST = "sends a POST";
+
+  /**
+   * Matches Apache's {@code DefaultHttpRequestRetryHandler}, and Ribbon's handlers such as {@code
+   * RequestSpecificRetryHandler}.
+   */
   private static final Pattern HANDLER = Pattern.compile("(Default|RequestSpecific).*RetryHandler");
+
+  /** Matches Feign's {@code Retryer.Default}, and custom classes such as {@code BackoffRetryer}. */
   private static final Pattern RETRYER =
       Pattern.compile("(feign\\.)?(Retryer\\.)?\\w*(Default|Retryer)");
-  private static final Set<String> REACTIVE = Set.of("retry", "retryWhen");
+
+  private static final Set<String> REACTIVE_RETRY_METHODS = Set.of("retry", "retryWhen");
+
+  /** Limits how many calls a finding lists as steps. */
   private static final int CALLS_MAX = 8;
 
   public RetryingClientDetector() {
@@ -40,18 +50,21 @@ public final class RetryingClientDetector extends JavaCodeDetector {
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository, JavaType type) {
     return Stream.of(handlers(type), retryer(repository, type), oldFeign(repository, type))
-        .flatMap(all -> all);
+        .flatMap(flows -> flows);
   }
 
   /** Finds {@code client.post()….retryWhen(…)}, unless only unsent requests are retried. */
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
     return method
-        .callSites(callSite -> callSite.call().calls(REACTIVE) && callSite.on().equals("WebClient"))
+        .callSites(
+            callSite ->
+                callSite.call().calls(REACTIVE_RETRY_METHODS) && callSite.on().equals("WebClient"))
         .map(CallSite::call)
         .filter(retry -> !RetriedCallDetector.isHarmless(method.method()))
         .filter(
-            retry -> retry.arguments().stream().noneMatch(RetryingClientDetector::isOfNothingBegun))
+            retry ->
+                retry.arguments().stream().noneMatch(RetryingClientDetector::selectsUnsentRequests))
         .flatMap(retry -> reactive(method, retry));
   }
 
@@ -66,27 +79,30 @@ public final class RetryingClientDetector extends JavaCodeDetector {
         .map(post -> flow.step("{} " + POST, post));
   }
 
-  private static boolean isOfNothingBegun(AstNode faults) {
-    return faults.any(code -> Retry.WORDS.matches("not-begun", code.text() + code.type()));
+  /** Whether an argument limits the retries to failures in which the request was never sent. */
+  private static boolean selectsUnsentRequests(AstNode argument) {
+    return argument.any(code -> Retry.WORDS.matches("not-begun", code.text() + code.type()));
   }
 
   /** Ribbon and Apache HttpClient handlers that are configured to retry non-idempotent requests. */
   private static Stream<CodeFlowMatch> handlers(JavaType type) {
-    List<CodeFlowMatch> found = new ArrayList<>();
+    List<CodeFlowMatch> flows = new ArrayList<>();
     for (AstNodeContext site :
         AstNodeContext.in(
             type, code -> code.is(Kind.NEW) && HANDLER.matcher(code.type()).matches())) {
-      boolean apache = site.code().type().equals("DefaultHttpRequestRetryHandler");
-      String all = site.code().argument(apache ? 1 : 2).map(AstNode::text).orElse("");
-      if (all.equals("true")) {
+      boolean isApache = site.code().type().equals("DefaultHttpRequestRetryHandler");
+      // The switch for all requests is the second argument for Apache, and the third for Ribbon.
+      String retriesAllFlag = site.code().argument(isApache ? 1 : 2).map(AstNode::text).orElse("");
+      if (retriesAllFlag.equals("true")) {
         CodeFlowMatch flow =
             CodeFlowMatch.at(site, CodeFlowKind.RETRIED_CALL, "{} retries every request");
-        String by = apache ? "a handler for all requests" : "Ribbon, all operations";
-        found.add(
-            RetriedCallDetector.facts(flow, by, "sends POST, PUT and DELETE requests", false));
+        String retriedBy = isApache ? "a handler for all requests" : "Ribbon, all operations";
+        flows.add(
+            RetriedCallDetector.facts(
+                flow, retriedBy, "sends POST, PUT and DELETE requests", false));
       }
     }
-    return found.stream();
+    return flows.stream();
   }
 
   /** A {@code Retryer} that Feign gets as a bean, or from a builder. */
@@ -98,7 +114,8 @@ public final class RetryingClientDetector extends JavaCodeDetector {
     List<CodeFlowStep> posts =
         ModuleTypes.of(repository).seenBy(type.folder()).stream()
             .filter(
-                client -> isOf(type.folder(), client, FeignClients.of(repository).calls(client)))
+                client ->
+                    belongsTo(type.folder(), client, FeignClients.of(repository).calls(client)))
             .flatMap(client -> posts(repository, client))
             .limit(CALLS_MAX)
             .map(post -> new CodeFlowStep(post.name() + " " + POST, post.method().at()))
@@ -110,6 +127,7 @@ public final class RetryingClientDetector extends JavaCodeDetector {
             site ->
                 site.method().has("Bean")
                     || site.method().body().any(code -> code.calls("retryer")))
+        // A retryer is reported once, and only if a client sends a POST.
         .limit(posts.isEmpty() ? 0 : 1)
         .map(
             site ->
@@ -119,7 +137,7 @@ public final class RetryingClientDetector extends JavaCodeDetector {
   }
 
   /** A library's client belongs to a module only if the module calls it. */
-  private static boolean isOf(String folder, JavaType client, List<RemoteCall> calls) {
+  private static boolean belongsTo(String folder, JavaType client, List<RemoteCall> calls) {
     return client.folder().equals(folder)
         ? !calls.isEmpty() || !client.has("FeignClient")
         : calls.stream().map(FeignClients::folder).anyMatch(folder::equals);
@@ -138,6 +156,8 @@ public final class RetryingClientDetector extends JavaCodeDetector {
         || post.module()
             .flatMap(module -> module.dependency(SpringCloudRelease.OLD_FEIGN))
             .flatMap(Dependency::version)
+            // Matches the versions 1.0.x and 1.1.x. An application that imports Retryer may have
+            // replaced the default.
             .filter(version -> version.matches("1\\.[01]\\..*"))
             .isEmpty()
         || post.visibleTypes().stream().anyMatch(other -> other.imports("feign.Retryer"))) {

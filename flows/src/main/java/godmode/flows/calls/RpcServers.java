@@ -20,20 +20,25 @@ import java.util.regex.Pattern;
  * whereas its address depends on registries and the deployment.
  */
 final class RpcServers {
+
+  /** Matches gRPC's generated base class, such as {@code StockImplBase}; group 1 is the service. */
   private static final Pattern BASE = Pattern.compile("(\\w+)ImplBase");
+
+  /** Matches gRPC's generated client, such as {@code StockBlockingStub}; group 1 is the service. */
   private static final Pattern STUB = Pattern.compile("(\\w+?)(Blocking(V2)?|Future)?Stub");
+
   private static final Set<String> DUBBO = Set.of("DubboService", "Service");
 
-  private final Map<String, Set<String>> folders = new HashMap<>();
+  private final Map<String, Set<String>> foldersByService = new HashMap<>();
 
   private RpcServers(ParsedRepository repository) {
     for (JavaType type : Program.of(repository).types()) {
-      boolean dubbo = dubbo(type).isPresent();
-      for (String above : type.supertypes()) {
-        String name = new TypeReference(above, type).simple();
+      boolean isDubbo = dubbo(type).isPresent();
+      for (String supertype : type.supertypes()) {
+        String name = new TypeReference(supertype, type).simple();
         Matcher base = BASE.matcher(name);
-        if (base.matches() || dubbo) {
-          folders
+        if (base.matches() || isDubbo) {
+          foldersByService
               .computeIfAbsent(base.matches() ? base.group(1) : name, unused -> new TreeSet<>())
               .add(type.folder());
         }
@@ -57,12 +62,12 @@ final class RpcServers {
    * The folder of the one module that answers calls on a stub or on an interface, unless it is the
    * caller's own.
    */
-  Optional<String> server(TypeReference receiverType, String caller) {
+  Optional<String> server(TypeReference receiverType, String callerFolder) {
     Matcher stub = STUB.matcher(receiverType.simple());
     String name = stub.matches() ? stub.group(1) : receiverType.simple();
-    Set<String> found = Optional.ofNullable(folders.get(name)).orElse(Set.of());
-    return found.size() == 1
-        ? found.stream().filter(folder -> !folder.equals(caller)).findFirst()
+    Set<String> serverFolders = Optional.ofNullable(foldersByService.get(name)).orElse(Set.of());
+    return serverFolders.size() == 1
+        ? serverFolders.stream().filter(folder -> !folder.equals(callerFolder)).findFirst()
         : Optional.empty();
   }
 
@@ -76,17 +81,19 @@ final class RpcServers {
 
   /** The route of the gRPC procedure that a method implements. */
   static Optional<String> procedure(JavaType type, JavaType.Method method) {
-    boolean answers =
+    // A gRPC method answers through a StreamObserver.
+    boolean isProcedure =
         !method.isPrivate()
             && method.parameters().stream().anyMatch(it -> it.type().contains("StreamObserver<"));
     return type.supertypes().stream()
-        .map(above -> BASE.matcher(new TypeReference(above, type).simple()))
-        .filter(base -> answers && base.matches())
+        .map(supertype -> BASE.matcher(new TypeReference(supertype, type).simple()))
+        .filter(base -> isProcedure && base.matches())
         .map(base -> route(base.group(1), method.name()))
         .findFirst();
   }
 
   private static String route(String service, String method) {
+    // Protocol files capitalize the procedures, which the generated Java methods do not.
     return "/" + service + "/" + Character.toUpperCase(method.charAt(0)) + method.substring(1);
   }
 }

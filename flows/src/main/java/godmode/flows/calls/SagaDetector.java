@@ -30,9 +30,17 @@ import java.util.stream.Stream;
 /** Finds related changes across several services, and the compensation for the first of them. */
 @AutoService(Detector.class)
 public final class SagaDetector extends JavaCodeDetector {
+
+  /**
+   * Patterns for names, from {@code sagas.yaml}. "undoing" matches compensations; "passing" and
+   * "telling" calls that leave nothing to undo, such as logins and notifications; "lapsing" calls
+   * that expire by themselves; "keeping" uploads of new objects; "noting" tables that only log; and
+   * "self" the process's own address.
+   */
   private static final LibraryNames WORDS = LibraryNames.of("sagas.yaml");
+
   private static final Pattern SEATA = Pattern.compile(".*seata.*");
-  private static final Set<String> WAITING = Set.of("get", "join", "block");
+  private static final Set<String> WAITING_METHODS = Set.of("get", "join", "block");
 
   public SagaDetector() {
     super("java-sagas");
@@ -40,12 +48,13 @@ public final class SagaDetector extends JavaCodeDetector {
 
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
-    Method own = method.method();
+    Method declaration = method.method();
+    // Helpers, constructors, start-up code and compensations are no business operations.
     if (method.tracedEffects().size() < 2
-        || own.isStatic()
-        || own.name().equals("new")
-        || FrameworkAnnotations.isStartup(method.type(), own)
-        || WORDS.matches("undoing", own.name())) {
+        || declaration.isStatic()
+        || declaration.name().equals("new")
+        || FrameworkAnnotations.isStartup(method.type(), declaration)
+        || WORDS.matches("undoing", declaration.name())) {
       return Stream.empty();
     }
     List<TracedSideEffect> steps = method.tracedEffects(effect -> isStep(method, effect)).toList();
@@ -54,9 +63,10 @@ public final class SagaDetector extends JavaCodeDetector {
             .filter(
                 effect ->
                     effect.effect().changesRemote() && !ReadOnlyRequests.isReadOnly(method, effect))
+            // An uploaded object that nothing refers to is harmless garbage.
             .filter(effect -> !WORDS.matches("keeping", words(effect)))
             .findFirst()
-            .filter(effect -> !isToldDeeper(steps, effect));
+            .filter(effect -> !isReportedInCallee(steps, effect));
     return steps.stream()
         .filter(later -> first.isPresent() && follows(method, first.get(), later))
         .limit(1)
@@ -69,8 +79,10 @@ public final class SagaDetector extends JavaCodeDetector {
     return (effect.effect().changesRemote() || effect.effect().changesDatabase())
         && !effect.anyCallSite(SagaDetector::isAfterFailure)
         && !effect.anyCallSite(site -> WORDS.matches("passing", site.call().text()))
-        && effect.path().stream().noneMatch(on -> WORDS.matches("passing", on.member().name()))
-        && effect.path().stream().noneMatch(on -> WORDS.matches("telling", on.type().name()))
+        && effect.path().stream()
+            .noneMatch(declared -> WORDS.matches("passing", declared.member().name()))
+        && effect.path().stream()
+            .noneMatch(declared -> WORDS.matches("telling", declared.type().name()))
         && !WORDS.matches("passing", effect.effect().target())
         && !WORDS.matches("lapsing", words(effect))
         && !sender.any(code -> code.is(Kind.TEXT) && WORDS.matches("self", code.text()))
@@ -86,21 +98,22 @@ public final class SagaDetector extends JavaCodeDetector {
   /** {@code Future<Payment> paid = payments.pay(order)}, and then {@code paid.get()}. */
   private static boolean isAwaited(TracedMethod method, AstNode call) {
     return method.any(
-        code -> code.calls(WAITING) && method.dependsOnValue(code.receiver(), call::equals));
+        code ->
+            code.calls(WAITING_METHODS) && method.dependsOnValue(code.receiver(), call::equals));
   }
 
   /** Whether a step runs after the first, and its failure leaves something to undo. */
   private static boolean follows(
       TracedMethod method, TracedSideEffect first, TracedSideEffect later) {
     // A final cleanup or log entry can be repeated, and so can replacing an object.
-    boolean repeatable =
+    boolean isRepeatable =
         later.effect().changesDatabase()
             ? isDeleting(later) || WORDS.matches("noting", later.effect().target())
             : (isDeleting(first) && isDeleting(later))
                 || (first.effect().target().equals(later.effect().target())
                     && WORDS.matches("keeping", words(later)));
     return method.isBefore(first.first(), later.first())
-        && !repeatable
+        && !isRepeatable
         && !first.first().call().isEquivalent(later.first().call())
         && !CallBranches.areExclusive(method.method(), first.first(), later.first())
         && !ReadOnlyRequests.isReadOnly(method, later)
@@ -115,53 +128,56 @@ public final class SagaDetector extends JavaCodeDetector {
   /** A request is optional if its sender, or a helper that runs it, only logs its failure. */
   private static boolean isOptional(TracedMethod sender, TracedSideEffect effect) {
     AstNode call = effect.callSite().call();
-    Stream<AstNode> own =
-        sender.body().enclosingTryBlocks(call).stream().filter(any -> effect.path().size() > 1);
-    Stream<AstNode> helping =
+    Stream<AstNode> ownTryBlocks =
+        sender.body().enclosingTryBlocks(call).stream()
+            .filter(tryBlock -> effect.path().size() > 1);
+    Stream<AstNode> helperTryBlocks =
         sender
             .callSites(
                 site -> site.call().parts(Kind.LAMBDA).stream().anyMatch(work -> work.has(call)))
             .flatMap(sender::targets)
             .flatMap(helper -> helper.body().all(Kind.TRY).stream());
     return effect.effect().changesRemote()
-        && Stream.concat(own, helping)
-            .anyMatch(attempt -> SwallowedExceptions.handler(attempt, code -> false).isPresent());
+        && Stream.concat(ownTryBlocks, helperTryBlocks)
+            .anyMatch(tryBlock -> SwallowedExceptions.handler(tryBlock, code -> false).isPresent());
   }
 
   /**
    * Whether a method on the path to the first step makes another step, and so is reported
    * separately.
    */
-  private static boolean isToldDeeper(List<TracedSideEffect> steps, TracedSideEffect first) {
+  private static boolean isReportedInCallee(List<TracedSideEffect> steps, TracedSideEffect first) {
     return steps.stream()
         .filter(other -> other.first().equals(first.first()) && !other.equals(first))
         .anyMatch(other -> !first.callSite().equals(first.first()) && !areApart(first, other));
   }
 
   /** Whether the paths to two effects diverge at a conditional, so that only one occurs. */
-  static boolean areApart(TracedSideEffect one, TracedSideEffect other) {
-    return IntStream.range(0, Math.min(one.callSites().size(), other.callSites().size()))
-        .filter(i -> !one.callSites().get(i).equals(other.callSites().get(i)))
+  static boolean areApart(TracedSideEffect effect, TracedSideEffect other) {
+    return IntStream.range(0, Math.min(effect.callSites().size(), other.callSites().size()))
+        .filter(i -> !effect.callSites().get(i).equals(other.callSites().get(i)))
         .limit(1)
         .anyMatch(
             i ->
                 CallBranches.areExclusive(
-                    one.path().get(i).member(), one.callSites().get(i), other.callSites().get(i)));
+                    effect.path().get(i).member(),
+                    effect.callSites().get(i),
+                    other.callSites().get(i)));
   }
 
   private static CodeFlowMatch flow(
       TracedMethod method, TracedSideEffect first, TracedSideEffect later) {
-    Stream<String> undoing =
+    Stream<String> compensations =
         method
             .tracedEffects(effect -> effect.anyCallSite(SagaDetector::isAfterFailure))
             .filter(
                 effect ->
                     effect.effect().changesRemote() || effect.effect().is(SideEffect.Kind.PUBLISH))
             .map(SagaDetector::words);
-    String undone =
+    String compensatedBy =
         coordinator(method)
             .map(AnnotationUse::name)
-            .or(undoing::findFirst)
+            .or(compensations::findFirst)
             .orElseGet(() -> isOfSeata(method) ? "a Seata global transaction" : "nothing");
     SourceLocation at = first.callSite().call().at();
     return method
@@ -170,14 +186,14 @@ public final class SagaDetector extends JavaCodeDetector {
         .steps(first.steps())
         .steps(later.steps())
         .fact(Attributes.STEPS, words(first) + ", then " + words(later), at)
-        .fact(Attributes.COMPENSATED_BY, undone, at);
+        .fact(Attributes.COMPENSATED_BY, compensatedBy, at);
   }
 
   /** Whether Seata undoes the steps of a module when another one has begun the transaction. */
   private static boolean isOfSeata(TracedMethod method) {
     return method.dependsOn(SEATA)
         && method.program().methods().stream()
-            .anyMatch(one -> one.member().has("GlobalTransactional"));
+            .anyMatch(declared -> declared.member().has("GlobalTransactional"));
   }
 
   /** The annotation by which a framework for distributed transactions runs a method. */
@@ -188,7 +204,7 @@ public final class SagaDetector extends JavaCodeDetector {
         .findFirst();
   }
 
-  /** {@code Bank.charge}. */
+  /** The name of an effect in reports, such as {@code Bank.charge}. */
   static String words(TracedSideEffect effect) {
     return effect.effect().target() + "." + effect.callSite().call().text();
   }

@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Spring Cloud generations, identified by release name or Feign version. */
+/**
+ * The generations of Spring Cloud. Each has a pattern for its release names ({@code Hoxton.SR12},
+ * {@code 2021.0.8}) and for the versions of its Feign starter ({@code 2.2.9.RELEASE}).
+ */
 enum SpringCloudRelease {
   /** Each Feign call is a Hystrix command unless that is disabled. */
   CAMDEN("(Angel|Brixton|Camden)\\..*|1\\.[0-2]\\..*", ""),
@@ -15,20 +18,22 @@ enum SpringCloudRelease {
   OF_2020("202[01]\\..*|3\\.\\d\\..*", "feign.circuitbreaker.enabled"),
   OF_2022("202[2-9]\\..*|[45]\\.\\d\\..*", "spring.cloud.openfeign.circuitbreaker.enabled");
 
+  /** Matches the Feign starter and the Netflix libraries from before the name OpenFeign. */
   static final Pattern OLD_FEIGN = Pattern.compile(".*:spring-cloud-(starter-feign|netflix.*)");
+
   private static final Pattern FEIGN = Pattern.compile(".*:spring-cloud-starter-openfeign");
 
-  private final String versions;
-  private final String breakers;
+  private final String versionPattern;
+  private final String breakerSetting;
 
-  SpringCloudRelease(String versions, String breakers) {
-    this.versions = versions;
-    this.breakers = breakers;
+  SpringCloudRelease(String versions, String breakerSetting) {
+    this.versionPattern = versions;
+    this.breakerSetting = breakerSetting;
   }
 
   /** The setting that puts circuit breakers around Feign clients; empty if none is needed. */
   String breakers() {
-    return breakers;
+    return breakerSetting;
   }
 
   /**
@@ -40,7 +45,9 @@ enum SpringCloudRelease {
             module.dependency(FEIGN).flatMap(Dependency::version).orElse(""),
             version(module, ".*cloud:spring-cloud-(dependencies|starter-parent)"),
             module.dependency(OLD_FEIGN).flatMap(Dependency::version).orElse(""))
-        .flatMap(version -> Stream.of(values()).filter(one -> version.matches(one.versions)))
+        .flatMap(
+            version ->
+                Stream.of(values()).filter(release -> version.matches(release.versionPattern)))
         .findFirst();
   }
 
@@ -52,8 +59,8 @@ enum SpringCloudRelease {
         .or(
             () ->
                 Optional.of(boot(module))
-                    .filter(boot -> boot.matches("\\d.*"))
-                    .map(boot -> boot.matches("1\\..*|2\\.[0-3]\\..*")));
+                    .filter(bootVersion -> bootVersion.matches("\\d.*"))
+                    .map(bootVersion -> bootVersion.matches("1\\..*|2\\.[0-3]\\..*")));
   }
 
   /** Whether a module has a release before Camden, in which Feign and Zuul retry by default. */
@@ -63,6 +70,7 @@ enum SpringCloudRelease {
         .flatMap(Dependency::version)
         .filter(version -> version.matches("\\d.*"))
         .orElseGet(() -> version(module, ".*cloud:spring-cloud-(dependencies|starter-parent)"))
+        // The releases Angel and Brixton have the library versions 1.0 and 1.1.
         .matches("(Angel|Brixton|1\\.[01])\\..*");
   }
 
@@ -71,10 +79,10 @@ enum SpringCloudRelease {
     return version(module, "org\\.springframework\\.boot:spring-boot-(starter|dep).*");
   }
 
-  private static String version(Module module, String coordinate) {
+  private static String version(Module module, String coordinatePattern) {
     return module.builds().stream()
         .flatMap(build -> build.dependencies().stream())
-        .filter(dependency -> dependency.coordinate().matches(coordinate))
+        .filter(dependency -> dependency.coordinate().matches(coordinatePattern))
         .flatMap(dependency -> dependency.version().stream())
         .findFirst()
         .orElse("");

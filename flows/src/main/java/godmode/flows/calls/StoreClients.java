@@ -13,7 +13,8 @@ import java.util.Set;
 /** Recognizes calls on the clients of stores and servers that {@code effects.yaml} leaves open. */
 final class StoreClients {
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
-  private static final Map<String, String> KEYED = LibraryNames.of("stores.yaml").table("keyed");
+  private static final Map<String, String> KEY_VALUE_PRODUCTS =
+      LibraryNames.of("stores.yaml").table("keyed");
 
   /** What a call reaches. */
   record Reached(UsedTarget.Kind kind, String product) {}
@@ -42,18 +43,22 @@ final class StoreClients {
 
   private static Optional<String> keyValueStore(TracedMethod method, CallSite call) {
     return NAMES.matches("connections", call.on()) && !endsWith(method, call, "local-methods")
-        ? product(call, KEYED)
+        ? product(call, KEY_VALUE_PRODUCTS)
         : Optional.empty();
   }
 
-  private static boolean endsWith(TracedMethod method, CallSite call, String patterns) {
-    return method.body().chainFrom(call.call()).calls(NAMES.pattern(patterns));
+  /**
+   * Whether the chain of calls ends with a method in one of the lists of {@code needs.yaml}, such
+   * as those that send nothing.
+   */
+  private static boolean endsWith(TracedMethod method, CallSite call, String listName) {
+    return method.body().chainFrom(call.call()).calls(NAMES.pattern(listName));
   }
 
   private static Optional<String> product(CallSite call, Map<String, String> byPackage) {
-    Set<String> names = call.receiver().map(TypeReference::fullNames).orElse(Set.of());
+    Set<String> receiverTypes = call.receiver().map(TypeReference::fullNames).orElse(Set.of());
     return byPackage.entrySet().stream()
-        .filter(client -> names.stream().anyMatch(name -> name.startsWith(client.getKey())))
+        .filter(client -> receiverTypes.stream().anyMatch(name -> name.startsWith(client.getKey())))
         .map(client -> client.getValue().toLowerCase(Locale.ROOT))
         .findFirst();
   }

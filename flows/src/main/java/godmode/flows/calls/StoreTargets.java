@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 final class StoreTargets {
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
   private static final String SQL = "sql";
+
+  /** For each SQL database, the pattern of its driver's dependency. */
   private static final Map<String, Pattern> DRIVERS =
       NAMES.table("drivers").entrySet().stream()
           .collect(
@@ -24,21 +26,23 @@ final class StoreTargets {
 
   static boolean isRepository(TracedMethod method, JavaType type) {
     return method.program().supertypeRefs(type).stream()
-        .flatMap(above -> above.fullNames().stream())
+        .flatMap(supertype -> supertype.fullNames().stream())
         .anyMatch(name -> name.startsWith("org.springframework.data."));
   }
 
   /** The product behind an interface that a framework implements. */
   static String ofRepository(TracedMethod method, CallSite call) {
-    String names =
+    // The product is in the name of a library's type: the receiver itself, or else a supertype such
+    // as MongoRepository.
+    String typeNames =
         Stream.concat(
                 call.receiver().filter(unused -> method.receiver(call).isEmpty()).stream(),
                 method.receiver(call).stream()
-                    .flatMap(own -> method.program().supertypeRefs(own).stream()))
+                    .flatMap(receiverType -> method.program().supertypeRefs(receiverType).stream()))
             .map(TypeReference::simple)
             .collect(Collectors.joining(" "));
     return NAMES.table("repositories").entrySet().stream()
-        .filter(word -> names.contains(word.getKey()))
+        .filter(word -> typeNames.contains(word.getKey()))
         .map(Map.Entry::getValue)
         .findFirst()
         .orElse(SQL);
@@ -46,6 +50,7 @@ final class StoreTargets {
 
   /** SQL goes to the database of a module; if it has several kinds, to that of its driver. */
   static String target(TracedMethod method, String product) {
+    // A repository that names no product is kept in Redis if that is the only Spring Data module.
     if (product.equals("database")
         && method.dependsOn(NAMES.pattern("redis-repositories"))
         && !method.dependsOn(NAMES.pattern("other-repositories"))) {

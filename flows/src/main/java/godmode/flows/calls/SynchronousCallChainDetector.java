@@ -42,8 +42,12 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
    * A call that a request waits for.
    *
    * @param host empty if it is not known
+   * @param cutOffBy the circuit breaker around the call, or one of the markers of {@link
+   *     CircuitBreakers}
    */
   private record Awaited(RemoteCall call, String host, String cutOffBy, CallChain chain) {
+
+    /** Whether no circuit breaker protects the call. */
     boolean isOpen() {
       return cutOffBy.equals(CircuitBreakers.NOTHING);
     }
@@ -57,11 +61,11 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
      * Protecting one path to a host shows awareness of the hazard, so the host counts as protected.
      */
     Awaited or(Awaited other) {
-      boolean better =
+      boolean prefersOther =
           isOpen() == other.isOpen()
               ? CallChain.BY_LENGTH.compare(other.chain, chain) > 0
               : isOpen();
-      return better ? other : this;
+      return prefersOther ? other : this;
     }
   }
 
@@ -69,7 +73,7 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
   protected Stream<CodeFlowMatch> find(ParsedRepository repository) {
     Map<Method, CallChain> chains = new HashMap<>();
     CircuitBreakers breakers = new CircuitBreakers(repository);
-    Map<String, Map<String, Awaited>> clients = new LinkedHashMap<>();
+    Map<String, Map<String, Awaited>> callsByClientAndHost = new LinkedHashMap<>();
     for (TracedMethod method : TracedMethod.all(repository).toList()) {
       Optional<CodeFlowStep> start = HttpEndpoints.start(method);
       for (TracedSideEffect effect :
@@ -77,14 +81,15 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
         RemoteCall call = RemoteCall.of(method, effect);
         String host = call.host().orElse("");
         CallChain chain = chain(start.orElseThrow(), method, effect, chains, 1);
-        Awaited found = new Awaited(call, host, breakers.on(method, effect), chain);
-        clients
+        Awaited awaitedCall = new Awaited(call, host, breakers.on(method, effect), chain);
+        callsByClientAndHost
             .computeIfAbsent(
-                call.in().type().folder() + " " + found.client(), unused -> new LinkedHashMap<>())
-            .merge(host, found, Awaited::or);
+                call.in().type().folder() + " " + awaitedCall.client(),
+                unused -> new LinkedHashMap<>())
+            .merge(host, awaitedCall, Awaited::or);
       }
     }
-    return clients.values().stream().map(byHost -> flow(List.copyOf(byHost.values())));
+    return callsByClientAndHost.values().stream().map(byHost -> flow(List.copyOf(byHost.values())));
   }
 
   /** The remote calls whose responses a method waits for. */
@@ -99,14 +104,14 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
       CodeFlowStep start,
       TracedMethod from,
       TracedSideEffect effect,
-      Map<Method, CallChain> known,
+      Map<Method, CallChain> chainsByMethod,
       int depth) {
     RemoteCall call = RemoteCall.of(from, effect);
     CallChain rest =
         HttpEndpoints.of(from.repository())
             .answering(call)
-            .filter(next -> depth < DEPTH_MAX)
-            .map(next -> chain(next, known, depth + 1))
+            .filter(handler -> depth < DEPTH_MAX)
+            .map(handler -> chain(handler, chainsByMethod, depth + 1))
             .orElse(CallChain.NONE);
     String host = call.host().orElse("");
     return new CallChain(
@@ -114,30 +119,31 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
         Stream.of(List.of(start), effect.steps(), rest.steps()).flatMap(List::stream).toList());
   }
 
-  private static CallChain chain(TracedMethod answering, Map<Method, CallChain> known, int depth) {
+  private static CallChain chain(
+      TracedMethod answering, Map<Method, CallChain> chainsByMethod, int depth) {
     // Reaching this method again means a cycle.
-    CallChain chain = known.putIfAbsent(answering.method(), CallChain.NONE);
+    CallChain chain = chainsByMethod.putIfAbsent(answering.method(), CallChain.NONE);
     if (chain == null) {
       CodeFlowStep start =
           new CodeFlowStep(answering.name() + " answers it", answering.method().at());
       chain =
           awaited(answering).stream()
-              .map(effect -> chain(start, answering, effect, known, depth))
-              .filter(next -> !next.hosts().get(0).isEmpty())
+              .map(effect -> chain(start, answering, effect, chainsByMethod, depth))
+              .filter(candidate -> !candidate.hosts().get(0).isEmpty())
               .max(CallChain.BY_LENGTH)
               .orElse(CallChain.NONE);
-      known.put(answering.method(), chain);
+      chainsByMethod.put(answering.method(), chain);
     }
     return chain;
   }
 
   /** Reports each client once, with its unprotected calls if there are any. */
   private static CodeFlowMatch flow(List<Awaited> calls) {
-    List<Awaited> open = calls.stream().filter(Awaited::isOpen).toList();
-    List<Awaited> reported = open.isEmpty() ? calls : open;
-    List<Awaited> named = reported.stream().filter(call -> !call.host().isEmpty()).toList();
+    List<Awaited> unprotected = calls.stream().filter(Awaited::isOpen).toList();
+    List<Awaited> reported = unprotected.isEmpty() ? calls : unprotected;
+    List<Awaited> withHost = reported.stream().filter(call -> !call.host().isEmpty()).toList();
     Awaited first =
-        named.stream()
+        withHost.stream()
             .max(Comparator.comparing(Awaited::chain, CallChain.BY_LENGTH))
             .orElse(reported.get(0));
     SourceLocation at = first.call().site().call().at();
@@ -145,13 +151,15 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
         new CodeFlowMatch(
                 calls.get(0).call().in().type(), first.client(), CodeFlowKind.AWAITED_CALL)
             .steps(first.chain().steps());
-    if (!named.isEmpty()) {
+    if (!withHost.isEmpty()) {
       flow.fact(
-              Attributes.CALLED, String.join(", ", named.stream().map(Awaited::host).toList()), at)
+              Attributes.CALLED,
+              String.join(", ", withHost.stream().map(Awaited::host).toList()),
+              at)
           .fact(Attributes.CALL_CHAIN, String.join(", ", first.chain().hosts()), at);
     }
-    boolean known =
+    boolean isProtectionKnown =
         reported.stream().noneMatch(call -> call.cutOffBy().equals(CircuitBreakers.PERHAPS));
-    return known ? flow.fact(Attributes.CIRCUIT_BREAKER, first.cutOffBy(), at) : flow;
+    return isProtectionKnown ? flow.fact(Attributes.CIRCUIT_BREAKER, first.cutOffBy(), at) : flow;
   }
 }

@@ -33,7 +33,7 @@ public record Timeout(String words, Optional<ConfiguredValues.Time> time) {
   static Timeout set(String time) {
     return set(
         ConfiguredValues.duration(time, "ms")
-            .map(known -> new ConfiguredValues.Time(known, List.of())));
+            .map(duration -> new ConfiguredValues.Time(duration, List.of())));
   }
 
   /** A copy with the location that sets its duration. */
@@ -41,11 +41,13 @@ public record Timeout(String words, Optional<ConfiguredValues.Time> time) {
     return new Timeout(
         words,
         time.map(
-            known -> {
-              String lets = " lets it wait " + known.duration().toMillis() + " ms";
-              CodeFlowStep made = new CodeFlowStep(client.in().name() + lets, client.code().at());
+            limit -> {
+              String clause = " lets it wait " + limit.duration().toMillis() + " ms";
+              CodeFlowStep creationStep =
+                  new CodeFlowStep(client.in().name() + clause, client.code().at());
               return new ConfiguredValues.Time(
-                  known.duration(), Stream.concat(Stream.of(made), known.from().stream()).toList());
+                  limit.duration(),
+                  Stream.concat(Stream.of(creationStep), limit.from().stream()).toList());
             }));
   }
 
@@ -60,26 +62,28 @@ public record Timeout(String words, Optional<ConfiguredValues.Time> time) {
   public static Optional<Timeout> of(TracedMethod from, TracedSideEffect effect) {
     RemoteCall call = RemoteCall.of(from, effect);
     JavaType caller = call.in().type();
-    Optional<AstNode> ending = call.site().statement().first(RemoteCall::isEnding);
-    if (ending.isPresent()) {
+    Optional<AstNode> timeLimitCall = call.site().statement().first(RemoteCall::isEnding);
+    if (timeLimitCall.isPresent()) {
       return Optional.of(
-          set(ConfiguredValues.of(from.repository()).time(caller, ending.get().last())));
+          set(ConfiguredValues.of(from.repository()).time(caller, timeLimitCall.get().last())));
     }
     if (call.declared().isPresent()) {
       return call.declared()
           .filter(client -> client.has("FeignClient"))
           .flatMap(client -> FeignClients.of(from.repository()).timeout(caller.folder(), client));
     }
-    List<Optional<Timeout>> own = ofClients(List.of(caller), call);
-    List<Optional<Timeout>> all = own.isEmpty() ? ofClients(call.in().visibleTypes(), call) : own;
-    return all.size() == 1 ? all.get(0) : Optional.empty();
+    // A client that the calling class creates is more likely than one from elsewhere in the module.
+    List<Optional<Timeout>> ofCallerClients = ofClients(List.of(caller), call);
+    List<Optional<Timeout>> candidates =
+        ofCallerClients.isEmpty() ? ofClients(call.in().visibleTypes(), call) : ofCallerClients;
+    return candidates.size() == 1 ? candidates.get(0) : Optional.empty();
   }
 
   private static List<Optional<Timeout>> ofClients(List<JavaType> makers, RemoteCall call) {
-    String on = call.site().receiver().map(TypeReference::text).orElse("");
+    String receiverType = call.site().receiver().map(TypeReference::text).orElse("");
     return makers.stream()
         .flatMap(type -> ConstructedClient.in(call.in().repository(), type).stream())
-        .filter(client -> client.fits(on))
+        .filter(client -> client.fits(receiverType))
         .map(ClientTimeoutResolver::of)
         .distinct()
         .toList();

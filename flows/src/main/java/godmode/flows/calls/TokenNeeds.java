@@ -20,12 +20,20 @@ import java.util.Optional;
 /** Decides which work of one application needs the server that issues its tokens. */
 final class TokenNeeds {
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
-  private static final String SERVER = UsedTargets.TECHNOLOGY + ComponentType.AUTH_SERVER.word();
+  private static final String ANY_AUTH_SERVER =
+      UsedTargets.TECHNOLOGY + ComponentType.AUTH_SERVER.word();
 
   private static final String FOR_NEW_TOKENS = "needs it for new tokens, and to check them";
 
   private final AccessRules rules;
+
+  /**
+   * Whether the server checks each token, because the application does not verify signatures
+   * itself.
+   */
   private final boolean asksEachTime;
+
+  /** Whether the application gets tokens of its own, with client credentials, for its calls. */
   private final boolean hasOwnToken;
 
   private final String server;
@@ -37,33 +45,36 @@ final class TokenNeeds {
     this.hasOwnToken = has(settings, "own-tokens");
   }
 
-  /** Those of the application of a method. Empty if it needs no such server, or is a gateway. */
+  /**
+   * The needs of the application that a method belongs to. Empty if it needs no such server, or is
+   * a gateway.
+   */
   static Optional<TokenNeeds> of(TracedMethod method) {
     ParsedRepository repository = method.repository();
     String folder = ModuleTypes.of(repository).owner(method.type().folder());
-    List<Property> found = settings(repository, folder);
+    List<Property> tokenSettings = settings(repository, folder);
     List<String> settings =
-        found.stream().map(it -> it.key() + "=" + it.value().written()).toList();
+        tokenSettings.stream().map(it -> it.key() + "=" + it.value().written()).toList();
     return (settings.isEmpty() && !method.dependsOn(NAMES.pattern("token-libraries")))
             || method.dependsOn(NAMES.pattern("gateways"))
         ? Optional.empty()
-        : Optional.of(new TokenNeeds(method, settings, server(repository, folder, found)));
+        : Optional.of(new TokenNeeds(method, settings, server(repository, folder, tokenSettings)));
   }
 
   /**
    * The need of a gateway that checks the signatures of tokens, for the requests that it passes on.
    */
   static Optional<Wiring.Need> ofGateway(ParsedRepository repository, Module gateway) {
-    List<Property> found = settings(repository, gateway.folder());
+    List<Property> tokenSettings = settings(repository, gateway.folder());
     boolean asksEachTime =
-        found.stream().anyMatch(it -> NAMES.matches("remote-tokens", it.key() + "="));
+        tokenSettings.stream().anyMatch(it -> NAMES.matches("remote-tokens", it.key() + "="));
     return asksEachTime
         ? Optional.empty()
         : Optional.of(
             new Wiring.Need(
                 gateway.id(),
                 "",
-                server(repository, gateway.folder(), found),
+                server(repository, gateway.folder(), tokenSettings),
                 "",
                 EdgeType.UNKNOWN,
                 "it " + FOR_NEW_TOKENS,
@@ -91,44 +102,44 @@ final class TokenNeeds {
     return ConfiguredAddresses.of(repository).resolve(Module.id(folder), urls).values().stream()
         .flatMap(it -> names.owner(it.target()).stream())
         .findFirst()
-        .orElse(SERVER);
+        .orElse(ANY_AUTH_SERVER);
   }
 
-  private static boolean has(List<String> settings, String patterns) {
-    return settings.stream().anyMatch(setting -> NAMES.matches(patterns, setting));
+  private static boolean has(List<String> settings, String listName) {
+    return settings.stream().anyMatch(setting -> NAMES.matches(listName, setting));
   }
 
   /** The need of one entry, which makes these calls; empty if it has none. */
-  Optional<Wiring.Need> of(EntryMethod start, List<UsedTarget> uses) {
+  Optional<Wiring.Need> of(EntryMethod entry, List<UsedTarget> uses) {
     AccessRules.Access access =
-        HttpEndpoints.of(start.method().repository())
-            .pattern(start.method())
+        HttpEndpoints.of(entry.method().repository())
+            .pattern(entry.method())
             .map(rules::of)
             .orElse(AccessRules.Access.OPEN);
     if (access == AccessRules.Access.PROTECTED && asksEachTime) {
-      return need(start, EdgeType.WAITS, "has it check the token of each request");
+      return need(entry, EdgeType.WAITS, "has it check the token of each request");
     }
     if (access != AccessRules.Access.OPEN) {
       return Optional.of(
           new Wiring.Need(
-              start.owner(),
-              start.function(),
+              entry.owner(),
+              entry.function(),
               server,
               "",
               EdgeType.UNKNOWN,
-              start.function() + " " + FOR_NEW_TOKENS,
+              entry.function() + " " + FOR_NEW_TOKENS,
               asksEachTime ? Wiring.Basis.FILES : Wiring.Basis.TOKENS));
     }
     return uses.stream()
             .filter(used -> used.kind() == UsedTarget.Kind.SERVICE)
             .anyMatch(used -> hasOwnToken && used.request().isPresent())
-        ? need(start, EdgeType.UNKNOWN, "may ask it for a token")
+        ? need(entry, EdgeType.UNKNOWN, "may ask it for a token")
         : Optional.empty();
   }
 
-  private Optional<Wiring.Need> need(EntryMethod start, EdgeType type, String does) {
+  private Optional<Wiring.Need> need(EntryMethod entry, EdgeType type, String action) {
     return Optional.of(
         new Wiring.Need(
-            start.owner(), start.function(), server, "", type, start.function() + " " + does));
+            entry.owner(), entry.function(), server, "", type, entry.function() + " " + action));
   }
 }

@@ -17,29 +17,30 @@ final class UnfollowedCalls {
 
   /** Only a call on a collaborator counts: a field that holds a client, or code that has one. */
   static boolean mayLeaveProcess(TracedMethod method, CallSite call) {
-    String name = call.call().is(AstNode.Kind.CALL) ? call.call().receiver().name() : "";
-    if (name.isEmpty()
+    String receiverName = call.call().is(AstNode.Kind.CALL) ? call.call().receiver().name() : "";
+    if (receiverName.isEmpty()
         || call.receiver().isEmpty()
-        || method.isVariable(name)
-        || method.program().field(method.type(), name).isEmpty()
+        || method.isVariable(receiverName)
+        || method.program().field(method.type(), receiverName).isEmpty()
         || NAMES.matches("local-types", call.on())
         || call.call().calls(NAMES.pattern("local-methods"))) {
       return false;
     }
     UnparsedTypes types = UnparsedTypes.of(method.repository());
-    Optional<JavaType> own = types.resolve(call.receiver().get());
-    if (own.isEmpty()) {
+    Optional<JavaType> repositoryType = types.resolve(call.receiver().get());
+    if (repositoryType.isEmpty()) {
       return NAMES.matches("remote-types", call.on());
     }
-    JavaType type = own.get();
+    JavaType type = repositoryType.get();
+    // A framework may implement the interface with requests.
     if (type.isInterface()) {
       return true;
     }
-    List<JavaType.Method> called = type.methods(call.call().text());
+    List<JavaType.Method> calledMethods = type.methods(call.call().text());
     // A method that is not declared is generated, or inherited from a library.
-    return called.isEmpty()
+    return calledMethods.isEmpty()
         ? !type.supertypes().isEmpty() && NAMES.matches("remote-types", type.name())
-        : called.stream().anyMatch(it -> !it.hasBody()) || hasCollaborator(type);
+        : calledMethods.stream().anyMatch(it -> !it.hasBody()) || hasCollaborator(type);
   }
 
   private static boolean hasCollaborator(JavaType type) {
