@@ -27,37 +27,44 @@ import java.util.stream.Stream;
 /** Finds requests that make repeated synchronous calls to one other service. */
 @AutoService(Detector.class)
 public final class ChattyCallDetector extends JavaCodeDetector {
-  private static final Set<String> CACHING = LibraryNames.of("clients.yaml").all("caching");
+  private static final Set<String> CACHING_ANNOTATIONS =
+      LibraryNames.of("clients.yaml").all("caching");
 
   public ChattyCallDetector() {
     super("java-repeated-calls");
   }
 
-  /** Calls that belong together, and how many they are. */
+  /**
+   * The calls that one request repeats to one service.
+   *
+   * @param times how often, as a phrase: {@code 3 times} or {@code once per element of orders}
+   */
   private record Repeated(
       TracedMethod request, List<TracedSideEffect> calls, String times, SourceLocation at) {}
 
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository) {
-    Set<SourceLocation> told = new HashSet<>(); // several requests may reach one loop
+    Set<SourceLocation> reportedLocations = new HashSet<>(); // several requests may reach one loop
     return TracedMethod.all(repository)
         .filter(method -> HttpEndpoints.start(method).isPresent())
-        .flatMap(ChattyCallDetector::repeated)
-        .filter(found -> told.add(found.at()))
+        .flatMap(ChattyCallDetector::repetitions)
+        .filter(repetition -> reportedLocations.add(repetition.at()))
         .map(ChattyCallDetector::flow);
   }
 
-  private static Stream<Repeated> repeated(TracedMethod request) {
+  private static Stream<Repeated> repetitions(TracedMethod request) {
     List<TracedSideEffect> calls =
         SynchronousCallChainDetector.awaited(request).stream()
             .filter(effect -> !isCached(request, effect))
             .toList();
     for (TracedSideEffect effect : calls) {
-      List<CallChainStep> way = request.callChain(effect);
-      for (int i = 0; i < way.size(); i++) {
+      List<CallChainStep> callChain = request.callChain(effect);
+      for (int i = 0; i < callChain.size(); i++) {
         Optional<PerElementCallLoop> loop =
-            PerElementCallLoop.around(way.get(i).in(), way.get(i).code());
-        if (loop.isPresent() && way.stream().skip(i + 1L).noneMatch(ChattyCallDetector::isChosen)) {
+            PerElementCallLoop.around(callChain.get(i).in(), callChain.get(i).code());
+        // A call behind a condition within the loop, such as a cache miss, may be rare.
+        if (loop.isPresent()
+            && callChain.stream().skip(i + 1L).noneMatch(ChattyCallDetector::isConditional)) {
           String times = "once per element of " + loop.get().words();
           return Stream.of(new Repeated(request, List.of(effect), times, loop.get().loop().at()));
         }
@@ -68,30 +75,35 @@ public final class ChattyCallDetector extends JavaCodeDetector {
     for (TracedSideEffect effect : calls) {
       host(request, effect)
           .filter(
-              host -> request.callChain(effect).stream().noneMatch(ChattyCallDetector::isChosen))
+              host ->
+                  request.callChain(effect).stream().noneMatch(ChattyCallDetector::isConditional))
           .map(host -> List.of(effect.last().type(), effect.callSite().on(), host))
           .ifPresent(key -> byClient.computeIfAbsent(key, unused -> new ArrayList<>()).add(effect));
     }
     return byClient.values().stream()
-        .filter(all -> all.size() > 1)
+        .filter(clientCalls -> clientCalls.size() > 1)
         .map(
-            all ->
+            clientCalls ->
                 new Repeated(
-                    request, all, all.size() + " times", all.get(0).callSite().call().at()));
+                    request,
+                    clientCalls,
+                    clientCalls.size() + " times",
+                    clientCalls.get(0).callSite().call().at()));
   }
 
   /** Whether responses are cached, or several calls are collapsed into one. */
   private static boolean isCached(TracedMethod request, TracedSideEffect effect) {
-    Stream<Method> asked =
+    Stream<Method> clientMethods =
         RemoteCall.of(request, effect).declared().stream()
             .flatMap(client -> client.methods(effect.callSite().call().text()).stream());
-    return Stream.concat(effect.path().stream().map(Declared::member), asked)
-        .anyMatch(method -> method.has(CACHING));
+    return Stream.concat(effect.path().stream().map(Declared::member), clientMethods)
+        .anyMatch(method -> method.has(CACHING_ANNOTATIONS));
   }
 
   /** Whether a method makes the call conditionally. */
-  private static boolean isChosen(CallChainStep call) {
+  private static boolean isConditional(CallChainStep call) {
     return call.in().body().ancestors(call.code()).stream()
+        // Part 0 is the condition itself, which always runs.
         .anyMatch(outer -> outer.is(Kind.IF, Kind.CONDITIONAL) && !outer.part(0).has(call.code()));
   }
 
@@ -99,12 +111,12 @@ public final class ChattyCallDetector extends JavaCodeDetector {
     return RemoteCall.of(request, effect).host();
   }
 
-  private static CodeFlowMatch flow(Repeated found) {
-    CodeFlowMatch flow = found.request().flow(CodeFlowKind.REPEATED_CALL);
-    flow.steps(HttpEndpoints.start(found.request()).stream().toList());
-    found.calls().forEach(effect -> flow.steps(effect.steps()));
-    host(found.request(), found.calls().get(0))
-        .ifPresent(host -> flow.fact(Attributes.CALLED, host, found.at()));
-    return flow.fact(Attributes.CALLS_MADE, found.times(), found.at());
+  private static CodeFlowMatch flow(Repeated repetition) {
+    CodeFlowMatch flow = repetition.request().flow(CodeFlowKind.REPEATED_CALL);
+    flow.steps(HttpEndpoints.start(repetition.request()).stream().toList());
+    repetition.calls().forEach(effect -> flow.steps(effect.steps()));
+    host(repetition.request(), repetition.calls().get(0))
+        .ifPresent(host -> flow.fact(Attributes.CALLED, host, repetition.at()));
+    return flow.fact(Attributes.CALLS_MADE, repetition.times(), repetition.at());
   }
 }

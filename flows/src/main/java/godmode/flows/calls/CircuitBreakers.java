@@ -24,12 +24,16 @@ final class CircuitBreakers {
   static final String PERHAPS = "?";
 
   private static final LibraryNames CLIENTS = LibraryNames.of("clients.yaml");
-  private static final Pattern MESH = Pattern.compile("outlierDetection|outlier_detection");
-  private static final Pattern FEIGN =
+
+  /** Matches the circuit breaker setting of Istio and Envoy. */
+  private static final Pattern MESH_BREAKER = Pattern.compile("outlierDetection|outlier_detection");
+
+  /** Matches a switch such as {@code spring.cloud.openfeign.circuitbreaker.enabled}. */
+  private static final Pattern FEIGN_BREAKER_KEY =
       Pattern.compile(".*feign\\.(circuitbreaker|hystrix|sentinel)\\.enabled");
 
   private final ModuleSettings settings;
-  private final Map<String, Boolean> importing = new HashMap<>();
+  private final Map<String, Boolean> importsBreakerByFolder = new HashMap<>();
 
   CircuitBreakers(ParsedRepository repository) {
     this.settings = ModuleSettings.of(repository);
@@ -39,12 +43,13 @@ final class CircuitBreakers {
   String on(TracedMethod request, TracedSideEffect effect) {
     Optional<JavaType> client = RemoteCall.of(request, effect).declared();
     String folder = effect.last().type().folder();
-    if (settings.isWritten(MESH)) {
+    if (settings.isWritten(MESH_BREAKER)) {
       return "the mesh";
     }
     if (client.filter(type -> breaksFeign(folder) || breaksFeign(type.folder())).isPresent()) {
       return "Feign's circuit breakers";
     }
+    // A fallback suggests that breakers are switched on somewhere that the files do not show.
     if (client.filter(InactiveFeignFallbackDetector::hasFallback).isPresent()) {
       return PERHAPS;
     }
@@ -52,40 +57,45 @@ final class CircuitBreakers {
         .anyMatch(CircuitBreakers::hasBreaker)) {
       return "a circuit breaker";
     }
-    if (request.callChain(effect).stream().anyMatch(CircuitBreakers::isForgiven)) {
+    if (request.callChain(effect).stream().anyMatch(CircuitBreakers::swallowsFailure)) {
       return "a fallback";
     }
     // An aspect, an interceptor or a configuration may protect calls that do not name it.
-    boolean perhaps =
-        importing.computeIfAbsent(
+    boolean moduleImportsBreaker =
+        importsBreakerByFolder.computeIfAbsent(
             folder,
-            in -> request.program().inModule(in).stream().anyMatch(CircuitBreakers::imports));
-    return perhaps ? PERHAPS : NOTHING;
+            moduleFolder ->
+                request.program().inModule(moduleFolder).stream()
+                    .anyMatch(CircuitBreakers::importsBreakerLibrary));
+    return moduleImportsBreaker ? PERHAPS : NOTHING;
   }
 
   /** Whether the module in a folder runs the calls of Feign in circuit breakers. */
   boolean breaksFeign(String folder) {
     return settings
-        .all(folder, FEIGN.asMatchPredicate())
+        .all(folder, FEIGN_BREAKER_KEY.asMatchPredicate())
         .anyMatch(property -> property.value().written().equals("true"));
   }
 
   private static boolean hasBreaker(JavaType type) {
     Set<String> breakers = CLIENTS.all("breakers");
-    return imports(type)
+    return importsBreakerLibrary(type)
         || type.has(breakers)
         || type.methods().stream().anyMatch(method -> method.has(breakers));
   }
 
-  private static boolean imports(JavaType type) {
+  private static boolean importsBreakerLibrary(JavaType type) {
     return CLIENTS.all("breaker-libraries").stream().anyMatch(type::imports);
   }
 
   /** Whether the caller catches the call's exceptions and continues. */
-  private static boolean isForgiven(CallChainStep call) {
+  private static boolean swallowsFailure(CallChainStep call) {
     return call.callSite().statement().any(code -> code.text().startsWith("onError"))
         || call.in().body().enclosingTryBlocks(call.code()).stream()
-            .map(attempt -> attempt.parts(Kind.CATCH))
-            .anyMatch(all -> !all.isEmpty() && all.stream().noneMatch(one -> one.has(Kind.THROW)));
+            .map(tryBlock -> tryBlock.parts(Kind.CATCH))
+            .anyMatch(
+                catchClauses ->
+                    !catchClauses.isEmpty()
+                        && catchClauses.stream().noneMatch(clause -> clause.has(Kind.THROW)));
   }
 }

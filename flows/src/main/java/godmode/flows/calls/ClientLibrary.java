@@ -11,14 +11,17 @@ import java.util.Set;
 
 /** A kind of client: one entry of {@code timeouts.yaml}, which explains the keys. */
 record ClientLibrary(LibraryNames entry) {
+
+  /** The library of each factory method or constructor, by its full name. */
   private static final Map<String, ClientLibrary> BY_MAKER = new HashMap<>();
-  private static final Set<String> METHODS = new HashSet<>();
+
+  private static final Set<String> MAKER_METHOD_NAMES = new HashSet<>();
 
   static {
     for (LibraryNames entry : LibraryNames.entriesOf("timeouts.yaml")) {
       for (String maker : entry.all("makers")) {
         BY_MAKER.put(maker, new ClientLibrary(entry));
-        METHODS.add(maker.substring(maker.lastIndexOf('.') + 1));
+        MAKER_METHOD_NAMES.add(maker.substring(maker.lastIndexOf('.') + 1));
       }
     }
   }
@@ -30,13 +33,14 @@ record ClientLibrary(LibraryNames entry) {
 
   /** Whether a node may create a client, judging by the method name. */
   static boolean mayMake(AstNode code) {
-    return code.is(Kind.NEW) || code.calls(METHODS);
+    return code.is(Kind.NEW) || code.calls(MAKER_METHOD_NAMES);
   }
 
   String name() {
     return entry.one("client");
   }
 
+  /** Whether the entry lists a trait, such as {@code per-request}. */
   boolean is(String trait) {
     return entry.any("traits").contains(trait);
   }

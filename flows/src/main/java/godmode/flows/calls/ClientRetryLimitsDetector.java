@@ -34,10 +34,10 @@ import java.util.stream.Stream;
 public final class ClientRetryLimitsDetector implements Detector {
   private static final Pattern ZUUL = Pattern.compile(".*:spring-cloud-starter-(netflix-)?zuul");
   private static final Pattern SPRING_RETRY = Pattern.compile(".*:spring-retry");
-  private static final Set<String> RETRYERS =
+  private static final Set<String> RETRYER_TYPES =
       Set.of("Retryer.Default", "feign.Retryer.Default", "Default", "DefaultRetryer");
 
-  /** Of Feign's {@code Retryer.Default}. */
+  /** The default number of attempts of Feign's {@code Retryer.Default}. */
   private static final int FEIGN_ATTEMPTS = 5;
 
   /** How often one library sends a request. */
@@ -54,11 +54,11 @@ public final class ClientRetryLimitsDetector implements Detector {
     FeignClients feign = FeignClients.of(repository);
     Set<Limit> limits = new LinkedHashSet<>();
     for (JavaType client : feign.used()) {
-      Map<String, List<Attempts>> byFolder = new HashMap<>();
+      Map<String, List<Attempts>> attemptsByFolder = new HashMap<>();
       for (RemoteCall call : feign.direct(client).toList()) {
         String owner = RetriedCallLimitsDetector.moduleOf(call.in());
         List<Attempts> retries =
-            byFolder.computeIfAbsent(
+            attemptsByFolder.computeIfAbsent(
                 FeignClients.folder(call), unused -> ofFeign(call, client, settings));
         for (Attempts attempts : retries) {
           RetriedCallLimitsDetector.target(call)
@@ -91,20 +91,26 @@ public final class ClientRetryLimitsDetector implements Detector {
   /** After a timeout, Ribbon repeats only a GET, unless it is told to repeat all requests. */
   private static List<Attempts> ofFeign(RemoteCall call, JavaType client, ModuleSettings settings) {
     String folder = FeignClients.folder(call);
-    AnnotationUse use = client.annotation("FeignClient").orElseThrow();
-    String own = use.text("name", "value").orElse("") + ".";
-    String all = "ribbon.OkToRetryOnAllOperations";
+    AnnotationUse feignAnnotation = client.annotation("FeignClient").orElseThrow();
+    String clientPrefix = feignAnnotation.text("name", "value").orElse("") + ".";
+    String retryAllKey = "ribbon.OkToRetryOnAllOperations";
     boolean isRepeated =
-        settings.value(folder, own + all, all).filter("true"::equals).isPresent()
+        settings
+                .value(folder, clientPrefix + retryAllKey, retryAllKey)
+                .filter("true"::equals)
+                .isPresent()
             || client.methods().stream()
                 .flatMap(method -> method.annotations().stream())
                 .noneMatch(HttpMappings::changes);
+    // A client with a fixed URL bypasses Ribbon.
     boolean hasRibbon =
-        use.first("url").isEmpty()
+        feignAnnotation.first("url").isEmpty()
             && call.in().module().flatMap(SpringCloudRelease::hasRibbon).orElse(false);
     return Stream.concat(
-            retryer(call, use).stream(),
-            ofRibbon(folder, own, settings).filter(unused -> hasRibbon && isRepeated).stream())
+            retryer(call, feignAnnotation).stream(),
+            ofRibbon(folder, clientPrefix, settings)
+                .filter(unused -> hasRibbon && isRepeated)
+                .stream())
         .toList();
   }
 
@@ -118,22 +124,25 @@ public final class ClientRetryLimitsDetector implements Detector {
           .filter(SpringCloudRelease::retriesByDefault)
           .map(unused -> ofRetryer(Limit.Value.written(FEIGN_ATTEMPTS), client.at()));
     }
-    List<JavaType> named =
+    List<JavaType> namedProviders =
         providers.stream()
             .filter(
                 type ->
                     client.first("configuration").stream()
                         .anyMatch(it -> it.text().equals(type.name())))
             .toList();
-    return (named.isEmpty() ? providers : named)
+    return (namedProviders.isEmpty() ? providers : namedProviders)
         .stream()
             .filter(
-                it ->
-                    !named.isEmpty() || it.has("Configuration") || it.has("SpringBootApplication"))
+                provider ->
+                    !namedProviders.isEmpty()
+                        || provider.has("Configuration")
+                        || provider.has("SpringBootApplication"))
             .flatMap(
                 type ->
                     AstNodeContext.in(
-                        type, code -> code.is(AstNode.Kind.NEW) && RETRYERS.contains(code.type()))
+                        type,
+                        code -> code.is(AstNode.Kind.NEW) && RETRYER_TYPES.contains(code.type()))
                         .stream())
             .filter(site -> site.method().has("Bean"))
             .findFirst()
@@ -142,8 +151,12 @@ public final class ClientRetryLimitsDetector implements Detector {
 
   /** Whoever creates a retryer chooses its default too. */
   private static Limit.Value attempts(AstNode retryer) {
-    String written = retryer.argument(2).map(AstNode::text).orElse(String.valueOf(FEIGN_ATTEMPTS));
-    return isCount(written) ? Limit.Value.written(Long.parseLong(written)) : Limit.Value.UNKNOWN;
+    // The constructor is Retryer.Default(period, maxPeriod, maxAttempts).
+    String maxAttempts =
+        retryer.argument(2).map(AstNode::text).orElse(String.valueOf(FEIGN_ATTEMPTS));
+    return isCount(maxAttempts)
+        ? Limit.Value.written(Long.parseLong(maxAttempts))
+        : Limit.Value.UNKNOWN;
   }
 
   private static Attempts ofRetryer(Limit.Value value, SourceLocation at) {
@@ -154,26 +167,31 @@ public final class ClientRetryLimitsDetector implements Detector {
     if (!module.dependsOn(ZUUL)) {
       return Optional.empty();
     }
-    Optional<String> asked = settings.value(module.folder(), "zuul.retryable");
+    Optional<String> retryableSetting = settings.value(module.folder(), "zuul.retryable");
+    // Later releases retry only if that is switched on and Spring Retry is on the class path.
     boolean retries =
         SpringCloudRelease.retriesByDefault(module)
-            ? asked.orElse("true").equals("true")
-            : asked.orElse("").equals("true") && module.dependsOn(SPRING_RETRY);
+            ? retryableSetting.orElse("true").equals("true")
+            : retryableSetting.orElse("").equals("true") && module.dependsOn(SPRING_RETRY);
     return ofRibbon(module.folder(), "", settings).filter(unused -> retries);
   }
 
   /** Ribbon retries on each server that it tries. Empty unless one of the two counts is written. */
   private static Optional<Attempts> ofRibbon(
       String folder, String prefix, ModuleSettings settings) {
-    String same = "ribbon.MaxAutoRetries";
-    String next = "ribbon.MaxAutoRetriesNextServer";
-    String onSame = settings.value(folder, prefix + same, same).orElse("0");
-    String onNext = settings.value(folder, prefix + next, next).orElse("1");
+    String sameServerKey = "ribbon.MaxAutoRetries";
+    String nextServerKey = "ribbon.MaxAutoRetriesNextServer";
+    // Ribbon's defaults are no retry on the same server, and one further server.
+    String sameServerRetries =
+        settings.value(folder, prefix + sameServerKey, sameServerKey).orElse("0");
+    String nextServerRetries =
+        settings.value(folder, prefix + nextServerKey, nextServerKey).orElse("1");
     Limit.Value value =
-        isCount(onSame) && isCount(onNext)
-            ? Limit.Value.written((Long.parseLong(onSame) + 1) * (Long.parseLong(onNext) + 1))
+        isCount(sameServerRetries) && isCount(nextServerRetries)
+            ? Limit.Value.written(
+                (Long.parseLong(sameServerRetries) + 1) * (Long.parseLong(nextServerRetries) + 1))
             : Limit.Value.UNKNOWN;
-    return Stream.of(prefix + next, prefix + same, next, same)
+    return Stream.of(prefix + nextServerKey, prefix + sameServerKey, nextServerKey, sameServerKey)
         .map(key -> key.replace("-", "").toLowerCase(Locale.ROOT))
         .flatMap(key -> settings.all(folder, key::equals))
         .findFirst()

@@ -25,31 +25,49 @@ import java.util.stream.Stream;
  * library's default. The timeout is unknown if unanalyzed code takes part.
  */
 final class ClientTimeoutResolver {
-  private static final NamePattern ANSWER =
+
+  /**
+   * Matches a name for the time to wait for a response, such as {@code setReadTimeout} or {@code
+   * setSoTimeout}.
+   */
+  private static final NamePattern READ_TIMEOUT_NAME =
       NamePattern.of("(?is).*(read|receive|socket|response|smtps?|\\bso|setSo)[._]?timeout.*");
-  private static final NamePattern CALL =
+
+  /**
+   * Matches any other method that sets a timeout, except those for connecting, idling and acquiring
+   * a connection.
+   */
+  private static final NamePattern TIMEOUT_SETTER =
       NamePattern.of("(?i)(?!get|.*(connect|alive|idle|acquire|handshake)).*timeout.*");
 
-  private static final Pattern CLOSING = Pattern.compile("close.*|shutdown.*|disconnect|add|put");
-  private static final int DEPTH_MAX = 4;
+  /** Matches the methods that only close a client or put it in a collection. */
+  private static final Pattern NON_CONFIGURING_METHOD =
+      Pattern.compile("close.*|shutdown.*|disconnect|add|put");
+
+  /** Through how many variables and helper methods a value is followed. */
+  private static final int MAX_DEPTH = 4;
 
   private final ConstructedClient client;
   private final ClientLibrary library;
   private final TracedMethod method;
 
-  /** The method that creates the client, and its helpers in the same class. */
-  private final List<AstNode> making;
+  /**
+   * The body of the method that creates the client, followed by those of its helpers in the same
+   * class.
+   */
+  private final List<AstNode> creatingBodies;
 
   /** The code of the classes that use it, if a timeout can be set per request there. */
-  private final List<AstNode> users;
+  private final List<AstNode> usingBodies;
 
   private ClientTimeoutResolver(ConstructedClient client) {
     this.client = client;
     this.library = client.library();
     this.method = client.in();
-    Stream<AstNode> helping = method.all(AstNode::isOwnCall).stream().flatMap(this::bodies);
-    this.making = Stream.concat(Stream.of(method.body()), helping).distinct().toList();
-    this.users =
+    Stream<AstNode> helperBodies =
+        method.all(AstNode::isOwnCall).stream().flatMap(this::calledBodies);
+    this.creatingBodies = Stream.concat(Stream.of(method.body()), helperBodies).distinct().toList();
+    this.usingBodies =
         library.is("per-request")
             ? Stream.concat(
                     Stream.of(method.type()), new ClientUsageFinder(client).types().stream())
@@ -60,45 +78,50 @@ final class ClientTimeoutResolver {
   }
 
   static Optional<Timeout> of(ConstructedClient client) {
-    return new ClientTimeoutResolver(client).find().map(found -> found.at(client));
+    return new ClientTimeoutResolver(client).find().map(timeout -> timeout.at(client));
   }
 
   private Optional<Timeout> find() {
-    if (making.stream().anyMatch(body -> body.any(ClientTimeoutResolver::isLimit))
-        || users.stream().anyMatch(body -> body.any(ClientTimeoutResolver::limitsRequest))) {
+    if (creatingBodies.stream().anyMatch(body -> body.any(ClientTimeoutResolver::isLimit))
+        || usingBodies.stream().anyMatch(body -> body.any(ClientTimeoutResolver::limitsRequest))) {
       return Optional.of(Timeout.set(time()));
     }
     if (isSetForAll(method.repository(), method.type(), library)) {
       return Optional.of(Timeout.SET);
     }
-    boolean unknown =
+    boolean mayBeSetElsewhere =
         method.method().annotations().stream().anyMatch(use -> library.says("unknown", use.name()))
-            || related().anyMatch(node -> node.any(code -> library.says("unknown", code)))
-            || isCarried()
-            || isHandedOn(client.holder())
+            || relatedCode().anyMatch(node -> node.any(code -> library.says("unknown", code)))
+            || mayReceiveTimeout()
+            || isPassedToOtherClass(client.holder())
             || (client.code().calls("build") && InjectedClientBuilders.mayHaveLimit(client));
-    return unknown ? Optional.empty() : DefaultTimeouts.of(client);
+    return mayBeSetElsewhere ? Optional.empty() : DefaultTimeouts.of(client);
   }
 
   private static boolean isLimit(AstNode code) {
-    return limitsRequest(code) || (code.is(Kind.CALL) && CALL.matches(code.text()));
+    return limitsRequest(code) || (code.is(Kind.CALL) && TIMEOUT_SETTER.matches(code.text()));
   }
 
   private static boolean limitsRequest(AstNode code) {
-    return code.calls("timeout") || ANSWER.matches(code.is(Kind.NEW) ? code.type() : code.text());
+    return code.calls("timeout")
+        || READ_TIMEOUT_NAME.matches(code.is(Kind.NEW) ? code.type() : code.text());
   }
 
   /** The operations on this client, excluding other clients that the same method creates. */
-  private Stream<AstNode> related() {
-    Set<String> names = new HashSet<>(method.values().derivedFrom(client.code()));
+  private Stream<AstNode> relatedCode() {
+    Set<String> clientVariables = new HashSet<>(method.values().derivedFrom(client.code()));
     if (client.code().calls("build")) {
-      names.add(client.code().root(Kind.CALL).name());
-      names.add(ConstructedClient.builder(method, client.code()).name());
+      clientVariables.add(client.code().root(Kind.CALL).name());
+      clientVariables.add(ConstructedClient.builder(method, client.code()).name());
     }
-    Predicate<AstNode> uses =
-        code -> code.has(client.code()) || code.parts().stream().anyMatch(p -> isOneOf(p, names));
-    List<AstNode> own = method.all(code -> code.is(Kind.CALL, Kind.NEW) && uses.test(code));
-    return Stream.of(own, making.subList(1, making.size()), users).flatMap(List::stream);
+    Predicate<AstNode> usesClient =
+        code ->
+            code.has(client.code())
+                || code.parts().stream().anyMatch(part -> isOneOf(part, clientVariables));
+    List<AstNode> ownOperations =
+        method.all(code -> code.is(Kind.CALL, Kind.NEW) && usesClient.test(code));
+    return Stream.of(ownOperations, creatingBodies.subList(1, creatingBodies.size()), usingBodies)
+        .flatMap(List::stream);
   }
 
   private static boolean isOneOf(AstNode chain, Set<String> variables) {
@@ -108,18 +131,21 @@ final class ClientTimeoutResolver {
   /** The duration of the single timeout that is set where the client is created. */
   private Optional<ConfiguredValues.Time> time() {
     List<AstNode> limits =
-        making.stream()
+        creatingBodies.stream()
             .flatMap(body -> body.all(code -> code.is(Kind.CALL) && isLimit(code)).stream())
+            // "rite" excludes writeTimeout and setWriteTimeout, which do not limit the wait for a
+            // response.
             .filter(call -> !call.arguments().isEmpty() && !call.text().contains("rite"))
             .toList();
     if (limits.size() != 1) {
       return Optional.empty();
     }
     ConfiguredValues values = ConfiguredValues.of(method.repository());
-    List<AstNode> given = limits.get(0).arguments();
-    return given.size() == 1
-        ? values.time(method.type(), given.get(0))
-        : values.time(method.type(), given.get(0), given.get(1));
+    List<AstNode> arguments = limits.get(0).arguments();
+    // A second argument is the unit, as in readTimeout(5, SECONDS).
+    return arguments.size() == 1
+        ? values.time(method.type(), arguments.get(0))
+        : values.time(method.type(), arguments.get(0), arguments.get(1));
   }
 
   /** Whether the module of a type limits all clients of a library, in code or by a setting. */
@@ -133,14 +159,14 @@ final class ClientTimeoutResolver {
   }
 
   /** Whether it receives something that may carry a timeout, such as a factory or configuration. */
-  private boolean isCarried() {
-    Stream<AstNode> later =
+  private boolean mayReceiveTimeout() {
+    Stream<AstNode> setterCalls =
         method.type().bodies().stream()
             .flatMap(body -> body.all(code -> code.text().startsWith("set")).stream());
-    return Stream.concat(Stream.of(client.code()), later)
+    return Stream.concat(Stream.of(client.code()), setterCalls)
         .filter(code -> library.says("carriers", code.is(Kind.NEW) ? "new" : code.text()))
         .flatMap(code -> code.argument(0).stream())
-        .anyMatch(given -> !isPlain(given, DEPTH_MAX));
+        .anyMatch(argument -> !isPlain(argument, MAX_DEPTH));
   }
 
   /** Whether a value is created in code whose settings have all been analyzed. */
@@ -155,34 +181,38 @@ final class ClientTimeoutResolver {
     List<AstNode> origins = origins(value);
     return depth > 0
         && !origins.isEmpty()
-        && !isHandedOn(value.name())
+        && !isPassedToOtherClass(value.name())
         && origins.stream().allMatch(origin -> isPlain(origin, depth - 1));
   }
 
   /** What a method of the class returns, or what a variable is given in the code that was read. */
   private List<AstNode> origins(AstNode value) {
     if (value.isOwnCall()) {
-      return bodies(value).flatMap(body -> VariableDefinitions.returned(body).stream()).toList();
+      return calledBodies(value)
+          .flatMap(body -> VariableDefinitions.returned(body).stream())
+          .toList();
     }
-    return making.stream()
+    return creatingBodies.stream()
         .filter(body -> body.has(value) && method.parameter(value.name()) < 0)
         .flatMap(body -> new VariableDefinitions(body).of(value.name()).stream())
         .toList();
   }
 
   /** Whether a variable is passed to another class, as in {@code limits.apply(client);}. */
-  private boolean isHandedOn(String variable) {
+  private boolean isPassedToOtherClass(String variable) {
     return !variable.isEmpty()
-        && making.stream()
+        && creatingBodies.stream()
             .flatMap(body -> body.all(Kind.BLOCK).stream())
             .flatMap(block -> block.parts(Kind.CALL).stream())
-            .filter(call -> bodies(call).findAny().isEmpty() && !call.calls(CLOSING))
+            .filter(
+                call ->
+                    calledBodies(call).findAny().isEmpty() && !call.calls(NON_CONFIGURING_METHOD))
             .filter(call -> !call.text().startsWith("set") && !SwallowedExceptions.logs(call))
             .flatMap(call -> call.arguments().stream())
-            .anyMatch(given -> given.name().equals(variable));
+            .anyMatch(argument -> argument.name().equals(variable));
   }
 
-  private Stream<AstNode> bodies(AstNode call) {
+  private Stream<AstNode> calledBodies(AstNode call) {
     return call.isOwnCall()
         ? method.type().methods(call.text(), call.arguments().size()).stream().map(Method::body)
         : Stream.empty();

@@ -17,116 +17,129 @@ import java.util.stream.Stream;
 
 /** Finds the code that receives a client, and the calls that block on it. */
 final class ClientUsageFinder {
-  private static final Set<String> SENDING = LibraryNames.of("clients.yaml").all("exchanging");
+  private static final Set<String> EXCHANGING_METHODS =
+      LibraryNames.of("clients.yaml").all("exchanging");
 
-  private static final Set<String> NAMING = Set.of("Qualifier", "Resource");
+  private static final Set<String> QUALIFYING_ANNOTATIONS = Set.of("Qualifier", "Resource");
 
   private final ConstructedClient client;
-  private final TracedMethod maker;
-  private final List<JavaType> together;
+  private final TracedMethod creatingMethod;
+
+  /** The types that run in one application with the client, if it is a bean; otherwise empty. */
+  private final List<JavaType> applicationTypes;
 
   /** The other beans of its type. */
-  private final List<Method> rivals;
+  private final List<Method> competingBeans;
 
   ClientUsageFinder(ConstructedClient client) {
     this.client = client;
-    this.maker = client.in();
-    this.together =
-        maker.method().has("Bean") && client.isReturned()
-            ? ModuleTypes.of(maker.repository()).together(client.type().folder())
+    this.creatingMethod = client.in();
+    this.applicationTypes =
+        creatingMethod.method().has("Bean") && client.isReturned()
+            ? ModuleTypes.of(creatingMethod.repository()).together(client.type().folder())
             : List.of();
-    this.rivals =
-        together.stream()
+    this.competingBeans =
+        applicationTypes.stream()
             .flatMap(type -> type.methods().stream())
-            .filter(other -> other.has("Bean") && isLike(other.result()))
-            .filter(other -> !other.equals(maker.method()))
+            .filter(candidate -> candidate.has("Bean") && canHoldClient(candidate.result()))
+            .filter(other -> !other.equals(creatingMethod.method()))
             .toList();
   }
 
   /** The types that receive the client. Empty for a bean that nothing injects. */
   List<JavaType> types() {
-    Set<JavaType> found = new LinkedHashSet<>();
-    if (together.isEmpty()) {
-      found.add(client.type());
-      found.addAll(maker.program().subtypes(client.type()));
+    Set<JavaType> receivers = new LinkedHashSet<>();
+    if (applicationTypes.isEmpty()) {
+      receivers.add(client.type());
+      receivers.addAll(creatingMethod.program().subtypes(client.type()));
     }
-    together.stream().filter(type -> asked(type).anyMatch(this::isMeant)).forEach(found::add);
-    givenTo(maker, client.code()::equals).forEach(found::add);
-    for (TracedMethod caller : client.isReturned() ? maker.callers() : List.<TracedMethod>of()) {
-      found.add(caller.type());
-      givenTo(caller, code -> code.calls(maker.method().name())).forEach(found::add);
+    applicationTypes.stream()
+        .filter(type -> injectedVariables(type).anyMatch(this::receivesThisBean))
+        .forEach(receivers::add);
+    givenTo(creatingMethod, client.code()::equals).forEach(receivers::add);
+    for (TracedMethod caller :
+        client.isReturned() ? creatingMethod.callers() : List.<TracedMethod>of()) {
+      receivers.add(caller.type());
+      givenTo(caller, code -> code.calls(creatingMethod.method().name())).forEach(receivers::add);
     }
-    return List.copyOf(found);
+    return List.copyOf(receivers);
   }
 
   /** The types that a method constructs from a value: {@code new Bank(client)}. */
-  private static Stream<JavaType> givenTo(TracedMethod method, Predicate<AstNode> value) {
+  private static Stream<JavaType> givenTo(TracedMethod method, Predicate<AstNode> isClientValue) {
     return method.body().all(Kind.NEW).stream()
-        .filter(made -> made.parts().stream().anyMatch(part -> method.dependsOnValue(part, value)))
-        .flatMap(made -> method.typeOf(made).flatMap(method.program()::resolve).stream());
+        .filter(
+            creation ->
+                creation.parts().stream()
+                    .anyMatch(part -> method.dependsOnValue(part, isClientValue)))
+        .flatMap(creation -> method.typeOf(creation).flatMap(method.program()::resolve).stream());
   }
 
   /**
    * The dependencies that a container injects into a type. A field that a constructor sets is not
    * counted separately.
    */
-  private Stream<Variable> asked(JavaType type) {
-    List<Variable> given =
+  private Stream<Variable> injectedVariables(JavaType type) {
+    List<Variable> parameters =
         type.methods().stream()
-            .filter(method -> !method.equals(maker.method()))
+            .filter(method -> !method.equals(creatingMethod.method()))
             .filter(method -> !method.name().startsWith("set") || !method.annotations().isEmpty())
             .flatMap(method -> method.parameters().stream())
-            .filter(parameter -> isLike(parameter.type()))
+            .filter(parameter -> canHoldClient(parameter.type()))
             .toList();
-    boolean generated = given.isEmpty() && !type.annotations().isEmpty();
+    // Lombok's annotations generate a constructor for fields that have no annotation themselves.
+    boolean hasGeneratedConstructor = parameters.isEmpty() && !type.annotations().isEmpty();
     Stream<Variable> fields =
         type.fields().stream()
-            .filter(field -> isLike(field.type()) && field.value().is(Kind.NONE))
-            .filter(field -> generated || !field.annotations().isEmpty());
-    return Stream.concat(given.stream(), fields);
+            .filter(field -> canHoldClient(field.type()) && field.value().is(Kind.NONE))
+            .filter(field -> hasGeneratedConstructor || !field.annotations().isEmpty());
+    return Stream.concat(parameters.stream(), fields);
   }
 
   /** Injecting a builder does not inject the client. */
-  private boolean isLike(String type) {
+  private boolean canHoldClient(String type) {
     return client.fits(type)
-        && type.endsWith("Builder") == maker.method().result().endsWith("Builder");
+        && type.endsWith("Builder") == creatingMethod.method().result().endsWith("Builder");
   }
 
   /**
    * Among several beans, Spring picks the qualified one, else the primary one, else the one with
    * the same name.
    */
-  private boolean isMeant(Variable variable) {
+  private boolean receivesThisBean(Variable variable) {
     Optional<String> qualifier =
-        variable.annotation(NAMING).flatMap(use -> use.text("value", "name"));
-    if (qualifier.isEmpty() && rivals.stream().anyMatch(other -> other.has("Primary"))) {
-      return maker.method().has("Primary");
+        variable.annotation(QUALIFYING_ANNOTATIONS).flatMap(use -> use.text("value", "name"));
+    if (qualifier.isEmpty() && competingBeans.stream().anyMatch(other -> other.has("Primary"))) {
+      return creatingMethod.method().has("Primary");
     }
     String name = qualifier.orElse(variable.name());
-    return (qualifier.isEmpty() && maker.method().has("Primary"))
-        || name.equals(name(maker.method()))
-        || rivals.stream().map(ClientUsageFinder::name).noneMatch(name::equals);
+    return (qualifier.isEmpty() && creatingMethod.method().has("Primary"))
+        || name.equals(beanName(creatingMethod.method()))
+        || competingBeans.stream().map(ClientUsageFinder::beanName).noneMatch(name::equals);
   }
 
-  private static String name(Method bean) {
+  private static String beanName(Method bean) {
     return bean.annotation("Bean").flatMap(use -> use.text("value", "name")).orElse(bean.name());
   }
 
   /** The calls that can be made on it. */
   List<RemoteCall> calls() {
-    boolean local = maker.any(code -> code.is(Kind.LOCAL) && code.has(client.code()));
-    List<RemoteCall> own = local && together.isEmpty() ? calls(maker).toList() : List.of();
-    return !own.isEmpty()
-        ? own
+    boolean isLocalVariable =
+        creatingMethod.any(code -> code.is(Kind.LOCAL) && code.has(client.code()));
+    List<RemoteCall> callsInCreatingMethod =
+        isLocalVariable && applicationTypes.isEmpty() ? calls(creatingMethod).toList() : List.of();
+    return !callsInCreatingMethod.isEmpty()
+        ? callsInCreatingMethod
         : types().stream()
-            .flatMap(type -> TracedMethod.in(maker.repository(), type))
+            .flatMap(type -> TracedMethod.in(creatingMethod.repository(), type))
             .flatMap(this::calls)
             .toList();
   }
 
   private Stream<RemoteCall> calls(TracedMethod method) {
     return method
-        .callSites(callSite -> callSite.effect().isPresent() || callSite.call().calls(SENDING))
+        .callSites(
+            callSite -> callSite.effect().isPresent() || callSite.call().calls(EXCHANGING_METHODS))
         .filter(
             callSite ->
                 callSite

@@ -15,10 +15,13 @@ import java.util.stream.Stream;
 /**
  * A remote client and the place where it is constructed.
  *
- * @param in the method, or the field whose value it is
+ * @param in the method that constructs it, or the field whose value it is
+ * @param code the constructor call or factory call
  */
 record ConstructedClient(ClientLibrary library, TracedMethod in, AstNode code) {
-  private static final int COPIES_MAX = 3;
+
+  /** Through how many variables a builder is followed. */
+  private static final int MAX_ASSIGNMENTS = 3;
 
   /** The clients that a type constructs. */
   static List<ConstructedClient> in(ParsedRepository repository, JavaType type) {
@@ -30,20 +33,25 @@ record ConstructedClient(ClientLibrary library, TracedMethod in, AstNode code) {
                     .body()
                     .chainFrom(site.code())
                     .any(code -> code.calls("getMessageConverters")))
-        .flatMap(site -> at(TracedMethod.of(repository, type, site.method()), site.code()))
+        .flatMap(site -> clientAt(TracedMethod.of(repository, type, site.method()), site.code()))
         .toList();
   }
 
-  private static Stream<ConstructedClient> at(TracedMethod in, AstNode code) {
-    String method = code.is(Kind.NEW) ? "new" : code.text();
+  private static Stream<ConstructedClient> clientAt(TracedMethod tracedMethod, AstNode code) {
+    String makerName = code.is(Kind.NEW) ? "new" : code.text();
     Stream<String> types =
-        maker(in, code).stream()
+        maker(tracedMethod, code).stream()
             .flatMap(ref -> Stream.concat(Stream.of(ref.text()), ref.fullNames().stream()));
+    // The table writes "*" for a method that creates a client on any type.
     return Stream.concat(types, Stream.of("*"))
-        .flatMap(type -> ClientLibrary.madeBy(type + "." + method).stream())
-        .filter(made -> !made.has("needs") || in.any(part -> made.says("needs", part)))
+        .flatMap(type -> ClientLibrary.madeBy(type + "." + makerName).stream())
+        // Some makers count only if the method also has the code that the table lists under
+        // "needs".
+        .filter(
+            library ->
+                !library.has("needs") || tracedMethod.any(part -> library.says("needs", part)))
         .limit(1)
-        .map(made -> new ConstructedClient(made, in, code));
+        .map(library -> new ConstructedClient(library, tracedMethod, code));
   }
 
   /** The type whose constructor, static method or {@code build} a node calls. */
@@ -54,6 +62,7 @@ record ConstructedClient(ClientLibrary library, TracedMethod in, AstNode code) {
     if (code.calls("build")) {
       return method.typeOf(builder(method, code));
     }
+    // A receiver that is spelled like its type is a static call.
     return method
         .typeOf(code.receiver())
         .filter(receiverType -> receiverType.text().equals(code.receiver().text()));
@@ -62,10 +71,10 @@ record ConstructedClient(ClientLibrary library, TracedMethod in, AstNode code) {
   /** The root of a chain, resolved through variables: a new or injected builder. */
   static AstNode builder(TracedMethod method, AstNode chain) {
     AstNode root = chain.root(Kind.CALL);
-    for (int i = 0; i < COPIES_MAX; i++) {
-      Stream<AstNode> kept = method.type().field(root.name()).map(Variable::value).stream();
+    for (int i = 0; i < MAX_ASSIGNMENTS; i++) {
+      Stream<AstNode> fieldValue = method.type().field(root.name()).map(Variable::value).stream();
       root =
-          Stream.concat(method.values().of(root.name()).stream(), kept)
+          Stream.concat(method.values().of(root.name()).stream(), fieldValue)
               .filter(value -> !value.is(Kind.NONE))
               .map(value -> value.root(Kind.CALL))
               .findFirst()

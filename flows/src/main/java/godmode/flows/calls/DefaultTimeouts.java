@@ -13,11 +13,11 @@ final class DefaultTimeouts {
   private static final Pattern OK_HTTP = Pattern.compile("com\\.squareup\\.okhttp3:okhttp");
 
   /** These bring Apache's HttpClient 5 since Spring Boot 3. */
-  private static final Pattern CLOUD =
+  private static final Pattern CLOUD_CLIENTS =
       Pattern.compile(".*:spring-cloud-(starter-config|config-client|.*netflix-eureka-client)");
 
   /** Spring's factories for the clients of Jetty and Reactor Netty wait 10 s. */
-  private static final Pattern TEN_SECONDS =
+  private static final Pattern TEN_SECOND_CLIENTS =
       Pattern.compile(
           ".*:(jetty-client|reactor-netty(-http)?|spring-cloud-starter-gateway.*"
               + "|spring-boot-starter-(webflux|webclient|reactor-netty|jetty))");
@@ -31,12 +31,15 @@ final class DefaultTimeouts {
   static Optional<Timeout> of(ConstructedClient client) {
     Optional<Module> module = client.in().module();
     String name = client.library().name();
-    boolean apache = client.in().any(code -> code.type().startsWith("HttpComponentsClientHttp"));
+    boolean usesApacheFactory =
+        client.in().any(code -> code.type().startsWith("HttpComponentsClientHttp"));
     if (name.equals("RestClient")) {
       return module.map(DefaultTimeouts::ofRestClient);
     }
-    if (name.equals("RestTemplate") && (client.code().calls("build") || apache)) {
-      return module.map(built -> ofRestTemplate(built, apache));
+    // "new RestTemplate()" uses the JDK's connection; only the builder picks a library from the
+    // class path.
+    if (name.equals("RestTemplate") && (client.code().calls("build") || usesApacheFactory)) {
+      return module.map(owningModule -> ofRestTemplate(owningModule, usesApacheFactory));
     }
     if (name.equals("ClientBuilder") && module.filter(DefaultTimeouts::hasCxf).isPresent()) {
       return Optional.of(Timeout.SET);
@@ -53,26 +56,28 @@ final class DefaultTimeouts {
     if (hasApache5(module)) {
       return APACHE_5;
     }
-    return module.dependsOn(TEN_SECONDS) ? Timeout.SET : Timeout.NONE;
+    return module.dependsOn(TEN_SECOND_CLIENTS) ? Timeout.SET : Timeout.NONE;
   }
 
   /** The builder of Spring Boot 2 takes Apache's HttpClient 4, or else OkHttp, which waits 10 s. */
-  private static Timeout ofRestTemplate(Module module, boolean apache) {
+  private static Timeout ofRestTemplate(Module module, boolean usesApacheFactory) {
     if (!SpringCloudRelease.boot(module).matches("[12]\\..*")) {
       return hasApache5(module) ? APACHE_5 : Timeout.NONE;
     }
-    boolean okHttp = !apache && module.dependsOn(OK_HTTP) && !module.dependsOn(HTTP_CLIENT_4);
-    return okHttp ? Timeout.SET : Timeout.NONE;
+    boolean usesOkHttp =
+        !usesApacheFactory && module.dependsOn(OK_HTTP) && !module.dependsOn(HTTP_CLIENT_4);
+    return usesOkHttp ? Timeout.SET : Timeout.NONE;
   }
 
   private static boolean hasApache5(Module module) {
     return module.dependsOn(HTTP_CLIENT_5)
-        || (module.dependsOn(CLOUD) && SpringCloudRelease.boot(module).matches("[3-9]\\..*"));
+        || (module.dependsOn(CLOUD_CLIENTS)
+            && SpringCloudRelease.boot(module).matches("[3-9]\\..*"));
   }
 
   private static boolean hasCxf(Module module) {
     return module.builds().stream()
         .flatMap(build -> Stream.concat(build.plugins().stream(), build.dependencies().stream()))
-        .anyMatch(one -> CXF.matcher(one.coordinate()).matches());
+        .anyMatch(artifact -> CXF.matcher(artifact.coordinate()).matches());
   }
 }

@@ -29,9 +29,16 @@ import java.util.stream.Stream;
  */
 @AutoService(Detector.class)
 public final class DubboRetryDetector extends JavaCodeDetector {
-  private static final String[] DECIDING = {"retries", "cluster", "methods", "parameters"};
-  private static final Pattern XML = Pattern.compile("<dubbo:[^>]*\\b(retries|cluster)\\s*=");
-  private static final Pattern FETCHED = Pattern.compile("\\bretries\\b");
+
+  /** The attributes of Dubbo's annotations that can change whether a call is retried. */
+  private static final String[] RETRY_ATTRIBUTES = {"retries", "cluster", "methods", "parameters"};
+
+  /** Matches a setting in Spring XML, such as {@code <dubbo:consumer retries="0">}. */
+  private static final Pattern XML_RETRY_SETTING =
+      Pattern.compile("<dubbo:[^>]*\\b(retries|cluster)\\s*=");
+
+  /** Finds a possible setting in files that a configuration server may deliver. */
+  private static final Pattern RETRIES_WORD = Pattern.compile("\\bretries\\b");
 
   public DubboRetryDetector() {
     super("java-reference-retries");
@@ -42,7 +49,8 @@ public final class DubboRetryDetector extends JavaCodeDetector {
     return type.fields().stream()
         .filter(field -> RpcCallRecognizer.isReference(type, field))
         .filter(
-            field -> field.annotations().stream().allMatch(use -> use.first(DECIDING).isEmpty()))
+            field ->
+                field.annotations().stream().allMatch(use -> use.first(RETRY_ATTRIBUTES).isEmpty()))
         .flatMap(
             field ->
                 TracedMethod.in(repository, type).flatMap(method -> calls(method, field)).limit(1));
@@ -54,33 +62,35 @@ public final class DubboRetryDetector extends JavaCodeDetector {
         .filter(callSite -> callSite.call().receiver().name().equals(field.name()))
         .flatMap(
             callSite ->
-                repeated(new RemoteCall(method, callSite))
-                    .map(e -> flow(method, field, callSite, e))
+                effectOfSecondCall(new RemoteCall(method, callSite))
+                    .map(repeatedEffect -> flow(method, field, callSite, repeatedEffect))
                     .stream());
   }
 
   private static CodeFlowMatch flow(
-      TracedMethod method, Variable field, CallSite sent, TracedSideEffect again) {
+      TracedMethod method, Variable field, CallSite callSite, TracedSideEffect repeatedEffect) {
     CodeFlowMatch flow = method.flow(CodeFlowKind.RETRIED_CALL);
     flow.step("Dubbo sends a request of " + field.name() + " up to three times", field.at());
-    RetriedCallDetector.facts(flow, "Dubbo", again.effect().description(), false);
-    return flow.step("{} sends one", sent.call()).steps(again.steps());
+    RetriedCallDetector.facts(flow, "Dubbo", repeatedEffect.effect().description(), false);
+    return flow.step("{} sends one", callSite.call()).steps(repeatedEffect.steps());
   }
 
   /** The effect that the single target service repeats for a second call. */
-  private static Optional<TracedSideEffect> repeated(RemoteCall call) {
+  private static Optional<TracedSideEffect> effectOfSecondCall(RemoteCall call) {
     TracedMethod method = call.in();
-    List<TracedMethod> served =
-        call.implementations().filter(one -> RpcServers.dubbo(one.type()).isPresent()).toList();
-    if (served.size() != 1) {
+    List<TracedMethod> implementations =
+        call.implementations()
+            .filter(implementation -> RpcServers.dubbo(implementation.type()).isPresent())
+            .toList();
+    if (implementations.size() != 1) {
       return Optional.empty();
     }
-    JavaType service = served.get(0).type();
-    return RedeliveryEffects.repeated(served.get(0))
-        .filter(again -> !again.isDeduplicated())
+    JavaType service = implementations.get(0).type();
+    return RedeliveryEffects.repeated(implementations.get(0))
+        .filter(repetition -> !repetition.isDeduplicated())
         .map(RedeliveryEffects::event)
         .findFirst()
-        .filter(effect -> RpcServers.dubbo(service).orElseThrow().first(DECIDING).isEmpty())
+        .filter(effect -> RpcServers.dubbo(service).orElseThrow().first(RETRY_ATTRIBUTES).isEmpty())
         .filter(
             effect ->
                 !isDecided(method.repository(), method.type())
@@ -89,20 +99,20 @@ public final class DubboRetryDetector extends JavaCodeDetector {
 
   /** Whether the type's module, or one that includes it, may configure Dubbo's retries. */
   private static boolean isDecided(ParsedRepository repository, JavaType type) {
-    List<String> started = ModuleTypes.of(repository).startedFrom(type.folder());
+    List<String> applicationFolders = ModuleTypes.of(repository).startedFrom(type.folder());
     return isDecided(repository, type.folder())
-        || started.stream().anyMatch(in -> isDecided(repository, in));
+        || applicationFolders.stream().anyMatch(folder -> isDecided(repository, folder));
   }
 
   private static boolean isDecided(ParsedRepository repository, String folder) {
     ModuleSettings settings = ModuleSettings.of(repository);
     return settings.has(folder, key -> key.matches("dubbo\\..*\\.(retries|cluster)"))
-        || (settings.isRemote(folder) && settings.isWritten(FETCHED))
+        || (settings.isRemote(folder) && settings.isWritten(RETRIES_WORD))
         || Program.of(repository).inModule(folder).stream()
             .anyMatch(
                 type -> type.any(code -> code.calls("setRetries") || code.calls("setCluster")))
         || repository.files().below(RepositoryPath.join(folder, "src/main")).stream()
             .filter(file -> file.name().endsWith(".xml"))
-            .anyMatch(file -> XML.matcher(file.text().orElse("")).find());
+            .anyMatch(file -> XML_RETRY_SETTING.matcher(file.text().orElse("")).find());
   }
 }

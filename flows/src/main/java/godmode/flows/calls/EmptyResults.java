@@ -31,15 +31,16 @@ record EmptyResults(FailureHandling handling, AstNode body) {
 
   /** What follows if an expression is empty; {@link FailureHandling#EMPTY} if the method is too. */
   FailureHandling.Outcome of(AstNode value) {
-    List<AstNode> around = body.ancestors(value);
-    if (around.isEmpty()) {
+    List<AstNode> ancestors = body.ancestors(value);
+    if (ancestors.isEmpty()) {
       return FailureHandling.UNCLEAR;
     }
-    AstNode outer = around.get(0);
+    AstNode outer = ancestors.get(0);
+    // A result that is a statement of its own (BLOCK) is not used, so it cannot fail the work.
     return switch (outer.kind()) {
       case CALL -> outer.receiver().equals(value) ? ofCall(outer) : FailureHandling.UNCLEAR;
       case RETURN ->
-          around.stream().anyMatch(it -> it.is(AstNode.Kind.LAMBDA))
+          ancestors.stream().anyMatch(it -> it.is(AstNode.Kind.LAMBDA))
               ? FailureHandling.UNCLEAR
               : FailureHandling.EMPTY;
       case BLOCK -> FailureHandling.REPLACED;
@@ -61,7 +62,7 @@ record EmptyResults(FailureHandling handling, AstNode body) {
       return ofTest(call, call.calls("isEmpty"));
     }
     if (call.calls(NAMES.all("defaulting")) && !call.arguments().isEmpty()) {
-      return isEmpty(call.last()) ? of(call) : instead(call.last());
+      return isEmpty(call.last()) ? of(call) : ofReplacement(call.last());
     }
     if (call.calls("ifPresent")) {
       return FailureHandling.REPLACED;
@@ -76,18 +77,26 @@ record EmptyResults(FailureHandling handling, AstNode body) {
     if (uses.isEmpty()) {
       return FailureHandling.REPLACED;
     }
-    FailureHandling.Outcome first = of(uses.get(0));
+    FailureHandling.Outcome firstOutcome = of(uses.get(0));
     boolean isGuarded =
         uses.size() == 1
             || body.ancestors(uses.get(0)).stream()
                 .filter(it -> it.is(AstNode.Kind.IF, AstNode.Kind.CONDITIONAL))
                 .limit(1)
                 .anyMatch(test -> uses.stream().allMatch(test::has));
-    return first.type() == EdgeType.OPTIONAL && !isGuarded ? FailureHandling.UNCLEAR : first;
+    return firstOutcome.type() == EdgeType.OPTIONAL && !isGuarded
+        ? FailureHandling.UNCLEAR
+        : firstOutcome;
   }
 
+  /**
+   * Returns what follows from a test of the result.
+   *
+   * @param holdsIfEmpty whether the test is true for an empty result
+   */
   private FailureHandling.Outcome ofTest(AstNode test, boolean holdsIfEmpty) {
     AstNode outer = body.ancestors(test).get(0);
+    // A negation flips the test, and an "or" keeps it true.
     if (outer.is(AstNode.Kind.UNARY, "!")
         || (outer.is(AstNode.Kind.BINARY, "||") && holdsIfEmpty)) {
       return ofTest(outer, holdsIfEmpty != outer.is(AstNode.Kind.UNARY));
@@ -97,16 +106,19 @@ record EmptyResults(FailureHandling handling, AstNode body) {
     }
     List<AstNode> branches =
         outer.branches().stream().filter(it -> !it.is(AstNode.Kind.NONE)).toList();
+    // An empty result takes the first branch if the test holds, and otherwise the else branch.
     if (branches.size() > (holdsIfEmpty ? 0 : 1)) {
-      return instead(branches.get(holdsIfEmpty ? 0 : 1));
+      return ofReplacement(branches.get(holdsIfEmpty ? 0 : 1));
     }
+    // Without an else branch, the code after an early return handles the empty result, and is not
+    // followed.
     return branches.stream().anyMatch(AstNode::exitsBlock)
         ? FailureHandling.UNCLEAR
         : FailureHandling.REPLACED;
   }
 
   /** What comes of the code that runs in place of the work on a result. */
-  private FailureHandling.Outcome instead(AstNode code) {
+  private FailureHandling.Outcome ofReplacement(AstNode code) {
     boolean fails =
         code.is(AstNode.Kind.THROW)
             || CallBranches.fails(code)

@@ -19,9 +19,11 @@ import java.util.Optional;
  */
 public record EntryMethod(
     TracedMethod method, Wiring.EntryKind kind, String function, String owner) {
+
+  /** Wraps the list, because the repository caches shared values by their class. */
   private record All(List<EntryMethod> entries) {}
 
-  /** Those of a repository, in the order of the files. They are found once. */
+  /** Returns the entry methods of a repository, in the order of the files. They are found once. */
   public static List<EntryMethod> all(ParsedRepository repository) {
     return repository.shared(All.class, EntryMethod::findAll).entries();
   }
@@ -63,9 +65,9 @@ public record EntryMethod(
         .method()
         .annotation(verbs.keySet())
         .map(
-            use ->
-                verbs.get(use.name())
+            annotation ->
+                verbs.get(annotation.name())
                     + " /graphql/"
-                    + use.text("name", "value").orElse(method.method().name()));
+                    + annotation.text("name", "value").orElse(method.method().name()));
   }
 }

@@ -39,7 +39,7 @@ public final class EntryNeedsDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    Map<String, List<EntryMethod>> byFolder =
+    Map<String, List<EntryMethod>> entriesByFolder =
         EntryMethod.all(repository).stream()
             .collect(
                 Collectors.groupingBy(
@@ -48,34 +48,37 @@ public final class EntryNeedsDetector implements Detector {
                     Collectors.toList()));
     Modules.of(repository).startable().stream()
         .filter(it -> it.dependsOn(NAMES.pattern("gateways")))
-        .forEach(it -> reportGateway(it, byFolder.containsKey(it.folder()), repository, sink));
+        .forEach(
+            it -> reportGateway(it, entriesByFolder.containsKey(it.folder()), repository, sink));
     List<ReadinessProbe> probes =
-        byFolder.isEmpty() ? List.of() : ReadinessProbe.all(repository, catalog);
-    byFolder.forEach(
-        (folder, starts) -> {
+        entriesByFolder.isEmpty() ? List.of() : ReadinessProbe.all(repository, catalog);
+    entriesByFolder.forEach(
+        (folder, entryMethods) -> {
           String owner = Module.id(folder);
           UsedTargets targets = new UsedTargets(repository, folder);
-          new ApplicationNeeds(starts, targets, where -> scoped(owner, where, sink)).report();
-          EvidenceSink.Scoped out = scoped(owner, Environment.DEFAULT, sink);
-          boolean areHooksKnown = reportHooks(owner, targets, out);
-          if (areHooksKnown && isFollowed(starts.get(0).method(), targets)) {
-            out.inferred(
+          new ApplicationNeeds(
+                  entryMethods, targets, environment -> scoped(owner, environment, sink))
+              .report();
+          EvidenceSink.Scoped ownerSink = scoped(owner, Environment.DEFAULT, sink);
+          boolean areHooksKnown = reportHooks(owner, targets, ownerSink);
+          if (areHooksKnown && isFollowed(entryMethods.get(0).method(), targets)) {
+            ownerSink.inferred(
                 new Claim.WiringSeen(Wiring.Need.allFollowed(owner)),
-                starts.get(0).method().method().at());
+                entryMethods.get(0).method().method().at());
           }
           probes.stream()
               .filter(probe -> probe.module(repository, catalog).filter(owner::equals).isPresent())
-              .forEach(probe -> report(probe, starts, targets, sink));
+              .forEach(probe -> report(probe, entryMethods, targets, sink));
         });
   }
 
   /** The filters of a gateway run for the requests that it passes on. */
   private void reportGateway(
       Module gateway, boolean hasEntries, ParsedRepository repository, EvidenceSink sink) {
-    EvidenceSink.Scoped out = scoped(gateway.id(), Environment.DEFAULT, sink);
+    EvidenceSink.Scoped ownerSink = scoped(gateway.id(), Environment.DEFAULT, sink);
     if (!hasEntries
-        && reportHooks(gateway.id(), new UsedTargets(repository, gateway.folder()), out)) {
-      out.inferred(
+        && reportHooks(gateway.id(), new UsedTargets(repository, gateway.folder()), ownerSink)) {
+      ownerSink.inferred(
           new Claim.WiringSeen(Wiring.Need.allFollowed(gateway.id())),
           gateway.builds().get(0).nameAt());
     }
@@ -86,7 +89,7 @@ public final class EntryNeedsDetector implements Detector {
                 Stream.<Wiring>concat(
                         TokenNeeds.ofGateway(repository, gateway).stream(),
                         TokenNeeds.openPaths(repository, gateway).stream())
-                    .forEach(it -> out.inferred(new Claim.WiringSeen(it), library.at())));
+                    .forEach(it -> ownerSink.inferred(new Claim.WiringSeen(it), library.at())));
   }
 
   private EvidenceSink.Scoped scoped(String owner, Environment environment, EvidenceSink sink) {
@@ -98,26 +101,32 @@ public final class EntryNeedsDetector implements Detector {
    *
    * @return whether the target of each of its requests is known
    */
-  private static boolean reportHooks(String owner, UsedTargets targets, EvidenceSink.Scoped out) {
+  private static boolean reportHooks(
+      String owner, UsedTargets targets, EvidenceSink.Scoped ownerSink) {
     Set<String> reported = new HashSet<>();
-    boolean isKnown = true;
+    boolean areTargetsKnown = true;
     for (TracedMethod hook : targets.unvisitedHooks()) {
-      for (UsedTarget used : targets.of(hook)) {
-        isKnown &= used.isAddressed() || used.kind() != UsedTarget.Kind.SERVICE;
-        if (used.type().compareTo(EdgeType.UNKNOWN) >= 0
-            && used.isAddressed()
-            && reported.add(used.target())) {
+      for (UsedTarget usedTarget : targets.of(hook)) {
+        areTargetsKnown &= usedTarget.isAddressed() || usedTarget.kind() != UsedTarget.Kind.SERVICE;
+        // Only a use that may fail the work counts: UNKNOWN or WAITS.
+        if (usedTarget.type().compareTo(EdgeType.UNKNOWN) >= 0
+            && usedTarget.isAddressed()
+            && reported.add(usedTarget.target())) {
           String because = hook.name() + " uses it, and may run for any work";
-          out.inferred(
-              new Claim.WiringSeen(Wiring.Need.of(owner, used.target(), EdgeType.UNKNOWN, because)),
-              used.at());
+          ownerSink.inferred(
+              new Claim.WiringSeen(
+                  Wiring.Need.of(owner, usedTarget.target(), EdgeType.UNKNOWN, because)),
+              usedTarget.at());
         }
       }
     }
-    return isKnown;
+    return areTargetsKnown;
   }
 
-  /** Whether no code of an application calls or sends that its entries might reach unseen. */
+  /**
+   * Whether all calls and sends of an application were followed: no library makes calls for it, and
+   * no unvisited method that a framework may start has any.
+   */
   private static boolean isFollowed(TracedMethod entry, UsedTargets targets) {
 
     return !entry.dependsOn(NAMES.pattern("calling-libraries"))
@@ -130,15 +139,19 @@ public final class EntryNeedsDetector implements Detector {
 
   /** Reports what the route needs that a probe calls. */
   private void report(
-      ReadinessProbe probe, List<EntryMethod> starts, UsedTargets targets, EvidenceSink sink) {
-    starts.stream()
+      ReadinessProbe probe,
+      List<EntryMethod> entryMethods,
+      UsedTargets targets,
+      EvidenceSink sink) {
+    entryMethods.stream()
+        // A probe sends GET, which a route without a verb serves too.
         .filter(start -> start.function().startsWith("GET /") || start.function().startsWith("/"))
         .filter(start -> start.path().equals(probe.path()))
         .flatMap(start -> targets.of(start.method()).stream())
-        .filter(used -> used.type() == EdgeType.WAITS && !used.target().isEmpty())
+        .filter(usedTarget -> usedTarget.type() == EdgeType.WAITS && !usedTarget.target().isEmpty())
         .collect(
             Collectors.toMap(
-                UsedTarget::target, UsedTarget::user, (first, other) -> first, LinkedHashMap::new))
+                UsedTarget::target, UsedTarget::user, (first, later) -> first, LinkedHashMap::new))
         .forEach(
             (target, user) ->
                 probe.report(

@@ -19,10 +19,16 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Decides what a method makes of the failure of one of its calls. */
+/**
+ * Decides what a method does when one of its calls fails: it may pass the failure on, ignore it, or
+ * use a fallback.
+ *
+ * @param failing the kind of component whose outage makes the call fail
+ */
 record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
-  private static final Set<String> SUBMITTING = LibraryNames.of("tracing.yaml").all("submitting");
+  private static final Set<String> TASK_SUBMITTING_METHODS =
+      LibraryNames.of("tracing.yaml").all("submitting");
 
   static final Outcome PASSED_ON = new Outcome(EdgeType.WAITS, "and passes a failure on");
   static final Outcome UNCLEAR =
@@ -36,9 +42,11 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
   static final Outcome REPLACED = new Outcome(EdgeType.OPTIONAL, "with a fallback");
   static final Outcome EMPTY =
       new Outcome(EdgeType.UNKNOWN, "and replaces a failure by an empty result");
-  private static final Outcome ASIDE = new Outcome(EdgeType.OPTIONAL, "in another thread");
+  private static final Outcome IN_OTHER_THREAD =
+      new Outcome(EdgeType.OPTIONAL, "in another thread");
   static final Outcome LATER = new Outcome(EdgeType.UNKNOWN, "in a task that the work may need");
-  private static final Outcome SPARE = new Outcome(EdgeType.OPTIONAL, "only after another failure");
+  private static final Outcome ONLY_IN_HANDLER =
+      new Outcome(EdgeType.OPTIONAL, "only after another failure");
 
   /**
    * The most harm that a failure can still do.
@@ -47,16 +55,19 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
    */
   record Outcome(EdgeType type, String how) {}
 
-  /** What the code around a call makes of the uses behind it. */
+  /**
+   * Returns a function that limits the harm of each use behind a call by what the code around the
+   * call does with a failure.
+   */
   UnaryOperator<UsedTarget> at(CallSite call) {
-    Outcome recovered = recovered(call);
-    Outcome around = around(call);
-    return used -> {
-      UsedTarget result = used.atMost(recovered);
+    Outcome byOperators = recovered(call);
+    Outcome byContext = around(call);
+    return usedTarget -> {
+      UsedTarget result = usedTarget.atMost(byOperators);
       if (result.outcome().equals(EMPTY)) {
         result = result.with(new EmptyResults(this, method.body()).of(call.call()));
       }
-      return result.atMost(used.storesData() ? ofWrite(around) : around);
+      return result.atMost(usedTarget.storesData() ? ofWrite(byContext) : byContext);
     };
   }
 
@@ -70,11 +81,12 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
 
   private Outcome around(CallSite call) {
     if (call.is(CallSite.Context.HANDLER)) {
-      return SPARE;
+      return ONLY_IN_HANDLER;
     }
     if (call.is(CallSite.Context.ASYNC) && !isAnswer(call)) {
-      return isForgotten(call) && !isOwnWork(call.call()) ? ASIDE : LATER;
+      return isForgotten(call) && !isOwnWork(call.call()) ? IN_OTHER_THREAD : LATER;
     }
+    // The least harmful of the two holds, because either one can stop the failure.
     return Stream.of(
             call.is(CallSite.Context.CALLBACK) || isDetached(call) ? LATER : PASSED_ON,
             caught(call))
@@ -85,11 +97,12 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
   /**
    * What the proxy of a framework does with a failure of the method.
    *
-   * @param stores whether the method stores data, which its fallback then leaves undone
+   * @param storesData whether the method stores data, which its fallback then leaves undone
    */
-  Outcome byProxy(boolean stores) {
+  Outcome byProxy(boolean storesData) {
     if (method.program().disabledCode().runsAsync(method.type(), method.method())) {
-      return method.method().result().equals("void") ? ASIDE : LATER;
+      // The caller cannot wait for an asynchronous method that returns nothing.
+      return method.method().result().equals("void") ? IN_OTHER_THREAD : LATER;
     }
     Optional<String> fallback =
         method.method().annotations().stream()
@@ -100,11 +113,12 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
                         .flatMap(key -> use.text(key).stream()))
             .findFirst();
     if (fallback.isEmpty()) {
+      // MicroProfile's Fallback can also name a handler class, which is not followed.
       return method.method().has("Fallback") ? UNCLEAR : PASSED_ON;
     }
     Outcome outcome =
         byFallback(methodsNamed(fallback.get()).stream().map(JavaType.Method::body).toList());
-    if (!stores || outcome.equals(PASSED_ON)) {
+    if (!storesData || outcome.equals(PASSED_ON)) {
       return outcome;
     }
     boolean mayStoreInstead =
@@ -169,10 +183,10 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
 
   /** Whether a reactive chain runs by itself, or is kept for operators that may recover. */
   private boolean isDetached(CallSite call) {
-    List<AstNode> around = method.body().ancestors(call.call());
-    return around.stream()
+    List<AstNode> ancestors = method.body().ancestors(call.call());
+    return ancestors.stream()
             .anyMatch(outer -> outer.calls("subscribe") && outer.receiver().has(call.call()))
-        || (around.stream()
+        || (ancestors.stream()
                 .anyMatch(
                     outer -> outer.is(Kind.LOCAL) && NAMES.matches("reactive-types", outer.type()))
             && method.any(
@@ -186,17 +200,24 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
     return !method.any(
             code -> code.calls("join", 0) || code.calls("await") || code.calls("awaitTermination"))
         && method
-            .callSites(start -> start.is(CallSite.Context.ASYNC) && start.call().calls(SUBMITTING))
-            .filter(start -> start.call().has(call.call()))
-            .noneMatch(start -> isKept(start.call()));
+            .callSites(
+                submission ->
+                    submission.is(CallSite.Context.ASYNC)
+                        && submission.call().calls(TASK_SUBMITTING_METHODS))
+            .filter(submission -> submission.call().has(call.call()))
+            .noneMatch(submission -> isFutureKept(submission.call()));
   }
 
-  private boolean isKept(AstNode start) {
-    AstNode chain = method.body().chainFrom(start);
-    List<AstNode> around = method.body().ancestors(chain);
-    return chain.calls(NAMES.all("awaiting")) || !around.get(0).is(Kind.BLOCK, Kind.LAMBDA);
+  private boolean isFutureKept(AstNode submission) {
+    AstNode chain = method.body().chainFrom(submission);
+    List<AstNode> ancestors = method.body().ancestors(chain);
+    return chain.calls(NAMES.all("awaiting")) || !ancestors.get(0).is(Kind.BLOCK, Kind.LAMBDA);
   }
 
+  /**
+   * Returns the effect of the innermost operator around the call that recovers, such as {@code
+   * onErrorReturn}.
+   */
   private Outcome recovered(CallSite call) {
     for (AstNode outer : method.body().ancestors(call.call())) {
       Optional<AstNode> fallback = fallback(outer).filter(it -> !it.has(call.call()));
@@ -213,36 +234,41 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
     if (!code.is(Kind.CALL) || code.arguments().isEmpty()) {
       return Optional.empty();
     }
+    // An operator such as transform may apply a recovering operator in its argument.
     if (code.calls(NAMES.all("transforming"))) {
       return code.last().all(Kind.CALL).stream().flatMap(it -> fallback(it).stream()).findFirst();
     }
-    AstNode first = code.arguments().get(0);
-    String exception = first.type().substring(first.type().lastIndexOf('.') + 1);
+    AstNode firstArgument = code.arguments().get(0);
+    String exception = firstArgument.type().substring(firstArgument.type().lastIndexOf('.') + 1);
+    // An operator such as onErrorResume(NotFound.class, …) does not handle an outage.
     boolean isForOtherErrors =
-        first.is(Kind.CLASS) && !isOutage(exception) && isOfSomethingElse(exception);
-    boolean replaces =
+        firstArgument.is(Kind.CLASS) && !isOutage(exception) && isOfSomethingElse(exception);
+    // A guard takes the call and its fallback, as in circuitBreaker.run(call, fallback).
+    boolean replacesFailure =
         (code.calls(NAMES.all("recovering")) && !isForOtherErrors)
             || (code.arguments().size() == 2
                 && method
                     .callSite(code)
                     .filter(site -> NAMES.has("guarding", site.on()))
                     .isPresent());
-    return replaces ? Optional.of(code.last()) : Optional.empty();
+    return replacesFailure ? Optional.of(code.last()) : Optional.empty();
   }
 
   private Outcome caught(CallSite call) {
-    for (AstNode attempt : method.body().enclosingTryBlocks(call.call())) {
-      for (AstNode handler : attempt.parts(Kind.CATCH)) {
+    for (AstNode tryBlock : method.body().enclosingTryBlocks(call.call())) {
+      for (AstNode handler : tryBlock.parts(Kind.CATCH)) {
         List<String> types =
+            // A multi-catch lists its types with "|".
             Stream.of(handler.type().split("\\|", -1))
                 .map(type -> type.substring(type.lastIndexOf('.') + 1).strip())
                 .toList();
         boolean rethrows = fails(handler.last());
         if (types.stream().anyMatch(this::isOutage)) {
           if (rethrows) {
+            // The failure goes on to the next enclosing try block.
             break;
           }
-          return byHandler(attempt, handler.last());
+          return byHandler(tryBlock, handler.last());
         }
         if (!rethrows && !types.stream().allMatch(FailureHandling::isOfSomethingElse)) {
           return UNCLEAR; // a method on the way may have wrapped the failure in this exception
@@ -253,31 +279,32 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
   }
 
   private boolean isOutage(String exception) {
-    String of = NAMES.table("outages").getOrDefault(exception, "");
-    return of.equals("any") || of.equals(failing.word);
+    String affectedKind = NAMES.table("outages").getOrDefault(exception, "");
+    return affectedKind.equals("any") || affectedKind.equals(failing.word);
   }
 
   private static boolean isOfSomethingElse(String exception) {
     return NAMES.table("outages").containsKey(exception) || NAMES.matches("unrelated", exception);
   }
 
-  private Outcome byHandler(AstNode attempt, AstNode handler) {
+  private Outcome byHandler(AstNode tryBlock, AstNode handler) {
     if (handler.exitsBlock()
         && handler.last().any(code -> NAMES.has("error-statuses", code.text()))) {
       return REFUSED;
     }
+    // If the try block returns and the handler does not, the end of the method gives the result.
     boolean skipsResult =
-        !handler.exitsBlock() && attempt.tryBody().stream().anyMatch(AstNode::exitsBlock);
-    boolean tells =
+        !handler.exitsBlock() && tryBlock.tryBody().stream().anyMatch(AstNode::exitsBlock);
+    boolean reportsFailure =
         mayTellOfFailure(handler) || (skipsResult && mayTellOfFailure(method.body().last()));
     // A transaction cannot commit without its database. A listener or a job that swallows every
     // failure leaves its work undone.
-    boolean undone =
-        (failing == UsedTarget.Kind.DATABASE && method.inTransaction()) || isOwnWork(attempt);
-    if (!undone && handler.exitsBlock() && givesEmpty(handler)) {
+    boolean leavesWorkUndone =
+        (failing == UsedTarget.Kind.DATABASE && method.inTransaction()) || isOwnWork(tryBlock);
+    if (!leavesWorkUndone && handler.exitsBlock() && givesEmpty(handler)) {
       return EMPTY;
     }
-    return tells || undone ? UNCLEAR : IGNORED;
+    return reportsFailure || leavesWorkUndone ? UNCLEAR : IGNORED;
   }
 
   /** Whether code is in the last statement of a listener or a job. */
@@ -292,11 +319,12 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
     if (SwallowedExceptions.logs(code)) {
       return false;
     }
-    boolean tells =
+    boolean reportsFailure =
         switch (code.kind()) {
           case THROW -> true;
           case CALL, NAME, FIELD -> NAMES.hasWord("failing", code.text());
           case NEW -> NAMES.hasWord("failing", code.type());
+          // An HTTP status of 4xx or 5xx.
           case LITERAL -> code.text().matches("[45]\\d\\d");
           // To the user of a cache, these mean a miss.
           case RETURN ->
@@ -307,6 +335,6 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
                               value.is(Kind.LITERAL, "null") || value.is(Kind.LITERAL, "false"));
           default -> false;
         };
-    return tells || code.parts().stream().anyMatch(this::mayTellOfFailure);
+    return reportsFailure || code.parts().stream().anyMatch(this::mayTellOfFailure);
   }
 }

@@ -25,40 +25,46 @@ import java.util.stream.Stream;
 
 /** Finds Spring Cloud Feign interfaces, their callers and their timeouts. */
 final class FeignClients {
-  /** Of Feign itself: {@code Request.Options}, since OpenFeign 9. */
-  private static final Timeout OWN = new Timeout("60 s", Timeout.set("60s").time());
 
-  private static final Pattern LIMIT =
+  /** The default of Feign itself: that of {@code Request.Options}, since OpenFeign 9. */
+  private static final Timeout FEIGN_DEFAULT = new Timeout("60 s", Timeout.set("60s").time());
+
+  /** Matches the read timeout of Feign or Ribbon, or the timeout of Hystrix, in any file. */
+  private static final Pattern TIMEOUT_KEY =
       Pattern.compile("(?i)\\b(read-?timeout|timeout-?in-?milliseconds)\\b");
-  private static final String HYSTRIX = SpringCloudRelease.HOXTON.breakers();
+
+  private static final String HYSTRIX_SWITCH = SpringCloudRelease.HOXTON.breakers();
 
   private final ParsedRepository repository;
   private final Program program;
   private final ModuleTypes types;
-  private final Map<JavaType, List<RemoteCall>> calls = new HashMap<>();
-  private final List<JavaType> used;
+  private final Map<JavaType, List<RemoteCall>> callsByClient = new HashMap<>();
+  private final List<JavaType> usedClients;
 
   private FeignClients(ParsedRepository repository) {
     this.repository = repository;
     this.program = Program.of(repository);
     this.types = ModuleTypes.of(repository);
-    List<JavaType> all =
+    List<JavaType> clients =
         program.types().stream()
             .filter(type -> type.isInterface() && type.has("FeignClient"))
             .toList();
-    Set<JavaType> held = new HashSet<>();
-    for (JavaType type : all.isEmpty() ? all : program.types()) {
+    Set<JavaType> referencedTypes = new HashSet<>();
+    // Without any Feign client, the walk over all types is skipped.
+    for (JavaType type : clients.isEmpty() ? clients : program.types()) {
       TracedMethod.in(repository, type).forEach(this::addCalls);
       Stream.concat(
               type.fields().stream(),
               type.methods().stream().flatMap(method -> method.parameters().stream()))
           .map(variable -> new TypeReference(variable.type(), type))
-          .forEach(ref -> program.resolve(ref.element().orElse(ref)).ifPresent(held::add));
+          .forEach(
+              ref -> program.resolve(ref.element().orElse(ref)).ifPresent(referencedTypes::add));
     }
-    held.addAll(calls.keySet());
-    this.used =
-        all.stream()
-            .filter(type -> program.withSupertypes(type).stream().anyMatch(held::contains))
+    referencedTypes.addAll(callsByClient.keySet());
+    this.usedClients =
+        clients.stream()
+            .filter(
+                type -> program.withSupertypes(type).stream().anyMatch(referencedTypes::contains))
             .toList();
   }
 
@@ -71,17 +77,18 @@ final class FeignClients {
       RemoteCall call = new RemoteCall(method, callSite);
       call.declared()
           .filter(type -> callSite.call().is(Kind.CALL))
-          .ifPresent(type -> calls.computeIfAbsent(type, unused -> new ArrayList<>()).add(call));
+          .ifPresent(
+              type -> callsByClient.computeIfAbsent(type, unused -> new ArrayList<>()).add(call));
     }
   }
 
   /** The clients that are injected or called. */
   List<JavaType> used() {
-    return used;
+    return usedClients;
   }
 
   List<RemoteCall> calls(JavaType client) {
-    return List.copyOf(calls.getOrDefault(client, List.of()));
+    return List.copyOf(callsByClient.getOrDefault(client, List.of()));
   }
 
   /** The calls from runnable modules, whose settings therefore apply. */
@@ -97,48 +104,59 @@ final class FeignClients {
   /** The timeout of an interface in the modules that run it. */
   Optional<Timeout> timeout(JavaType client) {
     List<String> callers = direct(client).map(FeignClients::folder).distinct().toList();
-    List<Timeout> all =
+    List<Timeout> timeouts =
         (callers.isEmpty() ? types.startedFrom(client.folder()) : callers)
             .stream().flatMap(folder -> timeout(folder, client).stream()).toList();
     // A module that includes a library need not run its calls, so one module that sets the timeout
     // is enough.
-    return all.stream()
+    return timeouts.stream()
         .filter(timeout -> timeout.isSet() == callers.isEmpty())
         .findFirst()
-        .or(() -> all.stream().findFirst());
+        .or(() -> timeouts.stream().findFirst());
   }
 
   /** Its timeout in the module of a folder. */
   Optional<Timeout> timeout(String folder, JavaType client) {
-    AnnotationUse use = client.annotation("FeignClient").orElseThrow();
+    AnnotationUse feignAnnotation = client.annotation("FeignClient").orElseThrow();
     ModuleSettings settings = ModuleSettings.of(repository);
     List<String> folders = Stream.of(folder, client.folder()).distinct().toList();
-    Optional<String> written =
-        folders.stream().flatMap(in -> settings.value(in, keys(client, use)).stream()).findFirst();
-    if (written.isPresent()) {
-      return written.map(Timeout::set);
+    Optional<String> configuredTimeout =
+        folders.stream()
+            .flatMap(
+                moduleFolder ->
+                    settings.value(moduleFolder, timeoutKeys(client, feignAnnotation)).stream())
+            .findFirst();
+    if (configuredTimeout.isPresent()) {
+      return configuredTimeout.map(Timeout::set);
     }
     if (hasOptions(folder, client) || folders.stream().anyMatch(this::isInHystrix)) {
       return Optional.of(Timeout.SET);
     }
-    if (folders.stream().anyMatch(settings::isRemote) && settings.isWritten(LIMIT)) {
+    // A configuration server may deliver a timeout that some other file sets.
+    if (folders.stream().anyMatch(settings::isRemote) && settings.isWritten(TIMEOUT_KEY)) {
       return Optional.empty();
     }
-    if (!use.first("url").isEmpty()
+    // Ribbon takes no part with a fixed URL, if it is switched off, or with Jakarta EE, which came
+    // after its removal.
+    if (!feignAnnotation.first("url").isEmpty()
         || isOff(folder, "spring.cloud.loadbalancer.ribbon.enabled")
         || program.inModule(folder).stream().anyMatch(type -> type.imports("jakarta."))) {
-      return Optional.of(OWN);
+      return Optional.of(FEIGN_DEFAULT);
     }
     return folders.stream()
         .flatMap(
-            in -> Modules.of(repository).in(in).flatMap(SpringCloudRelease::hasRibbon).stream())
-        .map(ribbon -> ribbon ? Timeout.of("until Ribbon's timeout") : OWN)
+            moduleFolder ->
+                Modules.of(repository)
+                    .in(moduleFolder)
+                    .flatMap(SpringCloudRelease::hasRibbon)
+                    .stream())
+        .map(hasRibbon -> hasRibbon ? Timeout.of("until Ribbon's timeout") : FEIGN_DEFAULT)
         .findFirst()
         .or(() -> Optional.of(Timeout.of("until its library's timeout")));
   }
 
   /** The settings of its read timeout, the strongest first. */
-  private String[] keys(JavaType client, AnnotationUse use) {
+  private String[] timeoutKeys(JavaType client, AnnotationUse use) {
     String name =
         use.first("contextId", "value", "name").stream()
             .flatMap(text -> ConfiguredValues.of(repository).of(client, text).stream())
@@ -156,6 +174,7 @@ final class FeignClients {
         .toArray(String[]::new);
   }
 
+  /** Whether a method supplies Feign's {@code Request.Options}, which hold its timeouts. */
   private boolean hasOptions(String folder, JavaType client) {
     return Stream.concat(types.seenBy(folder).stream(), program.inModule(client.folder()).stream())
         .flatMap(type -> type.methods().stream())
@@ -170,9 +189,12 @@ final class FeignClients {
             .in(folder)
             .flatMap(SpringCloudRelease::of)
             .orElse(SpringCloudRelease.HOXTON);
-    boolean asked = ModuleSettings.of(repository).values(folder, HYSTRIX).contains("true");
-    return (release == SpringCloudRelease.CAMDEN || (release == SpringCloudRelease.HOXTON && asked))
-        && !isOff(folder, HYSTRIX)
+    boolean isSwitchedOn =
+        ModuleSettings.of(repository).values(folder, HYSTRIX_SWITCH).contains("true");
+    // Up to Camden, Hystrix is on by default; later it must be switched on.
+    return (release == SpringCloudRelease.CAMDEN
+            || (release == SpringCloudRelease.HOXTON && isSwitchedOn))
+        && !isOff(folder, HYSTRIX_SWITCH)
         && !isOff(folder, "hystrix.command.default.execution.timeout.enabled");
   }
 

@@ -21,8 +21,13 @@ import java.util.stream.Stream;
 /** The methods of one application that a framework runs on behalf of others. */
 final class FrameworkCallbacks {
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
+
+  /** Matches a pointcut such as {@code @annotation(com.shop.Audited)}; group 1 is the name. */
   private static final Pattern POINTCUT = Pattern.compile("@annotation\\(([\\w.]+)\\)");
 
+  /**
+   * Matches a call such as {@code @farms.isMember(}: group 1 is the bean, and group 2 the method.
+   */
   private static final Pattern BEAN_CALL = Pattern.compile("@(\\w+)\\.(\\w+)\\(");
 
   private final Map<String, List<TracedMethod>> adviceByAnnotation = new HashMap<>();
@@ -94,7 +99,9 @@ final class FrameworkCallbacks {
                     .filter(type -> isBean(type, call.group(1)))
                     .flatMap(type -> TracedMethod.in(method.repository(), type))
                     .filter(
-                        it -> it.method().hasBody() && it.method().name().equals(call.group(2))));
+                        candidate ->
+                            candidate.method().hasBody()
+                                && candidate.method().name().equals(call.group(2))));
   }
 
   private static boolean isBean(JavaType type, String name) {

@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 @AutoService(Detector.class)
 public final class HardcodedAddressDetector extends JavaCodeDetector {
   private static final LibraryNames CLIENTS = LibraryNames.of("clients.yaml");
+
+  /** Matches a URL such as {@code redis://user@cache:6379/0}; group 1 is the host with its port. */
   private static final Pattern URL =
       Pattern.compile(
           "(?:https?|wss?|rediss?|amqps?|tcp|nats|mongodb)://(?:[^@/\\s]*@)?"
@@ -43,13 +45,13 @@ public final class HardcodedAddressDetector extends JavaCodeDetector {
    * Matches an IP address, or a private host name with a port. Names without a port and Kubernetes
    * names are looked up, and a public name is the same everywhere.
    */
-  private static final Pattern FIXED =
+  private static final Pattern FIXED_ADDRESS =
       Pattern.compile(
           "(?i)(\\d{1,3}\\.){3}\\d{1,3}(:\\d+)?"
               + "|(?!.*\\.svc\\b)([\\w-]+|[\\w.-]+\\.(local|internal|lan|intra|consul)):\\d{2,5}");
 
-  private static final Pattern NOT_RUN = Pattern.compile(".*(Test|Tests|Mock|Stub|IT)\\.java");
-  private static final int SHOWN_MAX = 3;
+  private static final Pattern TEST_FILE = Pattern.compile(".*(Test|Tests|Mock|Stub|IT)\\.java");
+  private static final int MAX_SHOWN_ADDRESSES = 3;
 
   public HardcodedAddressDetector() {
     super("java-addresses");
@@ -58,46 +60,49 @@ public final class HardcodedAddressDetector extends JavaCodeDetector {
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository) {
     // The repository's own Services and containers have their names wherever they run.
-    Set<String> named = new HashSet<>();
+    Set<String> serviceNames = new HashSet<>();
     repository.of(KubernetesObjects.class).stream()
         .flatMap(objects -> objects.objects().stream())
         .filter(object -> object.kind().equals("Service"))
-        .forEach(service -> named.add(service.name()));
+        .forEach(service -> serviceNames.add(service.name()));
     repository.of(ComposeProject.class).stream()
         .flatMap(project -> project.services().stream())
-        .forEach(service -> named.add(service.name()));
+        .forEach(service -> serviceNames.add(service.name()));
     return repository.of(JavaSource.class).stream()
-        .filter(source -> !NOT_RUN.matcher(source.path()).matches())
-        .flatMap(source -> find(repository, source, named).stream());
+        .filter(source -> !TEST_FILE.matcher(source.path()).matches())
+        .flatMap(source -> find(repository, source, serviceNames).stream());
   }
 
   private static Optional<CodeFlowMatch> find(
-      ParsedRepository repository, JavaSource source, Set<String> named) {
+      ParsedRepository repository, JavaSource source, Set<String> serviceNames) {
     Program program = Program.of(repository);
-    List<StringValue> given = given(source).toList();
-    Map<String, SourceLocation> found = new LinkedHashMap<>();
-    for (StringValue text : given) {
+    List<StringValue> clientArguments = given(source).toList();
+    Map<String, SourceLocation> locationsByAddress = new LinkedHashMap<>();
+    for (StringValue text : clientArguments) {
       Matcher url = URL.matcher(text.text());
       String address = url.matches() ? url.group(1) : "";
-      if (FIXED.matcher(address).matches()
-          && !named.contains(address.replaceFirst(":.*", ""))
+      if (FIXED_ADDRESS.matcher(address).matches()
+          && !serviceNames.contains(address.replaceFirst(":.*", ""))
           && !isOwn(repository, source, address)) {
-        found.putIfAbsent(address, text.at());
+        locationsByAddress.putIfAbsent(address, text.at());
       }
     }
-    if (found.isEmpty()) {
-      given.stream()
+    // Without a fixed address, the placeholders are reported, which shows that the addresses come
+    // from settings.
+    if (locationsByAddress.isEmpty()) {
+      clientArguments.stream()
           .filter(text -> text.text().startsWith("${"))
-          .forEach(text -> found.putIfAbsent(text.text(), text.at()));
+          .forEach(text -> locationsByAddress.putIfAbsent(text.text(), text.at()));
     }
     return source.declared().stream()
         .filter(
             type ->
-                !found.isEmpty()
+                !locationsByAddress.isEmpty()
                     && (FrameworkAnnotations.isBean(program, type)
                         || CallSiteCollector.isClient(type)))
+        // The last type is the outermost one.
         .reduce((inner, outer) -> outer)
-        .map(type -> flow(type, found));
+        .map(type -> flow(type, locationsByAddress));
   }
 
   /** The port that a service listens on is right wherever it runs. */
@@ -115,25 +120,36 @@ public final class HardcodedAddressDetector extends JavaCodeDetector {
     Stream<StringValue> arguments =
         source.invocations().stream()
             .filter(call -> CLIENTS.has("addressed", call.receiver()))
-            .flatMap(call -> Stream.concat(call.arguments().stream(), pair(call.arguments())));
+            .flatMap(
+                call -> Stream.concat(call.arguments().stream(), hostAndPort(call.arguments())));
     return Stream.concat(arguments, declared);
   }
 
-  /** {@code new Jedis("10.0.0.7", 6379)}. */
-  private static Stream<StringValue> pair(List<StringValue> given) {
-    return given.size() > 1 && given.get(1).text().matches("\\d{2,5}")
+  /**
+   * Joins a host and a port that are separate arguments, as in {@code new Jedis("10.0.0.7", 6379)}.
+   */
+  private static Stream<StringValue> hostAndPort(List<StringValue> arguments) {
+    return arguments.size() > 1 && arguments.get(1).text().matches("\\d{2,5}")
         ? Stream.of(
             new StringValue(
-                "tcp://" + given.get(0).text() + ":" + given.get(1).text(), given.get(0).at()))
+                "tcp://" + arguments.get(0).text() + ":" + arguments.get(1).text(),
+                arguments.get(0).at()))
         : Stream.empty();
   }
 
-  private static CodeFlowMatch flow(JavaType type, Map<String, SourceLocation> found) {
+  private static CodeFlowMatch flow(JavaType type, Map<String, SourceLocation> locationsByAddress) {
     CodeFlowMatch flow = new CodeFlowMatch(type, type.name(), CodeFlowKind.WRITTEN_ADDRESS);
-    found.forEach(
+    locationsByAddress.forEach(
         (address, at) -> flow.step(new CodeFlowStep(type.name() + " calls " + address, at)));
-    String shown = found.keySet().stream().limit(SHOWN_MAX).collect(Collectors.joining(", "));
-    String more = found.size() > SHOWN_MAX ? " and " + (found.size() - SHOWN_MAX) + " more" : "";
-    return flow.fact(Attributes.ADDRESS, shown + more, found.values().iterator().next());
+    String shown =
+        locationsByAddress.keySet().stream()
+            .limit(MAX_SHOWN_ADDRESSES)
+            .collect(Collectors.joining(", "));
+    String more =
+        locationsByAddress.size() > MAX_SHOWN_ADDRESSES
+            ? " and " + (locationsByAddress.size() - MAX_SHOWN_ADDRESSES) + " more"
+            : "";
+    return flow.fact(
+        Attributes.ADDRESS, shown + more, locationsByAddress.values().iterator().next());
   }
 }

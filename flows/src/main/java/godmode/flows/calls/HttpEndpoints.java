@@ -29,7 +29,7 @@ final class HttpEndpoints {
   private final ParsedRepository repository;
   private final Program program;
   private final ModuleAndServiceNames names;
-  private final Map<String, List<Endpoint>> byFolder = new LinkedHashMap<>();
+  private final Map<String, List<Endpoint>> endpointsByFolder = new LinkedHashMap<>();
   private final Map<Method, RequestPattern> routes = new HashMap<>();
 
   private record Endpoint(RequestPattern request, Declared<Method> method) {}
@@ -39,16 +39,17 @@ final class HttpEndpoints {
     this.program = Program.of(repository);
     this.names = ModuleAndServiceNames.of(repository, Modules.of(repository));
     for (Declared<Method> method : program.methods()) {
-      List<Endpoint> offered =
-          byFolder.computeIfAbsent(method.type().folder(), unused -> new ArrayList<>());
-      mapped(method.type(), method.member())
-          .ifPresent(request -> add(new Endpoint(request, method), offered));
+      List<Endpoint> moduleEndpoints =
+          endpointsByFolder.computeIfAbsent(method.type().folder(), unused -> new ArrayList<>());
+      mappedRequest(method.type(), method.member())
+          .ifPresent(request -> add(new Endpoint(request, method), moduleEndpoints));
     }
   }
 
-  private void add(Endpoint endpoint, List<Endpoint> offered) {
-    offered.add(endpoint);
+  private void add(Endpoint endpoint, List<Endpoint> moduleEndpoints) {
+    moduleEndpoints.add(endpoint);
     Declared<Method> method = endpoint.method();
+    // A Feign interface has the same annotations, but calls the route instead of serving it.
     if (program.withSupertypes(method.type()).stream()
         .anyMatch(type -> isServing(type) && !CallSiteCollector.isClient(type))) {
       String verb =
@@ -67,13 +68,15 @@ final class HttpEndpoints {
 
   /** The step at which a synchronous request starts a method; empty if none does. */
   static Optional<CodeFlowStep> start(TracedMethod method) {
-    Method own = method.method();
-    boolean offered = !own.isPrivate() && !own.isStatic() && !own.name().equals("new");
-    return method.program().declarations(method.type(), own).stream()
+    Method declaration = method.method();
+    // Dubbo exports every method of a service except private and static ones, and constructors.
+    boolean isExported =
+        !declaration.isPrivate() && !declaration.isStatic() && !declaration.name().equals("new");
+    return method.program().declarations(method.type(), declaration).stream()
         .flatMap(declared -> declared.member().annotations().stream())
         .filter(HttpMappings::isAwaited)
         .findFirst()
-        .or(() -> RpcServers.dubbo(method.type()).filter(unused -> offered))
+        .or(() -> RpcServers.dubbo(method.type()).filter(unused -> isExported))
         .map(use -> new CodeFlowStep("a request starts " + method.name(), use.at()));
   }
 
@@ -95,31 +98,35 @@ final class HttpEndpoints {
             });
   }
 
-  /** The same, without the prefix of the server. */
+  /** The request that a method serves, without the prefix of the server. */
   Optional<RequestPattern> pattern(TracedMethod method) {
     return Optional.ofNullable(routes.get(method.method()));
   }
 
   /** The method that handles a call; empty if it is unknown or ambiguous. */
   Optional<TracedMethod> answering(RemoteCall call) {
-    List<TracedMethod> found =
+    List<TracedMethod> handlers =
         call.implementations()
             .filter(method -> !method.type().folder().equals(call.in().type().folder()))
             .filter(method -> isServing(method.type()))
             .toList();
-    if (found.isEmpty()) {
-      found = asked(call).stream().flatMap(request -> reached(call, request)).toList();
+    if (handlers.isEmpty()) {
+      handlers =
+          requestOf(call).stream().flatMap(request -> reachedHandlers(call, request)).toList();
     }
-    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    return handlers.size() == 1 ? Optional.of(handlers.get(0)) : Optional.empty();
   }
 
-  /** A fallback implements a client, too. */
+  /**
+   * Whether a type serves requests. Implementing a client is not enough, because a fallback does
+   * that too.
+   */
   static boolean isServing(JavaType type) {
     return type.has(Set.of("RestController", "Controller", "Path"))
         || RpcServers.dubbo(type).isPresent();
   }
 
-  private Optional<RequestPattern> asked(RemoteCall call) {
+  private Optional<RequestPattern> requestOf(RemoteCall call) {
     AstNode code = call.site().call();
     Optional<JavaType> client = call.declared();
     return client.isEmpty()
@@ -127,33 +134,36 @@ final class HttpEndpoints {
             .address(call.site())
             .map(url -> RequestPattern.of(code.text(), url))
         : client.get().methods(code.text(), code.arguments().size()).stream()
-            .flatMap(method -> mapped(client.get(), method).stream())
+            .flatMap(method -> mappedRequest(client.get(), method).stream())
             .findFirst();
   }
 
   /** The endpoints with the longest matching path, in the module that the host names. */
-  private Stream<TracedMethod> reached(RemoteCall call, RequestPattern asked) {
+  private Stream<TracedMethod> reachedHandlers(RemoteCall call, RequestPattern request) {
     Optional<String> folder =
         call.host()
+            // The id of a module is a prefix, a colon and its folder.
             .map(host -> names.owner(host).map(id -> id.replaceFirst(".*?:", "")).orElse(host));
     // A library's client gets its target from its users, so any module with exactly that path
     // matches.
-    Stream<Endpoint> offered =
+    Stream<Endpoint> candidates =
         folder.isPresent()
-            ? byFolder.getOrDefault(folder.get(), List.of()).stream()
-            : byFolder.values().stream()
-                .filter(all -> call.declared().isPresent() && asked.path().size() > 1)
+            ? endpointsByFolder.getOrDefault(folder.get(), List.of()).stream()
+            : endpointsByFolder.values().stream()
+                .filter(moduleEndpoints -> call.declared().isPresent() && request.path().size() > 1)
                 .flatMap(List::stream)
-                .filter(one -> one.request().path().size() == asked.path().size());
-    List<Endpoint> reached = offered.filter(one -> asked.reaches(one.request())).toList();
-    int longest = reached.stream().mapToInt(one -> one.request().path().size()).max().orElse(0);
+                .filter(endpoint -> endpoint.request().path().size() == request.path().size());
+    List<Endpoint> reached =
+        candidates.filter(endpoint -> request.reaches(endpoint.request())).toList();
+    int longest =
+        reached.stream().mapToInt(endpoint -> endpoint.request().path().size()).max().orElse(0);
     return reached.stream()
-        .filter(one -> one.request().path().size() == longest)
-        .map(one -> call.in().other(one.method()));
+        .filter(endpoint -> endpoint.request().path().size() == longest)
+        .map(endpoint -> call.in().other(endpoint.method()));
   }
 
   /** The request that annotations map to a method, including the prefix of its type. */
-  private Optional<RequestPattern> mapped(JavaType type, Method method) {
+  private Optional<RequestPattern> mappedRequest(JavaType type, Method method) {
     for (Declared<Method> declared : program.declarations(type, method)) {
       for (AnnotationUse use : declared.member().annotations()) {
         if (HttpMappings.isMapping(use)) {

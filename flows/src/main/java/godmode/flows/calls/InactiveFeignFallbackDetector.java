@@ -24,11 +24,11 @@ import java.util.stream.Stream;
 /** Finds fallbacks of Feign clients that the calling modules never run. */
 @AutoService(Detector.class)
 public final class InactiveFeignFallbackDetector extends JavaCodeDetector {
-  private static final String SENTINEL = "feign.sentinel.enabled";
-  private static final Pattern BY_SENTINEL = Pattern.compile(".*starter-(alibaba-)?sentinel");
+  private static final String SENTINEL_SWITCH = "feign.sentinel.enabled";
+  private static final Pattern SENTINEL_LIBRARY = Pattern.compile(".*starter-(alibaba-)?sentinel");
 
   /** Matches settings passed through a container or a command line. */
-  private static final Pattern OUTSIDE =
+  private static final Pattern EXTERNAL_SETTING =
       Pattern.compile("FEIGN_\\w*ENABLED|-D(feign|spring\\.cloud\\.openfeign)\\.");
 
   public InactiveFeignFallbackDetector() {
@@ -39,29 +39,31 @@ public final class InactiveFeignFallbackDetector extends JavaCodeDetector {
   protected Stream<CodeFlowMatch> find(ParsedRepository repository) {
     return FeignClients.of(repository).used().stream()
         .filter(InactiveFeignFallbackDetector::hasFallback)
-        .flatMap(client -> inert(repository, client));
+        .flatMap(client -> inactiveFallback(repository, client));
   }
 
   static boolean hasFallback(JavaType client) {
     return client.annotation("FeignClient").stream()
         .flatMap(use -> use.first("fallback", "fallbackFactory").stream())
-        .anyMatch(named -> !named.text().startsWith("void"));
+        // void.class is the annotation's default, and means that there is none.
+        .anyMatch(fallbackType -> !fallbackType.text().startsWith("void"));
   }
 
-  private static Stream<CodeFlowMatch> inert(ParsedRepository repository, JavaType client) {
+  private static Stream<CodeFlowMatch> inactiveFallback(
+      ParsedRepository repository, JavaType client) {
 
-    Set<String> folders = new HashSet<>();
-    List<RemoteCall> open =
+    Set<String> visitedFolders = new HashSet<>();
+    List<RemoteCall> unprotectedCalls =
         FeignClients.of(repository)
             .direct(client)
             .filter(
                 call ->
                     !UncalledMethods.of(repository)
                         .isUncalled(call.in().type(), call.in().method()))
-            .filter(call -> folders.add(FeignClients.folder(call)))
-            .filter(call -> missing(repository, FeignClients.folder(call)).isPresent())
+            .filter(call -> visitedFolders.add(FeignClients.folder(call)))
+            .filter(call -> missingSwitch(repository, FeignClients.folder(call)).isPresent())
             .toList();
-    if (open.isEmpty()) {
+    if (unprotectedCalls.isEmpty()) {
       return Stream.empty();
     }
     CodeFlowMatch flow = new CodeFlowMatch(client, client.name(), CodeFlowKind.FALLBACK);
@@ -69,32 +71,34 @@ public final class InactiveFeignFallbackDetector extends JavaCodeDetector {
         .fact(Attributes.FALLBACK_RUN_BY, "nothing")
         .fact(
             Attributes.ENABLED_BY,
-            missing(repository, FeignClients.folder(open.get(0))).orElseThrow());
-    open.forEach(call -> flow.step(call.step("calls it without a circuit breaker")));
+            missingSwitch(repository, FeignClients.folder(unprotectedCalls.get(0))).orElseThrow());
+    unprotectedCalls.forEach(call -> flow.step(call.step("calls it without a circuit breaker")));
     return Stream.of(flow);
   }
 
   /** The setting that the module of a folder lacks; empty if it has it, or may have. */
-  private static Optional<String> missing(ParsedRepository repository, String folder) {
+  private static Optional<String> missingSwitch(ParsedRepository repository, String folder) {
     ModuleSettings settings = ModuleSettings.of(repository);
     Optional<Module> module = Modules.of(repository).in(folder);
     String key =
         module.flatMap(SpringCloudRelease::of).map(SpringCloudRelease::breakers).orElse("");
-    boolean mayHave =
+    boolean mayBeSwitchedOn =
         key.isEmpty()
             || !settings.knows(folder)
             || settings.isRemote(folder)
-            || Stream.of(key, SENTINEL)
-                .flatMap(one -> settings.values(folder, one).stream())
+            || Stream.of(key, SENTINEL_SWITCH)
+                .flatMap(switchKey -> settings.values(folder, switchKey).stream())
                 .anyMatch(value -> !value.equals("false"))
             || ModuleTypes.of(repository).seenBy(folder).stream()
-                .anyMatch(InactiveFeignFallbackDetector::decides)
-            || settings.isWritten(OUTSIDE);
-    return module.filter(one -> !mayHave).map(one -> one.dependsOn(BY_SENTINEL) ? SENTINEL : key);
+                .anyMatch(InactiveFeignFallbackDetector::mayConfigureFeign)
+            || settings.isWritten(EXTERNAL_SETTING);
+    return module
+        .filter(owner -> !mayBeSwitchedOn)
+        .map(owner -> owner.dependsOn(SENTINEL_LIBRARY) ? SENTINEL_SWITCH : key);
   }
 
   /** Whether a class supplies its own settings, or creates the clients' factory. */
-  private static boolean decides(JavaType type) {
+  private static boolean mayConfigureFeign(JavaType type) {
     return type.has("PropertySource")
         || type.supertypes().contains("EnvironmentPostProcessor")
         || type.any(code -> code.is(Kind.TEXT) && code.text().contains("feign."))

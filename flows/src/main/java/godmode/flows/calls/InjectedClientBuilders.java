@@ -19,7 +19,7 @@ final class InjectedClientBuilders {
           "(Rest(Template|Client)|WebClient|ClientHttp\\w+)Customizer.*|HttpClientSettings"
               + "|ClientHttp(RequestFactory|Connector).*");
 
-  private static final Set<String> INJECTING = Set.of("Bean", "Autowired", "Inject");
+  private static final Set<String> INJECTING_ANNOTATIONS = Set.of("Bean", "Autowired", "Inject");
 
   private InjectedClientBuilders() {}
 
@@ -27,24 +27,27 @@ final class InjectedClientBuilders {
   static boolean mayHaveLimit(ConstructedClient client) {
     TracedMethod method = client.in();
     AstNode builder = ConstructedClient.builder(method, client.code());
-    boolean byCaller =
+    boolean isMethodParameter =
         method.parameter(builder.name()) >= 0 && !method.method().name().equals("new");
-    boolean injected =
-        byCaller
-            ? method.method().has(INJECTING)
+    // A builder that is created here, or injected by the framework, has passed through no unknown
+    // caller.
+    boolean isOriginKnown =
+        isMethodParameter
+            ? method.method().has(INJECTING_ANNOTATIONS)
             : builder.is(Kind.NEW) || FrameworkAnnotations.isBean(method.program(), method.type());
-    String own = client.library().name() + "\\.?Builder";
+    String builderTypePattern = client.library().name() + "\\.?Builder";
     String folder = method.type().folder();
-    return !injected
+    return !isOriginKnown
         || ModuleSettings.of(method.repository())
             .has(folder, key -> key.startsWith("spring.http") && key.endsWith("readtimeout"))
         || method.program().inModule(folder).stream()
-            .flatMap(InjectedClientBuilders::beans)
-            .anyMatch(bean -> CUSTOMIZER.matcher(bean).matches() || bean.matches(own));
+            .flatMap(InjectedClientBuilders::providedTypes)
+            .anyMatch(
+                bean -> CUSTOMIZER.matcher(bean).matches() || bean.matches(builderTypePattern));
   }
 
-  private static Stream<String> beans(JavaType type) {
-    Stream<Method> makers = type.methods().stream().filter(method -> method.has("Bean"));
-    return Stream.concat(makers.map(Method::result), type.supertypes().stream());
+  private static Stream<String> providedTypes(JavaType type) {
+    Stream<Method> beanMethods = type.methods().stream().filter(method -> method.has("Bean"));
+    return Stream.concat(beanMethods.map(Method::result), type.supertypes().stream());
   }
 }
