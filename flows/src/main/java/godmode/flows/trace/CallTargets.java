@@ -15,12 +15,15 @@ import java.util.stream.IntStream;
 
 /** Finds the methods of the repository that the calls in a body run. */
 record CallTargets(ExpressionTypes types, AstNode body) {
-  private static final int TARGETS_MAX = 4;
+
+  /** With more possible targets, it is too uncertain which one runs. */
+  private static final int MAX_TARGETS = 4;
 
   /** The maximum number of targets that are all called in sequence. */
-  private static final int EACH_MAX = 20;
+  private static final int MAX_TARGETS_IN_LOOP = 20;
 
-  private static final Pattern LIST = Pattern.compile("(List|Set|Collection|Iterable|Instance)<.*");
+  private static final Pattern COLLECTION_TYPE =
+      Pattern.compile("(List|Set|Collection|Iterable|Instance)<.*");
 
   private Program program() {
     return types.program();
@@ -28,52 +31,61 @@ record CallTargets(ExpressionTypes types, AstNode body) {
 
   /** All that a call on a type can run. */
   List<Declared<JavaType.Method>> of(AstNode call, TypeReference receiverType) {
-    int count = call.arguments().size();
+    int argumentCount = call.arguments().size();
     if (call.calls("publishEvent", 1)
         && receiverType.simple().matches("Application(EventPublisher|Context)")) {
       return types.typeOf(call.last()).map(this::listeners).orElse(List.of());
     }
-    Optional<JavaType> own = program().resolve(receiverType);
-    if (own.isPresent()) {
+    Optional<JavaType> repositoryType = program().resolve(receiverType);
+    if (repositoryType.isPresent()) {
       return new OverloadResolver(types)
-          .meant(call, fitting(program().methods(own.get(), call.text(), count), receiverType));
+          .meant(
+              call,
+              fitting(
+                  program().methods(repositoryType.get(), call.text(), argumentCount),
+                  receiverType));
     }
-    List<Declared<JavaType.Method>> all =
-        program().implementations(receiverType, call.text(), count);
-    if (all.isEmpty() || isChosen(all, receiverType)) {
+    List<Declared<JavaType.Method>> implementations =
+        program().implementations(receiverType, call.text(), argumentCount);
+    if (implementations.isEmpty() || isChosenByRegistry(implementations, receiverType)) {
       return List.of();
     }
     // Two modules may each implement an interface of the same name; prefer the caller's own.
-    return best(
-        fitting(all, receiverType), type -> type.folder().equals(types.type().folder()) ? 1 : 0);
+    return withHighestScore(
+        fitting(implementations, receiverType),
+        type -> type.folder().equals(types.type().folder()) ? 1 : 0);
   }
 
   /** Spring runs the listeners of an event before {@code publishEvent} returns. */
   private List<Declared<JavaType.Method>> listeners(TypeReference event) {
-    Set<String> names = new HashSet<>(Set.of(event.simple()));
+    Set<String> eventTypeNames = new HashSet<>(Set.of(event.simple()));
     program()
         .resolve(event)
-        .ifPresent(own -> program().supertypeRefs(own).forEach(above -> names.add(above.simple())));
+        .ifPresent(
+            eventType ->
+                program()
+                    .supertypeRefs(eventType)
+                    .forEach(supertype -> eventTypeNames.add(supertype.simple())));
     return program().listening(types.type().folder()).stream()
-        .filter(one -> one.member().parameters().size() == 1)
+        .filter(listener -> listener.member().parameters().size() == 1)
         .filter(
-            one ->
-                names.contains(
-                    new TypeReference(one.member().parameters().get(0).type(), one.type())
+            listener ->
+                eventTypeNames.contains(
+                    new TypeReference(listener.member().parameters().get(0).type(), listener.type())
                         .simple()))
-        .filter(one -> !program().disabledCode().runsAsync(one.type(), one.member()))
-        .filter(one -> !program().disabledCode().hasDisabledListeners(one.type()))
+        .filter(listener -> !program().disabledCode().runsAsync(listener.type(), listener.member()))
+        .filter(listener -> !program().disabledCode().hasDisabledListeners(listener.type()))
         .toList();
   }
 
   /** The task methods that an executor or thread runs on its arguments. */
   List<Declared<JavaType.Method>> tasks(AstNode call) {
     for (AstNode task : call.arguments()) {
-      Optional<JavaType> own = types.typeOf(task).flatMap(program()::resolve);
-      for (TypeReference above : own.map(program()::supertypeRefs).orElse(List.of())) {
-        String runs = WORDS.table("tasks").get(above.simple());
-        if (runs != null) {
-          return program().methods(own.get(), runs, 0);
+      Optional<JavaType> taskType = types.typeOf(task).flatMap(program()::resolve);
+      for (TypeReference supertype : taskType.map(program()::supertypeRefs).orElse(List.of())) {
+        String runMethodName = WORDS.table("tasks").get(supertype.simple());
+        if (runMethodName != null) {
+          return program().methods(taskType.get(), runMethodName, 0);
         }
       }
     }
@@ -84,14 +96,16 @@ record CallTargets(ExpressionTypes types, AstNode body) {
    * Whether the receiver's type argument is unspecified while each target handles a different type.
    * A registry has then selected one by name.
    */
-  private boolean isChosen(List<Declared<JavaType.Method>> targets, TypeReference receiverType) {
-    List<TypeReference> given =
+  private boolean isChosenByRegistry(
+      List<Declared<JavaType.Method>> targets, TypeReference receiverType) {
+    List<TypeReference> implementedVersions =
         targets.stream()
             .flatMap(target -> program().supertypeRefs(target.type()).stream())
-            .filter(above -> above.simple().equals(receiverType.simple()))
+            .filter(supertype -> supertype.simple().equals(receiverType.simple()))
             .toList();
     return receiverType.arguments().isEmpty()
-        && given.stream().anyMatch(one -> differ(given.get(0), one));
+        && implementedVersions.stream()
+            .anyMatch(version -> haveDifferentArguments(implementedVersions.get(0), version));
   }
 
   /**
@@ -106,7 +120,7 @@ record CallTargets(ExpressionTypes types, AstNode body) {
             .filter(
                 target ->
                     TypeReference.above(target.type())
-                        .noneMatch(above -> differ(above, receiverType)))
+                        .noneMatch(supertype -> haveDifferentArguments(supertype, receiverType)))
             .toList();
   }
 
@@ -114,14 +128,14 @@ record CallTargets(ExpressionTypes types, AstNode body) {
    * Whether two references to a type have different type arguments. Type parameters and wildcards
    * are ignored.
    */
-  private boolean differ(TypeReference one, TypeReference other) {
-    List<TypeReference> here = one.arguments();
-    List<TypeReference> there = other.arguments();
-    return one.simple().equals(other.simple())
-        && here.size() == there.size()
-        && IntStream.range(0, here.size())
-            .filter(i -> isKnown(here.get(i)) && isKnown(there.get(i)))
-            .anyMatch(i -> !here.get(i).simple().equals(there.get(i).simple()));
+  private boolean haveDifferentArguments(TypeReference first, TypeReference second) {
+    List<TypeReference> firstArguments = first.arguments();
+    List<TypeReference> secondArguments = second.arguments();
+    return first.simple().equals(second.simple())
+        && firstArguments.size() == secondArguments.size()
+        && IntStream.range(0, firstArguments.size())
+            .filter(i -> isKnown(firstArguments.get(i)) && isKnown(secondArguments.get(i)))
+            .anyMatch(i -> !firstArguments.get(i).simple().equals(secondArguments.get(i).simple()));
   }
 
   private boolean isKnown(TypeReference argument) {
@@ -136,26 +150,32 @@ record CallTargets(ExpressionTypes types, AstNode body) {
     if (targets.size() < 2) {
       return targets;
     }
-    List<Declared<JavaType.Method>> marked = best(targets, type -> type.has("Primary") ? 1 : 0);
-    if (marked.size() == 1
-        && field(call.receiver()).filter(held -> !held.has("Qualifier")).isPresent()) {
-      return marked;
+    List<Declared<JavaType.Method>> primaryBeans =
+        withHighestScore(targets, type -> type.has("Primary") ? 1 : 0);
+    // A qualifier on the field overrides the primary bean.
+    if (primaryBeans.size() == 1
+        && field(call.receiver())
+            .filter(receiverField -> !receiverField.has("Qualifier"))
+            .isPresent()) {
+      return primaryBeans;
     }
-    if (targets.size() <= TARGETS_MAX || (targets.size() <= EACH_MAX && isOnEach(call))) {
+    if (targets.size() <= MAX_TARGETS
+        || (targets.size() <= MAX_TARGETS_IN_LOOP && isCalledOnEachBean(call))) {
       return targets;
     }
-    List<Declared<JavaType.Method>> near = best(targets, this::commonFolders);
-    return near.size() > TARGETS_MAX ? List.of() : near;
+    List<Declared<JavaType.Method>> nearest = withHighestScore(targets, this::sharedFolderLength);
+    return nearest.size() > MAX_TARGETS ? List.of() : nearest;
   }
 
-  private static List<Declared<JavaType.Method>> best(
+  private static List<Declared<JavaType.Method>> withHighestScore(
       List<Declared<JavaType.Method>> targets, Function<JavaType, Integer> score) {
-    int most = targets.stream().mapToInt(one -> score.apply(one.type())).max().orElse(0);
-    return targets.stream().filter(one -> score.apply(one.type()) == most).toList();
+    int highestScore =
+        targets.stream().mapToInt(target -> score.apply(target.type())).max().orElse(0);
+    return targets.stream().filter(target -> score.apply(target.type()) == highestScore).toList();
   }
 
-  private int commonFolders(JavaType other) {
-    String path = other.at().file();
+  private int sharedFolderLength(JavaType targetType) {
+    String path = targetType.at().file();
     return path.lastIndexOf('/', TypeNameResolver.common(path, types.type().at().file()) - 1);
   }
 
@@ -163,8 +183,11 @@ record CallTargets(ExpressionTypes types, AstNode body) {
     return program().field(types.type(), variable.name()).map(Declared::member);
   }
 
-  /** {@code for (Listener one : listeners) one.on(order)}, where a container fills the list. */
-  private boolean isOnEach(AstNode call) {
+  /**
+   * Recognizes {@code for (Listener one : listeners) one.on(order)}, where the field has no
+   * initializer because a container fills it.
+   */
+  private boolean isCalledOnEachBean(AstNode call) {
     String element = call.receiver().name();
     return body.ancestors(call).stream()
         .filter(
@@ -178,6 +201,8 @@ record CallTargets(ExpressionTypes types, AstNode body) {
                 field(outer.part(0).root(AstNode.Kind.LOCAL, AstNode.Kind.UNARY, AstNode.Kind.CALL))
                     .stream())
         .anyMatch(
-            list -> LIST.matcher(list.type()).matches() && list.value().is(AstNode.Kind.NONE));
+            list ->
+                COLLECTION_TYPE.matcher(list.type()).matches()
+                    && list.value().is(AstNode.Kind.NONE));
   }
 }

@@ -18,23 +18,25 @@ public final class CallTracer {
   /** The maximum number of repository calls between a method and an effect. */
   static final int DEPTH_MAX = 4;
 
+  /** The same limit for {@link #distantEffects}. */
   private static final int DISTANT_MAX = DEPTH_MAX + 1;
 
-  private static final int EVENTS_MAX = 300;
+  /** The search for one method stops after this many effects. */
+  private static final int MAX_EFFECTS = 300;
 
   private final ParsedRepository repository;
   private final Program program;
-  private final Map<Method, ExpressionTypes> scopes = new ConcurrentHashMap<>();
-  private final Map<Method, List<CallSite>> sites = new ConcurrentHashMap<>();
-  private final Map<Method, List<TracedSideEffect>> events = new ConcurrentHashMap<>();
+  private final Map<Method, ExpressionTypes> typesByMethod = new ConcurrentHashMap<>();
+  private final Map<Method, List<CallSite>> callSitesByMethod = new ConcurrentHashMap<>();
+  private final Map<Method, List<TracedSideEffect>> effectsByMethod = new ConcurrentHashMap<>();
 
   /**
    * How many calls away from an effect a method is, private methods not counted; those too far away
    * are left out.
    */
-  private final Map<Method, Integer> distance = new HashMap<>();
+  private final Map<Method, Integer> distanceByMethod = new HashMap<>();
 
-  private final Map<Method, List<Declared<Method>>> callers = new HashMap<>();
+  private final Map<Method, List<Declared<Method>>> callersByMethod = new HashMap<>();
 
   private CallTracer(ParsedRepository repository) {
     this.repository = repository;
@@ -46,24 +48,24 @@ public final class CallTracer {
   private void measure() {
     List<Declared<Method>> methods = program.methods();
     ParallelExecutor.onAllCores().map(methods, this::callSites); // computed before they are needed
-    List<Method> open = new ArrayList<>();
+    List<Method> queue = new ArrayList<>();
     for (Declared<Method> method : methods) {
       for (CallSite site : callSites(method)) {
-        if (site.effect().isPresent() && distance.putIfAbsent(method.member(), 0) == null) {
-          open.add(method.member());
+        if (site.effect().isPresent() && distanceByMethod.putIfAbsent(method.member(), 0) == null) {
+          queue.add(method.member());
         }
         for (Declared<Method> target : site.targets()) {
-          callers.computeIfAbsent(target.member(), unused -> new ArrayList<>()).add(method);
+          callersByMethod.computeIfAbsent(target.member(), unused -> new ArrayList<>()).add(method);
         }
       }
     }
-    for (int i = 0; i < open.size(); i++) {
-      Method near = open.get(i);
-      int next = distanceOf(near) + (near.isPrivate() ? 0 : 1);
-      for (Declared<Method> caller : callers(near)) {
-        if (next <= DISTANT_MAX && next < distanceOf(caller.member())) {
-          distance.put(caller.member(), next);
-          open.add(caller.member());
+    for (int i = 0; i < queue.size(); i++) {
+      Method callee = queue.get(i);
+      int callerDistance = distanceOf(callee) + (callee.isPrivate() ? 0 : 1);
+      for (Declared<Method> caller : callers(callee)) {
+        if (callerDistance <= DISTANT_MAX && callerDistance < distanceOf(caller.member())) {
+          distanceByMethod.put(caller.member(), callerDistance);
+          queue.add(caller.member());
         }
       }
     }
@@ -71,11 +73,11 @@ public final class CallTracer {
 
   /** The methods that call a method. */
   public List<Declared<Method>> callers(Method method) {
-    return Collections.unmodifiableList(callers.getOrDefault(method, List.of()));
+    return Collections.unmodifiableList(callersByMethod.getOrDefault(method, List.of()));
   }
 
   private int distanceOf(Method method) {
-    return distance.getOrDefault(method, Integer.MAX_VALUE);
+    return distanceByMethod.getOrDefault(method, Integer.MAX_VALUE);
   }
 
   /** The instance that all detectors of a run share. */
@@ -93,18 +95,21 @@ public final class CallTracer {
 
   /** The types of the expressions in a method. */
   public ExpressionTypes scope(JavaType type, Method method) {
-    return scopes.computeIfAbsent(method, unused -> new ExpressionTypes(program, type, method));
+    return typesByMethod.computeIfAbsent(
+        method, unused -> new ExpressionTypes(program, type, method));
   }
 
   /** The calls of a method, in execution order. */
   public List<CallSite> callSites(Declared<Method> method) {
-    return sites.computeIfAbsent(
-        method.member(), own -> CallSiteCollector.of(scope(method.type(), own), own.body()));
+    return callSitesByMethod.computeIfAbsent(
+        method.member(),
+        member -> CallSiteCollector.of(scope(method.type(), member), member.body()));
   }
 
   /** The effects of a method, in execution order. */
   public List<TracedSideEffect> effects(Declared<Method> method) {
-    return events.computeIfAbsent(method.member(), unused -> new Trace(DEPTH_MAX, 1).from(method));
+    return effectsByMethod.computeIfAbsent(
+        method.member(), unused -> new Trace(DEPTH_MAX, 1).from(method));
   }
 
   /** The same, plus those one call further away. Calls within a class add no distance. */
@@ -114,49 +119,57 @@ public final class CallTracer {
 
   /** One search for the effects of a method, and how far it has come. */
   private final class Trace {
-    private final List<Declared<Method>> methods = new ArrayList<>();
-    private final List<CallSite> calls = new ArrayList<>();
-    private final List<TracedSideEffect> found = new ArrayList<>();
-    private final int depth;
+    private final List<Declared<Method>> methodStack = new ArrayList<>();
+    private final List<CallSite> callStack = new ArrayList<>();
+    private final List<TracedSideEffect> effects = new ArrayList<>();
+    private final int maxDepth;
 
     /** How much further away the effects of a private method are than those of its caller. */
-    private final int inside;
+    private final int privateCallCost;
 
-    Trace(int depth, int inside) {
-      this.depth = depth;
-      this.inside = inside;
+    Trace(int maxDepth, int privateCallCost) {
+      this.maxDepth = maxDepth;
+      this.privateCallCost = privateCallCost;
     }
 
     List<TracedSideEffect> from(Declared<Method> method) {
-      follow(method, InfeasibleBranches.NOTHING, depth, false);
-      return List.copyOf(found);
+      follow(method, InfeasibleBranches.NOTHING, maxDepth, false);
+      return List.copyOf(effects);
     }
 
-    private void follow(Declared<Method> at, InfeasibleBranches untaken, int left, boolean async) {
-      if (distanceOf(at.member()) > left || found.size() > EVENTS_MAX || methods.contains(at)) {
+    private void follow(
+        Declared<Method> method,
+        InfeasibleBranches infeasibleBranches,
+        int remainingDepth,
+        boolean async) {
+      // A method that is already on the stack is a recursive call.
+      if (distanceOf(method.member()) > remainingDepth
+          || effects.size() > MAX_EFFECTS
+          || methodStack.contains(method)) {
         return;
       }
-      methods.add(at);
-      for (CallSite site : callSites(at)) {
-        if (untaken.has(site.call())) {
+      methodStack.add(method);
+      for (CallSite site : callSites(method)) {
+        if (infeasibleBranches.has(site.call())) {
           continue;
         }
-        calls.add(site);
-        boolean aside = async || site.is(CallSite.Context.ASYNC);
+        callStack.add(site);
+        boolean isCallAsync = async || site.is(CallSite.Context.ASYNC);
         if (site.effect().isPresent()) {
-          found.add(new TracedSideEffect(List.copyOf(methods), List.copyOf(calls), aside));
+          effects.add(
+              new TracedSideEffect(List.copyOf(methodStack), List.copyOf(callStack), isCallAsync));
         }
         for (Declared<Method> target : site.targets()) {
           Method called = target.member();
           follow(
               target,
-              untaken.by(site.call(), called),
-              left - (called.isPrivate() ? inside : 1),
-              aside || program.disabledCode().runsAsync(target.type(), called));
+              infeasibleBranches.by(site.call(), called),
+              remainingDepth - (called.isPrivate() ? privateCallCost : 1),
+              isCallAsync || program.disabledCode().runsAsync(target.type(), called));
         }
-        calls.remove(calls.size() - 1);
+        callStack.remove(callStack.size() - 1);
       }
-      methods.remove(methods.size() - 1);
+      methodStack.remove(methodStack.size() - 1);
     }
   }
 }

@@ -26,7 +26,9 @@ public final class ExpressionTypes {
   ExpressionTypes(Program program, JavaType type, JavaType.Method method) {
     this.program = program;
     this.type = type;
-    method.parameters().forEach(given -> variables.put(given.name(), written(given.type())));
+    method
+        .parameters()
+        .forEach(parameter -> variables.put(parameter.name(), reference(parameter.type())));
     declareAll(method.body());
   }
 
@@ -38,37 +40,40 @@ public final class ExpressionTypes {
     return type;
   }
 
-  private TypeReference written(String name) {
+  private TypeReference reference(String name) {
     return new TypeReference(name, type);
   }
 
+  /** Whether a type is a container such as a list, an optional or a stream. */
   private static boolean isHolder(TypeReference type) {
     return WORDS.has("holders", type.simple());
   }
 
   /** Visits the receiver first, because its lambda produces the input of the next one. */
   private void declareAll(AstNode code) {
-    int first = code.is(AstNode.Kind.CALL, AstNode.Kind.LOCAL) && !code.parts().isEmpty() ? 1 : 0;
-    code.parts().subList(0, first).forEach(this::declareAll);
+    int leadingParts =
+        code.is(AstNode.Kind.CALL, AstNode.Kind.LOCAL) && !code.parts().isEmpty() ? 1 : 0;
+    code.parts().subList(0, leadingParts).forEach(this::declareAll);
     declare(code);
-    code.parts().subList(first, code.parts().size()).forEach(this::declareAll);
+    code.parts().subList(leadingParts, code.parts().size()).forEach(this::declareAll);
   }
 
   private void declare(AstNode code) {
     if (code.is(AstNode.Kind.LOCAL)) {
-      boolean inferred = code.type().equals("var") || code.type().equals("val");
-      Optional<TypeReference> found =
-          inferred ? code.argument(0).flatMap(this::typeOf) : Optional.of(written(code.type()));
-      found.ifPresent(ref -> variables.put(code.text(), ref));
+      boolean isInferred = code.type().equals("var") || code.type().equals("val");
+      Optional<TypeReference> declaredType =
+          isInferred ? code.argument(0).flatMap(this::typeOf) : Optional.of(reference(code.type()));
+      declaredType.ifPresent(ref -> variables.put(code.text(), ref));
     } else if (code.is(AstNode.Kind.CALL)) {
-      for (AstNode given : code.arguments()) {
-        if (given.is(AstNode.Kind.LAMBDA)
-            && !given.text().isEmpty()
-            && !given.text().contains(",")) {
+      for (AstNode argument : code.arguments()) {
+        // The text of a lambda is its parameters. A single one is an element of the receiver.
+        if (argument.is(AstNode.Kind.LAMBDA)
+            && !argument.text().isEmpty()
+            && !argument.text().contains(",")) {
           typeOf(code.receiver())
               .filter(ExpressionTypes::isHolder)
               .flatMap(TypeReference::element)
-              .ifPresent(element -> variables.putIfAbsent(given.text(), element));
+              .ifPresent(element -> variables.putIfAbsent(argument.text(), element));
         }
       }
     }
@@ -82,18 +87,18 @@ public final class ExpressionTypes {
       return typeOf(call.receiver());
     }
     Predicate<JavaType> declares =
-        one -> program.declares(one, call.text(), call.arguments().size());
-    for (JavaType around : program.withOuters(type)) {
-      if (declares.test(around)) {
-        return Optional.of(new TypeReference(around.name(), around));
+        candidate -> program.declares(candidate, call.text(), call.arguments().size());
+    for (JavaType enclosing : program.withOuters(type)) {
+      if (declares.test(enclosing)) {
+        return Optional.of(new TypeReference(enclosing.name(), enclosing));
       }
     }
     String imported = type.imports().getOrDefault(call.text(), "");
     return imported.contains(".")
-        ? Optional.of(written(imported.substring(0, imported.lastIndexOf('.'))))
+        ? Optional.of(reference(imported.substring(0, imported.lastIndexOf('.'))))
         : type.wildcards().stream()
-            .map(this::written)
-            .filter(one -> program.resolve(one).filter(declares).isPresent())
+            .map(this::reference)
+            .filter(wildcardType -> program.resolve(wildcardType).filter(declares).isPresent())
             .findFirst()
             .or(() -> named("this"));
   }
@@ -110,17 +115,19 @@ public final class ExpressionTypes {
   /** The type of an expression. */
   public Optional<TypeReference> typeOf(AstNode code) {
     if (!code.type().isEmpty() && !code.is(AstNode.Kind.LOCAL, AstNode.Kind.CLASS)) {
-      return Optional.of(written(code.type())); // an instantiation or a cast
+      return Optional.of(reference(code.type())); // an instantiation or a cast
     }
     return switch (code.kind()) {
       case NAME -> named(code.text());
       case FIELD -> field(code);
       case CALL -> result(code);
+      // Part 0 of a conditional is its condition.
       case CONDITIONAL -> typeOf(code.part(1)).or(() -> typeOf(code.part(2)));
       case ASSIGN -> typeOf(code.part(0));
       case UNARY ->
           typeOf(code.part(0))
-              .filter(all -> code.text().equals("each"))
+              // The operator "each" stands for the element of a for-each loop.
+              .filter(iterated -> code.text().equals("each"))
               .flatMap(TypeReference::element);
       default -> Optional.empty();
     };
@@ -128,39 +135,42 @@ public final class ExpressionTypes {
 
   private Optional<TypeReference> named(String name) {
     if (name.equals("this")) {
-      return Optional.of(written(type.name()));
+      return Optional.of(reference(type.name()));
     } else if (name.equals("super")) {
       return TypeReference.above(type).findFirst();
     }
     boolean isType = !name.isEmpty() && Character.isUpperCase(name.charAt(0));
     return Optional.ofNullable(variables.get(name))
         .or(() -> field(type, name))
-        .or(() -> isType ? Optional.of(written(name)) : Optional.empty());
+        .or(() -> isType ? Optional.of(reference(name)) : Optional.empty());
   }
 
-  private Optional<TypeReference> field(JavaType of, String name) {
+  private Optional<TypeReference> field(JavaType owner, String name) {
     return program
-        .field(of, name)
-        .map(found -> new TypeReference(found.member().type(), found.type()))
+        .field(owner, name)
+        .map(declaration -> new TypeReference(declaration.member().type(), declaration.type()))
         .or(
             () ->
-                name.equals(MAPPER) ? RepositoryInterfaces.mapper(program, of) : Optional.empty());
+                name.equals(MAPPER)
+                    ? RepositoryInterfaces.mapper(program, owner)
+                    : Optional.empty());
   }
 
   /** A field, a nested type, or a type with its package before it. */
   private Optional<TypeReference> field(AstNode code) {
     String name = code.text();
+    // A name in capitals only is a constant.
     boolean isType =
         Character.isUpperCase(name.charAt(0)) && !name.equals(name.toUpperCase(Locale.ROOT));
     return typeOf(code.part(0))
         .flatMap(program::resolve)
         .flatMap(owner -> field(owner, name))
-        .or(() -> isType ? Optional.of(written(name)) : Optional.empty());
+        .or(() -> isType ? Optional.of(reference(name)) : Optional.empty());
   }
 
   private Optional<TypeReference> result(AstNode call) {
     if (call.calls("getBean") && call.last().is(AstNode.Kind.CLASS)) {
-      return Optional.of(written(call.last().type()));
+      return Optional.of(reference(call.last().type()));
     }
     // A stub's return type is a generated message class.
     return receiver(call)
@@ -169,54 +179,56 @@ public final class ExpressionTypes {
   }
 
   private Optional<TypeReference> result(TypeReference receiverType, AstNode call) {
-    Optional<JavaType> own = program.resolve(receiverType);
-    if (own.isPresent()) {
-      return ownResult(receiverType, own.get(), call);
+    Optional<JavaType> repositoryType = program.resolve(receiverType);
+    if (repositoryType.isPresent()) {
+      return ownResult(receiverType, repositoryType.get(), call);
     } else if (!isHolder(receiverType)) {
       return Optional.of(LibrarySideEffects.result(receiverType, call.text()));
     }
     return call.calls(WORDS.all("taking"))
         ? receiverType.element()
-        : Optional.of(made(receiverType, call).orElse(receiverType));
+        // Most methods of a container, such as filter, return one with the same elements.
+        : Optional.of(transformedContainer(receiverType, call).orElse(receiverType));
   }
 
   /** {@code ids.flatMap(id -> orders.findById(id))} holds orders. */
-  private Optional<TypeReference> made(TypeReference receiverType, AstNode call) {
+  private Optional<TypeReference> transformedContainer(TypeReference receiverType, AstNode call) {
     if (call.arguments().size() != 1) {
       return Optional.empty();
     } else if (call.calls(WORDS.all("wrapping"))) {
       return typeOf(call.last())
-          .filter(held -> !held.isArray())
-          .map(held -> held.in(receiverType.simple()));
+          .filter(element -> !element.isArray())
+          .map(element -> element.in(receiverType.simple()));
     }
     return call.calls(WORDS.all("mapping"))
-        ? applied(call.last(), receiverType)
-            .map(made -> isHolder(made) ? made : made.in(receiverType.simple()))
+        ? resultOfFunction(call.last(), receiverType)
+            .map(mapped -> isHolder(mapped) ? mapped : mapped.in(receiverType.simple()))
         : Optional.empty();
   }
 
   /** The result type of a lambda that is applied to the elements of a container. */
-  private Optional<TypeReference> applied(AstNode function, TypeReference holder) {
+  private Optional<TypeReference> resultOfFunction(AstNode function, TypeReference holder) {
     if (function.is(AstNode.Kind.REFERENCE)) {
-      boolean getter =
+      // In Order::id the element is the receiver; in orders::find it is the argument.
+      boolean isCalledOnElement =
           typeOf(function.last())
               .map(TypeReference::simple)
               .equals(holder.element().map(TypeReference::simple));
-      return result(call(function, getter ? 0 : 1));
+      return result(call(function, isCalledOnElement ? 0 : 1));
     } else if (!function.is(AstNode.Kind.LAMBDA)) {
       return Optional.empty();
     }
-    AstNode end =
+    AstNode resultExpression =
         function.last().parts(AstNode.Kind.RETURN).stream()
-            .flatMap(one -> one.parts().stream())
+            .flatMap(returnStatement -> returnStatement.parts().stream())
             .findFirst()
             .orElse(function.last());
-    return typeOf(end);
+    return typeOf(resultExpression);
   }
 
   private Optional<TypeReference> ownResult(
-      TypeReference receiverType, JavaType own, AstNode call) {
-    for (JavaType owner : program.withSupertypes(own)) {
+      TypeReference receiverType, JavaType repositoryType, AstNode call) {
+    for (JavaType owner : program.withSupertypes(repositoryType)) {
       List<JavaType.Method> methods = Program.meant(owner, call.text(), call.arguments().size());
       if (!methods.isEmpty()) {
         return Optional.of(new TypeReference(methods.get(0).result(), owner));
@@ -224,18 +236,22 @@ public final class ExpressionTypes {
     }
     // A getter that Lombok or a record makes.
     Optional<TypeReference> property =
-        call.arguments().isEmpty() ? field(own, JavaNames.property(call.text())) : Optional.empty();
+        call.arguments().isEmpty()
+            ? field(repositoryType, JavaNames.property(call.text()))
+            : Optional.empty();
     if (property.isPresent()) {
       return property;
-    } else if (RepositoryInterfaces.isStore(program, own)
-        || RepositoryInterfaces.isService(program, own)) {
-      boolean all = call.text().matches("(findAll|selectList|list).*");
-      return RepositoryInterfaces.entity(program, own)
+    } else if (RepositoryInterfaces.isStore(program, repositoryType)
+        || RepositoryInterfaces.isService(program, repositoryType)) {
+      boolean returnsList = call.text().matches("(findAll|selectList|list).*");
+      return RepositoryInterfaces.entity(program, repositoryType)
           .map(
-              one ->
-                  all ? one.in("List") : call.text().startsWith("find") ? one.in("Optional") : one);
+              entity ->
+                  returnsList
+                      ? entity.in("List")
+                      : call.text().startsWith("find") ? entity.in("Optional") : entity);
     }
     // Inherited from a library: assume that the call chain keeps its root's type.
-    return own.supertypes().isEmpty() ? Optional.empty() : Optional.of(receiverType);
+    return repositoryType.supertypes().isEmpty() ? Optional.empty() : Optional.of(receiverType);
   }
 }

@@ -15,17 +15,17 @@ import java.util.Set;
  * them.
  */
 public final class InactiveAnnotations {
-  private static final String SPRINGS = "org.springframework.scheduling.annotation";
+  private static final String SPRING_SCHEDULING = "org.springframework.scheduling.annotation";
   private static final String ASYNC = "EnableAsync";
   private static final String SCHEDULING = "EnableScheduling";
   private static final String FEIGN = "Feign";
-  private static final String MANAGER = "TransactionManager";
+  private static final String TRANSACTION_MANAGER = "TransactionManager";
 
   private final ParsedRepository repository;
   private final Modules modules;
 
   /** The folders that contain each enabling annotation or other switch. */
-  private final Map<String, Set<String>> observed = new HashMap<>();
+  private final Map<String, Set<String>> foldersBySwitch = new HashMap<>();
 
   InactiveAnnotations(ParsedRepository repository, List<JavaType> types) {
     this.repository = repository;
@@ -35,11 +35,13 @@ public final class InactiveAnnotations {
     }
     for (JavaType type : types) {
       type.annotations().forEach(use -> add(use.name(), type.folder()));
-      if (type.methods().stream().anyMatch(made -> made.result().endsWith(MANAGER))) {
-        add(MANAGER, type.folder());
+      if (type.methods().stream()
+          .anyMatch(method -> method.result().endsWith(TRANSACTION_MANAGER))) {
+        add(TRANSACTION_MANAGER, type.folder());
       }
     }
-    if (types.stream().anyMatch(type -> type.imports(SPRINGS))) {
+    // The XML element task:annotation-driven enables both annotations.
+    if (types.stream().anyMatch(type -> type.imports(SPRING_SCHEDULING))) {
       repository.files().ending("xml").stream()
           .filter(file -> file.path().contains("src/main/"))
           .filter(file -> file.text().orElse("").contains("task:annotation-driven"))
@@ -49,15 +51,16 @@ public final class InactiveAnnotations {
   }
 
   private void add(String name, String folder) {
-    observed.computeIfAbsent(name, unused -> new HashSet<>()).add(folder);
+    foldersBySwitch.computeIfAbsent(name, unused -> new HashSet<>()).add(folder);
   }
 
   /** Whether another thread runs a method. The annotation of other frameworks works by itself. */
   public boolean runsAsync(JavaType type, JavaType.Method method) {
     return method.has("Async")
-        && (!(type.imports(SPRINGS + ".Async") || type.wildcards().contains(SPRINGS))
-            || isSaid(ASYNC, type)
-            || brings(type, "async"));
+        && (!(type.imports(SPRING_SCHEDULING + ".Async")
+                || type.wildcards().contains(SPRING_SCHEDULING))
+            || isEnabled(ASYNC, type)
+            || hasDependency(type, "async"));
   }
 
   /**
@@ -65,9 +68,9 @@ public final class InactiveAnnotations {
    * ShedLock; with other frameworks the library is enough.
    */
   public boolean locksSchedules(JavaType type) {
-    String lock = type.imports().getOrDefault("SchedulerLock", "");
-    return observed.containsKey("EnableSchedulerLock")
-        || !lock.matches("net\\.javacrumbs\\.shedlock\\.(spring|core)\\..*");
+    String annotationImport = type.imports().getOrDefault("SchedulerLock", "");
+    return foldersBySwitch.containsKey("EnableSchedulerLock")
+        || !annotationImport.matches("net\\.javacrumbs\\.shedlock\\.(spring|core)\\..*");
   }
 
   /** Whether no container instantiates a class, so that it never receives events. */
@@ -77,15 +80,15 @@ public final class InactiveAnnotations {
 
   /** Whether the scheduled methods of a type run. Only Spring's scheduler must be enabled. */
   public boolean schedules(JavaType type) {
-    return !type.imports().containsValue(SPRINGS + ".Scheduled")
-        || isSaid(SCHEDULING, type)
-        || brings(type, "clocks");
+    return !type.imports().containsValue(SPRING_SCHEDULING + ".Scheduled")
+        || isEnabled(SCHEDULING, type)
+        || hasDependency(type, "clocks");
   }
 
   /** Whether Feign makes clients of the interfaces of a module. */
   public boolean makesClients(JavaType type) {
     return !type.imports().getOrDefault("FeignClient", "").startsWith("org.springframework.cloud.")
-        || isSaid(FEIGN, type);
+        || isEnabled(FEIGN, type);
   }
 
   /**
@@ -93,32 +96,34 @@ public final class InactiveAnnotations {
    * transaction manager is defined.
    */
   public boolean opensTransactions(JavaType type) {
-    return !brings(type, "mongo") || brings(type, "transactional") || isSaid(MANAGER, type);
+    return !hasDependency(type, "mongo")
+        || hasDependency(type, "transactional")
+        || isEnabled(TRANSACTION_MANAGER, type);
   }
 
   /** Whether Spring retries methods that are annotated with {@code @Retryable}. */
   public boolean retries(JavaType type) {
-    return isSaid("EnableRetry", type) || isSaid("EnableResilientMethods", type);
+    return isEnabled("EnableRetry", type) || isEnabled("EnableResilientMethods", type);
   }
 
-  private boolean brings(JavaType type, String dependencies) {
+  private boolean hasDependency(JavaType type, String nameGroup) {
     return modules
         .in(type.folder())
-        .filter(module -> module.dependsOn(UnusedClasses.WORDS.pattern(dependencies)))
+        .filter(module -> module.dependsOn(UnusedClasses.WORDS.pattern(nameGroup)))
         .isPresent();
   }
 
   /** Whether the type's module, or one that runs with it, contains the switch. */
-  private boolean isSaid(String name, JavaType type) {
-    Set<String> folders = observed.getOrDefault(name, Set.of());
+  private boolean isEnabled(String name, JavaType type) {
+    Set<String> folders = foldersBySwitch.getOrDefault(name, Set.of());
     ModuleTypes types = ModuleTypes.of(repository);
     // It is unknown what runs together with a module that nothing starts.
     return !folders.isEmpty()
         && types.startedFrom(type.folder()).stream()
             .anyMatch(
-                one ->
-                    !modules.isStartable(one)
-                        || folders.contains(one)
-                        || types.libraries(one).anyMatch(folders::contains));
+                runningFolder ->
+                    !modules.isStartable(runningFolder)
+                        || folders.contains(runningFolder)
+                        || types.libraries(runningFolder).anyMatch(folders::contains));
   }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Decides in which thread a lambda or a method reference runs that is passed to a call. */
 record LambdaThreadResolver(ExpressionTypes types, AstNode body) {
   /** How many methods may pass a function on before one runs it. */
-  private static final int FORWARDS_MAX = 3;
+  private static final int MAX_FORWARDS = 3;
 
   /** Where a function runs. Of several uses, the one that comes first here counts. */
   enum ExecutionMode {
@@ -29,16 +29,18 @@ record LambdaThreadResolver(ExpressionTypes types, AstNode body) {
         && WORDS.matches("pools", receiver.map(TypeReference::simple).orElse(""))
         && receiver
             .flatMap(types.program()::resolve)
-            .filter(own -> types.program().declares(own, call.text(), call.arguments().size()))
+            .filter(
+                repositoryType ->
+                    types.program().declares(repositoryType, call.text(), call.arguments().size()))
             .isEmpty();
   }
 
   /** Where the function runs that is the argument at an index. */
   ExecutionMode of(AstNode call, int index) {
-    return of(call, index, FORWARDS_MAX);
+    return of(call, index, MAX_FORWARDS);
   }
 
-  private ExecutionMode of(AstNode call, int index, int forwards) {
+  private ExecutionMode of(AstNode call, int index, int remainingForwards) {
     if (call.is(Kind.NEW)) {
       return call.type().equals("Thread") ? ExecutionMode.IN_OTHER_THREAD : ExecutionMode.UNKNOWN;
     }
@@ -49,16 +51,17 @@ record LambdaThreadResolver(ExpressionTypes types, AstNode body) {
     List<Declared<JavaType.Method>> targets =
         receiver.map(type -> new CallTargets(types, body).of(call, type)).orElse(List.of());
     if (targets.isEmpty()) {
-      boolean inline =
+      boolean runsInline =
           WORDS.matches("inline", call.text()) && !WORDS.matches("deferred", call.text());
-      return inline ? ExecutionMode.IN_CALLER : ExecutionMode.UNKNOWN;
+      return runsInline ? ExecutionMode.IN_CALLER : ExecutionMode.UNKNOWN;
     }
-    return forwards == 0
+    return remainingForwards == 0
         ? ExecutionMode.UNKNOWN
-        : first(targets.stream().map(target -> inCallee(target, index, forwards - 1)));
+        : first(targets.stream().map(target -> inCallee(target, index, remainingForwards - 1)));
   }
 
-  private ExecutionMode inCallee(Declared<JavaType.Method> callee, int index, int forwards) {
+  private ExecutionMode inCallee(
+      Declared<JavaType.Method> callee, int index, int remainingForwards) {
     JavaType.Method method = callee.member();
     if (types.program().disabledCode().runsAsync(callee.type(), method)) {
       return ExecutionMode.IN_OTHER_THREAD;
@@ -66,32 +69,36 @@ record LambdaThreadResolver(ExpressionTypes types, AstNode body) {
     if (method.parameters().isEmpty()) {
       return ExecutionMode.UNKNOWN;
     }
-    String name = method.parameters().get(Math.min(index, method.parameters().size() - 1)).name();
-    LambdaThreadResolver inner =
+    // Arguments beyond the last parameter belong to its varargs.
+    String parameterName =
+        method.parameters().get(Math.min(index, method.parameters().size() - 1)).name();
+    LambdaThreadResolver calleeResolver =
         new LambdaThreadResolver(
             new ExpressionTypes(types.program(), callee.type(), method), method.body());
     return first(
-        method.body().all(node -> node.is(Kind.NAME, name)).stream()
-            .map(use -> inner.ofUse(use, forwards)));
+        method.body().all(node -> node.is(Kind.NAME, parameterName)).stream()
+            .map(use -> calleeResolver.ofUse(use, remainingForwards)));
   }
 
   /** A use calls the function or passes it on, perhaps inside another function. */
-  private ExecutionMode ofUse(AstNode use, int forwards) {
-    ExecutionMode runs = ExecutionMode.UNKNOWN;
+  private ExecutionMode ofUse(AstNode use, int remainingForwards) {
+    ExecutionMode mode = ExecutionMode.UNKNOWN;
     AstNode function = use;
     for (AstNode outer : body.ancestors(use)) {
-      boolean pending = function.equals(use) || isFunction(function);
-      if (pending && outer.is(Kind.CALL, Kind.NEW) && outer.arguments().contains(function)) {
-        runs = of(outer, outer.arguments().indexOf(function), forwards);
-        if (runs != ExecutionMode.IN_CALLER) {
-          return runs;
+      boolean isStillFunction = function.equals(use) || isFunction(function);
+      if (isStillFunction
+          && outer.is(Kind.CALL, Kind.NEW)
+          && outer.arguments().contains(function)) {
+        mode = of(outer, outer.arguments().indexOf(function), remainingForwards);
+        if (mode != ExecutionMode.IN_CALLER) {
+          return mode;
         }
       } else if (function.equals(use) && outer.is(Kind.CALL)) {
-        runs = ExecutionMode.IN_CALLER;
+        mode = ExecutionMode.IN_CALLER;
       }
       function = outer;
     }
-    return runs;
+    return mode;
   }
 
   static boolean isFunction(AstNode node) {

@@ -16,11 +16,13 @@ import java.util.Set;
 final class LibrarySideEffects {
   static final LibraryNames WORDS = LibraryNames.of("tracing.yaml");
 
-  private static final Map<String, List<Client>> CLIENTS = new HashMap<>();
-  private static final Map<String, Map<String, String>> RESULTS = new HashMap<>();
+  private static final Map<String, List<Client>> CLIENTS_BY_SIMPLE_NAME = new HashMap<>();
+
+  /** The return types, by the simple name of a type and then by method. */
+  private static final Map<String, Map<String, String>> RESULT_TYPES = new HashMap<>();
 
   /** The types that results have. They are not imported where they are used. */
-  private static final Set<String> RETURNED = new HashSet<>();
+  private static final Set<String> RETURNED_TYPES = new HashSet<>();
 
   /** A type by its full name, and what its methods do where {@code entry} lists them. */
   private record Client(String type, SideEffect.Kind kind, String technology, LibraryNames entry) {
@@ -31,22 +33,26 @@ final class LibrarySideEffects {
 
   static {
     LibraryNames.of("effects.yaml").groups().forEach(LibrarySideEffects::add);
-    LibraryNames written = LibraryNames.of("results.yaml");
-    for (String type : written.tables()) {
-      RESULTS.put(simple(type), written.table(type));
-      written.table(type).values().forEach(result -> RETURNED.add(result.replaceAll("\\..*", "")));
+    LibraryNames resultTables = LibraryNames.of("results.yaml");
+    for (String type : resultTables.tables()) {
+      RESULT_TYPES.put(simple(type), resultTables.table(type));
+      resultTables
+          .table(type)
+          .values()
+          .forEach(result -> RETURNED_TYPES.add(result.replaceAll("\\..*", "")));
     }
   }
 
   private LibrarySideEffects() {}
 
   private static void add(String group, List<LibraryNames> entries) {
+    // A group is named by its kind and its technology, such as "remote-call http".
     String[] words = group.split(" ", -1);
     SideEffect.Kind kind =
         SideEffect.Kind.valueOf(words[0].replace('-', '_').toUpperCase(Locale.ROOT));
     for (LibraryNames entry : entries) {
       for (String type : entry.all("types")) {
-        CLIENTS
+        CLIENTS_BY_SIMPLE_NAME
             .computeIfAbsent(simple(type), unused -> new ArrayList<>())
             .add(new Client(type, kind, words[1], entry));
       }
@@ -61,24 +67,26 @@ final class LibrarySideEffects {
    * The effect of a call on a library type.
    *
    * @param statement the enclosing statement
-   * @param used whether its result is used
+   * @param isResultUsed whether its result is used
    */
   static Optional<SideEffect> effect(
-      TypeReference receiverType, AstNode call, AstNode statement, boolean used) {
-    for (Client entry : CLIENTS.getOrDefault(receiverType.outer(), List.of())) {
-      boolean meant =
+      TypeReference receiverType, AstNode call, AstNode statement, boolean isResultUsed) {
+    for (Client entry : CLIENTS_BY_SIMPLE_NAME.getOrDefault(receiverType.outer(), List.of())) {
+      boolean isThisClient =
           receiverType.fullNames().contains(entry.type())
-              || (RETURNED.contains(receiverType.outer()) && !receiverType.isImported());
-      boolean either = entry.lists("either", call.text());
+              || (RETURNED_TYPES.contains(receiverType.outer()) && !receiverType.isImported());
+      boolean dependsOnArguments = entry.lists("either", call.text());
       boolean writes =
           entry.lists("writes", call.text())
-              || (either
+              || (dependsOnArguments
                   && call.arguments().stream()
-                      .anyMatch(given -> given.any(LibrarySideEffects::isChanging)));
-      if (meant
-          && (writes || either || entry.lists("reads", call.text()))
+                      .anyMatch(argument -> argument.any(LibrarySideEffects::isChanging)));
+      // With "if-blocking" the statement must wait for the result, and with "if-unheard" it must
+      // ignore it.
+      if (isThisClient
+          && (writes || dependsOnArguments || entry.lists("reads", call.text()))
           && (!entry.lists("if-blocking", "true") || statement.any(LibrarySideEffects::waits))
-          && !(entry.lists("if-unheard", "true") && used)) {
+          && !(entry.lists("if-unheard", "true") && isResultUsed)) {
         return Optional.of(
             new SideEffect(entry.kind(), entry.technology(), writes, receiverType.outer()));
       }
@@ -90,7 +98,7 @@ final class LibrarySideEffects {
     return code.calls(WORDS.all("waiting"));
   }
 
-  /** {@code HttpMethod.POST}. */
+  /** Whether a node names an HTTP method that changes state, such as {@code HttpMethod.POST}. */
   static boolean isChanging(AstNode code) {
     return code.is(AstNode.Kind.FIELD, AstNode.Kind.NAME)
         && HttpMappings.isUnsafeMethod(code.text());
@@ -98,7 +106,7 @@ final class LibrarySideEffects {
 
   /** The return type of a library method. Most return their receiver. */
   static TypeReference result(TypeReference receiverType, String method) {
-    String other = RESULTS.getOrDefault(receiverType.simple(), Map.of()).get(method);
-    return other == null ? receiverType : new TypeReference(other, receiverType.scope());
+    String resultType = RESULT_TYPES.getOrDefault(receiverType.simple(), Map.of()).get(method);
+    return resultType == null ? receiverType : new TypeReference(resultType, receiverType.scope());
   }
 }

@@ -9,18 +9,20 @@ import java.util.Set;
  * @param declares whether it is declared there
  */
 record MethodMentions(boolean calls, boolean declares) {
-  private static final Set<String> NO_TYPES =
+  private static final Set<String> KEYWORDS_BEFORE_CALL =
       Set.of("return", "else", "throw", "case", "yield", "new", "do", "assert", "in", "when");
 
   static MethodMentions of(String name, String text) {
     boolean declares = false;
 
-    for (int at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) {
-      int end = at + name.length();
-      if (isWord(text, at - 1) || isWord(text, end) || isComment(text, at)) {
+    for (int offset = text.indexOf(name); offset >= 0; offset = text.indexOf(name, offset + 1)) {
+      int end = offset + name.length();
+      if (isIdentifierChar(text, offset - 1)
+          || isIdentifierChar(text, end)
+          || isComment(text, offset)) {
         continue;
       }
-      if (text.startsWith("(", end) && isDeclared(text, at)) {
+      if (text.startsWith("(", end) && isDeclared(text, offset)) {
         declares = true;
       } else {
         return new MethodMentions(true, declares);
@@ -29,43 +31,50 @@ record MethodMentions(boolean calls, boolean declares) {
     return new MethodMentions(false, declares);
   }
 
-  private static boolean isWord(String text, int at) {
-    return at >= 0 && at < text.length() && Character.isJavaIdentifierPart(text.charAt(at));
+  private static boolean isIdentifierChar(String text, int offset) {
+    return offset >= 0
+        && offset < text.length()
+        && Character.isJavaIdentifierPart(text.charAt(offset));
   }
 
   /** Whether an offset is inside a comment. A URL or path pattern does not start one. */
-  private static boolean isComment(String text, int at) {
-    int line = text.lastIndexOf('\n', at - 1) + 1;
-    for (int i = text.indexOf("//", line); i >= 0 && i < at; i = text.indexOf("//", i + 1)) {
+  private static boolean isComment(String text, int offset) {
+    int lineStart = text.lastIndexOf('\n', offset - 1) + 1;
+    for (int i = text.indexOf("//", lineStart);
+        i >= 0 && i < offset;
+        i = text.indexOf("//", i + 1)) {
       if (i == 0 || text.charAt(i - 1) != ':') {
         return true;
       }
     }
-    int open = text.lastIndexOf("/*", at);
-    while (open > 0 && !isFree(text.charAt(open - 1))) {
-      open = text.lastIndexOf("/*", open - 1);
+    int commentStart = text.lastIndexOf("/*", offset);
+    while (commentStart > 0 && !canPrecedeComment(text.charAt(commentStart - 1))) {
+      commentStart = text.lastIndexOf("/*", commentStart - 1);
     }
-    return open >= 0 && text.lastIndexOf("*/", at) < open;
+    return commentStart >= 0 && text.lastIndexOf("*/", offset) < commentStart;
   }
 
-  private static boolean isFree(char before) {
+  private static boolean canPrecedeComment(char before) {
     return Character.isWhitespace(before) || ";{}(),".indexOf(before) >= 0;
   }
 
   /** Whether a name is preceded by a type, as opposed to a keyword that a call can follow. */
-  private static boolean isDeclared(String text, int at) {
-    int end = at;
-    while (end > 0 && Character.isWhitespace(text.charAt(end - 1))) {
-      end--;
+  private static boolean isDeclared(String text, int offset) {
+    int wordEnd = offset;
+    while (wordEnd > 0 && Character.isWhitespace(text.charAt(wordEnd - 1))) {
+      wordEnd--;
     }
-    if (end == at || end == 0) {
+    if (wordEnd == offset || wordEnd == 0) {
       return false;
     }
-    int from = end;
-    while (isWord(text, from - 1)) {
-      from--;
+    int wordStart = wordEnd;
+    while (isIdentifierChar(text, wordStart - 1)) {
+      wordStart--;
     }
-    char last = text.charAt(end - 1);
-    return from == end ? last == '>' || last == ']' : !NO_TYPES.contains(text.substring(from, end));
+    char last = text.charAt(wordEnd - 1);
+    // Without a word, the type ends with type arguments or brackets, as in List<A> or int[].
+    return wordStart == wordEnd
+        ? last == '>' || last == ']'
+        : !KEYWORDS_BEFORE_CALL.contains(text.substring(wordStart, wordEnd));
   }
 }

@@ -44,8 +44,8 @@ public final class ModuleTypes {
         .map(Module::folder);
   }
 
-  private List<JavaType> types(String first, Stream<String> others) {
-    return Stream.concat(Stream.of(first), others)
+  private List<JavaType> types(String firstFolder, Stream<String> otherFolders) {
+    return Stream.concat(Stream.of(firstFolder), otherFolders)
         .distinct()
         .flatMap(folder -> program.inModule(folder).stream())
         .toList();
@@ -55,8 +55,9 @@ public final class ModuleTypes {
    * The folders of the runnable modules that include a folder; the folder itself if there are none.
    */
   public List<String> startedFrom(String folder) {
-    List<String> found = modules.isStartable(folder) ? List.of() : startedWith(folder).toList();
-    return found.isEmpty() ? List.of(folder) : found;
+    List<String> applications =
+        modules.isStartable(folder) ? List.of() : startedWith(folder).toList();
+    return applications.isEmpty() ? List.of(folder) : applications;
   }
 
   /** The folder of the only service that runs a module; else that of the module itself. */

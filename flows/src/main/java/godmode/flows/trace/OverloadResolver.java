@@ -11,7 +11,8 @@ import java.util.Set;
 /** Resolves overloads with the same number of parameters by the call's arguments. */
 record OverloadResolver(ExpressionTypes scope) {
   /** Types that accept no substitute except the other type of their pair. */
-  private static final Set<String> PLAIN = Set.of("String", "UUID", "Long", "Integer", "Boolean");
+  private static final Set<String> FINAL_TYPES =
+      Set.of("String", "UUID", "Long", "Integer", "Boolean");
 
   private static final Map<String, String> BOXED =
       Map.of("long", "Long", "int", "Integer", "boolean", "Boolean");
@@ -19,23 +20,26 @@ record OverloadResolver(ExpressionTypes scope) {
   /** The candidates whose parameters accept the call's arguments; all of them if none does. */
   List<Declared<JavaType.Method>> meant(AstNode call, List<Declared<JavaType.Method>> targets) {
     List<JavaType> types = targets.stream().map(Declared::type).distinct().toList();
-    List<Declared<JavaType.Method>> all =
+    List<Declared<JavaType.Method>> overloads =
         types.stream()
             .flatMap(type -> Program.runnable(type, call.text(), call.arguments().size()))
             .toList();
-    if (all.size() <= types.size()) {
+    // No type has more than one overload, so there is nothing to resolve.
+    if (overloads.size() <= types.size()) {
       return targets;
     }
-    List<Declared<JavaType.Method>> fitting = all.stream().filter(one -> takes(one, call)).toList();
+    List<Declared<JavaType.Method>> fitting =
+        overloads.stream().filter(overload -> takes(overload, call)).toList();
     // Java's rules for several applicable overloads do not matter here, so take the first.
-    return fitting.isEmpty() || fitting.size() == all.size() ? targets : fitting;
+    return fitting.isEmpty() || fitting.size() == overloads.size() ? targets : fitting;
   }
 
-  private Optional<JavaType> own(TypeReference type) {
+  private Optional<JavaType> repositoryType(TypeReference type) {
     return scope.program().resolve(type);
   }
 
-  private static Optional<TypeReference> wanted(Declared<JavaType.Method> target, int index) {
+  private static Optional<TypeReference> parameterType(
+      Declared<JavaType.Method> target, int index) {
     return target.member().parameters().stream()
         .skip(index)
         .findFirst()
@@ -45,12 +49,14 @@ record OverloadResolver(ExpressionTypes scope) {
   private boolean takes(Declared<JavaType.Method> target, AstNode call) {
     for (int i = 0; i < call.arguments().size(); i++) {
       AstNode argument = call.arguments().get(i);
-      Optional<TypeReference> given =
+      Optional<TypeReference> argumentType =
           argument.is(AstNode.Kind.TEXT)
               ? Optional.of(new TypeReference("String", scope.type()))
               : scope.typeOf(argument);
-      if (given.isPresent()
-          && wanted(target, i).filter(one -> isOther(given.get(), one)).isPresent()) {
+      if (argumentType.isPresent()
+          && parameterType(target, i)
+              .filter(parameterType -> isIncompatible(argumentType.get(), parameterType))
+              .isPresent()) {
         return false;
       }
     }
@@ -58,17 +64,20 @@ record OverloadResolver(ExpressionTypes scope) {
   }
 
   /** Whether a value of one type can never be passed as the other. */
-  private boolean isOther(TypeReference given, TypeReference wanted) {
-    String one = BOXED.getOrDefault(given.simple(), given.simple());
-    String other = BOXED.getOrDefault(wanted.simple(), wanted.simple());
+  private boolean isIncompatible(TypeReference argumentType, TypeReference parameterType) {
+    String argumentName = BOXED.getOrDefault(argumentType.simple(), argumentType.simple());
+    String parameterName = BOXED.getOrDefault(parameterType.simple(), parameterType.simple());
     boolean isKnown =
-        (PLAIN.contains(one) || own(given).isPresent())
-            && (PLAIN.contains(other) || own(wanted).isPresent());
-    List<TypeReference> above = own(given).map(scope.program()::supertypeRefs).orElse(List.of());
+        (FINAL_TYPES.contains(argumentName) || repositoryType(argumentType).isPresent())
+            && (FINAL_TYPES.contains(parameterName) || repositoryType(parameterType).isPresent());
+    List<TypeReference> argumentSupertypes =
+        repositoryType(argumentType).map(scope.program()::supertypeRefs).orElse(List.of());
     return isKnown
-        && !wanted.isArray()
-        && (given.isArray()
-            || (!one.equals(other)
-                && above.stream().map(TypeReference::simple).noneMatch(other::equals)));
+        && !parameterType.isArray()
+        && (argumentType.isArray()
+            || (!argumentName.equals(parameterName)
+                && argumentSupertypes.stream()
+                    .map(TypeReference::simple)
+                    .noneMatch(parameterName::equals)));
   }
 }

@@ -22,19 +22,19 @@ import java.util.stream.Stream;
 
 /** The types of a repository, with name resolution. */
 public final class Program {
-  private static final int OUTERS_MAX = 5;
+  private static final int MAX_NESTING = 5;
 
   private final List<JavaType> types;
-  private final TypeNameResolver names;
-  private final Map<String, List<JavaType>> byFolder;
-  private final Map<String, List<JavaType>> byFile;
-  private final Map<String, List<JavaType>> implementing = new HashMap<>();
-  private final Map<JavaType, List<JavaType>> subtypes = new HashMap<>();
-  private final Map<String, Set<String>> made = new HashMap<>();
-  private final Map<String, List<Declared<JavaType.Method>>> listening = new HashMap<>();
+  private final TypeNameResolver nameResolver;
+  private final Map<String, List<JavaType>> typesByFolder;
+  private final Map<String, List<JavaType>> typesByFile;
+  private final Map<String, List<JavaType>> subtypesBySimpleName = new HashMap<>();
+  private final Map<JavaType, List<JavaType>> directSubtypes = new HashMap<>();
+  private final Map<String, Set<String>> beanTypesByFolder = new HashMap<>();
+  private final Map<String, List<Declared<JavaType.Method>>> listenersByFolder = new HashMap<>();
   private final Map<JavaType, List<TypeReference>> supertypeRefs = new ConcurrentHashMap<>();
   private final Map<JavaType, List<JavaType>> supertypes = new ConcurrentHashMap<>();
-  private final InactiveAnnotations off;
+  private final InactiveAnnotations inactiveAnnotations;
 
   /**
    * Which types are mappers of statements, as far as {@link RepositoryInterfaces} has found out.
@@ -46,12 +46,14 @@ public final class Program {
 
   private Program(ParsedRepository repository) {
     types =
-        repository.of(JavaSource.class).stream().flatMap(one -> one.declared().stream()).toList();
-    names = new TypeNameResolver(repository.files(), types);
-    byFolder = types.stream().collect(Collectors.groupingBy(JavaType::folder));
-    byFile = types.stream().collect(Collectors.groupingBy(type -> type.at().file()));
+        repository.of(JavaSource.class).stream()
+            .flatMap(source -> source.declared().stream())
+            .toList();
+    nameResolver = new TypeNameResolver(repository.files(), types);
+    typesByFolder = types.stream().collect(Collectors.groupingBy(JavaType::folder));
+    typesByFile = types.stream().collect(Collectors.groupingBy(type -> type.at().file()));
     types.forEach(this::index);
-    off = new InactiveAnnotations(repository, types);
+    inactiveAnnotations = new InactiveAnnotations(repository, types);
   }
 
   /** The types of all modules, read once. */
@@ -60,20 +62,21 @@ public final class Program {
   }
 
   private void index(JavaType type) {
-    for (TypeReference above : TypeReference.above(type).toList()) {
-      add(implementing, above.simple(), type);
-      resolve(above)
-          .filter(found -> !found.equals(type))
-          .ifPresent(found -> add(subtypes, found, type));
+    for (TypeReference supertype : TypeReference.above(type).toList()) {
+      add(subtypesBySimpleName, supertype.simple(), type);
+      resolve(supertype)
+          .filter(resolved -> !resolved.equals(type))
+          .ifPresent(resolved -> add(directSubtypes, resolved, type));
     }
     for (JavaType.Method method : type.methods()) {
       for (AstNode bean :
           method.has("Bean") ? method.body().all(AstNode.Kind.NEW) : List.<AstNode>of()) {
-        made.computeIfAbsent(type.folder(), unused -> new HashSet<>())
+        beanTypesByFolder
+            .computeIfAbsent(type.folder(), unused -> new HashSet<>())
             .add(new TypeReference(bean.type(), type).simple());
       }
       if (method.has("EventListener")) {
-        add(listening, type.folder(), new Declared<>(type, method));
+        add(listenersByFolder, type.folder(), new Declared<>(type, method));
       }
     }
   }
@@ -89,53 +92,55 @@ public final class Program {
 
   /** The types of the module in a folder. */
   public List<JavaType> inModule(String folder) {
-    return Collections.unmodifiableList(byFolder.getOrDefault(folder, List.of()));
+    return Collections.unmodifiableList(typesByFolder.getOrDefault(folder, List.of()));
   }
 
   /** The types of a file; none if it is not parsed. */
   List<JavaType> in(String file) {
-    return byFile.getOrDefault(file, List.of());
+    return typesByFile.getOrDefault(file, List.of());
   }
 
   /** Whether a method of the module annotated with {@code @Bean} makes such an object. */
   public boolean isCreatedByBeanMethod(JavaType type) {
-    return made.getOrDefault(type.folder(), Set.of()).contains(type.name());
+    return beanTypesByFolder.getOrDefault(type.folder(), Set.of()).contains(type.name());
   }
 
   /** The methods of a module that listen to events of the application itself. */
   List<Declared<JavaType.Method>> listening(String folder) {
-    return listening.getOrDefault(folder, List.of());
+    return listenersByFolder.getOrDefault(folder, List.of());
   }
 
   /** Where annotations have no effect. */
   public InactiveAnnotations disabledCode() {
-    return off;
+    return inactiveAnnotations;
   }
 
   /** Resolves a type reference to a type of the repository. */
   public Optional<JavaType> resolve(TypeReference ref) {
-    return names.resolve(ref);
+    return nameResolver.resolve(ref);
   }
 
   /** The types of the repository that extend or implement a type, directly or not. */
   public List<JavaType> subtypes(JavaType type) {
-    Set<JavaType> found = new LinkedHashSet<>();
-    List<JavaType> open = new ArrayList<>(List.of(type));
-    for (int i = 0; i < open.size(); i++) {
-      subtypes.getOrDefault(open.get(i), List.of()).stream().filter(found::add).forEach(open::add);
+    Set<JavaType> descendants = new LinkedHashSet<>();
+    List<JavaType> queue = new ArrayList<>(List.of(type));
+    for (int i = 0; i < queue.size(); i++) {
+      directSubtypes.getOrDefault(queue.get(i), List.of()).stream()
+          .filter(descendants::add)
+          .forEach(queue::add);
     }
-    return List.copyOf(found);
+    return List.copyOf(descendants);
   }
 
   /** The supertypes as they are written, of the type and of all above it in the repository. */
   public List<TypeReference> supertypeRefs(JavaType type) {
-    return supertypeRefs.computeIfAbsent(type, names::supertypeRefs);
+    return supertypeRefs.computeIfAbsent(type, nameResolver::supertypeRefs);
   }
 
   /** Whether a type or one of its supertypes has such a full name. */
   public boolean isA(JavaType type, Collection<String> fullNames) {
     return supertypeRefs(type).stream()
-        .anyMatch(above -> above.fullNames().stream().anyMatch(fullNames::contains));
+        .anyMatch(supertype -> supertype.fullNames().stream().anyMatch(fullNames::contains));
   }
 
   /** The type itself, then its supertypes in the repository. */
@@ -144,26 +149,30 @@ public final class Program {
   }
 
   private List<JavaType> findSupertypes(JavaType type) {
-    Stream<JavaType> above = supertypeRefs(type).stream().flatMap(ref -> resolve(ref).stream());
-    return Stream.concat(Stream.of(type), above).distinct().toList();
+    Stream<JavaType> resolvedSupertypes =
+        supertypeRefs(type).stream().flatMap(ref -> resolve(ref).stream());
+    return Stream.concat(Stream.of(type), resolvedSupertypes).distinct().toList();
   }
 
   /** A type, then its enclosing types. */
   List<JavaType> withOuters(JavaType type) {
-    List<JavaType> found = new ArrayList<>(List.of(type));
-    for (int i = 0; i < found.size() && i < OUTERS_MAX && !found.get(i).outer().isEmpty(); i++) {
-      resolve(new TypeReference(found.get(i).outer(), found.get(i))).ifPresent(found::add);
+    List<JavaType> enclosingTypes = new ArrayList<>(List.of(type));
+    for (int i = 0;
+        i < enclosingTypes.size() && i < MAX_NESTING && !enclosingTypes.get(i).outer().isEmpty();
+        i++) {
+      resolve(new TypeReference(enclosingTypes.get(i).outer(), enclosingTypes.get(i)))
+          .ifPresent(enclosingTypes::add);
     }
-    return found;
+    return enclosingTypes;
   }
 
   /** A field of a type, a supertype or an enclosing type, with its declaring type. */
   public Optional<Declared<JavaType.Variable>> field(JavaType type, String name) {
-    for (JavaType around : withOuters(type)) {
-      for (JavaType owner : withSupertypes(around)) {
-        Optional<JavaType.Variable> found = owner.field(name);
-        if (found.isPresent()) {
-          return Optional.of(new Declared<>(owner, found.get()));
+    for (JavaType enclosing : withOuters(type)) {
+      for (JavaType owner : withSupertypes(enclosing)) {
+        Optional<JavaType.Variable> field = owner.field(name);
+        if (field.isPresent()) {
+          return Optional.of(new Declared<>(owner, field.get()));
         }
       }
     }
@@ -175,22 +184,22 @@ public final class Program {
    * subtypes have or inherit where it has none with a body.
    */
   public List<Declared<JavaType.Method>> methods(JavaType type, String name, int arguments) {
-    List<Declared<JavaType.Method>> found = inherited(type, name, arguments);
-    List<JavaType> below = found.isEmpty() ? subtypes(type) : List.of();
-    if (below.isEmpty()) {
-      return found;
+    List<Declared<JavaType.Method>> targets = inherited(type, name, arguments);
+    List<JavaType> descendants = targets.isEmpty() ? subtypes(type) : List.of();
+    if (descendants.isEmpty()) {
+      return targets;
     }
-    found = below.stream().flatMap(sub -> runnable(sub, name, arguments)).toList();
-    if (found.isEmpty()) {
-      found =
-          below.stream()
+    targets = descendants.stream().flatMap(sub -> runnable(sub, name, arguments)).toList();
+    if (targets.isEmpty()) {
+      targets =
+          descendants.stream()
               .flatMap(sub -> inherited(sub, name, arguments).stream())
               .distinct()
               .toList();
       // Of several base classes it is not known which one is meant.
-      return found.size() == 1 ? found : List.of();
+      return targets.size() == 1 ? targets : List.of();
     }
-    return found;
+    return targets;
   }
 
   /** The method with a body that a type declares or inherits, or none. */
@@ -209,17 +218,18 @@ public final class Program {
    * The methods that a call can refer to: those with this many parameters, or else varargs methods.
    */
   static List<JavaType.Method> meant(JavaType type, String name, int arguments) {
-    List<JavaType.Method> found = type.methods(name, arguments);
-    for (JavaType.Method method : found.isEmpty() ? type.methods() : List.<JavaType.Method>of()) {
-      int last = method.parameters().size() - 1;
-      if (last >= 0
-          && arguments >= last
+    List<JavaType.Method> matches = type.methods(name, arguments);
+    for (JavaType.Method method : matches.isEmpty() ? type.methods() : List.<JavaType.Method>of()) {
+      int lastIndex = method.parameters().size() - 1;
+      // The parser gives a varargs parameter the type of an array.
+      if (lastIndex >= 0
+          && arguments >= lastIndex
           && method.name().equals(name)
-          && method.parameters().get(last).type().endsWith("[]")) {
-        found.add(method);
+          && method.parameters().get(lastIndex).type().endsWith("[]")) {
+        matches.add(method);
       }
     }
-    return found;
+    return matches;
   }
 
   /** Those of them with a body. */
@@ -241,19 +251,22 @@ public final class Program {
    */
   public List<Declared<JavaType.Method>> implementations(
       TypeReference type, String name, int arguments) {
-    List<JavaType> naming = naming(type);
-    return naming.size() == 1 && naming.get(0).methods(name, arguments).isEmpty()
-        ? inherited(naming.get(0), name, arguments)
-        : naming.stream().flatMap(one -> runnable(one, name, arguments)).toList();
+    List<JavaType> implementers = naming(type);
+    // The only implementing class may inherit the method from a base class.
+    return implementers.size() == 1 && implementers.get(0).methods(name, arguments).isEmpty()
+        ? inherited(implementers.get(0), name, arguments)
+        : implementers.stream()
+            .flatMap(implementer -> runnable(implementer, name, arguments))
+            .toList();
   }
 
   /** The types that implement such an interface. A JDK interface identifies no implementation. */
   public List<JavaType> naming(TypeReference type) {
-    return implementing.getOrDefault(type.simple(), List.of()).stream()
+    return subtypesBySimpleName.getOrDefault(type.simple(), List.of()).stream()
         .filter(
             candidate ->
                 TypeReference.above(candidate)
-                    .filter(above -> above.simple().equals(type.simple()))
+                    .filter(supertype -> supertype.simple().equals(type.simple()))
                     .flatMap(above -> above.fullNames().stream())
                     .anyMatch(full -> !full.startsWith("java.") && type.fullNames().contains(full)))
         .toList();
@@ -261,20 +274,20 @@ public final class Program {
 
   /** The declarations of a method above a type, with the type's own first. */
   public List<Declared<JavaType.Method>> declarations(JavaType type, JavaType.Method method) {
-    List<Declared<JavaType.Method>> found = new ArrayList<>();
+    List<Declared<JavaType.Method>> declarations = new ArrayList<>();
     for (JavaType owner : withSupertypes(type)) {
       owner
           .methods(method.name(), method.parameters().size())
-          .forEach(other -> found.add(new Declared<>(owner, other)));
+          .forEach(declaration -> declarations.add(new Declared<>(owner, declaration)));
     }
-    return found;
+    return declarations;
   }
 
   /** An annotation of a method, looked for where Spring looks: itself, and what it implements. */
   public Optional<AnnotationUse> annotation(JavaType type, JavaType.Method method, String name) {
     Stream<Annotated> methods = declarations(type, method).stream().map(Declared::member);
     return Stream.concat(methods, withSupertypes(type).stream())
-        .flatMap(one -> one.annotation(name).stream())
+        .flatMap(annotated -> annotated.annotation(name).stream())
         .findFirst();
   }
 

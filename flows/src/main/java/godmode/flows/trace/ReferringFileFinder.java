@@ -16,18 +16,23 @@ import java.util.stream.Stream;
  * too.
  */
 final class ReferringFileFinder {
-  private static final Pattern NAMING =
+
+  /**
+   * Matches the paths of files that can name a class: code, templates, configuration and scripts.
+   */
+  private static final Pattern REFERRING_FILE =
       Pattern.compile(
           ".*(\\.(java|kts?|groovy|gradle|scala|xml|x?html|jspx?|ftlh?|sql|ya?ml|properties"
               + "|factories|imports|sh|json)|/META-INF/services/[^/]+|Dockerfile)");
 
-  private static final List<String> BUILDS = List.of("pom.xml", "build.gradle", "build.gradle.kts");
+  private static final List<String> BUILD_FILES =
+      List.of("pom.xml", "build.gradle", "build.gradle.kts");
 
   private final ParsedRepository repository;
-  private final Map<String, Boolean> published = new ConcurrentHashMap<>();
+  private final Map<String, Boolean> isPublishedByFolder = new ConcurrentHashMap<>();
   private final Modules modules;
-  private final Map<String, List<SourceFile>> around = new ConcurrentHashMap<>();
-  private final Map<String, List<SourceFile>> below = new ConcurrentHashMap<>();
+  private final Map<String, List<SourceFile>> filesOfModuleAndUsers = new ConcurrentHashMap<>();
+  private final Map<String, List<SourceFile>> filesByFolder = new ConcurrentHashMap<>();
 
   private ReferringFileFinder(ParsedRepository repository) {
     this.repository = repository;
@@ -48,13 +53,13 @@ final class ReferringFileFinder {
 
   /** The files of a module and its dependents; all files if no build defines these. */
   List<SourceFile> around(String folder) {
-    return around.computeIfAbsent(
+    return filesOfModuleAndUsers.computeIfAbsent(
         folder,
         unused ->
             modules.in(folder).isEmpty()
                 ? below("")
                 : Stream.concat(Stream.of(folder), folders(modules.usersOf(folder)))
-                    .flatMap(one -> below(one).stream())
+                    .flatMap(moduleFolder -> below(moduleFolder).stream())
                     .distinct()
                     .toList());
   }
@@ -75,11 +80,11 @@ final class ReferringFileFinder {
   }
 
   private List<SourceFile> below(String folder) {
-    return below.computeIfAbsent(
+    return filesByFolder.computeIfAbsent(
         folder,
         unused ->
             repository.files().below(folder).stream()
-                .filter(file -> NAMING.matcher(file.path()).matches())
+                .filter(file -> REFERRING_FILE.matcher(file.path()).matches())
                 .toList());
   }
 
@@ -92,12 +97,12 @@ final class ReferringFileFinder {
 
   /** Whether the build of a module or of a parent publishes it. */
   boolean isPublished(String folder) {
-    return published.computeIfAbsent(folder, this::publishes)
+    return isPublishedByFolder.computeIfAbsent(folder, this::publishes)
         || (!folder.isEmpty() && isPublished(RepositoryPath.folder(folder)));
   }
 
   private boolean publishes(String folder) {
-    return BUILDS.stream()
+    return BUILD_FILES.stream()
         .flatMap(build -> repository.snapshot().file(RepositoryPath.join(folder, build)).stream())
         .anyMatch(
             build ->

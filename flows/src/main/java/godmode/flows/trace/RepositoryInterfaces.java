@@ -18,7 +18,8 @@ public final class RepositoryInterfaces {
   /** Whether a framework implements an interface with database statements. */
   public static boolean isStore(Program program, JavaType type) {
     return type.isInterface()
-        && (program.supertypeRefs(type).stream().anyMatch(above -> isOfLibrary(program, above))
+        && (program.supertypeRefs(type).stream()
+                .anyMatch(supertype -> isOfLibrary(program, supertype))
             || isMyBatis(program, type));
   }
 
@@ -34,35 +35,40 @@ public final class RepositoryInterfaces {
   }
 
   private static boolean isMyBatis(Program program, JavaType type) {
-    Boolean known = program.mappers.get(type);
-    if (known == null) {
-      known =
+    Boolean isMapper = program.mappers.get(type);
+    if (isMapper == null) {
+      // MapStruct has an annotation @Mapper, too.
+      isMapper =
           !type.imports("org.mapstruct.")
               && (type.has("Mapper")
                   || type.methods().stream().anyMatch(method -> method.has(STORES.all("changing")))
                   || (WORDS.matches("names", type.name())
-                      && (isBare(program, type) || isOverGeneric(program, type))));
-      program.mappers.put(type, known);
+                      && (isBare(program, type) || extendsGenericDao(program, type))));
+      program.mappers.put(type, isMapper);
     }
-    return known;
+    return isMapper;
   }
 
   /**
-   * An interface that nothing in the repository implements: one that annotated mappers extend, or
-   * one that writes and extends nothing but what mappers share.
+   * Whether an interface without method bodies looks like a mapper: either annotated mappers extend
+   * it, or nothing implements it, it has a writing method, and it extends only interfaces of the
+   * repository.
    */
   private static boolean isBare(Program program, JavaType type) {
-    List<JavaType> above = program.withSupertypes(type);
-    List<JavaType> below = program.subtypes(type);
-    if (above.stream().flatMap(one -> one.methods().stream()).anyMatch(JavaType.Method::hasBody)) {
+    List<JavaType> withSupertypes = program.withSupertypes(type);
+    List<JavaType> subtypes = program.subtypes(type);
+    if (withSupertypes.stream()
+        .flatMap(member -> member.methods().stream())
+        .anyMatch(JavaType.Method::hasBody)) {
       return false;
-    } else if (!below.isEmpty()) {
-      return below.stream().allMatch(JavaType::isInterface)
-          && below.stream().anyMatch(one -> one.has("Mapper"));
+    } else if (!subtypes.isEmpty()) {
+      return subtypes.stream().allMatch(JavaType::isInterface)
+          && subtypes.stream().anyMatch(subtype -> subtype.has("Mapper"));
     }
+    // If the sizes differ only by the type itself, all its supertypes are in the repository.
     return (type.supertypes().isEmpty()
             || (type.name().endsWith("Mapper")
-                && above.size() == program.supertypeRefs(type).size() + 1))
+                && withSupertypes.size() == program.supertypeRefs(type).size() + 1))
         && !type.has("FeignClient")
         && type.methods().stream().anyMatch(method -> WORDS.matches("writing", method.name()));
   }
@@ -70,22 +76,23 @@ public final class RepositoryInterfaces {
   /**
    * {@code OrderDao extends BaseDao<Order>}, where one class has the statements for every entity.
    */
-  private static boolean isOverGeneric(Program program, JavaType type) {
+  private static boolean extendsGenericDao(Program program, JavaType type) {
     return entity(program, type).isPresent()
         && program.withSupertypes(type).stream()
             .skip(1)
-            .flatMap(above -> program.subtypes(above).stream())
+            .flatMap(supertype -> program.subtypes(supertype).stream())
             .anyMatch(RepositoryInterfaces::hasStatements);
   }
 
   private static boolean hasStatements(JavaType type) {
     return type.fields().stream().anyMatch(field -> STORES.has("sessions", field.type()))
-        || type.supertypes().stream().anyMatch(above -> above.endsWith("DaoSupport"));
+        || type.supertypes().stream().anyMatch(supertype -> supertype.endsWith("DaoSupport"));
   }
 
   /** Whether a type inherits statements from a service class of a library. */
   static boolean isService(Program program, JavaType type) {
-    return program.supertypeRefs(type).stream().anyMatch(above -> isService(program, above));
+    return program.supertypeRefs(type).stream()
+        .anyMatch(supertype -> isService(program, supertype));
   }
 
   private static boolean isService(Program program, TypeReference type) {
@@ -97,7 +104,7 @@ public final class RepositoryInterfaces {
   /** The entity type of a store. */
   public static Optional<TypeReference> entity(Program program, JavaType type) {
     return program.supertypeRefs(type).stream()
-        .flatMap(above -> entity(program, above).stream())
+        .flatMap(supertype -> entity(program, supertype).stream())
         .findFirst();
   }
 
@@ -110,27 +117,27 @@ public final class RepositoryInterfaces {
   }
 
   private static boolean isStore(Program program, TypeReference type) {
-    return program.resolve(type).filter(own -> isStore(program, own)).isPresent();
+    return program.resolve(type).filter(resolved -> isStore(program, resolved)).isPresent();
   }
 
   /** The mapper that a service class of a library has: {@code baseMapper}. */
   static Optional<TypeReference> mapper(Program program, JavaType type) {
     return program.supertypeRefs(type).stream()
-        .flatMap(above -> above.arguments().stream())
-        .filter(one -> isStore(program, one) && isService(program, type))
+        .flatMap(supertype -> supertype.arguments().stream())
+        .filter(argument -> isStore(program, argument) && isService(program, type))
         .findFirst();
   }
 
   /** What a call does on a type that a library declares, or on one that inherits from it. */
   static Optional<SideEffect> effect(Program program, TypeReference receiverType, String method) {
-    boolean store =
+    boolean isDatabaseAccess =
         isService(program, receiverType)
             || (isOfLibrary(program, receiverType)
                 && !WORDS.matches("no-database", receiverType.text())
                 && !receiverType.arguments().isEmpty()
                 && receiverType.fullNames().stream()
                     .anyMatch(name -> WORDS.matches("packages", name)));
-    return store && !WORDS.matches("no-statement", method)
+    return isDatabaseAccess && !WORDS.matches("no-statement", method)
         ? Optional.of(
             effect(WORDS.matches("writing", method), entity(program, receiverType), "an entity"))
         : Optional.empty();
@@ -142,21 +149,28 @@ public final class RepositoryInterfaces {
     boolean isMapper =
         isMyBatis(program, type)
             || program.supertypeRefs(type).stream()
-                .anyMatch(above -> STORES.has("mappers", above.simple()));
-    boolean named =
+                .anyMatch(supertype -> STORES.has("mappers", supertype.simple()));
+    boolean hasWritingName =
         WORDS.matches("writing", method)
             || (isMapper && WORDS.matches("writing-in-mappers", method));
     boolean writes =
-        declared.stream().anyMatch(one -> one.has(STORES.all("changing")) || one.has("Modifying"))
-            || (named && declared.stream().noneMatch(one -> one.has("Select")));
+        declared.stream()
+                .anyMatch(
+                    declaration ->
+                        declaration.has(STORES.all("changing")) || declaration.has("Modifying"))
+            || (hasWritingName
+                && declared.stream().noneMatch(declaration -> declaration.has("Select")));
     return effect(writes, entity(program, type), type.name());
   }
 
-  /** A type parameter does not identify the entity. */
+  /**
+   * Builds the effect. A name of one letter is a type parameter, which does not identify the
+   * entity.
+   */
   private static SideEffect effect(
-      boolean writes, Optional<TypeReference> entity, String otherwise) {
+      boolean writes, Optional<TypeReference> entity, String fallbackTarget) {
     String target =
-        entity.map(TypeReference::simple).filter(name -> name.length() > 1).orElse(otherwise);
+        entity.map(TypeReference::simple).filter(name -> name.length() > 1).orElse(fallbackTarget);
     return new SideEffect(SideEffect.Kind.DATABASE, "database", writes, target);
   }
 }

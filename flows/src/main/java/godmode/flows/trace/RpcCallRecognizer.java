@@ -7,24 +7,25 @@ import java.util.Set;
 
 /** Recognizes gRPC and Dubbo calls, which look like local calls. */
 public final class RpcCallRecognizer {
-  private static final Set<String> REFERENCES = Set.of("DubboReference", "Reference");
+  private static final Set<String> REFERENCE_ANNOTATIONS = Set.of("DubboReference", "Reference");
 
   private RpcCallRecognizer() {}
 
   /** The effect of a call if it is a remote procedure call. */
   static Optional<SideEffect> effect(
       Program program, JavaType caller, AstNode call, Optional<TypeReference> receiver) {
-    String on = receiver.map(TypeReference::simple).orElse("");
+    String receiverName = receiver.map(TypeReference::simple).orElse("");
     if (receiver.filter(ref -> isStub(ref, call)).isPresent()) {
-      return of("grpc", call, on.replaceFirst("(Blocking(V2)?|Future)Stub$", ""));
+      // The stub OrdersBlockingStub belongs to the service Orders.
+      return of("grpc", call, receiverName.replaceFirst("(Blocking(V2)?|Future)Stub$", ""));
     }
-    boolean injected =
+    boolean isDubboProxy =
         call.receiver().is(AstNode.Kind.NAME, AstNode.Kind.FIELD)
             && program
                 .field(caller, call.receiver().text())
-                .filter(found -> isReference(found.type(), found.member()))
+                .filter(field -> isReference(field.type(), field.member()))
                 .isPresent();
-    return injected ? of("dubbo", call, on) : Optional.empty();
+    return isDubboProxy ? of("dubbo", call, receiverName) : Optional.empty();
   }
 
   /** Whether a call on a stub is a procedure, as opposed to a configuration method. */
@@ -45,7 +46,10 @@ public final class RpcCallRecognizer {
 
   /** Whether a field is filled by Dubbo with a proxy of a service elsewhere. */
   public static boolean isReference(JavaType type, JavaType.Variable field) {
-    return field.annotation(REFERENCES).filter(use -> isDubbo(type, use.name())).isPresent();
+    return field
+        .annotation(REFERENCE_ANNOTATIONS)
+        .filter(use -> isDubbo(type, use.name()))
+        .isPresent();
   }
 
   /** OSGi has an annotation of the same name. */

@@ -18,8 +18,8 @@ public record SideEffect(Kind kind, String technology, boolean writes, String ta
     PROCESS
   }
 
-  public boolean is(Kind other) {
-    return kind == other;
+  public boolean is(Kind expectedKind) {
+    return kind == expectedKind;
   }
 
   /** A copy with the given knowledge of whether it writes. */

@@ -25,10 +25,10 @@ record SideEffectResolver(ExpressionTypes types, AstNode body) {
   /**
    * The effect of a call on a type.
    *
-   * @param used whether its result is used
+   * @param isResultUsed whether its result is used
    */
   Optional<SideEffect> of(
-      AstNode call, Optional<TypeReference> receiver, AstNode statement, boolean used) {
+      AstNode call, Optional<TypeReference> receiver, AstNode statement, boolean isResultUsed) {
     Program program = types.program();
     Optional<SideEffect> remote = RpcCallRecognizer.effect(program, types.type(), call, receiver);
     if (remote.isPresent() || receiver.isEmpty()) {
@@ -38,15 +38,15 @@ record SideEffectResolver(ExpressionTypes types, AstNode body) {
     if (call.calls(EMITTING) && receiverType.outer().equals("Sinks") && isSupplied()) {
       return Optional.of(new SideEffect(SideEffect.Kind.PUBLISH, "messaging", true, "a supplier"));
     }
-    Optional<JavaType> own = program.resolve(receiverType);
-    return own.isPresent()
-        ? declared(own.get(), call)
-        : LibrarySideEffects.effect(receiverType, call, statement, used)
+    Optional<JavaType> repositoryType = program.resolve(receiverType);
+    return repositoryType.isPresent()
+        ? declared(repositoryType.get(), call)
+        : LibrarySideEffects.effect(receiverType, call, statement, isResultUsed)
             .map(
-                found ->
-                    found.is(SideEffect.Kind.REMOTE_CALL)
-                        ? found.writing(changes(call, found))
-                        : found)
+                effect ->
+                    effect.is(SideEffect.Kind.REMOTE_CALL)
+                        ? effect.writing(changes(call, effect))
+                        : effect)
             .or(() -> RepositoryInterfaces.effect(program, receiverType, call.text()));
   }
 
@@ -59,22 +59,32 @@ record SideEffectResolver(ExpressionTypes types, AstNode body) {
   }
 
   /** What a method does that a framework implements for a type of the repository. */
-  private Optional<SideEffect> declared(JavaType own, AstNode call) {
-    if (!own.isInterface()) {
+  private Optional<SideEffect> declared(JavaType repositoryType, AstNode call) {
+    if (!repositoryType.isInterface()) {
       return Optional.empty();
     }
-    int count = call.arguments().size();
-    boolean written =
-        own.methods(call.text(), count).stream().anyMatch(JavaType.Method::hasBody)
-            && !RepositoryInterfaces.isWrittenOut(own);
-    if (!written && CallSiteCollector.isClient(own) && !isServedHere(own)) {
+    int argumentCount = call.arguments().size();
+    boolean hasOwnBody =
+        repositoryType.methods(call.text(), argumentCount).stream()
+                .anyMatch(JavaType.Method::hasBody)
+            && !RepositoryInterfaces.isWrittenOut(repositoryType);
+    if (!hasOwnBody
+        && CallSiteCollector.isClient(repositoryType)
+        && !isServedHere(repositoryType)) {
       return Optional.of(
-          new SideEffect(SideEffect.Kind.REMOTE_CALL, "http", changes(own, call), own.name()));
-    } else if (own.has(CLIENTS.all("sending"))) {
-      return Optional.of(new SideEffect(SideEffect.Kind.PUBLISH, "messaging", true, own.name()));
+          new SideEffect(
+              SideEffect.Kind.REMOTE_CALL,
+              "http",
+              changes(repositoryType, call),
+              repositoryType.name()));
+    } else if (repositoryType.has(CLIENTS.all("sending"))) {
+      return Optional.of(
+          new SideEffect(SideEffect.Kind.PUBLISH, "messaging", true, repositoryType.name()));
     }
-    return !written && RepositoryInterfaces.isStore(types.program(), own)
-        ? Optional.of(RepositoryInterfaces.effect(types.program(), own, call.text(), count))
+    return !hasOwnBody && RepositoryInterfaces.isStore(types.program(), repositoryType)
+        ? Optional.of(
+            RepositoryInterfaces.effect(
+                types.program(), repositoryType, call.text(), argumentCount))
         : Optional.empty();
   }
 
@@ -106,25 +116,31 @@ record SideEffectResolver(ExpressionTypes types, AstNode body) {
     boolean changes =
         effect.writes()
             || (WORDS.matches("sending", call.text())
-                && call.arguments().stream().anyMatch(this::isChange));
+                && call.arguments().stream().anyMatch(this::isChangingRequest));
     return changes
         && call.arguments().stream()
-            .flatMap(given -> given.all(AstNode.Kind.TEXT).stream())
+            .flatMap(argument -> argument.all(AstNode.Kind.TEXT).stream())
             .noneMatch(text -> SEARCH.matcher(text.text()).find());
   }
 
-  private boolean isChange(AstNode given) {
+  private boolean isChangingRequest(AstNode argument) {
     return new VariableDefinitions(body)
-            .values(given).stream().anyMatch(value -> value.any(SideEffectResolver::isPosted))
-        || types.typeOf(given).filter(type -> WORDS.matches("changing", type.simple())).isPresent();
+            .values(argument).stream().anyMatch(value -> value.any(SideEffectResolver::isPosted))
+        || types
+            .typeOf(argument)
+            .filter(type -> WORDS.matches("changing", type.simple()))
+            .isPresent();
   }
 
-  /** {@code RequestEntity.post(uri)}, {@code HttpRequest.newBuilder(uri).POST(…)}. */
+  /**
+   * Whether a node builds a request that changes state, such as {@code RequestEntity.post(uri)} or
+   * {@code HttpRequest.newBuilder(uri).POST(…)}.
+   */
   private static boolean isPosted(AstNode code) {
     if (code.is(AstNode.Kind.CALL)) {
-      boolean small = code.receiver().text().equals("RequestEntity");
+      boolean usesLowerCaseVerb = code.receiver().text().equals("RequestEntity");
       return HttpMappings.isUnsafeMethod(
-          small ? code.text().toUpperCase(Locale.ROOT) : code.text());
+          usesLowerCaseVerb ? code.text().toUpperCase(Locale.ROOT) : code.text());
     }
     return code.is(AstNode.Kind.NEW)
         ? WORDS.matches("changing", code.type())
@@ -132,20 +148,22 @@ record SideEffectResolver(ExpressionTypes types, AstNode body) {
   }
 
   /** What a type of the repository inherits from a library's. */
-  Optional<SideEffect> inherited(JavaType own, AstNode call, AstNode statement) {
+  Optional<SideEffect> inherited(JavaType repositoryType, AstNode call, AstNode statement) {
     Program program = types.program();
-    for (TypeReference above : program.supertypeRefs(own)) {
-      Optional<SideEffect> found =
-          program.resolve(above).isPresent()
+    for (TypeReference supertype : program.supertypeRefs(repositoryType)) {
+      Optional<SideEffect> inheritedEffect =
+          program.resolve(supertype).isPresent()
               ? Optional.empty()
-              : LibrarySideEffects.effect(above, call, statement, true)
-                  .or(() -> RepositoryInterfaces.effect(program, above, call.text()));
-      if (found.isPresent()) {
+              : LibrarySideEffects.effect(supertype, call, statement, true)
+                  .or(() -> RepositoryInterfaces.effect(program, supertype, call.text()));
+      if (inheritedEffect.isPresent()) {
         // An active record inherits its persistence methods, but not its entity type.
-        SideEffect how = found.get();
-        return above.simple().matches("Panache\\w*Entity(Base)?|Model")
-            ? Optional.of(new SideEffect(how.kind(), how.technology(), how.writes(), own.name()))
-            : found;
+        SideEffect effect = inheritedEffect.get();
+        return supertype.simple().matches("Panache\\w*Entity(Base)?|Model")
+            ? Optional.of(
+                new SideEffect(
+                    effect.kind(), effect.technology(), effect.writes(), repositoryType.name()))
+            : inheritedEffect;
       }
     }
     return Optional.empty();

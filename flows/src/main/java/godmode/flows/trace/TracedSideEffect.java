@@ -30,9 +30,9 @@ public record TracedSideEffect(
   }
 
   private CodeFlowStep step(int index) {
-    String does =
+    String action =
         index + 1 < callSites.size() ? "calls " + name(index + 1) : effect().description();
-    return new CodeFlowStep(name(index) + " " + does, callSites.get(index).call().at());
+    return new CodeFlowStep(name(index) + " " + action, callSites.get(index).call().at());
   }
 
   private String name(int index) {

@@ -16,10 +16,11 @@ import java.util.stream.Collectors;
 
 /** Resolves the type names in source files to the types of the repository. */
 final class TypeNameResolver {
-  private static final int SUPERTYPES_MAX = 20;
+  private static final int MAX_SUPERTYPES = 20;
 
   private final Map<String, List<JavaType>> bySimpleName;
-  private final Map<JavaType, Map<String, Optional<JavaType>>> resolved = new ConcurrentHashMap<>();
+  private final Map<JavaType, Map<String, Optional<JavaType>>> resolvedByScope =
+      new ConcurrentHashMap<>();
   private final FileIndex files;
 
   TypeNameResolver(FileIndex files, List<JavaType> types) {
@@ -29,39 +30,47 @@ final class TypeNameResolver {
 
   /** Resolves a type reference to a type of the repository. */
   Optional<JavaType> resolve(TypeReference ref) {
-    Map<String, Optional<JavaType>> known =
-        resolved.computeIfAbsent(ref.scope(), unused -> new ConcurrentHashMap<>());
-    Optional<JavaType> found = known.get(ref.raw());
-    if (found == null) {
-      found = nearest(candidates(ref), ref.scope());
-      known.put(ref.raw(), found);
+    Map<String, Optional<JavaType>> resolvedByName =
+        resolvedByScope.computeIfAbsent(ref.scope(), unused -> new ConcurrentHashMap<>());
+    Optional<JavaType> type = resolvedByName.get(ref.raw());
+    if (type == null) {
+      type = nearest(candidates(ref), ref.scope());
+      resolvedByName.put(ref.raw(), type);
     }
-    return found;
+    return type;
   }
 
   private List<JavaType> candidates(TypeReference ref) {
     JavaType scope = ref.scope();
     String holder = ref.holder();
-    List<JavaType> all = bySimpleName.getOrDefault(ref.simple(), List.of());
-    if (all.isEmpty() || !ref.packageName().isEmpty()) {
-      return named(all, ref.raw());
+    List<JavaType> namesakes = bySimpleName.getOrDefault(ref.simple(), List.of());
+    if (namesakes.isEmpty() || !ref.packageName().isEmpty()) {
+      return withFullName(namesakes, ref.raw());
     } else if (ref.simple().equals(scope.name()) && holder.isEmpty()) {
       return List.of(scope);
     } else if (ref.isImported()) {
-      return named(
-          all, scope.imports().get(ref.outer()) + (holder.isEmpty() ? "" : "." + ref.simple()));
+      return withFullName(
+          namesakes,
+          scope.imports().get(ref.outer()) + (holder.isEmpty() ? "" : "." + ref.simple()));
     }
-    List<JavaType> seen =
-        all.stream().filter(type -> isInPackage(type, scope) || isAtHand(type, scope)).toList();
+    List<JavaType> visibleTypes =
+        namesakes.stream()
+            .filter(type -> isInPackage(type, scope) || isAtHand(type, scope))
+            .toList();
+    // In Outer.Inner, the inner type may be declared in Outer or in one of its supertypes.
     if (!holder.isEmpty()) {
       Set<String> holders = new HashSet<>(Set.of(holder));
       resolve(new TypeReference(holder, scope))
-          .ifPresent(found -> supertypeRefs(found).forEach(above -> holders.add(above.simple())));
-      return seen.stream().filter(type -> holders.contains(type.outer())).toList();
+          .ifPresent(
+              holderType ->
+                  supertypeRefs(holderType).forEach(supertype -> holders.add(supertype.simple())));
+      return visibleTypes.stream().filter(type -> holders.contains(type.outer())).toList();
     }
-    List<JavaType> near =
-        seen.stream().filter(type -> type.outer().isEmpty() || isAtHand(type, scope)).toList();
-    return near.isEmpty() ? seen : near;
+    List<JavaType> directlyVisible =
+        visibleTypes.stream()
+            .filter(type -> type.outer().isEmpty() || isAtHand(type, scope))
+            .toList();
+    return directlyVisible.isEmpty() ? visibleTypes : directlyVisible;
   }
 
   private static boolean isInPackage(JavaType type, JavaType scope) {
@@ -76,18 +85,18 @@ final class TypeNameResolver {
   }
 
   /** Those of a full name; inner types are imported with the name of the type around them. */
-  private static List<JavaType> named(List<JavaType> all, String full) {
-    return all.stream()
+  private static List<JavaType> withFullName(List<JavaType> types, String fullName) {
+    return types.stream()
         .filter(
             type ->
-                full.equals(type.fullName())
-                    || full.equals(type.packageName() + "." + type.outer() + "." + type.name()))
+                fullName.equals(type.fullName())
+                    || fullName.equals(type.packageName() + "." + type.outer() + "." + type.name()))
         .toList();
   }
 
   /** Several modules may have a type of one name: the one whose folder is nearest is meant. */
-  private Optional<JavaType> nearest(List<JavaType> found, JavaType scope) {
-    return found.stream()
+  private Optional<JavaType> nearest(List<JavaType> candidates, JavaType scope) {
+    return candidates.stream()
         .max(
             Comparator.comparing((JavaType type) -> type.folder().equals(scope.folder()))
                 .thenComparing(type -> common(type.at().file(), scope.at().file())))
@@ -103,21 +112,23 @@ final class TypeNameResolver {
   }
 
   /** The length of the common prefix of two paths. */
-  static int common(String one, String other) {
-    int differing = Arrays.mismatch(one.toCharArray(), other.toCharArray());
-    return differing < 0 ? one.length() : differing;
+  static int common(String path, String otherPath) {
+    int differing = Arrays.mismatch(path.toCharArray(), otherPath.toCharArray());
+    return differing < 0 ? path.length() : differing;
   }
 
   /** The supertypes as they are written, of the type and of all above it in the repository. */
   List<TypeReference> supertypeRefs(JavaType type) {
-    List<TypeReference> found = new ArrayList<>();
-    List<JavaType> open = new ArrayList<>(List.of(type));
-    for (int i = 0; i < open.size() && i < SUPERTYPES_MAX; i++) {
-      for (TypeReference above : TypeReference.above(open.get(i)).toList()) {
-        found.add(above);
-        resolve(above).filter(one -> !open.contains(one)).ifPresent(open::add);
+    List<TypeReference> references = new ArrayList<>();
+    List<JavaType> queue = new ArrayList<>(List.of(type));
+    for (int i = 0; i < queue.size() && i < MAX_SUPERTYPES; i++) {
+      for (TypeReference supertype : TypeReference.above(queue.get(i)).toList()) {
+        references.add(supertype);
+        resolve(supertype)
+            .filter(resolvedType -> !queue.contains(resolvedType))
+            .ifPresent(queue::add);
       }
     }
-    return List.copyOf(found);
+    return List.copyOf(references);
   }
 }

@@ -33,10 +33,10 @@ public record TypeReference(String text, JavaType scope) {
   /** The full names that it can have. */
   public Set<String> fullNames() {
     String outer = outer();
-    String known =
+    String fullName =
         packageName().isEmpty() ? scope.imports().get(outer) : packageName() + "." + outer;
-    if (known != null) {
-      return Set.of(known);
+    if (fullName != null) {
+      return Set.of(fullName);
     }
     Set<String> names =
         new TreeSet<>(List.of("java.lang." + outer, scope.packageName() + "." + outer));
@@ -46,8 +46,8 @@ public record TypeReference(String text, JavaType scope) {
 
   /** Without type arguments and brackets. */
   String raw() {
-    int open = text.indexOf('<');
-    int end = open < 0 ? text.length() : open;
+    int argumentsStart = text.indexOf('<');
+    int end = argumentsStart < 0 ? text.length() : argumentsStart;
     while (text.startsWith("[]", end - 2)) {
       end -= 2;
     }
@@ -78,15 +78,19 @@ public record TypeReference(String text, JavaType scope) {
     return text.substring(0, Math.max(0, packageLength() - 1));
   }
 
+  /**
+   * Returns the length of the written package with its final dot. Package names start in lower
+   * case.
+   */
   private int packageLength() {
     String raw = raw();
-    int from = 0;
+    int segmentStart = 0;
     int dot = raw.indexOf('.');
-    while (dot > from && Character.isLowerCase(raw.charAt(from))) {
-      from = dot + 1;
-      dot = raw.indexOf('.', from);
+    while (dot > segmentStart && Character.isLowerCase(raw.charAt(segmentStart))) {
+      segmentStart = dot + 1;
+      dot = raw.indexOf('.', segmentStart);
     }
-    return from;
+    return segmentStart;
   }
 
   public boolean isArray() {
@@ -97,24 +101,24 @@ public record TypeReference(String text, JavaType scope) {
   List<TypeReference> arguments() {
     int open = text.indexOf('<');
     int close = text.lastIndexOf('>');
-    List<TypeReference> found = new ArrayList<>();
+    List<TypeReference> arguments = new ArrayList<>();
     if (open < 0 || close < open) {
-      return found;
+      return arguments;
     }
     int depth = 0;
-    int from = open + 1;
+    int argumentStart = open + 1;
     for (int i = open + 1; i <= close; i++) {
       char c = text.charAt(i);
       if (i == close || (c == ',' && depth == 0)) {
-        found.add(new TypeReference(text.substring(from, i).strip(), scope));
-        from = i + 1;
+        arguments.add(new TypeReference(text.substring(argumentStart, i).strip(), scope));
+        argumentStart = i + 1;
       } else if (c == '<') {
         depth++;
       } else if (c == '>') {
         depth--;
       }
     }
-    return found;
+    return arguments;
   }
 
   /** What a collection, optional or stream of this type holds. */
@@ -123,6 +127,7 @@ public record TypeReference(String text, JavaType scope) {
       return Optional.of(new TypeReference(text.substring(0, text.length() - 2), scope));
     }
     List<TypeReference> arguments = arguments();
+    // The last argument is the value type of a map.
     return arguments.isEmpty()
         ? Optional.empty()
         : Optional.of(arguments.get(arguments.size() - 1));

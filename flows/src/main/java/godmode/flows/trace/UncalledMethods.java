@@ -26,7 +26,7 @@ public final class UncalledMethods {
   private final CallTracer tracer;
   private final Program program;
   private final ReferringFileFinder files;
-  private final Map<JavaType.Method, Boolean> known = new ConcurrentHashMap<>();
+  private final Map<JavaType.Method, Boolean> isUncalledByMethod = new ConcurrentHashMap<>();
 
   private UncalledMethods(ParsedRepository repository) {
     this.repository = repository;
@@ -43,20 +43,21 @@ public final class UncalledMethods {
 
   /** Whether nothing runs a method. */
   public boolean isUncalled(JavaType type, JavaType.Method method) {
-    return known.computeIfAbsent(method, unused -> find(type, method));
+    return isUncalledByMethod.computeIfAbsent(method, unused -> computeIsUncalled(type, method));
   }
 
   /** Whether a method has callers, and nothing but these can run it. */
   public boolean areAllCallersKnown(JavaType type, JavaType.Method method) {
-    Set<String> callers = new TreeSet<>();
-    tracer.callers(method).forEach(caller -> callers.add(caller.type().at().file()));
-    if (callers.isEmpty() || isAnnotated(method)) {
+    Set<String> callerFiles = new TreeSet<>();
+    tracer.callers(method).forEach(caller -> callerFiles.add(caller.type().at().file()));
+    if (callerFiles.isEmpty() || isAnnotated(method)) {
       return false;
     }
     return method.isPrivate()
         || (files.isApplication(type.folder())
-            && isOwn(type, method)
-            && filesCalling(type, method.name()).allMatch(file -> callers.contains(file.path())));
+            && isUnknownToLibraries(type, method)
+            && filesCalling(type, method.name())
+                .allMatch(file -> callerFiles.contains(file.path())));
   }
 
   /** An annotation may make a framework call the method. */
@@ -65,28 +66,30 @@ public final class UncalledMethods {
         .anyMatch(use -> !UnusedClasses.WORDS.has("plain", use.name()));
   }
 
-  private boolean find(JavaType type, JavaType.Method method) {
+  private boolean computeIsUncalled(JavaType type, JavaType.Method method) {
+    // The words under "run" are methods that a runtime calls, such as main.
     if (UnusedClasses.WORDS.has("run", method.name())
         || !type.methods().contains(method)
         || !tracer.callers(method).isEmpty()
         || isAnnotated(method)) {
       return false;
     }
-    String own = repository.snapshot().file(type.at().file()).flatMap(SourceFile::text).orElse("");
-    MethodMentions here = MethodMentions.of(method.name(), own);
-    if (here.calls() || method.isPrivate()) {
-      return !here.calls() && here.declares();
+    String ownSource =
+        repository.snapshot().file(type.at().file()).flatMap(SourceFile::text).orElse("");
+    MethodMentions ownMentions = MethodMentions.of(method.name(), ownSource);
+    if (ownMentions.calls() || method.isPrivate()) {
+      return !ownMentions.calls() && ownMentions.declares();
     }
     return !isGetter(method)
         && files.isApplication(type.folder())
         && isUsed(type, method)
-        && isOwn(type, method)
+        && isUnknownToLibraries(type, method)
         && filesCalling(type, method.name()).findAny().isEmpty();
   }
 
   /** The other files that may call a method. In Java, they name its type or a related one. */
   private Stream<SourceFile> filesCalling(JavaType type, String name) {
-    Set<String> family = family(type);
+    Set<String> relatedTypeNames = family(type);
     return files.acquainted(type.folder()).stream()
         .filter(file -> !file.path().equals(type.at().file()) && !isTest(file))
         .filter(
@@ -95,15 +98,16 @@ public final class UncalledMethods {
                     .equals(type.name() + ".java")) // a method of the same name refers to itself
         .filter(
             file ->
-                !file.path().endsWith(".java") || family.stream().anyMatch(text(file)::contains))
+                !file.path().endsWith(".java")
+                    || relatedTypeNames.stream().anyMatch(text(file)::contains))
         .filter(file -> MethodMentions.of(name, text(file)).calls());
   }
 
   /** The names of a type, and of those above and below it. */
   private Set<String> family(JavaType type) {
     Set<String> names = new TreeSet<>(Set.of(type.name()));
-    program.supertypeRefs(type).forEach(above -> names.add(above.simple()));
-    program.subtypes(type).forEach(below -> names.add(below.name()));
+    program.supertypeRefs(type).forEach(supertype -> names.add(supertype.simple()));
+    program.subtypes(type).forEach(subtype -> names.add(subtype.name()));
     return names;
   }
 
@@ -132,11 +136,13 @@ public final class UncalledMethods {
    * Whether no library can call a method. A library calls the methods that implement its
    * interfaces.
    */
-  private boolean isOwn(JavaType type, JavaType.Method method) {
-    List<TypeReference> above = program.supertypeRefs(type);
-    boolean says = type.methods().stream().anyMatch(other -> other.has("Override"));
-    return (!method.has("Override") && (above.isEmpty() || says))
-        || above.stream()
+  private boolean isUnknownToLibraries(JavaType type, JavaType.Method method) {
+    List<TypeReference> supertypes = program.supertypeRefs(type);
+    boolean usesOverrideAnnotation =
+        type.methods().stream().anyMatch(other -> other.has("Override"));
+    // A missing @Override proves something only in a class that uses the annotation elsewhere.
+    return (!method.has("Override") && (supertypes.isEmpty() || usesOverrideAnnotation))
+        || supertypes.stream()
             .flatMap(this::sources)
             .anyMatch(file -> MethodMentions.of(method.name(), text(file)).declares());
   }
