@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Describes a consumer: its work and acknowledgment in order, its failures, and its options. */
+/**
+ * Describes a message consumer in Java code: its work and acknowledgment in order, what happens
+ * when it fails, and its options.
+ */
 public final class ConsumerDescription {
   private final MessageConsumer consumer;
   private final TracedMethod method;
@@ -64,52 +67,59 @@ public final class ConsumerDescription {
 
   private List<TracedEffect> describeEffects() {
     Optional<HandOff> handOff = HandOff.of(consumer);
-    List<TracedEffect> found = new ArrayList<>();
+    List<TracedEffect> effects = new ArrayList<>();
     for (TracedSideEffect call : method.normalEffects(MessagingAnalysisHelpers::isWork)) {
       if (consumer.contains(call)) {
         TracedEffect work = work(call);
-        found.add(
+        effects.add(
             handOff
                 .filter(it -> it.work().equals(Optional.of(call)))
                 .map(it -> work.handedOff(it.steps()))
                 .orElse(work));
       }
     }
-    boolean isKnown = !found.isEmpty();
+    boolean isWorkKnown = !effects.isEmpty();
     if (handOff.isPresent() && handOff.get().work().isEmpty()) {
       List<CodeFlowStep> steps = handOff.get().steps();
       // Beside known effects, unrecognized work would not count.
-      EffectKind kind = isKnown ? EffectKind.CALL : EffectKind.WORK;
-      found.add(0, TracedEffect.of(kind, method, steps.get(0).at(), steps).handedOff(steps));
-    } else if (!isKnown) {
-      found.add(TracedEffect.of(EffectKind.WORK, method, consumer.at(), List.of()));
+      EffectKind kind = isWorkKnown ? EffectKind.CALL : EffectKind.WORK;
+      effects.add(0, TracedEffect.of(kind, method, steps.get(0).at(), steps).handedOff(steps));
+    } else if (!isWorkKnown) {
+      effects.add(TracedEffect.of(EffectKind.WORK, method, consumer.at(), List.of()));
     }
-    consumer.acks().stream().findFirst().ifPresent(ack -> insert(ack, found, isKnown));
-    return found;
+    consumer.acks().stream()
+        .findFirst()
+        .ifPresent(ack -> insertAcknowledgment(ack, effects, isWorkKnown));
+    return effects;
   }
 
   private TracedEffect work(TracedSideEffect call) {
     TracedEffect work = TracedEffect.of(call).with(onError(method, call));
-    RedeliveryEffects again = new RedeliveryEffects(method, call);
-    return again.repeats() ? work.with(HandlerOption.IDEMPOTENT, again.isDeduplicated()) : work;
+    RedeliveryEffects redelivery = new RedeliveryEffects(method, call);
+    return redelivery.repeats()
+        ? work.with(HandlerOption.IDEMPOTENT, redelivery.isDeduplicated())
+        : work;
   }
 
-  /** What a method makes of the failure of one of its effects. */
+  /** Returns what a method does when one of its effects fails. */
   public static OnError onError(TracedMethod method, TracedSideEffect call) {
     if (call.async() || FailureEnding.failsElsewhere(method, call)) {
       return OnError.UNKNOWN;
     }
     return CatchingTryBlock.of(call)
         .map(
-            kept ->
-                kept.onlyLogged().isPresent() || kept.logsFailedSend()
+            tryBlock ->
+                tryBlock.onlyLogged().isPresent() || tryBlock.logsFailedSend()
                     ? OnError.DROPPED
                     : OnError.UNKNOWN)
         .orElse(OnError.PASSED);
   }
 
-  /** An acknowledgment in a branch may be for messages that need no work, so it counts as last. */
-  private void insert(CallSite ack, List<TracedEffect> found, boolean isWorkKnown) {
+  /**
+   * Inserts the acknowledgment among the effects. One in a branch may be for messages that need no
+   * work, so it counts as last.
+   */
+  private void insertAcknowledgment(CallSite ack, List<TracedEffect> effects, boolean isWorkKnown) {
     boolean isCertain =
         ending.ending() != Ending.ACKNOWLEDGES
             && !ack.is(CallSite.Context.HANDLER)
@@ -117,10 +127,11 @@ public final class ConsumerDescription {
     Predicate<TracedSideEffect> isLater =
         call -> isCertain && !call.async() && method.isBefore(ack, call.first());
     int position =
-        (int) found.stream().takeWhile(it -> it.call().filter(isLater).isEmpty()).count();
+        (int) effects.stream().takeWhile(it -> it.call().filter(isLater).isEmpty()).count();
     SourceLocation at = ack.call().at();
     List<CodeFlowStep> steps = List.of(consumer.step("{} acknowledges it", at));
-    found.add(position, TracedEffect.of(EffectKind.ACKNOWLEDGE, method, at, steps));
+    effects.add(position, TracedEffect.of(EffectKind.ACKNOWLEDGE, method, at, steps));
+    // Without recognized work, any call after the acknowledgment other than logging counts as work.
     if (isCertain && !isWorkKnown) {
       method
           .callSites(site -> consumer.scope().has(site.call()) && method.isBefore(ack, site))
@@ -128,7 +139,7 @@ public final class ConsumerDescription {
           .filter(site -> !SwallowedExceptions.logs(site.statement()))
           .findFirst()
           .map(site -> TracedEffect.of(EffectKind.WORK, method, site.call().at(), List.of()))
-          .ifPresent(found::add);
+          .ifPresent(effects::add);
     }
   }
 
@@ -146,6 +157,7 @@ public final class ConsumerDescription {
         || policies.filter(it -> it.rabbitMode().equals("none")).isPresent()) {
       options.set(HandlerOption.ACKNOWLEDGES, Acknowledgement.ON_DELIVERY, at);
       options.remove(HandlerOption.ON_THROW);
+      // A temporary queue is meant to lose its messages, so there is nothing to advise.
       if (consumer.hasTemporaryQueue()) {
         options.set(HandlerOption.DURABLE, false, at).intend(HandlerOption.ACKNOWLEDGES);
       }
@@ -177,8 +189,10 @@ public final class ConsumerDescription {
         && effects.stream().anyMatch(it -> !it.effect().awaited());
   }
 
-  /** The handler as its module configures it without a profile, beginning with these steps. */
-  TracedHandler traced(List<CodeFlowStep> start, List<TracedEffect> shown) {
+  /**
+   * Returns the handler as its module configures it without a profile, beginning with these steps.
+   */
+  TracedHandler traced(List<CodeFlowStep> start, List<TracedEffect> shownEffects) {
     SpringConfiguration settings =
         ConfiguredValues.of(method.repository()).settingsOrDefaults(method.type());
     Handler.Trigger trigger =
@@ -189,6 +203,6 @@ public final class ConsumerDescription {
             consumer.library().name(),
             options(settings).options(),
             consumer.at());
-    return new TracedHandler(method, trigger, start, shown, ending);
+    return new TracedHandler(method, trigger, start, shownEffects, ending);
   }
 }

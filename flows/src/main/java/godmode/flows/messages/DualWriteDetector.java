@@ -29,28 +29,31 @@ public final class DualWriteDetector extends JavaCodeDetector {
         .flatMap(pair -> flow(pair).stream());
   }
 
-  /** An outbox at one send call fixes all methods that send through it. */
+  /**
+   * Describes one dual write. An outbox at one send call fixes all methods that send through it, so
+   * these are grouped.
+   */
   private static Optional<CodeFlowMatch> flow(OutboxRelays pair) {
     TracedMethod method = pair.method();
-    boolean outbox = pair.isOutbox();
-    TracedHandler handler = unitOfWork(pair, outbox);
-    String same =
+    boolean hasOutbox = pair.isOutbox();
+    TracedHandler handler = unitOfWork(pair, hasOutbox);
+    String summary =
         method.name() + " writes " + pair.write().effect().target() + " and sends the same way";
-    CodeFlowStep inShort = new CodeFlowStep(same, pair.send().first().call().at());
+    CodeFlowStep summaryStep = new CodeFlowStep(summary, pair.send().first().call().at());
     List<?> cause = List.of(method.type().folder(), pair.send().callSite().call());
     return handler
         .flows()
         .dualWrite()
         .map(handler::match)
-        .map(flow -> outbox ? flow : flow.groupedBy(cause, inShort));
+        .map(flow -> hasOutbox ? flow : flow.groupedBy(cause, summaryStep));
   }
 
   /** Nothing runs the method again after a crash, so it is judged like the handler of a route. */
-  private static TracedHandler unitOfWork(OutboxRelays pair, boolean outbox) {
+  private static TracedHandler unitOfWork(OutboxRelays pair, boolean hasOutbox) {
     TracedMethod method = pair.method();
     SourceLocation at = method.method().at();
     TracedEffect write = TracedEffect.of(pair.write());
-    TracedEffect send = TracedEffect.of(pair.send()).with(HandlerOption.OUTBOX, outbox);
+    TracedEffect send = TracedEffect.of(pair.send()).with(HandlerOption.OUTBOX, hasOutbox);
     String begins = method.inTransaction() ? " begins a transaction" : " begins";
     return new TracedHandler(
         method,

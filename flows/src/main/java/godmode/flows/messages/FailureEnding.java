@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /**
  * What a consumer does with a message whose work fails.
  *
- * @param steps the way to the line that decides it
+ * @param steps the path to the line that decides it
  */
 record FailureEnding(Ending ending, List<CodeFlowStep> steps) {
   static final FailureEnding UNKNOWN = new FailureEnding(Ending.UNKNOWN, List.of());
@@ -29,16 +29,16 @@ record FailureEnding(Ending ending, List<CodeFlowStep> steps) {
   static FailureEnding of(MessageConsumer consumer) {
     List<TracedSideEffect> work = consumer.work();
     return acknowledged(consumer, work)
-        .or(() -> closed(consumer))
+        .or(() -> committedByClosing(consumer))
         .orElseGet(() -> byCatching(consumer, work));
   }
 
   AfterFailure described() {
     return new AfterFailure(
-        ending, steps.stream().map(CodeFlowStep::at).reduce((one, next) -> next));
+        ending, steps.stream().map(CodeFlowStep::at).reduce((earlier, later) -> later));
   }
 
-  /** The code acknowledges whether or not its work fails. */
+  /** Finds code that acknowledges the message whether or not its work fails. */
   private static Optional<FailureEnding> acknowledged(
       MessageConsumer consumer, List<TracedSideEffect> work) {
     if (consumer.acks().isEmpty()) {
@@ -46,31 +46,34 @@ record FailureEnding(Ending ending, List<CodeFlowStep> steps) {
     }
     CallSite ack = consumer.acks().get(0);
     Set<AstNode> acks = consumer.acks().stream().map(CallSite::call).collect(Collectors.toSet());
-    Optional<AstNode> anyway =
+    Optional<AstNode> ackAfterFailure =
         work.stream().findFirst().flatMap(first -> CatchingTryBlock.answer(first, acks::contains));
-    if (anyway.isPresent()) {
+    if (ackAfterFailure.isPresent()) {
       return acknowledged(
-          consumer.step("{} acknowledges it after a failure as well", anyway.get().at()));
+          consumer.step("{} acknowledges it after a failure as well", ackAfterFailure.get().at()));
     }
     // The called methods catch everything that can fail before it.
-    List<Optional<AstNode>> unheard =
+    List<Optional<AstNode>> loggingHandlers =
         work.stream()
             .filter(effect -> consumer.method().isBefore(effect.first(), ack))
             .map(
                 effect ->
-                    CatchingTryBlock.of(effect).filter(kept -> kept.depth() > 0 && kept.quiet()))
-            .map(kept -> kept.flatMap(CatchingTryBlock::onlyLogged))
+                    CatchingTryBlock.of(effect)
+                        .filter(tryBlock -> tryBlock.depth() > 0 && tryBlock.quiet()))
+            .map(tryBlock -> tryBlock.flatMap(CatchingTryBlock::onlyLogged))
             .toList();
-    if (!unheard.isEmpty() && !unheard.contains(Optional.empty())) {
+    if (!loggingHandlers.isEmpty() && !loggingHandlers.contains(Optional.empty())) {
       return acknowledged(
-          consumer.step(LOGGED, unheard.get(0).orElseThrow().at()),
+          consumer.step(LOGGED, loggingHandlers.get(0).orElseThrow().at()),
           consumer.step("{} acknowledges it anyway", ack.call().at()));
     }
-    boolean isFinal =
+    // A finally block acknowledges for certain with RabbitMQ's own client, or if a handler does not
+    // throw again.
+    boolean acknowledgesInFinally =
         ack.is(CallSite.Context.FINALLY)
             && (ack.call().calls("basicAck")
                 || consumer.scope().any(code -> code.is(Kind.CATCH) && !code.has(Kind.THROW)));
-    return isFinal
+    return acknowledgesInFinally
         ? acknowledged(consumer.step("{} acknowledges it", ack.call().at()))
         : Optional.empty();
   }
@@ -79,7 +82,11 @@ record FailureEnding(Ending ending, List<CodeFlowStep> steps) {
     return Optional.of(new FailureEnding(Ending.ACKNOWLEDGES, List.of(steps)));
   }
 
-  private static Optional<FailureEnding> closed(MessageConsumer consumer) {
+  /**
+   * Finds a poll loop whose failure closes the consumer, which commits all polled records if
+   * commits are automatic.
+   */
+  private static Optional<FailureEnding> committedByClosing(MessageConsumer consumer) {
     if (consumer.form() != MessageConsumer.Form.POLLING
         || KafkaPollLoops.automaticCommits(consumer.method()).isEmpty()) {
       return Optional.empty();
@@ -93,27 +100,28 @@ record FailureEnding(Ending ending, List<CodeFlowStep> steps) {
 
   /** The first write or call decides; a send does only where there is no other work. */
   private static FailureEnding byCatching(MessageConsumer consumer, List<TracedSideEffect> work) {
-    Optional<TracedSideEffect> first =
+    Optional<TracedSideEffect> decidingWork =
         work.stream().min(Comparator.comparing(it -> it.effect().is(SideEffect.Kind.PUBLISH)));
-    if (first.isEmpty()) {
+    if (decidingWork.isEmpty()) {
       return consumer.scope().has(Kind.CATCH) ? UNKNOWN : THROWN;
     }
-    if (failsElsewhere(consumer.method(), first.get())) {
+    if (failsElsewhere(consumer.method(), decidingWork.get())) {
       return UNKNOWN;
     }
-    return CatchingTryBlock.of(first.get())
+    return CatchingTryBlock.of(decidingWork.get())
         .map(
-            kept ->
-                kept.onlyLogged().isPresent()
+            tryBlock ->
+                tryBlock.onlyLogged().isPresent()
                     ? swallowed(consumer, work)
-                    : answered(consumer, kept))
+                    : answered(consumer, tryBlock))
         .orElse(THROWN);
   }
 
   /** A failure in a future or stream surfaces where it is subscribed to. */
   static boolean failsElsewhere(TracedMethod method, TracedSideEffect work) {
     return work.path().stream()
-            .anyMatch(on -> MessagingAnalysisHelpers.NAMES.matches("later", on.member().result()))
+            .anyMatch(
+                step -> MessagingAnalysisHelpers.NAMES.matches("later", step.member().result()))
         || (method.any(code -> code.calls("subscribe"))
             && !method.anyCallSite(site -> site.call().calls("poll")));
   }
@@ -123,7 +131,7 @@ record FailureEnding(Ending ending, List<CodeFlowStep> steps) {
     CatchingTryBlock outermost =
         work.stream()
             .flatMap(it -> CatchingTryBlock.of(it).stream())
-            .filter(kept -> kept.onlyLogged().isPresent())
+            .filter(tryBlock -> tryBlock.onlyLogged().isPresent())
             .min(Comparator.comparing(CatchingTryBlock::depth))
             .orElseThrow();
     List<CodeFlowStep> steps = new ArrayList<>(outermost.effect().steps());
@@ -132,12 +140,12 @@ record FailureEnding(Ending ending, List<CodeFlowStep> steps) {
   }
 
   /** The consumer's own handler sends the message on, or gives it back to RabbitMQ. */
-  private static FailureEnding answered(MessageConsumer consumer, CatchingTryBlock kept) {
+  private static FailureEnding answered(MessageConsumer consumer, CatchingTryBlock tryBlock) {
     TracedMethod method = consumer.method();
     List<CallSite> calls =
         method
-            .callSites(site -> kept.depth() == 0 && site.is(CallSite.Context.HANDLER))
-            .filter(site -> kept.attempt().has(site.call()))
+            .callSites(site -> tryBlock.depth() == 0 && site.is(CallSite.Context.HANDLER))
+            .filter(site -> tryBlock.attempt().has(site.call()))
             .toList();
     for (CallSite site : calls) {
       if (method.leadsTo(site, effect -> effect.is(SideEffect.Kind.PUBLISH))) {
@@ -150,6 +158,7 @@ record FailureEnding(Ending ending, List<CodeFlowStep> steps) {
             .map(CallSite::call)
             .filter(call -> call.calls(MessagingAnalysisHelpers.NAMES.all("refusing")))
             .toList();
+    // The last argument of basicNack and basicReject says whether the message is requeued.
     if (refusals.size() != 1 || !refusals.get(0).last().is(Kind.LITERAL)) {
       return UNKNOWN;
     }

@@ -15,9 +15,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The point where a consumer leaves its work to another thread, and goes on.
+ * The point where a consumer leaves its work to another thread and continues, so that the message
+ * is acknowledged before the work is done.
  *
- * @param work the effect that is left; empty if the whole message is
+ * @param work the effect that is handed off; empty if the whole message is
  */
 record HandOff(Optional<TracedSideEffect> work, List<CodeFlowStep> steps) {
   private static final LibraryNames NAMES = MessagingAnalysisHelpers.NAMES;
@@ -27,7 +28,7 @@ record HandOff(Optional<TracedSideEffect> work, List<CodeFlowStep> steps) {
     TracedMethod method = consumer.method();
     if (MessageConsumer.isOfJms(method)) {
       // A JMS session acknowledges when onMessage returns, unless it is configured otherwise.
-      return pooled(consumer)
+      return toThreadPool(consumer)
           .filter(unused -> !method.anyInModule(code -> NAMES.matches("own-session", code.text())));
     }
     return switch (consumer.form()) {
@@ -35,13 +36,14 @@ record HandOff(Optional<TracedSideEffect> work, List<CodeFlowStep> steps) {
           MessagingAnalysisHelpers.decidesItself(method)
                   || NAMES.matches("later", method.method().result())
               ? Optional.empty()
-              : left(consumer);
-      case POLLING -> pooled(consumer).filter(unused -> !KafkaPollLoops.mentionsCommits(method));
+              : ofListener(consumer);
+      case POLLING ->
+          toThreadPool(consumer).filter(unused -> !KafkaPollLoops.mentionsCommits(method));
       case ACKNOWLEDGING, UNACKNOWLEDGED -> Optional.empty();
     };
   }
 
-  private static Optional<HandOff> pooled(MessageConsumer consumer) {
+  private static Optional<HandOff> toThreadPool(MessageConsumer consumer) {
     return consumer
         .method()
         .callSites(site -> site.call().text().matches("submit|execute"))
@@ -50,13 +52,13 @@ record HandOff(Optional<TracedSideEffect> work, List<CodeFlowStep> steps) {
         .map(site -> whole(consumer.step("{} passes it to another thread", site.call().at())));
   }
 
-  private static Optional<HandOff> left(MessageConsumer consumer) {
+  private static Optional<HandOff> ofListener(MessageConsumer consumer) {
     TracedMethod method = consumer.method();
     for (TracedSideEffect work : method.normalEffects(MessagingAnalysisHelpers::isWork)) {
       if (method.program().disabledCode().runsAsync(method.type(), method.method())) {
-        SourceLocation async =
+        SourceLocation asyncLocation =
             method.method().annotation("Async").map(AnnotationUse::at).orElse(method.method().at());
-        return Optional.of(whole(consumer.step("@Async runs it in another thread", async)));
+        return Optional.of(whole(consumer.step("@Async runs it in another thread", asyncLocation)));
       }
       if (work.async() && !waits(method)) {
         return Optional.of(new HandOff(Optional.of(work), work.steps()));
@@ -78,8 +80,8 @@ record HandOff(Optional<TracedSideEffect> work, List<CodeFlowStep> steps) {
   /** The {@code subscribe} that starts an effect in a chain which waits for another process. */
   private static Optional<AstNode> subscribed(TracedMethod method, TracedSideEffect work) {
     return method.path(work).stream()
-        .filter(on -> !waits(on))
-        .flatMap(on -> on.all(code -> code.calls("subscribe")).stream())
+        .filter(step -> !waits(step))
+        .flatMap(step -> step.all(code -> code.calls("subscribe")).stream())
         .filter(chain -> work.anyCallSite(site -> chain.has(site.call())))
         .filter(chain -> isReactive(method, chain.receiver()))
         .findFirst();
@@ -93,9 +95,10 @@ record HandOff(Optional<TracedSideEffect> work, List<CodeFlowStep> steps) {
   }
 
   private static boolean isReactive(Program program, TypeReference receiverType) {
-    Stream<TypeReference> above =
-        program.resolve(receiverType).stream().flatMap(own -> program.supertypeRefs(own).stream());
-    return Stream.concat(Stream.of(receiverType), above)
+    Stream<TypeReference> supertypes =
+        program.resolve(receiverType).stream()
+            .flatMap(declaredType -> program.supertypeRefs(declaredType).stream());
+    return Stream.concat(Stream.of(receiverType), supertypes)
         .anyMatch(type -> NAMES.matches("reactive", type.simple()));
   }
 

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds pools and queues of a bean that requests or messages fill. */
+/**
+ * Finds the thread pools and in-memory queues of a bean that requests or messages fill, and reports
+ * their capacity.
+ */
 @AutoService(Detector.class)
 public final class InMemoryQueueDetector extends JavaCodeDetector {
   /** Where the constructors of {@code ThreadPoolExecutor} take the queue. */
@@ -36,46 +39,50 @@ public final class InMemoryQueueDetector extends JavaCodeDetector {
     return type.fields().stream()
         .filter(
             field ->
-                bound(field.value()).isPresent()
+                capacityOf(field.value()).isPresent()
                     && FrameworkAnnotations.isBean(Program.of(repository), type))
         .flatMap(
             field ->
                 TracedMethod.in(repository, type)
-                    .flatMap(method -> filled(method, field))
+                    .flatMap(method -> flowIfFilled(method, field))
                     .limit(1));
   }
 
   /** The capacity of the queue created there; empty if it is not a queue or is unknown. */
-  private static Optional<String> bound(AstNode value) {
+  private static Optional<String> capacityOf(AstNode value) {
     String name = value.is(Kind.NEW) ? value.type().replaceAll("<.*", "") : value.text();
     if (name.equals("ThreadPoolExecutor")) {
-      return value.argument(QUEUE_POSITION).flatMap(InMemoryQueueDetector::bound);
+      return value.argument(QUEUE_POSITION).flatMap(InMemoryQueueDetector::capacityOf);
     }
-    Optional<String> usual =
+    Optional<String> defaultCapacity =
         Optional.ofNullable(MessagingAnalysisHelpers.NAMES.table("queues").get(name));
     return value.is(Kind.NEW) && !value.parts().isEmpty()
-        ? usual.map(unused -> value.part(0).text()).filter(capacity -> capacity.matches("\\d+"))
-        : usual;
+        ? defaultCapacity
+            .map(unused -> value.part(0).text())
+            .filter(capacity -> capacity.matches("\\d+"))
+        : defaultCapacity;
   }
 
-  private static Stream<CodeFlowMatch> filled(TracedMethod method, Variable field) {
-    List<AnnotationUse> uses = method.method().annotations();
-    String by = uses.stream().anyMatch(HttpMappings::isAwaited) ? "requests" : "messages";
-    Optional<AstNode> fill =
+  private static Stream<CodeFlowMatch> flowIfFilled(TracedMethod method, Variable field) {
+    List<AnnotationUse> annotations = method.method().annotations();
+    String producer =
+        annotations.stream().anyMatch(HttpMappings::isAwaited) ? "requests" : "messages";
+    Optional<AstNode> fillingCall =
         method.first(
             code -> code.calls(MessagingAnalysisHelpers.NAMES.all("filling")) && isOn(code, field));
-    if (fill.isEmpty()
-        || (!by.equals("requests") && uses.stream().noneMatch(MessageListeners::isListener))) {
+    if (fillingCall.isEmpty()
+        || (!producer.equals("requests")
+            && annotations.stream().noneMatch(MessageListeners::isListener))) {
       return Stream.empty();
     }
     return Stream.of(
         new CodeFlowMatch(
                 method.type(), method.type().name() + "." + field.name(), CodeFlowKind.WORK_QUEUE)
             .step("{} is created", field.at())
-            .fact(Attributes.QUEUE_CAPACITY, bound(field.value()).orElseThrow())
-            .step(by + " start " + method.name(), method.method().at())
-            .step(method.name() + " fills it", fill.get())
-            .fact(Attributes.QUEUE_PRODUCER, by));
+            .fact(Attributes.QUEUE_CAPACITY, capacityOf(field.value()).orElseThrow())
+            .step(producer + " start " + method.name(), method.method().at())
+            .step(method.name() + " fills it", fillingCall.get())
+            .fact(Attributes.QUEUE_PRODUCER, producer));
   }
 
   private static boolean isOn(AstNode call, Variable field) {

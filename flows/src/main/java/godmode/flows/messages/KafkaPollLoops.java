@@ -39,12 +39,18 @@ final class KafkaPollLoops {
                     .any(code -> code.is(Kind.CALL) && code.text().startsWith("commit")));
   }
 
-  private static boolean closes(AstNode attempt) {
-    AstNode first = attempt.part(0);
-    return (first.is(Kind.LOCAL) && first.any(code -> code.type().startsWith("KafkaConsumer")))
-        || (attempt.last().is(Kind.FINALLY) && attempt.last().any(code -> code.calls("close")));
+  /** Whether a try block closes the consumer, as its resource or in its finally block. */
+  private static boolean closes(AstNode tryBlock) {
+    AstNode firstPart = tryBlock.part(0);
+    return (firstPart.is(Kind.LOCAL)
+            && firstPart.any(code -> code.type().startsWith("KafkaConsumer")))
+        || (tryBlock.last().is(Kind.FINALLY) && tryBlock.last().any(code -> code.calls("close")));
   }
 
+  /**
+   * Whether a node is a call such as {@code put("enable.auto.commit", "true")}. Part 1 of a call is
+   * its first argument.
+   */
   private static boolean isAutomatic(AstNode code) {
     return code.is(Kind.CALL)
         && code.arguments().size() == 2

@@ -17,13 +17,18 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Replaces a container's defaults for a listener that throws by what its module configures. */
+/**
+ * Adjusts the options that say what happens when a Spring listener throws, by replacing the
+ * listener container's defaults with what the module configures.
+ */
 record ListenerErrorPolicies(
     TracedMethod method,
     AnnotationUse listener,
     SpringConfiguration settings,
     OptionValues options) {
-  private static final Pattern POLICY =
+
+  /** Finds a dead-letter policy of RabbitMQ in a definitions file or script. */
+  private static final Pattern DEAD_LETTER_POLICY =
       Pattern.compile("dead-letter-exchange|x-dead-letter|delivery-limit");
 
   /** Options become unknown where unanalyzed code or settings decide. */
@@ -38,44 +43,45 @@ record ListenerErrorPolicies(
   private void kafka() {
     if (method.method().has("RetryableTopic") || method.type().has("RetryableTopic")) {
       keptBy("a retry topic");
-    } else if (says("kafka-dead-letters")) {
+    } else if (moduleMentions("kafka-dead-letters")) {
       keptBy("an error handler");
     } else if (isHandled("kafka")) {
-      handled();
+      markCustomErrorHandler();
     }
   }
 
   /** A message goes back to its queue, unless it is rejected, at once or after some retries. */
   private void rabbit() {
     if (isHandled("rabbit") || !rabbitMode().isEmpty()) {
-      handled();
+      markCustomErrorHandler();
       if (hasDeadLetters(method)) {
         options.set(DEAD_LETTER, "a dead-letter exchange", listener.at());
       }
       return;
     }
-    boolean retried = rabbit("retry.enabled").filter("true"::equals).isPresent();
-    boolean rejected =
-        rabbit("default-requeue-rejected").filter("false"::equals).isPresent()
+    boolean isRetried = rabbitSetting("retry.enabled").filter("true"::equals).isPresent();
+    boolean isRejected =
+        rabbitSetting("default-requeue-rejected").filter("false"::equals).isPresent()
             || method.anyInModule(
                 code ->
                     code.calls("setDefaultRequeueRejected", 1)
                         && code.last().text().equals("false"));
-    if (!retried && !rejected) {
+    if (!isRetried && !isRejected) {
       options.remove(ATTEMPTS);
       if (!hasDeadLetters(method)) {
         options.set(ATTEMPTS, "unlimited", listener.at());
       }
     } else if (hasDeadLetters(method)) {
       keptBy("a dead-letter exchange");
+      // A queue that is declared elsewhere may have a dead-letter exchange.
     } else if (!declaresQueues()) {
       options.remove(ON_THROW, ATTEMPTS);
-    } else if (!retried) {
+    } else if (!isRetried) {
       options.remove(ATTEMPTS).set(ON_THROW, OnThrow.DISCARD, listener.at());
     }
   }
 
-  private Optional<String> rabbit(String key) {
+  private Optional<String> rabbitSetting(String key) {
     return settings
         .text("spring.rabbitmq.listener.simple." + key)
         .or(() -> settings.text("spring.rabbitmq.listener.direct." + key));
@@ -83,7 +89,7 @@ record ListenerErrorPolicies(
 
   /** The acknowledge mode of a RabbitMQ listener; empty if it is not configured. */
   String rabbitMode() {
-    String mode = listener.text("ackMode").or(() -> rabbit("acknowledge-mode")).orElse("");
+    String mode = listener.text("ackMode").or(() -> rabbitSetting("acknowledge-mode")).orElse("");
     return listener.name().equals("RabbitListener") ? mode.toLowerCase(Locale.ROOT) : "";
   }
 
@@ -99,16 +105,17 @@ record ListenerErrorPolicies(
   static boolean hasDeadLetters(TracedMethod method) {
     return ModuleVocabulary.of(method).has(MessagingAnalysisHelpers.NAMES.pattern("dead-letters"))
         || ModuleSettings.of(method.repository())
-            .isWritten(POLICY, "json", "yaml", "yml", "conf", "tf", "properties", "sh", "ts");
+            .isWritten(
+                DEAD_LETTER_POLICY, "json", "yaml", "yml", "conf", "tf", "properties", "sh", "ts");
   }
 
   private void stream() {
     if (isHandled("stream")) {
-      handled();
+      markCustomErrorHandler();
       return;
     }
-    List<Property> written = settings.below("spring.cloud.stream");
-    for (Property property : written) {
+    List<Property> streamSettings = settings.below("spring.cloud.stream");
+    for (Property property : streamSettings) {
       String key = property.key().toLowerCase(Locale.ROOT).replace("-", "");
       if (key.matches(".*(enabledlq|autobinddlq|republishtodlq|dlqname)")
           && !property.value().text().equals(Optional.of("false"))) {
@@ -120,7 +127,8 @@ record ListenerErrorPolicies(
         return;
       }
     }
-    if (written.isEmpty()) {
+    // Without any settings, the binder is configured elsewhere.
+    if (streamSettings.isEmpty()) {
       options.remove(ON_THROW, ATTEMPTS);
     }
   }
@@ -132,17 +140,17 @@ record ListenerErrorPolicies(
         .set(DEAD_LETTER, destination, listener.at());
   }
 
-  private void handled() {
+  private void markCustomErrorHandler() {
     options.remove(ON_THROW, ATTEMPTS).set(ERROR_HANDLER, true, listener.at());
   }
 
   private boolean isHandled(String container) {
     return !listener.first("errorHandler", "containerFactory").isEmpty()
-        || says("error-handling")
-        || says(container + "-error-handling");
+        || moduleMentions("error-handling")
+        || moduleMentions(container + "-error-handling");
   }
 
-  private boolean says(String meaning) {
-    return ModuleVocabulary.of(method).has(MessagingAnalysisHelpers.NAMES.pattern(meaning));
+  private boolean moduleMentions(String patternName) {
+    return ModuleVocabulary.of(method).has(MessagingAnalysisHelpers.NAMES.pattern(patternName));
   }
 }

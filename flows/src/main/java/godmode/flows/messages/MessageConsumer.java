@@ -19,9 +19,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Code that a message starts.
+ * Java code that runs when a message arrives.
  *
- * @param scope what runs for each message
+ * @param scope the code that runs for each message
  * @param at where messages arrive
  * @param acks its own calls that acknowledge
  */
@@ -52,13 +52,13 @@ public record MessageConsumer(
   /** The consumers in a method. */
   static List<MessageConsumer> in(TracedMethod method) {
     List<CallSite> acks = method.callSites(MessageConsumer::acknowledges).toList();
-    Optional<MessageConsumer> own =
+    Optional<MessageConsumer> mainConsumer =
         MessageListeners.of(method)
             .map(listener -> listening(method, listener, acks))
             .or(() -> acknowledging(method, acks))
             .or(() -> ofJms(method))
             .or(() -> polling(method));
-    return Stream.concat(own.stream(), unacknowledged(method).stream()).toList();
+    return Stream.concat(mainConsumer.stream(), unacknowledged(method).stream()).toList();
   }
 
   static boolean acknowledges(CallSite site) {
@@ -78,19 +78,28 @@ public record MessageConsumer(
     if (acks.isEmpty()) {
       return Optional.empty();
     }
-    boolean given =
+    boolean takesDelivery =
         method.method().parameters().stream()
-            .anyMatch(one -> NAMES.matches("delivered", one.type()));
+            .anyMatch(parameter -> NAMES.matches("delivered", parameter.type()));
     Predicate<AstNode> polls = code -> code.calls(NAMES.pattern("polling"));
     MessagingLibrary library = MessagingLibrary.ofClient(method, acks.get(0).on());
     return method.body().ancestors(acks.get(0).call()).stream()
-        .filter(one -> one.is(Kind.LAMBDA, Kind.METHOD) || (one.is(Kind.LOOP) && one.any(polls)))
+        .filter(
+            ancestor ->
+                ancestor.is(Kind.LAMBDA, Kind.METHOD)
+                    || (ancestor.is(Kind.LOOP) && ancestor.any(polls)))
         .findFirst()
-        .or(() -> Optional.of(method.body()).filter(unused -> given))
+        .or(() -> Optional.of(method.body()).filter(unused -> takesDelivery))
         .map(
-            part ->
+            scope ->
                 new MessageConsumer(
-                    method, Form.ACKNOWLEDGING, part, part.at(), Optional.empty(), acks, library));
+                    method,
+                    Form.ACKNOWLEDGING,
+                    scope,
+                    scope.at(),
+                    Optional.empty(),
+                    acks,
+                    library));
   }
 
   private static Optional<MessageConsumer> ofJms(TracedMethod method) {
@@ -124,7 +133,10 @@ public record MessageConsumer(
     return method
         .callSites(site -> site.call().calls("basicConsume") && site.call().arguments().size() > 2)
         .map(CallSite::call)
+        // Part 2 is the second argument, autoAck.
         .filter(call -> method.values().resolved(call.part(2)).text().equals("true"))
+        // A subscription to a lasting queue is preferred, because only that loses messages which
+        // should be kept.
         .min(Comparator.comparing(call -> isTemporary(method, call)))
         .map(
             call ->
@@ -142,6 +154,7 @@ public record MessageConsumer(
   }
 
   private static boolean isTemporary(TracedMethod method, AstNode subscription) {
+    // Part 1 is the queue's name; queueDeclare().getQueue() names a temporary one.
     return method.dependsOnValue(subscription.part(1), part -> part.calls("getQueue"))
         || NAMES.matches("temporary", subscription.part(1).text());
   }
@@ -154,8 +167,8 @@ public record MessageConsumer(
 
   /** The catalog id of its broker; empty if the code does not show it. */
   public Optional<String> broker() {
-    Map<String, String> byListener = LibraryNames.of("needs.yaml").table("listeners");
-    return library.broker().or(() -> listener.map(use -> byListener.get(use.name())));
+    Map<String, String> brokersByListener = LibraryNames.of("needs.yaml").table("listeners");
+    return library.broker().or(() -> listener.map(use -> brokersByListener.get(use.name())));
   }
 
   /** The binding of Spring Cloud Stream that it listens to; empty if it has none or is unknown. */
@@ -168,6 +181,7 @@ public record MessageConsumer(
                     ? String.join("", composition(method)) + "-in-0"
                     : use.text("value", "target")
                         .filter(name -> !name.contains(StringValue.UNKNOWN))
+                        // Spring Cloud Stream's Sink.INPUT is the binding "input".
                         .orElse(method.type().imports().containsKey("Sink") ? "input" : ""))
         .orElse("");
   }
@@ -176,8 +190,9 @@ public record MessageConsumer(
   public static List<String> composition(TracedMethod function) {
     String name = function.method().name();
     return function.setting("spring.cloud.function.definition").stream()
-        .flatMap(defined -> Stream.of(defined.split(";", -1)))
-        .map(joined -> List.of(joined.strip().split("\\s*[|,]\\s*", -1)))
+        // In a definition such as "a|b;c", semicolons separate functions and bars compose them.
+        .flatMap(definition -> Stream.of(definition.split(";", -1)))
+        .map(composed -> List.of(composed.strip().split("\\s*[|,]\\s*", -1)))
         .filter(names -> names.contains(name))
         .findFirst()
         .orElse(List.of(name));

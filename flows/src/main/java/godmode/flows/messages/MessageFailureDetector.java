@@ -34,14 +34,16 @@ public final class MessageFailureDetector extends JavaCodeDetector {
         .container()
         .filter(unused -> consumer.listener().isPresent())
         .filter(
-            it -> it.equals("kafka") || !MessagingAnalysisHelpers.decidesItself(consumer.method()))
+            container ->
+                container.equals("kafka")
+                    || !MessagingAnalysisHelpers.decidesItself(consumer.method()))
         .isPresent();
   }
 
-  private static Optional<CodeFlowMatch> flow(ConsumerDescription described) {
-    MessageConsumer consumer = described.consumer();
+  private static Optional<CodeFlowMatch> flow(ConsumerDescription description) {
+    MessageConsumer consumer = description.consumer();
     CodeFlowStep start = consumer.step("a message starts {}", consumer.at());
-    TracedHandler handler = described.traced(List.of(start), described.effects());
+    TracedHandler handler = description.traced(List.of(start), description.effects());
     return handler
         .flows()
         .failure()
@@ -52,6 +54,10 @@ public final class MessageFailureDetector extends JavaCodeDetector {
                     : handler.match(flow));
   }
 
+  /**
+   * Returns the key under which listeners with the same outcome are reported together: module,
+   * annotation and the flow's last fact.
+   */
   private static List<?> cause(MessageConsumer consumer, HandlerFlow flow) {
     return List.of(
         consumer.method().type().folder(),

@@ -30,6 +30,6 @@ final class MessagingAnalysisHelpers {
   /** Whether a listener has the means to acknowledge or reject its message itself. */
   static boolean decidesItself(TracedMethod listener) {
     return listener.method().parameters().stream()
-        .anyMatch(given -> NAMES.matches("deciding", given.type()));
+        .anyMatch(parameter -> NAMES.matches("deciding", parameter.type()));
   }
 }

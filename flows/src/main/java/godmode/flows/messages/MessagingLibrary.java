@@ -9,13 +9,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** An entry of {@code handlers.yaml}. */
+/**
+ * A client library of a broker, such as Spring Kafka, as an entry of {@code handlers.yaml}
+ * describes it.
+ */
 public record MessagingLibrary(LibraryNames entry) {
   private static final List<MessagingLibrary> ALL =
       LibraryNames.entriesOf("handlers.yaml").stream().map(MessagingLibrary::new).toList();
+
+  /** The last entry, which stands for any library that is not described. */
   static final MessagingLibrary OTHER = ALL.get(ALL.size() - 1);
 
-  /** A function of Spring Cloud Stream imports nothing of it. */
+  /**
+   * Returns the library of a listener. Its package must be imported, except for a {@code @Bean}
+   * function of Spring Cloud Stream, which imports nothing of it.
+   */
   static MessagingLibrary ofListener(TracedMethod method, AnnotationUse listener) {
     return first(
         method,

@@ -18,18 +18,18 @@ import java.util.regex.Pattern;
 /** The names and the keyed values in the code of a module and its libraries, read once. */
 final class ModuleVocabulary {
   private final Set<String> names = new HashSet<>();
-  private final Map<String, List<AstNode>> values = new HashMap<>();
-  private final Map<Pattern, Boolean> matched = new ConcurrentHashMap<>();
+  private final Map<String, List<AstNode>> valuesByKey = new HashMap<>();
+  private final Map<Pattern, Boolean> matchesByPattern = new ConcurrentHashMap<>();
 
   private record Cache(Map<String, ModuleVocabulary> byFolder) {}
 
   private ModuleVocabulary(List<JavaType> types) {
     for (JavaType type : types) {
       names.addAll(type.imports().keySet());
-      type.bodies().forEach(body -> body.walk(this::note));
-      for (Method each : type.methods()) {
-        names.add(new TypeReference(each.result(), type).simple());
-        each.annotations().forEach(use -> use.all().forEach(value -> names.add(value.text())));
+      type.bodies().forEach(body -> body.walk(this::collect));
+      for (Method method : type.methods()) {
+        names.add(new TypeReference(method.result(), type).simple());
+        method.annotations().forEach(use -> use.all().forEach(value -> names.add(value.text())));
       }
     }
   }
@@ -43,21 +43,23 @@ final class ModuleVocabulary {
             method.type().folder(), unused -> new ModuleVocabulary(method.visibleTypes()));
   }
 
-  private void note(AstNode code) {
+  private void collect(AstNode code) {
     names.add(code.is(Kind.NAME, Kind.LOCAL) ? code.type() : code.text());
     if (code.calls("put", 2) || code.calls("setProperty", 2)) {
-      values.computeIfAbsent(code.part(1).text(), unused -> new ArrayList<>()).add(code.last());
+      valuesByKey
+          .computeIfAbsent(code.part(1).text(), unused -> new ArrayList<>())
+          .add(code.last());
     }
   }
 
   /** Whether an import, a return type, a called name or a string literal matches. */
   boolean has(Pattern name) {
-    return matched.computeIfAbsent(
+    return matchesByPattern.computeIfAbsent(
         name, unused -> names.stream().anyMatch(name.asMatchPredicate()));
   }
 
   /** What the code puts into maps and properties under a key. */
   List<AstNode> valuesOf(String key) {
-    return values.getOrDefault(key, List.of());
+    return valuesByKey.getOrDefault(key, List.of());
   }
 }

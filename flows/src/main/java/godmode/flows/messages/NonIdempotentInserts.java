@@ -35,27 +35,28 @@ final class NonIdempotentInserts {
         || MessagingAnalysisHelpers.NAMES.matches("logs", write.effect().target())) {
       return false;
     }
-    TracedMethod last = from.other(write.last());
-    Program program = last.program();
+    TracedMethod writingMethod = from.other(write.last());
+    Program program = writingMethod.program();
     // An active record has no arguments: it stores itself.
     Optional<JavaType> entity =
         call.arguments().isEmpty()
-            ? last.receiver(write.callSite())
+            ? writingMethod.receiver(write.callSite())
             : OptimisticLocking.entity(program, write.callSite());
-    if (entity.filter(own -> isUnique(program, own)).isPresent()) {
+    if (entity.filter(entityType -> isUnique(program, entityType)).isPresent()) {
       return false;
     }
     // An object that is stored as it is made, empty, has no key at all.
     AstNode row = call.last();
-    boolean numbered =
+    boolean hasGeneratedKey =
         (row.is(Kind.NEW) && row.parts().isEmpty())
             || entity
-                .flatMap(own -> isNumbered(program, own))
+                .flatMap(entityType -> isNumbered(program, entityType))
                 .orElse(EntityTracker.isConstructed(row));
     return haveFreshIds(from, write)
-        || (numbered
+        || (hasGeneratedKey
             && !OptimisticLocking.isVersioned(program, write.callSite())
-            && isMadeWithoutId(last, row, 1));
+            // The object is followed through one called method, such as a mapper.
+            && isMadeWithoutId(writingMethod, row, 1));
   }
 
   /**
@@ -63,17 +64,24 @@ final class NonIdempotentInserts {
    */
   static boolean haveFreshIds(TracedMethod from, TracedSideEffect write) {
     Optional<JavaType> entity = OptimisticLocking.entity(from.program(), write.callSite());
-    String key = entity.flatMap(own -> key(from.program(), own)).map(Variable::name).orElse("id");
+    String key =
+        entity
+            .flatMap(entityType -> key(from.program(), entityType))
+            .map(Variable::name)
+            .orElse("id");
     return from.callChain(write).stream()
         .anyMatch(
-            call -> call.code().arguments().stream().anyMatch(one -> isFresh(call.in(), one, key)));
+            call ->
+                call.code().arguments().stream()
+                    .anyMatch(argument -> isFresh(call.in(), argument, key)));
   }
 
-  private static boolean isFresh(TracedMethod method, AstNode given, String key) {
-    AstNode value = EntityTracker.value(method, given);
-    Stream<AstNode> ids = Stream.of(given).filter(id -> id.name().matches("(?i).*id"));
-    Stream<AstNode> first = value.is(Kind.NEW) ? value.argument(0).stream() : Stream.empty();
-    return Stream.concat(Stream.concat(ids, first), keys(method, given, key))
+  private static boolean isFresh(TracedMethod method, AstNode argument, String key) {
+    AstNode value = EntityTracker.value(method, argument);
+    Stream<AstNode> idArguments = Stream.of(argument).filter(id -> id.name().matches("(?i).*id"));
+    Stream<AstNode> constructorId =
+        value.is(Kind.NEW) ? value.argument(0).stream() : Stream.empty();
+    return Stream.concat(Stream.concat(idArguments, constructorId), keys(method, argument, key))
         .anyMatch(id -> EntityTracker.isFreshId(method.values().resolved(id)));
   }
 
@@ -89,38 +97,47 @@ final class NonIdempotentInserts {
   }
 
   /** Whether an object is created without an ID, here or by a called method. */
-  private static boolean isMadeWithoutId(TracedMethod method, AstNode object, int calls) {
+  private static boolean isMadeWithoutId(TracedMethod method, AstNode object, int remainingDepth) {
     AstNode value = EntityTracker.value(method, object);
-    List<TracedMethod> makers =
+    List<TracedMethod> factories =
         method.callSite(value).stream()
             .flatMap(method::targets)
-            .filter(unused -> calls > 0)
+            .filter(unused -> remainingDepth > 0)
             .toList();
-    boolean returned =
-        !makers.isEmpty()
-            && makers.stream()
+    boolean isReturnedWithoutId =
+        !factories.isEmpty()
+            && factories.stream()
                 .allMatch(
-                    on -> on.returned().allMatch(made -> isMadeWithoutId(on, made, calls - 1)));
-    return (EntityTracker.isConstructed(value) || returned)
+                    factory ->
+                        factory
+                            .returned()
+                            .allMatch(
+                                returnedValue ->
+                                    isMadeWithoutId(factory, returnedValue, remainingDepth - 1)));
+    return (EntityTracker.isConstructed(value) || isReturnedWithoutId)
         && keys(method, object, "id").findAny().isEmpty();
   }
 
   /** Whether the database generates the ID of each row; empty if no key was found. */
   private static Optional<Boolean> isNumbered(Program program, JavaType entity) {
-    boolean inherited =
+    boolean inheritsId =
         program.supertypeRefs(entity).stream()
-            .anyMatch(above -> above.simple().matches("(Reactive)?Panache(Mongo)?Entity"));
+            .anyMatch(supertype -> supertype.simple().matches("(Reactive)?Panache(Mongo)?Entity"));
     // MyBatis-Plus takes the field "id" for the key, and numbers the rows itself.
-    boolean implied = entity.has("TableName") && program.field(entity, "id").isPresent();
+    boolean hasImpliedId = entity.has("TableName") && program.field(entity, "id").isPresent();
     return key(program, entity)
+        // MongoDB generates the ID of a document that has none.
         .map(id -> isGenerated(id) || entity.has("Document"))
-        .or(() -> inherited || implied ? Optional.of(true) : Optional.empty());
+        .or(() -> inheritsId || hasImpliedId ? Optional.of(true) : Optional.empty());
   }
 
   private static boolean isGenerated(Variable id) {
-    Predicate<StringValue> given = type -> type.text().endsWith("INPUT");
+    // With IdType.INPUT, MyBatis-Plus expects the application to set the ID.
+    Predicate<StringValue> isSuppliedByCaller = type -> type.text().endsWith("INPUT");
     return id.has("GeneratedValue")
-        || id.annotation("TableId").filter(use -> use.all().stream().noneMatch(given)).isPresent();
+        || id.annotation("TableId")
+            .filter(use -> use.all().stream().noneMatch(isSuppliedByCaller))
+            .isPresent();
   }
 
   private static Optional<Variable> key(Program program, JavaType entity) {

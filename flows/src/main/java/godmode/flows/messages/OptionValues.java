@@ -21,13 +21,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The options of a consumer or a send: first its library's rows, then what its code shows. */
+/**
+ * Collects the options of a consumer or a send, such as how it acknowledges. They come first from
+ * its library's rows in {@code handlers.yaml}, where the first row that applies decides an option,
+ * and then from what its code shows.
+ */
 public final class OptionValues {
   private static final String UNKNOWN = "unknown";
 
   private final Site site;
-  private final Map<HandlerOption, Setting> known = new EnumMap<>(HandlerOption.class);
-  private final Map<HandlerOption, String> changes = new EnumMap<>(HandlerOption.class);
+  private final Map<HandlerOption, Setting> settingsByOption = new EnumMap<>(HandlerOption.class);
+  private final Map<HandlerOption, String> adviceByOption = new EnumMap<>(HandlerOption.class);
 
   /**
    * Where a library is used, in one configuration.
@@ -44,20 +48,20 @@ public final class OptionValues {
   /** Evaluates rows of {@code handlers.yaml}. */
   public OptionValues(Site site, List<LibraryNames> rows) {
     this.site = site;
-    Set<HandlerOption> decided = EnumSet.noneOf(HandlerOption.class);
+    Set<HandlerOption> decidedOptions = EnumSet.noneOf(HandlerOption.class);
     for (LibraryNames row : rows) {
       HandlerOption option =
           HandlerOption.valueOf(row.one("option").toUpperCase(Locale.ROOT).replace('-', '_'));
-      if (!decided.contains(option) && holds(row) && decide(option, row)) {
-        decided.add(option);
-        row.any("change").forEach(change -> changes.put(option, change));
-      } else if (decided.contains(option)) {
-        row.any("change").forEach(change -> changes.putIfAbsent(option, change));
+      if (!decidedOptions.contains(option) && holds(row) && decide(option, row)) {
+        decidedOptions.add(option);
+        row.any("change").forEach(change -> adviceByOption.put(option, change));
+      } else if (decidedOptions.contains(option)) {
+        row.any("change").forEach(change -> adviceByOption.putIfAbsent(option, change));
       }
     }
   }
 
-  private static boolean isWritten(LibraryNames row) {
+  private static boolean readsConfiguration(LibraryNames row) {
     return Stream.of("settings", "puts", "attributes").anyMatch(it -> !row.any(it).isEmpty());
   }
 
@@ -72,31 +76,34 @@ public final class OptionValues {
   private boolean hasVersion(Map<String, String> versions) {
     return versions.entrySet().stream()
         .flatMap(
-            wanted ->
+            requirement ->
                 site.method().module().stream()
                     .flatMap(module -> module.builds().stream())
                     .flatMap(build -> build.dependencies().stream())
-                    .filter(dependency -> dependency.coordinate().matches(wanted.getKey()))
+                    .filter(dependency -> dependency.coordinate().matches(requirement.getKey()))
                     .flatMap(dependency -> dependency.version().stream())
-                    .map(version -> version.matches(wanted.getValue())))
+                    .map(version -> version.matches(requirement.getValue())))
         .findFirst()
         .orElse(false);
   }
 
   private boolean decide(HandlerOption option, LibraryNames row) {
-    Optional<StringValue> written = written(row);
+    Optional<StringValue> configured = configuredValue(row);
     Optional<String> value =
-        isWritten(row)
-            ? written.flatMap(it -> meaning(row, it.text()))
+        readsConfiguration(row)
+            ? configured.flatMap(it -> optionValue(row, it.text()))
             : Optional.of(row.one("value"));
-    SourceLocation at = written.map(StringValue::at).orElse(site.at());
+    SourceLocation at = configured.map(StringValue::at).orElse(site.at());
     value
         .filter(it -> !it.equals(UNKNOWN))
-        .ifPresent(it -> known.put(option, new Setting(option, it, written.isEmpty(), "", at)));
+        .ifPresent(
+            it ->
+                settingsByOption.put(
+                    option, new Setting(option, it, configured.isEmpty(), "", at)));
     return value.isPresent();
   }
 
-  private Optional<StringValue> written(LibraryNames row) {
+  private Optional<StringValue> configuredValue(LibraryNames row) {
     Stream<StringValue> attributes =
         row.any("attributes").stream()
             .flatMap(name -> site.listener().stream().flatMap(use -> use.first(name).stream()))
@@ -109,23 +116,26 @@ public final class OptionValues {
     return Stream.of(attributes, puts, settings).flatMap(it -> it).findFirst();
   }
 
-  /** Unknown unless all clients of the module get the same literal. */
+  /**
+   * Returns the value that the code puts into client properties under a key. It is unknown unless
+   * all clients of the module get the same literal.
+   */
   private Optional<StringValue> put(String key) {
     List<AstNode> values = ModuleVocabulary.of(site.method()).valuesOf(key);
     return values.stream()
         .findFirst()
         .map(
-            first ->
+            firstValue ->
                 new StringValue(
-                    first.is(Kind.LITERAL, Kind.TEXT)
-                            && values.stream().allMatch(first::isEquivalent)
-                        ? first.text()
+                    firstValue.is(Kind.LITERAL, Kind.TEXT)
+                            && values.stream().allMatch(firstValue::isEquivalent)
+                        ? firstValue.text()
                         : UNKNOWN,
-                    first.at()));
+                    firstValue.at()));
   }
 
-  private static Optional<String> meaning(LibraryNames row, String written) {
-    String text = written.strip().toLowerCase(Locale.ROOT);
+  private static Optional<String> optionValue(LibraryNames row, String configured) {
+    String text = configured.strip().toLowerCase(Locale.ROOT);
     if (!row.any("value").isEmpty()) {
       return Optional.of(row.one("value"));
     }
@@ -135,39 +145,40 @@ public final class OptionValues {
     if (!text.matches("\\d{1,12}")) {
       return Optional.of(UNKNOWN);
     }
+    // A row with a unit gives milliseconds, whereas options hold seconds.
     return Optional.of(
         row.any("unit").isEmpty() ? text : String.valueOf(Long.parseLong(text) / 1000));
   }
 
   /** Sets an option to a value that the code or a setting states. */
   public OptionValues set(HandlerOption option, Object value, SourceLocation at) {
-    String text = value instanceof Enum<?> word ? EnumSpelling.of(word) : value.toString();
-    known.put(option, new Setting(option, text, false, "", at));
+    String text = value instanceof Enum<?> constant ? EnumSpelling.of(constant) : value.toString();
+    settingsByOption.put(option, new Setting(option, text, false, "", at));
     return this;
   }
 
   /** Makes options unknown. */
   public OptionValues remove(HandlerOption... options) {
-    Stream.of(options).forEach(known::remove);
+    Stream.of(options).forEach(settingsByOption::remove);
     return this;
   }
 
-  /** Drops the library's advice for an option that is meant as it is. */
+  /** Drops the library's advice for an option whose value is intended. */
   void intend(HandlerOption option) {
-    changes.remove(option);
+    adviceByOption.remove(option);
   }
 
   public HandlerOptions options() {
     return new HandlerOptions(
-        known.values().stream()
+        settingsByOption.values().stream()
             .map(
-                it ->
+                setting ->
                     new Setting(
-                        it.option(),
-                        it.value(),
-                        it.isDefault(),
-                        changes.getOrDefault(it.option(), ""),
-                        it.at()))
+                        setting.option(),
+                        setting.value(),
+                        setting.isDefault(),
+                        adviceByOption.getOrDefault(setting.option(), ""),
+                        setting.at()))
             .toList());
   }
 }

@@ -15,26 +15,32 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Recognizes mechanisms that recover from a crash between a write and its message. */
+/**
+ * A database write and a message send in one method, with checks for the mechanisms that recover
+ * from a crash between them: an outbox that a job relays, or a redelivery.
+ */
 record OutboxRelays(TracedMethod method, TracedSideEffect write, TracedSideEffect send) {
   private static final LibraryNames NAMES = MessagingAnalysisHelpers.NAMES;
-  private static final int CALLERS_MAX = 3;
+  private static final int MAX_CALLER_DEPTH = 3;
 
   /**
    * Whether the rows are messages that are resent until delivered, judging by their name or use.
    */
   boolean isOutbox() {
     Set<Program.Declared<Method>> jobs = ScheduledTasks.of(method.repository()).started();
-    List<Method> above =
-        method.withCallers(CALLERS_MAX).stream().map(TracedMethod::method).toList();
+    List<Method> methodAndCallers =
+        method.withCallers(MAX_CALLER_DEPTH).stream().map(TracedMethod::method).toList();
     return method.tracedEffects().stream().anyMatch(OutboxRelays::namesOutbox)
         || jobs.stream()
             .map(method::other)
-            .anyMatch(job -> (above.contains(job.method()) && findsUnsent(job)) || sendsAgain(job));
+            .anyMatch(
+                job ->
+                    (methodAndCallers.contains(job.method()) && findsUnsent(job))
+                        || sendsAgain(job));
   }
 
   private static boolean namesOutbox(TracedSideEffect effect) {
-    Stream<String> types = effect.path().stream().map(on -> on.type().name());
+    Stream<String> types = effect.path().stream().map(step -> step.type().name());
     return (effect.effect().is(SideEffect.Kind.DATABASE)
             || effect.effect().is(SideEffect.Kind.PUBLISH))
         && Stream.concat(types, Stream.of(effect.effect().target(), effect.callSite().on()))
@@ -46,69 +52,71 @@ record OutboxRelays(TracedMethod method, TracedSideEffect write, TracedSideEffec
    * send or by the commit, only their attempts are counted, or the job filters on the mark.
    */
   private boolean findsUnsent(TracedMethod job) {
-    String rows = write.effect().target();
-    boolean together = method.inTransaction();
+    String rowType = write.effect().target();
+    boolean isTransactional = method.inTransaction();
     for (TracedSideEffect mark : method.normalEffects(SideEffect::changesDatabase)) {
-      boolean late =
+      boolean isMarkedLate =
           method.isBefore(send.first(), mark.first())
               || mark.callSite().call().text().matches("(?i).*(try|tries|attempt|times).*");
-      if ((together || (late && mark.effect().target().equals(rows)))
+      if ((isTransactional || (isMarkedLate && mark.effect().target().equals(rowType)))
           && readsFirst(job, mark.effect().target())) {
         return true;
       }
     }
     Method writer = write.last().member();
-    return readsFirst(job, rows)
+    // A constant such as PENDING that both methods use is taken for the mark that the job filters
+    // on.
+    return readsFirst(job, rowType)
         && !job.method().equals(writer)
         && job.any(
-            one -> one.text().matches("[A-Z][A-Z_]{2,}") && writer.body().mentions(one.text()));
+            node -> node.text().matches("[A-Z][A-Z_]{2,}") && writer.body().mentions(node.text()));
   }
 
   /**
    * Whether a job sends such rows: they name their destination, or are events for the same sender.
    */
   private boolean sendsAgain(TracedMethod job) {
-    String rows = write.effect().target();
-    boolean events = rows.matches(".*Events?(Entity)?");
-    Predicate<CallSite> addressed =
-        site -> site.call().any(one -> one.calls(NAMES.pattern("addresses")));
+    String rowType = write.effect().target();
+    boolean areEvents = rowType.matches(".*Events?(Entity)?");
+    Predicate<CallSite> readsDestination =
+        site -> site.call().any(node -> node.calls(NAMES.pattern("addresses")));
     return method.isBefore(write.first(), send.first())
-        && readsFirst(job, rows)
+        && readsFirst(job, rowType)
         && job.normalEffects(effect -> effect.is(SideEffect.Kind.PUBLISH)).stream()
             .anyMatch(
-                again ->
-                    again.anyCallSite(addressed)
-                        || (events && again.callSite().equals(send.callSite())));
+                jobSend ->
+                    jobSend.anyCallSite(readsDestination)
+                        || (areEvents && jobSend.callSite().equals(send.callSite())));
   }
 
-  private static boolean readsFirst(TracedMethod job, String rows) {
+  private static boolean readsFirst(TracedMethod job, String rowType) {
     return job.tracedEffects().stream()
         .map(TracedSideEffect::effect)
         .takeWhile(effect -> !effect.is(SideEffect.Kind.PUBLISH))
-        .anyMatch(effect -> EntityTracker.reads(effect) && effect.target().equals(rows));
+        .anyMatch(effect -> EntityTracker.reads(effect) && effect.target().equals(rowType));
   }
 
   /** Whether only messages start the method, and a second delivery does the work once and whole. */
   boolean isCompletedByRedelivery() {
-    return isRedelivered(method, CALLERS_MAX)
+    return isRedelivered(method, MAX_CALLER_DEPTH)
         && (!new RedeliveryEffects(method, write).repeats()
-            || method.withCallers(CALLERS_MAX).stream()
+            || method.withCallers(MAX_CALLER_DEPTH).stream()
                 .flatMap(
-                    on ->
-                        on.tracedEffects().stream()
-                            .map(effect -> new RedeliveryEffects(on, effect)))
+                    caller ->
+                        caller.tracedEffects().stream()
+                            .map(effect -> new RedeliveryEffects(caller, effect)))
                 .anyMatch(
-                    again ->
-                        again.event().callSite().equals(write.callSite())
-                            && again.isDeduplicated()));
+                    redelivery ->
+                        redelivery.event().callSite().equals(write.callSite())
+                            && redelivery.isDeduplicated()));
   }
 
-  private static boolean isRedelivered(TracedMethod method, int calls) {
-    List<TracedMethod> callers = calls == 0 ? List.of() : method.callers();
+  private static boolean isRedelivered(TracedMethod method, int remainingDepth) {
+    List<TracedMethod> callers = remainingDepth == 0 ? List.of() : method.callers();
     return !stopsAtOwnWrite(method)
         && (MessageListeners.of(method.type(), method.method()).isPresent()
             || (!callers.isEmpty()
-                && callers.stream().allMatch(caller -> isRedelivered(caller, calls - 1))));
+                && callers.stream().allMatch(caller -> isRedelivered(caller, remainingDepth - 1))));
   }
 
   /**
@@ -116,14 +124,14 @@ record OutboxRelays(TracedMethod method, TracedSideEffect write, TracedSideEffec
    * never sent.
    */
   private static boolean stopsAtOwnWrite(TracedMethod method) {
-    List<String> written =
+    List<String> writtenTypes =
         method.normalEffects(SideEffect::changesDatabase).stream()
             .map(effect -> effect.effect().target())
             .toList();
     return method.normalEffects(EntityTracker::reads).stream()
         .anyMatch(
             read ->
-                written.contains(read.effect().target())
+                writtenTypes.contains(read.effect().target())
                     && read.callSite().call().text().matches("(exists|count|is\\w*Processed).*"));
   }
 }

@@ -48,7 +48,8 @@ public final class RedeliveryDetector extends JavaCodeDetector {
     new RedeliveryEffects(method, effect.call().get())
         .computed()
         .map(sum -> new CodeFlowStep("the new value comes from the old one", sum.at()))
-        .ifPresent(sum -> steps.add(steps.size() - 1, sum));
+        // The last step is the write, which follows the computation.
+        .ifPresent(sumStep -> steps.add(steps.size() - 1, sumStep));
     return new TracedEffect(effect.effect(), effect.call(), steps);
   }
 }

@@ -20,16 +20,21 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Decides whether a redelivery repeats an effect, and finds any deduplication. */
+/**
+ * Decides whether a redelivered message repeats an effect, and finds any deduplication.
+ *
+ * @param from the method that the message starts
+ * @param event one of its effects
+ */
 public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
   private static final LibraryNames NAMES = MessagingAnalysisHelpers.NAMES;
 
   /** Matches a filter on a row's state: {@code where order_id = ? and status = 0}. */
-  private static final Pattern SELECTED =
+  private static final Pattern SQL_STATE_FILTER =
       Pattern.compile("(?is)\\bwhere\\b.*(status|state)`?\\s*(=|in\\b|<|!)");
 
   /** The same in Java: {@code andStatusEqualTo(UNPAID)}, {@code findByIdAndStatus(id, UNPAID)}. */
-  private static final Pattern WITH_STATE =
+  private static final Pattern JAVA_STATE_FILTER =
       Pattern.compile("(and|(find|get|select|query|list|count)\\w*)(Status|State)\\w*");
 
   /** The effects that a method repeats on each delivery. */
@@ -43,17 +48,18 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
     return event.effect().is(SideEffect.Kind.MAIL)
         || event.callSite().call().calls(NAMES.pattern("repeating"))
         || NonIdempotentInserts.areMadeBy(from, event)
-        || adds();
+        || increasesNumber();
   }
 
   /** Whether a number grows: in a statement, by {@code new Update().inc(…)}, or in Java. */
-  private boolean adds() {
-    TracedMethod last = from.other(event.last());
+  private boolean increasesNumber() {
+    TracedMethod writingMethod = from.other(event.last());
     return event.effect().changesDatabase()
-        && (last.update(event.callSite()).filter(SqlUpdate::isRelativeUpdate).isPresent()
-            || last.values()
+        && (writingMethod.update(event.callSite()).filter(SqlUpdate::isRelativeUpdate).isPresent()
+            || writingMethod
+                .values()
                 .dependsOn(
-                    last.body().chainFrom(event.callSite().call()),
+                    writingMethod.body().chainFrom(event.callSite().call()),
                     code -> code.calls(NAMES.pattern("increasing")))
             || computed().isPresent());
   }
@@ -75,22 +81,27 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
   /** Whether a method on the path to an effect can detect a redelivery. */
   public boolean isDeduplicated() {
     // Updating a row or contacting a user needs a lookup anyway, which detects no duplicate.
-    boolean changes = adds() || event.effect().is(SideEffect.Kind.MAIL);
-    boolean anyLookup = !changes && !NonIdempotentInserts.haveFreshIds(from, event);
-    Predicate<AstNode> keyed =
+    boolean needsLookupAnyway = increasesNumber() || event.effect().is(SideEffect.Kind.MAIL);
+    boolean doesAnyLookupCount =
+        !needsLookupAnyway && !NonIdempotentInserts.haveFreshIds(from, event);
+    Predicate<AstNode> isKeyedLookup =
         code -> code.calls(NAMES.pattern("lookups")) && !code.arguments().isEmpty();
     for (CallChainStep call : from.callChain(event)) {
       TracedMethod method = call.in();
-      if (method.anyCallSite(site -> marks(site) || (anyLookup && isLookup(method, site)))
-          || CallBranches.runsOnlyIfAbsent(method, call.code(), keyed)
+      if (method.anyCallSite(site -> marks(site) || (doesAnyLookupCount && isLookup(method, site)))
+          || CallBranches.runsOnlyIfAbsent(method, call.code(), isKeyedLookup)
           || isTakenOut(method, call.code())
-          || (changes && asksForState(method))) {
+          || (needsLookupAnyway && asksForState(method))) {
         return true;
       }
     }
     return false;
   }
 
+  /**
+   * Whether a call claims the message or marks it as processed. A marking name counts only if the
+   * call has an effect, or its result is used.
+   */
   private static boolean marks(CallSite site) {
     return site.call().calls(NAMES.all("claims"))
         || (site.call().calls(NAMES.pattern("marks"))
@@ -103,13 +114,13 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
    * duplicate.
    */
   private static boolean isLookup(TracedMethod method, CallSite site) {
-    boolean store =
+    boolean isOnStore =
         method
             .receiver(site)
-            .filter(on -> RepositoryInterfaces.isStore(method.program(), on))
+            .filter(receiverType -> RepositoryInterfaces.isStore(method.program(), receiverType))
             .isPresent();
     return site.call().calls(NAMES.pattern("lookups"))
-        && (store || method.leadsTo(site, EntityTracker::reads))
+        && (isOnStore || method.leadsTo(site, EntityTracker::reads))
         && method.body().chainFrom(site.call()).chainedCalls().stream()
             .noneMatch(link -> link.calls("orElseThrow"));
   }
@@ -118,14 +129,14 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
   private static boolean asksForState(TracedMethod method) {
     for (CallSite site : method.callSites()) {
       AstNode call = site.call();
-      boolean filters =
+      boolean filtersOnState =
           !call.arguments().isEmpty()
-              && (call.calls(WITH_STATE)
+              && (call.calls(JAVA_STATE_FILTER)
                   || (call.text().matches("eq|in|where")
                       && NAMES.matches("progress", call.part(1).text())));
-      if (filters
+      if (filtersOnState
           || (site.has(EntityTracker::reads)
-              && SELECTED.matcher(method.statement(site).orElse("")).find())) {
+              && SQL_STATE_FILTER.matcher(method.statement(site).orElse("")).find())) {
         return true;
       }
     }
@@ -135,7 +146,10 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
         .anyMatch(read -> method.parameter(read.root(Kind.CALL, Kind.FIELD).text()) < 0);
   }
 
-  /** {@code place(cache.get(key)); cache.remove(key);}: a second delivery finds nothing to do. */
+  /**
+   * Whether the work removes its own input, as in {@code place(cache.get(key));
+   * cache.remove(key);}, so that a second delivery finds nothing to do.
+   */
   private static boolean isTakenOut(TracedMethod method, AstNode work) {
     return method.any(
         removal ->

@@ -14,10 +14,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds identities of clients that every instance of a service shares. */
+/**
+ * Reports the transactional id of Kafka producers. If it is a fixed text, all instances of a
+ * service share it and fence each other.
+ */
 @AutoService(Detector.class)
 public final class SharedClientIdDetector extends JavaCodeDetector {
-  private static final Set<String> KEYS = Set.of("TRANSACTIONAL_ID_CONFIG", "transactional.id");
+  private static final Set<String> TRANSACTIONAL_ID_KEYS =
+      Set.of("TRANSACTIONAL_ID_CONFIG", "transactional.id");
 
   public SharedClientIdDetector() {
     super("java-identities");
@@ -25,15 +29,15 @@ public final class SharedClientIdDetector extends JavaCodeDetector {
 
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
-    List<CodeFlowMatch> found = new ArrayList<>();
+    List<CodeFlowMatch> flows = new ArrayList<>();
     for (AstNode put : method.all(code -> code.calls("put", 2) || code.calls("setProperty", 2))) {
-      if (KEYS.contains(put.part(1).text())) {
-        boolean fixed = put.last().is(Kind.TEXT) && put.last().parts().isEmpty();
+      if (TRANSACTIONAL_ID_KEYS.contains(put.part(1).text())) {
+        boolean isLiteral = put.last().is(Kind.TEXT) && put.last().parts().isEmpty();
         CodeFlowMatch flow =
             method.flow(CodeFlowKind.CLIENT_IDENTITY, "{} sets the transactional id", put);
-        found.add(flow.fact(Attributes.IDENTITY, fixed ? put.last().text() : "one of its own"));
+        flows.add(flow.fact(Attributes.IDENTITY, isLiteral ? put.last().text() : "one of its own"));
       }
     }
-    return found.stream();
+    return flows.stream();
   }
 }

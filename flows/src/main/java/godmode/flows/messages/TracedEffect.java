@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An effect of a handler with the way to it.
+ * An effect of a handler, with the path through the code that leads to it.
  *
  * @param call the traced call; empty for an acknowledgment, or work that was not recognized
  */
@@ -24,12 +24,12 @@ public record TracedEffect(
     Effect effect, Optional<TracedSideEffect> call, List<CodeFlowStep> steps) {
   /** A call that the handler waits for, and whose failure it passes on. */
   public static TracedEffect of(TracedSideEffect call) {
-    SideEffect side = call.effect();
+    SideEffect sideEffect = call.effect();
     EffectKind kind =
-        switch (side.kind()) {
+        switch (sideEffect.kind()) {
           case PUBLISH -> EffectKind.SEND;
-          case DATABASE -> side.writes() ? EffectKind.WRITE : EffectKind.READ;
-          case REMOTE_CALL -> side.writes() ? EffectKind.CALL : EffectKind.READ;
+          case DATABASE -> sideEffect.writes() ? EffectKind.WRITE : EffectKind.READ;
+          case REMOTE_CALL -> sideEffect.writes() ? EffectKind.CALL : EffectKind.READ;
           case MAIL, PROCESS -> EffectKind.CALL;
         };
     Effect effect =
@@ -39,12 +39,14 @@ public record TracedEffect(
             "",
             true,
             OnError.PASSED,
-            side.target(),
+            sideEffect.target(),
             HandlerOptions.NONE,
             call.last().type().nameOf(call.last().member()),
             call.callSite().call().at());
     TracedEffect traced = new TracedEffect(effect, Optional.of(call), call.steps());
-    return kind == EffectKind.WRITE ? traced.with(HandlerOption.CHANGES, side.target()) : traced;
+    return kind == EffectKind.WRITE
+        ? traced.with(HandlerOption.CHANGES, sideEffect.target())
+        : traced;
   }
 
   /** Something that a method does itself, and that is no traced call. */
@@ -62,13 +64,13 @@ public record TracedEffect(
     return with(effect.awaited(), effect.onError(), new HandlerOptions(settings), steps);
   }
 
-  /** The same effect with another fate of its error. */
+  /** Returns the same effect with another handling of its error. */
   public TracedEffect with(OnError onError) {
     return with(effect.awaited(), onError, effect.options(), steps);
   }
 
   private TracedEffect with(
-      boolean awaited, OnError onError, HandlerOptions options, List<CodeFlowStep> way) {
+      boolean awaited, OnError onError, HandlerOptions options, List<CodeFlowStep> path) {
     Effect changed =
         new Effect(
             effect.kind(),
@@ -80,11 +82,11 @@ public record TracedEffect(
             options,
             effect.function(),
             effect.at());
-    return new TracedEffect(changed, call, way);
+    return new TracedEffect(changed, call, path);
   }
 
   /** The same effect, for which nothing waits, as these steps show. */
-  TracedEffect handedOff(List<CodeFlowStep> way) {
-    return with(false, effect.onError(), effect.options(), way);
+  TracedEffect handedOff(List<CodeFlowStep> path) {
+    return with(false, effect.onError(), effect.options(), path);
   }
 }

@@ -38,30 +38,36 @@ public final class WebSocketPushDetector extends JavaCodeDetector {
       LibraryNames.of("listeners.yaml").all("subscribers");
   private static final Pattern COLLECTION =
       Pattern.compile("\\w*(Map|List|Set|Queue|Collection)<.*");
-  private static final int CALLERS_MAX = 4;
+  private static final int MAX_CALLER_DEPTH = 4;
 
   public WebSocketPushDetector() {
     super("java-pushes");
   }
 
-  /** An object that holds the connections of one process only. */
+  /**
+   * An object that holds the connections of one process only.
+   *
+   * @param says the step that describes it in a finding
+   */
   private record Holder(String name, String says, SourceLocation at) {}
 
   /** The first method for each collection of connections, and for Spring's simple broker. */
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository, JavaType type) {
     Program program = Program.of(repository);
-    List<CodeFlowMatch> found = new ArrayList<>();
+    List<CodeFlowMatch> flows = new ArrayList<>();
     for (Variable field :
-        type.fields().stream().filter(one -> holdsConnections(program, type, one)).toList()) {
+        type.fields().stream()
+            .filter(candidate -> holdsConnections(program, type, candidate))
+            .toList()) {
       Holder holder =
           new Holder(
               field.type(), type.name() + " holds the connections of its process", field.at());
       Predicate<CallSite> sends =
           callSite -> callSite.call().text().matches("(?i)(send|broadcast|push).*");
       Stream<TracedMethod> users =
-          TracedMethod.in(repository, type).filter(on -> on.body().mentions(field.name()));
-      users.flatMap(method -> push(method, holder, sends)).limit(1).forEach(found::add);
+          TracedMethod.in(repository, type).filter(method -> method.body().mentions(field.name()));
+      users.flatMap(method -> push(method, holder, sends)).limit(1).forEach(flows::add);
     }
     for (AstNodeContext broker :
         AstNodeContext.in(type, code -> code.calls("enableSimpleBroker"))) {
@@ -73,13 +79,17 @@ public final class WebSocketPushDetector extends JavaCodeDetector {
       program.inModule(type.folder()).stream()
           .flatMap(other -> TracedMethod.in(repository, other))
           .flatMap(method -> push(method, holder, callSite -> NAMES.has("stomp", callSite.on())))
+          // With a broker relay, an external broker reaches all processes.
           .limit(type.any(code -> code.calls("enableStompBrokerRelay")) ? 0 : 1)
-          .forEach(found::add);
+          .forEach(flows::add);
     }
-    return found.stream();
+    return flows.stream();
   }
 
-  /** A configured Socket.IO store notifies other processes. */
+  /**
+   * Finds the broadcasts of a framework, unless a Socket.IO store is configured, which notifies
+   * other processes.
+   */
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
     Holder holder =
@@ -102,21 +112,21 @@ public final class WebSocketPushDetector extends JavaCodeDetector {
   private static boolean holdsConnections(Program program, JavaType type, Variable field) {
     return COLLECTION.matcher(field.type()).matches()
         && Stream.of(field.type().split("\\W+", -1))
-            .anyMatch(held -> isConnection(program, type, held));
+            .anyMatch(typeName -> isConnection(program, type, typeName));
   }
 
   /**
    * Whether a type is a user connection. There is one {@code @ServerEndpoint} per connection; a
    * Hibernate session is not one.
    */
-  private static boolean isConnection(Program program, JavaType in, String name) {
-    boolean session =
+  private static boolean isConnection(Program program, JavaType owner, String name) {
+    boolean isWebSocketSession =
         name.equals("Session")
-            && in.imports().getOrDefault(name, "websocket").contains("websocket");
+            && owner.imports().getOrDefault(name, "websocket").contains("websocket");
     return program
-        .resolve(new TypeReference(name, in))
-        .map(own -> own.has("ServerEndpoint"))
-        .orElse(session || NAMES.matches("connections", name));
+        .resolve(new TypeReference(name, owner))
+        .map(declaredType -> declaredType.has("ServerEndpoint"))
+        .orElse(isWebSocketSession || NAMES.matches("connections", name));
   }
 
   /** Finds a send whose trigger reaches only one process. */
@@ -124,12 +134,13 @@ public final class WebSocketPushDetector extends JavaCodeDetector {
       TracedMethod method, Holder holder, Predicate<CallSite> sends) {
     Optional<CallSite> send = method.callSites(sends).findFirst();
     if (send.isEmpty()
-        || method.withCallers(CALLERS_MAX).stream().anyMatch(WebSocketPushDetector::isShared)) {
+        || method.withCallers(MAX_CALLER_DEPTH).stream()
+            .anyMatch(WebSocketPushDetector::isShared)) {
       return Stream.empty();
     }
-    Optional<CodeFlowMatch> asked =
-        asked(method, CALLERS_MAX, new HashSet<>(), method.flow(CodeFlowKind.PUSH));
-    return asked.stream()
+    Optional<CodeFlowMatch> triggeredFlow =
+        pathFromRequest(method, MAX_CALLER_DEPTH, new HashSet<>(), method.flow(CodeFlowKind.PUSH));
+    return triggeredFlow.stream()
         .map(flow -> flow.step("{} writes to open connections", send.get().call()))
         .map(
             flow ->
@@ -145,17 +156,19 @@ public final class WebSocketPushDetector extends JavaCodeDetector {
   }
 
   /** The path to a method from a request or from another user's message. */
-  private static Optional<CodeFlowMatch> asked(
-      TracedMethod method, int calls, Set<Method> seen, CodeFlowMatch flow) {
-    Method own = method.method();
-    if (own.has(NAMES.all("spoken"))
-        || own.name().matches("handle(Text|Binary)?Message")
-        || own.annotations().stream().anyMatch(HttpMappings::isAwaited)) {
-      return Optional.of(flow.step(method.name() + " is queried", own.at()));
+  private static Optional<CodeFlowMatch> pathFromRequest(
+      TracedMethod method, int remainingDepth, Set<Method> visited, CodeFlowMatch flow) {
+    Method declaration = method.method();
+    if (declaration.has(NAMES.all("spoken"))
+        || declaration.name().matches("handle(Text|Binary)?Message")
+        || declaration.annotations().stream().anyMatch(HttpMappings::isAwaited)) {
+      return Optional.of(flow.step(method.name() + " is queried", declaration.at()));
     }
     for (TracedMethod caller :
-        calls == 0 || !seen.add(own) ? List.<TracedMethod>of() : method.callers()) {
-      if (asked(caller, calls - 1, seen, flow).isPresent()) {
+        remainingDepth == 0 || !visited.add(declaration)
+            ? List.<TracedMethod>of()
+            : method.callers()) {
+      if (pathFromRequest(caller, remainingDepth - 1, visited, flow).isPresent()) {
         AstNode call = caller.callsOf(method).get(0).call();
         return Optional.of(flow.step(caller.name() + " calls " + call.text(), call));
       }

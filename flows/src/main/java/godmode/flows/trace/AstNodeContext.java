@@ -16,13 +16,15 @@ public record AstNodeContext(JavaType type, Method method, AstNode code) {
   /** The nodes in the fields and methods of a type that match a predicate. */
   public static List<AstNodeContext> in(JavaType type, Predicate<AstNode> wanted) {
     return Stream.concat(
-            type.fields().stream().map(AstNodeContext::holder), type.methods().stream())
+            type.fields().stream().map(AstNodeContext::asMethod), type.methods().stream())
         .flatMap(
-            in -> in.body().all(wanted).stream().map(code -> new AstNodeContext(type, in, code)))
+            enclosing ->
+                enclosing.body().all(wanted).stream()
+                    .map(code -> new AstNodeContext(type, enclosing, code)))
         .toList();
   }
 
-  private static Method holder(JavaType.Variable field) {
+  private static Method asMethod(JavaType.Variable field) {
     return new Method(
         field.name(),
         List.of(),

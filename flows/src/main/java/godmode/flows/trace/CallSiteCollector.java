@@ -23,7 +23,7 @@ public final class CallSiteCollector {
   private final CallTargets targets;
   private final SideEffectResolver effects;
   private final LambdaThreadResolver functions;
-  private final List<CallSite> acts = new ArrayList<>();
+  private final List<CallSite> callSites = new ArrayList<>();
 
   private CallSiteCollector(ExpressionTypes types, AstNode body) {
     this.types = types;
@@ -33,9 +33,9 @@ public final class CallSiteCollector {
   }
 
   static List<CallSite> of(ExpressionTypes types, AstNode body) {
-    CallSiteCollector acts = new CallSiteCollector(types, body);
-    acts.statement(body, Set.of());
-    return List.copyOf(acts.acts);
+    CallSiteCollector collector = new CallSiteCollector(types, body);
+    collector.statement(body, Set.of());
+    return List.copyOf(collector.callSites);
   }
 
   /** Interfaces that a framework implements by calls to another process. */
@@ -77,42 +77,45 @@ public final class CallSiteCollector {
     }
   }
 
-  private static Set<Context> with(Set<Context> context, Context more) {
-    Set<Context> all = EnumSet.of(more);
-    all.addAll(context);
-    return all;
+  private static Set<Context> with(Set<Context> context, Context added) {
+    Set<Context> extended = EnumSet.of(added);
+    extended.addAll(context);
+    return extended;
   }
 
-  private static Set<Context> without(Set<Context> context, Context less) {
-    return context.stream().filter(where -> where != less).collect(Collectors.toSet());
+  private static Set<Context> without(Set<Context> context, Context removed) {
+    return context.stream().filter(where -> where != removed).collect(Collectors.toSet());
   }
 
   private void call(AstNode call, AstNode statement, Set<Context> context) {
     visit(call.receiver(), statement, with(context, Context.USED));
-    Set<Context> inner = with(context, Context.USED);
+    Set<Context> argumentContext = with(context, Context.USED);
     Optional<TypeReference> receiver = types.receiver(call);
-    String on = receiver.map(TypeReference::simple).orElse("");
+    String receiverName = receiver.map(TypeReference::simple).orElse("");
     if (functions.isPool(receiver, call)) {
-      inner = with(context, Context.ASYNC);
-    } else if (WORDS.has("templates", on) && call.text().startsWith("execute")) {
-      inner = with(context, Context.TEMPLATE);
+      argumentContext = with(context, Context.ASYNC);
+    } else if (WORDS.has("templates", receiverName) && call.text().startsWith("execute")) {
+      argumentContext = with(context, Context.TEMPLATE);
     } else if (call.calls(WORDS.all("each"))) {
-      inner = with(context, Context.LOOP);
+      argumentContext = with(context, Context.LOOP);
     } else if (call.calls(WORDS.all("failed"))) {
-      inner = with(context, Context.HANDLER);
+      argumentContext = with(context, Context.HANDLER);
     }
     List<AstNode> arguments = call.arguments();
     for (int i = 0; i < arguments.size(); i++) {
       AstNode argument = arguments.get(i);
-      boolean function = LambdaThreadResolver.isFunction(argument);
-      visit(argument, statement, function ? inThread(inner, functions.of(call, i)) : inner);
+      boolean isFunction = LambdaThreadResolver.isFunction(argument);
+      visit(
+          argument,
+          statement,
+          isFunction ? inThread(argumentContext, functions.of(call, i)) : argumentContext);
     }
     add(call, receiver, statement, context);
   }
 
   private static Set<Context> inThread(
-      Set<Context> context, LambdaThreadResolver.ExecutionMode runs) {
-    return switch (runs) {
+      Set<Context> context, LambdaThreadResolver.ExecutionMode mode) {
+    return switch (mode) {
       case IN_CALLER -> context;
       case IN_OTHER_THREAD -> with(context, Context.ASYNC);
       case UNKNOWN -> with(context, Context.CALLBACK);
@@ -120,35 +123,45 @@ public final class CallSiteCollector {
   }
 
   private void add(
-      AstNode call, Optional<TypeReference> on, AstNode statement, Set<Context> context) {
-    Optional<JavaType> own = on.flatMap(types.program()::resolve);
-    Optional<SideEffect> effect = effects.of(call, on, statement, context.contains(Context.USED));
-    List<Declared<JavaType.Method>> run =
-        effect.isPresent() || on.isEmpty() ? List.of() : targets.of(call, on.get());
-    if (effect.isEmpty() && own.isPresent() && run.isEmpty()) {
-      effect = effects.inherited(own.get(), call, statement);
+      AstNode call, Optional<TypeReference> receiver, AstNode statement, Set<Context> context) {
+    Optional<JavaType> receiverType = receiver.flatMap(types.program()::resolve);
+    Optional<SideEffect> effect =
+        effects.of(call, receiver, statement, context.contains(Context.USED));
+    List<Declared<JavaType.Method>> invokedMethods =
+        effect.isPresent() || receiver.isEmpty() ? List.of() : targets.of(call, receiver.get());
+    if (effect.isEmpty() && receiverType.isPresent() && invokedMethods.isEmpty()) {
+      effect = effects.inherited(receiverType.get(), call, statement);
     }
 
-    boolean aside = functions.isPool(on, call);
-    run = aside ? targets.tasks(call) : run;
-    Set<Context> where = aside ? with(context, Context.ASYNC) : context;
-    acts.add(new CallSite(call, effect, targets.few(call, run), on, statement, where));
+    boolean isOnThreadPool = functions.isPool(receiver, call);
+    invokedMethods = isOnThreadPool ? targets.tasks(call) : invokedMethods;
+    Set<Context> callContext = isOnThreadPool ? with(context, Context.ASYNC) : context;
+    callSites.add(
+        new CallSite(
+            call, effect, targets.few(call, invokedMethods), receiver, statement, callContext));
   }
 
   private void creation(AstNode code, AstNode statement, Set<Context> context) {
-    boolean thread = code.type().equals("Thread");
-    Set<Context> inner = thread ? with(context, Context.ASYNC) : context;
-    code.parts().forEach(part -> visit(part, statement, inner));
-    TypeReference ref = new TypeReference(code.type(), types.type());
+    boolean isThread = code.type().equals("Thread");
+    Set<Context> argumentContext = isThread ? with(context, Context.ASYNC) : context;
+    code.parts().forEach(part -> visit(part, statement, argumentContext));
+    TypeReference createdType = new TypeReference(code.type(), types.type());
     Program program = types.program();
-    List<Declared<JavaType.Method>> run =
-        thread
+    List<Declared<JavaType.Method>> invokedMethods =
+        isThread
             ? targets.tasks(code)
             : program
-                .resolve(ref)
-                .map(own -> program.methods(own, "new", code.parts().size()))
+                .resolve(createdType)
+                .map(declaredType -> program.methods(declaredType, "new", code.parts().size()))
                 .orElse(List.of());
-    acts.add(new CallSite(code, Optional.empty(), run, Optional.of(ref), statement, inner));
+    callSites.add(
+        new CallSite(
+            code,
+            Optional.empty(),
+            invokedMethods,
+            Optional.of(createdType),
+            statement,
+            argumentContext));
   }
 
   /**
@@ -157,12 +170,14 @@ public final class CallSiteCollector {
    */
   private AstNode asCall(AstNode reference) {
     Program program = types.program();
-    Optional<JavaType> own = types.typeOf(reference.part(0)).flatMap(program::resolve);
+    Optional<JavaType> receiverType = types.typeOf(reference.part(0)).flatMap(program::resolve);
     return ExpressionTypes.call(
         reference,
         Stream.of(1, 0, 2)
             .filter(
-                count -> own.isPresent() && program.declares(own.get(), reference.text(), count))
+                count ->
+                    receiverType.isPresent()
+                        && program.declares(receiverType.get(), reference.text(), count))
             .findFirst()
             .orElse(1));
   }
