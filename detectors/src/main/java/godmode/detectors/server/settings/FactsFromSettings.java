@@ -93,7 +93,7 @@ public final class FactsFromSettings {
     if (attribute.equals(Attributes.PEERS) && !effective.value().matches("\\d+")) {
       members(List.of(effective));
     } else if (!has(attribute)) {
-      x(attribute, effective, unit)
+      parsed(attribute, effective, unit)
           .map(attribute.type()::cast)
           .ifPresentOrElse(
               value ->
@@ -105,7 +105,7 @@ public final class FactsFromSettings {
   }
 
   /** Parses a value as the type of the attribute. Several whole numbers are added. */
-  private static Optional<?> x(Attribute<?> attribute, RawSetting effective, String unit) {
+  private static Optional<?> parsed(Attribute<?> attribute, RawSetting effective, String unit) {
     // Rules compare keywords in lower case, and servers take them in any.
     boolean isKeyword = attribute.type().isEnum() || attribute.equals(Attributes.EVICTION);
     String text = isKeyword ? effective.value().toLowerCase(Locale.ROOT) : effective.value();
