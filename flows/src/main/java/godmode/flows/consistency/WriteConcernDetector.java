@@ -28,8 +28,11 @@ import java.util.Set;
 /** Detects the MongoDB write concern that a service's code uses. */
 @AutoService(Detector.class)
 public final class WriteConcernDetector implements Detector {
-  private static final String CONFIGURING = "mongoClient|configureClientSettings";
-  private static final Map<String, WriteAcknowledgment> COPIES =
+
+  /** The methods of Spring Data's configuration base class that set up the client. */
+  private static final String CONFIGURING_METHODS = "mongoClient|configureClientSettings";
+
+  private static final Map<String, WriteAcknowledgment> ACKNOWLEDGMENTS_BY_CONSTANT =
       Map.of(
           "UNACKNOWLEDGED",
           WriteAcknowledgment.NONE,
@@ -46,12 +49,14 @@ public final class WriteConcernDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (Module module : Modules.of(repository).startable()) {
-      Optional<AstNode> set = setForAll(Program.of(repository).inModule(module.folder()));
-      WriteAcknowledgment copies = COPIES.get(set.map(call -> call.last().text()).orElse(""));
-      if (copies != null) {
-        SourceLocation at = set.orElseThrow().at();
+      Optional<AstNode> settingCall =
+          globalWriteConcernCall(Program.of(repository).inModule(module.folder()));
+      WriteAcknowledgment acknowledgment =
+          ACKNOWLEDGMENTS_BY_CONSTANT.get(settingCall.map(call -> call.last().text()).orElse(""));
+      if (acknowledgment != null) {
+        SourceLocation at = settingCall.orElseThrow().at();
         List<ObservedValue<?>> facts =
-            List.of(ObservedValue.stated(Attributes.ACKNOWLEDGED_BY, copies, at));
+            List.of(ObservedValue.stated(Attributes.ACKNOWLEDGED_BY, acknowledgment, at));
         sink.of(
                 id(),
                 new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT))
@@ -64,18 +69,20 @@ public final class WriteConcernDetector implements Detector {
   }
 
   /** The call by which configuration classes set the write concern; empty if several differ. */
-  private static Optional<AstNode> setForAll(List<JavaType> module) {
-    List<AstNode> found =
-        module.stream()
+  private static Optional<AstNode> globalWriteConcernCall(List<JavaType> moduleTypes) {
+    List<AstNode> calls =
+        moduleTypes.stream()
             .filter(type -> type.imports("com.mongodb."))
             .flatMap(type -> type.methods().stream())
             .filter(
-                one -> one.has(Set.of("Bean", "PostConstruct")) || one.name().matches(CONFIGURING))
+                method ->
+                    method.has(Set.of("Bean", "PostConstruct"))
+                        || method.name().matches(CONFIGURING_METHODS))
             .flatMap(method -> method.body().all(Kind.CALL).stream())
             .filter(call -> call.text().matches("(setW|w)riteConcern"))
             .toList();
-    return found.stream()
+    return calls.stream()
         .findFirst()
-        .filter(first -> found.stream().allMatch(other -> other.last().isEquivalent(first.last())));
+        .filter(first -> calls.stream().allMatch(other -> other.last().isEquivalent(first.last())));
   }
 }

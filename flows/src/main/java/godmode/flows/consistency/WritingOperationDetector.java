@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Finds the external writes of requests, messages and scheduled jobs. */
 @AutoService(Detector.class)
 public final class WritingOperationDetector extends JavaCodeDetector {
-  private static final int EFFECTS_SHOWN = 2;
+  private static final int MAX_EFFECTS_SHOWN = 2;
 
   public WritingOperationDetector() {
     super("java-operations");
@@ -54,36 +54,39 @@ public final class WritingOperationDetector extends JavaCodeDetector {
 
   private static Stream<CodeFlowMatch> operation(
       TracedMethod method, String trigger, List<CodeFlowStep> start) {
-    List<TracedSideEffect> changes =
+    List<TracedSideEffect> writes =
         method.normalEffects(
             effect ->
                 effect.changesDatabase()
                     || effect.changesRemote()
                     || effect.is(SideEffect.Kind.PUBLISH));
-    List<String> words =
-        changes.stream()
-            .map(event -> event.effect().description())
+    List<String> descriptions =
+        writes.stream()
+            .map(write -> write.effect().description())
             .distinct()
-            .limit(EFFECTS_SHOWN)
+            .limit(MAX_EFFECTS_SHOWN)
             .toList();
     CodeFlowMatch flow = method.flow(CodeFlowKind.OPERATION).steps(start);
     flow.fact(Attributes.TRIGGER, trigger, start.get(0).at());
-    return changes.stream()
+    return writes.stream()
         .limit(1)
         .map(
-            first ->
-                flow.steps(first.steps()).fact(Attributes.EFFECT, String.join(" and ", words)));
+            firstWrite ->
+                flow.steps(firstWrite.steps())
+                    .fact(Attributes.EFFECT, String.join(" and ", descriptions)));
   }
 
   /** {@code POST /orders/{id}}, for a request that may change something. */
   private static Optional<String> request(Program.Declared<Method> declared, AnnotationUse use) {
-    String mapped =
+    String mappedPath =
         HttpMappings.path(declared.type(), declared.member(), use)
+            // An unknown part is written {}. As a prefix or as the last segment it is left out.
             .replaceAll("^\\{}(?=/)|(?<=/)\\{}$", "");
+    // The path gets a leading blank, single slashes and no trailing slash.
     String path =
-        mapped.equals("/")
+        mappedPath.equals("/")
             ? ""
-            : (" /" + mapped).replaceAll("/{2,}", "/").replaceAll("(?<=[^ ])/$", "");
+            : (" /" + mappedPath).replaceAll("/{2,}", "/").replaceAll("(?<=[^ ])/$", "");
     return HttpMappings.methods(use).stream()
         .filter(HttpMappings::isUnsafeMethod)
         .findFirst()

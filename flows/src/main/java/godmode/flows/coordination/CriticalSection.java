@@ -15,36 +15,40 @@ import java.util.stream.Stream;
 /**
  * The work that a method does after it acquires a lock or leadership.
  *
- * @param words as a verb and its object
- * @param event empty if unknown
+ * @param words a description of the work, as a verb and its object
+ * @param event the write that the work consists of; empty if it is unknown
  */
 record CriticalSection(String words, List<CodeFlowStep> steps, Optional<TracedSideEffect> event) {
-  private static final Set<String> RUNNING =
+  private static final Set<String> TASK_RUNNING_METHODS =
       Set.of("proceed", "call", "apply", "execute", "supply", "accept", "run");
-  private static final Pattern GIVEN =
+  private static final Pattern TASK_TYPE =
       Pattern.compile(
           "ProceedingJoinPoint|Callable|Supplier|Runnable|Function|.*Callback|.*Invoker");
 
-  /** The section is a task that was passed in, or else the first external write. */
+  /**
+   * The section after {@code entry}: a task that was passed in, or else the first external write.
+   */
   static Optional<CriticalSection> behind(
       TracedMethod method, CallSite entry, Optional<CallSite> exit) {
-    Stream<CriticalSection> given =
+    Stream<CriticalSection> passedTasks =
         method
             .callSites(
                 callSite ->
-                    callSite.call().calls(RUNNING) && GIVEN.matcher(callSite.on()).matches())
+                    callSite.call().calls(TASK_RUNNING_METHODS)
+                        && TASK_TYPE.matcher(callSite.on()).matches())
             .filter(callSite -> method.isBefore(entry, callSite))
             .map(callSite -> of(method, "runs the given task", callSite));
-    Stream<CriticalSection> changes =
+    Stream<CriticalSection> writes =
         method
             .tracedEffects(
                 effect -> effect.effect().writes() && method.isBefore(entry, effect.first()))
+            // Releasing the lock is a write, too, but no part of the protected work.
             .filter(effect -> !exit.equals(Optional.of(effect.first())))
             .map(
                 effect ->
                     new CriticalSection(
                         effect.effect().description(), effect.steps(), Optional.of(effect)));
-    return Stream.concat(given, changes).findFirst();
+    return Stream.concat(passedTasks, writes).findFirst();
   }
 
   static CriticalSection of(TracedMethod method, String words, CallSite callSite) {

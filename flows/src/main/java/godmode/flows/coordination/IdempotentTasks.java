@@ -23,67 +23,72 @@ final class IdempotentTasks {
   /** Whether it is harmless for every instance to have an effect of a job. */
   static boolean areHarmless(TracedMethod job, TracedSideEffect effect) {
     return isRepeatable(job, effect)
-        || isOwn(job, effect)
-        || isMadeUp(job)
+        || isPerInstance(job, effect)
+        || generatesItsData(job)
         || ReadOnlyRequests.isReadOnly(job, effect);
   }
 
   /** Whether a second run changes nothing more, or detects the first. */
   private static boolean isRepeatable(TracedMethod job, TracedSideEffect effect) {
-    Pattern deleting = WORDS.pattern("deleting");
+    Pattern deletingMethods = WORDS.pattern("deleting");
     AstNode call = effect.callSite().call();
+    // Outside a database, deletions are repeatable, and so are sends with an id for deduplication.
     if (!effect.effect().is(SideEffect.Kind.DATABASE)) {
-      return (effect.effect().changesRemote() && call.calls(deleting))
+      return (effect.effect().changesRemote() && call.calls(deletingMethods))
           || effect.callSite().statement().any(code -> code.calls("messageId"));
     }
-    return effect.anyCallSite(site -> site.call().calls(deleting))
+    // A database write is repeatable if it deletes, checks its row count, is versioned, or inserts
+    // only what is absent.
+    return effect.anyCallSite(site -> site.call().calls(deletingMethods))
         || (!call.calls(WORDS.pattern("always-one"))
-            && effect.anyCallSite(IdempotentTasks::isCounted))
+            && effect.anyCallSite(IdempotentTasks::checksRowCount))
         || OptimisticLocking.isVersioned(job.program(), effect.callSite())
-        || (call.calls(WORDS.pattern("adding")) && isLookedFor(job.other(effect.last()), effect));
+        || (call.calls(WORDS.pattern("adding"))
+            && checksExistenceFirst(job.other(effect.last()), effect));
   }
 
   /** {@code if (service.update(order) == 0)}: the number of changed rows decides. */
-  private static boolean isCounted(CallSite site) {
+  private static boolean checksRowCount(CallSite site) {
     return site.statement().ancestors(site.call()).stream()
         .limit(1)
         .anyMatch(
-            outer -> outer.text().matches("[=!<>]=?") && !outer.parts(Kind.LITERAL).isEmpty());
+            comparison ->
+                comparison.text().matches("[=!<>]=?") && !comparison.parts(Kind.LITERAL).isEmpty());
   }
 
   /** {@code if (!orders.existsById(id)) orders.save(order)}: a key may refuse the second row. */
-  private static boolean isLookedFor(TracedMethod method, TracedSideEffect write) {
-    Predicate<SideEffect> asks =
+  private static boolean checksExistenceFirst(TracedMethod method, TracedSideEffect write) {
+    Predicate<SideEffect> readsSameTarget =
         effect -> !effect.writes() && effect.target().equals(write.effect().target());
     return method.isDecidedBy(
         write.callSite().call(),
-        code -> method.callSite(code).filter(site -> site.has(asks)).isPresent());
+        code -> method.callSite(code).filter(site -> site.has(readsSameTarget)).isPresent());
   }
 
   /**
    * Whether the effect is per instance: a heartbeat, a login, a subscription, or work on a local
    * source.
    */
-  private static boolean isOwn(TracedMethod job, TracedSideEffect event) {
-    SideEffect effect = event.effect();
-    List<TracedMethod> path = job.path(event);
-    List<String> names = path.stream().map(method -> method.method().name()).toList();
+  private static boolean isPerInstance(TracedMethod job, TracedSideEffect traced) {
+    SideEffect effect = traced.effect();
+    List<TracedMethod> path = job.path(traced);
+    List<String> methodNames = path.stream().map(method -> method.method().name()).toList();
     // A scheduled method polls once per tick, even if it is named watch.
-    return names.stream().anyMatch(name -> WORDS.matches("alive", name))
-        || event.callSite().call().calls(WORDS.pattern("alive"))
-        || names.stream().skip(1).anyMatch(name -> WORDS.has("listening", name))
+    return methodNames.stream().anyMatch(name -> WORDS.matches("alive", name))
+        || traced.callSite().call().calls(WORDS.pattern("alive"))
+        || methodNames.stream().skip(1).anyMatch(name -> WORDS.has("listening", name))
         || (effect.changesRemote()
-            && names.stream().anyMatch(name -> WORDS.matches("sessions", name)))
+            && methodNames.stream().anyMatch(name -> WORDS.matches("sessions", name)))
         || job.tracedEffects().stream()
-            .flatMap(any -> any.callSite().call().arguments().stream())
-            .anyMatch(given -> WORDS.matches("instance", given.text()))
+            .flatMap(other -> other.callSite().call().arguments().stream())
+            .anyMatch(argument -> WORDS.matches("instance", argument.text()))
         || path.stream()
             .flatMap(method -> method.callSites().stream())
             .anyMatch(site -> WORDS.matches("own-sources", site.on() + "." + site.call().text()));
   }
 
   /** Whether a job generates the data that it writes, for a demo or load test. */
-  private static boolean isMadeUp(TracedMethod job) {
+  private static boolean generatesItsData(TracedMethod job) {
     return job.any(code -> code.is(Kind.CALL) && WORDS.matches("chance", code.receiver().name()))
         && job.tracedEffects().stream()
             .map(TracedSideEffect::effect)

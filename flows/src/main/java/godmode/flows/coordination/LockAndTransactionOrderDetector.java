@@ -26,13 +26,14 @@ public final class LockAndTransactionOrderDetector extends JavaCodeDetector {
     Stream<DistributedLock> locks =
         method.tracedEffects().isEmpty() ? Stream.empty() : DistributedLock.in(method);
     return locks
+        // A key that merely marks something, and is not named as a lock, protects no transaction.
         .filter(lock -> !lock.name().equals(DistributedLock.KEY))
-        .flatMap(this::scope)
+        .flatMap(this::lockedWrite)
         .limit(1);
   }
 
   /** The first write under a lock, if a transaction is involved. */
-  private Stream<CodeFlowMatch> scope(DistributedLock lock) {
+  private Stream<CodeFlowMatch> lockedWrite(DistributedLock lock) {
     TracedMethod method = lock.in();
     Optional<CallSite> released = lock.released();
     Optional<TracedSideEffect> write =
@@ -44,10 +45,12 @@ public final class LockAndTransactionOrderDetector extends JavaCodeDetector {
       return Stream.empty();
     }
     CodeFlowMatch flow = method.flow(CodeFlowKind.LOCK_IN_TRANSACTION);
-    boolean open = !method.method().isPrivate() && method.inTransaction();
-    if (open) {
+    // Spring's proxy opens no transaction for a private method.
+    boolean isInTransaction = !method.method().isPrivate() && method.inTransaction();
+    if (isInTransaction) {
       flow.step("{} begins a transaction", method.method().at());
     } else if (!write.get().first().is(CallSite.Context.TEMPLATE)
+        // The lock is outside, so it only matters if a template or a callee opens a transaction.
         && method.path(write.get()).stream().skip(1).noneMatch(TracedMethod::inTransaction)) {
       return Stream.empty();
     }
@@ -58,6 +61,6 @@ public final class LockAndTransactionOrderDetector extends JavaCodeDetector {
             .step("{} releases the lock", released.get().call())
             .fact(
                 Attributes.LOCK_RELEASE,
-                open ? LockRelease.BEFORE_COMMIT : LockRelease.AFTER_COMMIT));
+                isInTransaction ? LockRelease.BEFORE_COMMIT : LockRelease.AFTER_COMMIT));
   }
 }

@@ -27,73 +27,92 @@ import java.util.stream.Stream;
  * Finds the jobs that Quartz starts on every instance, and whether the instances share a job store.
  */
 final class QuartzJobs {
-  private static final Set<String> JOB = LibraryNames.of("containers.yaml").all("jobs");
-  private static final Set<String> PACKAGES =
+  private static final Set<String> JOB_TYPES = LibraryNames.of("containers.yaml").all("jobs");
+  private static final Set<String> QUARTZ_PACKAGES =
       Set.of("org.quartz", "org.springframework.scheduling.quartz", "io.quarkus.scheduler");
-  private static final Set<String> NAMING = Set.of("newJob", "setJobClass", "ofType");
-  private static final Set<String> AT_START = LibraryNames.of("containers.yaml").all("starting");
-  private static final Pattern SETTINGS = Pattern.compile("(?i)(quartz|application|bootstrap).*");
+  private static final Set<String> JOB_NAMING_METHODS = Set.of("newJob", "setJobClass", "ofType");
+  private static final Set<String> STARTUP_METHODS =
+      LibraryNames.of("containers.yaml").all("starting");
+  private static final Pattern SETTINGS_FILE =
+      Pattern.compile("(?i)(quartz|application|bootstrap).*");
+
+  /**
+   * Matches {@code isClustered = true} or {@code quartz.clustered: true} on a line that is no
+   * comment.
+   */
   private static final Pattern CLUSTERED =
       Pattern.compile(
           "(?m)^[^#/\\n]*(isClustered|quartz\\.clustered)[\"']?\\s*[:=,]\\s*[\"']?true");
-  private static final int CALLERS_MAX = 3;
+
+  private static final int MAX_CALLER_DEPTH = 3;
 
   /** By the name of a job: the method that schedules it when the program starts. */
-  private final Map<String, TracedMethod> started = new HashMap<>();
+  private final Map<String, TracedMethod> startersByJob = new HashMap<>();
 
-  private final Optional<Guard> store;
+  private final Optional<Guard> clusteredStore;
 
   QuartzJobs(ParsedRepository repository) {
-    List<JavaType> users =
+    List<JavaType> quartzUsers =
         Program.of(repository).types().stream()
-            .filter(type -> PACKAGES.stream().anyMatch(type::imports))
+            .filter(type -> QUARTZ_PACKAGES.stream().anyMatch(type::imports))
             .toList();
-    users.stream().flatMap(type -> TracedMethod.in(repository, type)).forEach(this::addStarted);
-    this.store =
-        users.stream()
+    quartzUsers.stream()
+        .flatMap(type -> TracedMethod.in(repository, type))
+        .forEach(this::recordJobsScheduledAtStart);
+    this.clusteredStore =
+        quartzUsers.stream()
             .findAny()
-            .flatMap(any -> clustered(repository, users))
+            .flatMap(unused -> clusteringLocation(repository, quartzUsers))
             .map(at -> new Guard("the clustered job store of Quartz", at));
   }
 
-  /** A job that a request makes runs in one instance only. */
-  private void addStarted(TracedMethod method) {
-    for (AstNode naming : method.body().all(code -> code.calls(NAMING))) {
+  /**
+   * Records the jobs that a method schedules at startup. A job that a request schedules runs in one
+   * instance only.
+   */
+  private void recordJobsScheduledAtStart(TracedMethod method) {
+    for (AstNode namingCall : method.body().all(code -> code.calls(JOB_NAMING_METHODS))) {
       // Without a class in the call, the type chooses one of those that it names.
-      List<AstNode> written = naming.parts(Kind.CLASS);
+      List<AstNode> classLiterals = namingCall.parts(Kind.CLASS);
       Stream<AstNode> jobs =
-          written.isEmpty()
+          classLiterals.isEmpty()
               ? method.type().bodies().stream().flatMap(body -> body.all(Kind.CLASS).stream())
-              : written.stream();
-      Stream<String> names = jobs.map(job -> new TypeReference(job.type(), method.type()).simple());
-      method.withCallers(CALLERS_MAX).stream()
-          .filter(one -> isAtStart(one.method()))
+              : classLiterals.stream();
+      Stream<String> jobNames =
+          jobs.map(job -> new TypeReference(job.type(), method.type()).simple());
+      method.withCallers(MAX_CALLER_DEPTH).stream()
+          .filter(caller -> isAtStart(caller.method()))
+          // A startup method that calls it only runs if its class is a bean.
           .filter(
-              on ->
-                  on.method().equals(method.method())
-                      || FrameworkAnnotations.isBean(on.program(), on.type()))
+              caller ->
+                  caller.method().equals(method.method())
+                      || FrameworkAnnotations.isBean(caller.program(), caller.type()))
           .findFirst()
-          .ifPresent(start -> names.forEach(name -> started.put(name, start)));
+          .ifPresent(start -> jobNames.forEach(name -> startersByJob.put(name, start)));
     }
   }
 
   /** Whether a method runs when the program starts, and so in each instance. */
   static boolean isAtStart(Method method) {
-    return method.has("Bean") || method.has("PostConstruct") || AT_START.contains(method.name());
+    return method.has("Bean")
+        || method.has("PostConstruct")
+        || STARTUP_METHODS.contains(method.name());
   }
 
   /** The location of the setting or code that enables clustering. */
-  private static Optional<SourceLocation> clustered(
-      ParsedRepository repository, List<JavaType> users) {
-    Set<String> code = users.stream().map(type -> type.at().file()).collect(Collectors.toSet());
+  private static Optional<SourceLocation> clusteringLocation(
+      ParsedRepository repository, List<JavaType> quartzUsers) {
+    Set<String> quartzSourceFiles =
+        quartzUsers.stream().map(type -> type.at().file()).collect(Collectors.toSet());
     for (SourceFile file : repository.files().ending("java", "properties", "yaml", "yml")) {
-      boolean tells = code.contains(file.path()) || SETTINGS.matcher(file.name()).matches();
-      String text = tells ? file.text().orElse("") : "";
-      Matcher says = CLUSTERED.matcher(text);
-      if (says.find()) {
+      boolean mayConfigureQuartz =
+          quartzSourceFiles.contains(file.path()) || SETTINGS_FILE.matcher(file.name()).matches();
+      String text = mayConfigureQuartz ? file.text().orElse("") : "";
+      Matcher clustered = CLUSTERED.matcher(text);
+      if (clustered.find()) {
         return Optional.of(
             new SourceLocation(
-                file.path(), (int) text.substring(0, says.end()).lines().count(), 1));
+                file.path(), (int) text.substring(0, clustered.end()).lines().count(), 1));
       }
     }
     return Optional.empty();
@@ -102,17 +121,17 @@ final class QuartzJobs {
   /** The method that schedules a job with Quartz on every instance; empty if none does. */
   Optional<TracedMethod> start(TracedMethod job) {
     JavaType type = job.type();
-    boolean runs =
-        job.method().name().matches("execute(Internal)?") && job.program().isA(type, JOB);
-    return runs
+    boolean isJobMethod =
+        job.method().name().matches("execute(Internal)?") && job.program().isA(type, JOB_TYPES);
+    return isJobMethod
         ? Stream.concat(Stream.of(type), job.program().subtypes(type).stream())
-            .flatMap(one -> Stream.ofNullable(started.get(one.name())))
+            .flatMap(jobType -> Stream.ofNullable(startersByJob.get(jobType.name())))
             .findFirst()
         : Optional.empty();
   }
 
   /** The job store through which the instances agree on which one runs a job. */
   Optional<Guard> store() {
-    return store;
+    return clusteredStore;
   }
 }

@@ -15,30 +15,40 @@ import java.util.stream.Stream;
 
 /** Recognizes Redis locks: keys that are set only if absent. */
 final class RedisLockKeys {
-  /** {@code Lock} at the start of a word, and neither clock nor block. */
-  private static final NamePattern LOCK =
+
+  /** Matches names with "lock" or "mutex", but not "clock" or "block". */
+  private static final NamePattern LOCK_NAME =
       NamePattern.of("(?s).*(Lock|(?<![bBcC])lock|(?<![BC])LOCK|[mM]utex|MUTEX).*");
 
-  /** An option of {@code SET}, or a script with such a command. */
-  private static final Pattern ABSENT =
+  /**
+   * Matches the option of {@code SET} for absent keys, such as {@code NX}, or a script with such a
+   * command.
+   */
+  private static final Pattern IF_ABSENT =
       Pattern.compile("(?is)nx|ifAbsent|SET_IF_ABSENT|(?=.*['\"]m?set(nx)?['\"]).*nx.*");
 
-  private static final Set<String> SETTING = DistributedLock.WORDS.all("setting");
-  private static final Set<String> SCRIPTS = Set.of("execute", "eval", "evalsha");
-  private static final Set<String> DELETING = Set.of("delete", "del", "unlink");
-  private static final Pattern TIMING = Pattern.compile("(?i)p?expire.*|get_?(and_?)?set|p?setex");
+  private static final Set<String> SET_IF_ABSENT_METHODS = DistributedLock.WORDS.all("setting");
+  private static final Set<String> SCRIPT_METHODS = Set.of("execute", "eval", "evalsha");
+  private static final Set<String> DELETE_METHODS = Set.of("delete", "del", "unlink");
+
+  /**
+   * Matches the commands that let a lock expire, or replace an expired one, such as {@code
+   * getAndSet}.
+   */
+  private static final Pattern EXPIRY_METHODS =
+      Pattern.compile("(?i)p?expire.*|get_?(and_?)?set|p?setex");
 
   private RedisLockKeys() {}
 
   static boolean isLock(String name) {
-    return LOCK.matches(name);
+    return LOCK_NAME.matches(name);
   }
 
   /** Whether a call acquires a lock, directly or through a method that only sets the key. */
   static boolean takes(TracedMethod method, CallSite callSite) {
     // A method named like the command sets whatever key its caller passes.
     return callSite.is(CallSite.Context.USED)
-        && !SETTING.contains(method.method().name())
+        && !SET_IF_ABSENT_METHODS.contains(method.method().name())
         && (sets(method, callSite) || !callSite.targets().isEmpty())
         && isNamed(method, callSite)
         && (sets(method, callSite) || method.targets(callSite).anyMatch(RedisLockKeys::onlySets));
@@ -46,7 +56,8 @@ final class RedisLockKeys {
 
   private static boolean onlySets(TracedMethod helper) {
     String name = helper.method().name();
-    return (SETTING.contains(name) || !(isLock(helper.type().name()) || isLock(name)))
+    // A helper that is named after a lock is the lock's implementation, and is analyzed itself.
+    return (SET_IF_ABSENT_METHODS.contains(name) || !(isLock(helper.type().name()) || isLock(name)))
         && helper.anyCallSite(callSite -> sets(helper, callSite));
   }
 
@@ -54,51 +65,62 @@ final class RedisLockKeys {
   static boolean isNamed(TracedMethod method, CallSite callSite) {
     return isLock(method.name())
         || isLock(callSite.statement().assigned())
-        || callSite.call().argument(0).filter(RedisLockKeys::speaksOfLock).isPresent();
+        || callSite.call().argument(0).filter(RedisLockKeys::mentionsLock).isPresent();
   }
 
-  private static boolean speaksOfLock(AstNode value) {
+  private static boolean mentionsLock(AstNode value) {
     return value.any(code -> isLock(code.text()));
   }
 
   /** Whether a call sets a key only if it is absent. */
   static boolean sets(TracedMethod method, CallSite callSite) {
     AstNode call = callSite.call();
-    boolean told = call.calls("set") || call.calls(SCRIPTS);
-    return (told || call.calls(SETTING))
+    boolean needsOption = call.calls("set") || call.calls(SCRIPT_METHODS);
+    return (needsOption || call.calls(SET_IF_ABSENT_METHODS))
         && DistributedLock.WORDS.matches("redis", callSite.on())
-        && (!told || call.arguments().stream().anyMatch(given -> saysAbsent(method, given)));
+        && (!needsOption
+            || call.arguments().stream().anyMatch(argument -> isIfAbsentOption(method, argument)));
   }
 
-  /** Whether a value says so itself, by a variable, or by a method of its class. */
-  private static boolean saysAbsent(TracedMethod method, AstNode value) {
+  /**
+   * Whether a value is the if-absent option: directly, through a variable, or from a method of its
+   * class.
+   */
+  private static boolean isIfAbsentOption(TracedMethod method, AstNode value) {
     JavaType type = method.type();
-    Predicate<AstNode> says = code -> ABSENT.matcher(code.text()).matches();
-    Predicate<AstNode> gives =
+    Predicate<AstNode> isOption = code -> IF_ABSENT.matcher(code.text()).matches();
+    Predicate<AstNode> returnsOption =
         call ->
             call.isOwnCall()
-                && type.methods(call.text(), 0).stream().anyMatch(own -> own.body().any(says));
+                && type.methods(call.text(), 0).stream()
+                    .anyMatch(helper -> helper.body().any(isOption));
     VariableDefinitions values =
         type.field(value.name()).isPresent() ? new VariableDefinitions(type) : method.values();
-    Stream<AstNode> told =
+    // The option may be set on a builder, as in params.nx().
+    Stream<AstNode> callsOnValue =
         value.name().isEmpty() ? Stream.empty() : values.callsOn(value.name()).stream();
-    Predicate<AstNode> kept =
-        code -> type.field(code.name()).filter(field -> field.value().any(says)).isPresent();
-    return Stream.concat(Stream.of(value), told)
-        .anyMatch(one -> values.dependsOn(one, says.or(gives).or(kept)));
+    Predicate<AstNode> isFieldWithOption =
+        code -> type.field(code.name()).filter(field -> field.value().any(isOption)).isPresent();
+    return Stream.concat(Stream.of(value), callsOnValue)
+        .anyMatch(
+            candidate ->
+                values.dependsOn(candidate, isOption.or(returnsOption).or(isFieldWithOption)));
   }
 
   /** Whether a key stays until it is deleted: it has no expiry and is not compared with a time. */
   static boolean isEndless(TracedMethod method, CallSite taken) {
-    return taken.call().calls(SETTING)
+    // With only a key and a value, the call has no argument for an expiry.
+    return taken.call().calls(SET_IF_ABSENT_METHODS)
         && taken.call().arguments().size() == 2
-        && !method.type().any(code -> code.calls(TIMING))
-        && method.targets(taken).noneMatch(helper -> helper.any(code -> code.calls(TIMING)));
+        && !method.type().any(code -> code.calls(EXPIRY_METHODS))
+        && method
+            .targets(taken)
+            .noneMatch(helper -> helper.any(code -> code.calls(EXPIRY_METHODS)));
   }
 
   /** Whether a call can delete a key, as a script can. */
   static boolean mayDelete(AstNode code) {
-    return code.calls(DELETING) || code.calls(SCRIPTS);
+    return code.calls(DELETE_METHODS) || code.calls(SCRIPT_METHODS);
   }
 
   /**
@@ -108,39 +130,45 @@ final class RedisLockKeys {
   static Stream<CallSite> deletions(TracedMethod method) {
     Predicate<CallSite> deletes =
         callSite ->
-            callSite.call().calls(DELETING)
+            callSite.call().calls(DELETE_METHODS)
                 && DistributedLock.WORDS.matches("redis", callSite.on());
     return method
         .callSites(
-            callSite -> callSite.call().calls(DELETING) && !callSite.call().arguments().isEmpty())
+            callSite ->
+                callSite.call().calls(DELETE_METHODS) && !callSite.call().arguments().isEmpty())
         .filter(callSite -> !callSite.is(CallSite.Context.HANDLER))
         .filter(
             callSite ->
                 deletes.test(callSite)
-                    || method.targets(callSite).anyMatch(to -> to.anyCallSite(deletes)));
+                    || method.targets(callSite).anyMatch(helper -> helper.anyCallSite(deletes)));
   }
 
   /** The call that acquires the lock that a method deletes, in the same method or class. */
   static Optional<AstNode> taking(TracedMethod method, CallSite delete) {
     // A method named like the command deletes whatever key its caller passes.
-    Stream<CallSite> elsewhere =
+    Stream<CallSite> inOtherMethods =
         TracedMethod.in(method.repository(), method.type())
             .filter(
-                on ->
-                    !DELETING.contains(method.method().name())
-                        && !on.method().equals(method.method()))
-            .flatMap(on -> setting(on).filter(set -> isSame(on, set, method, delete)));
-    Stream<CallSite> own =
-        setting(method).filter(set -> sets(method, set) && sharesKey(set, delete));
-    return Stream.concat(own, elsewhere).map(CallSite::call).findFirst();
+                otherMethod ->
+                    !DELETE_METHODS.contains(method.method().name())
+                        && !otherMethod.method().equals(method.method()))
+            .flatMap(
+                otherMethod ->
+                    lockSettingCalls(otherMethod)
+                        .filter(setCall -> usesSameKey(otherMethod, setCall, method, delete)));
+    Stream<CallSite> inSameMethod =
+        lockSettingCalls(method)
+            .filter(setCall -> sets(method, setCall) && sharesKey(setCall, delete));
+    return Stream.concat(inSameMethod, inOtherMethods).map(CallSite::call).findFirst();
   }
 
-  private static Stream<CallSite> setting(TracedMethod method) {
+  private static Stream<CallSite> lockSettingCalls(TracedMethod method) {
     return method
         .callSites(
             callSite ->
                 callSite.is(CallSite.Context.USED)
-                    && (callSite.call().calls(SETTING) || callSite.call().calls("set")))
+                    && (callSite.call().calls(SET_IF_ABSENT_METHODS)
+                        || callSite.call().calls("set")))
         .filter(
             callSite ->
                 sets(method, callSite)
@@ -148,24 +176,29 @@ final class RedisLockKeys {
   }
 
   /** Whether two methods use the same key: a field, a string, or a name if both refer to a lock. */
-  private static boolean isSame(
-      TracedMethod setting, CallSite set, TracedMethod deleting, CallSite delete) {
+  private static boolean usesSameKey(
+      TracedMethod settingMethod, CallSite setCall, TracedMethod deletingMethod, CallSite delete) {
+    // Part 0 of a call is its receiver, so part 1 is its first argument.
     AstNode key = delete.call().part(1);
-    if (set.call().arguments().isEmpty()
-        || !(isLock(setting.name()) || speaksOfLock(set.statement()))) {
+    if (setCall.call().arguments().isEmpty()
+        || !(isLock(settingMethod.name()) || mentionsLock(setCall.statement()))) {
       return false;
     }
-    return setting.type().field(key.name()).isPresent()
-        ? setting.values().dependsOn(set.call().part(1), code -> code.name().equals(key.name()))
-        : sharesKey(set, delete)
-            && (key.is(Kind.TEXT) || (isLock(setting.name()) && isLock(deleting.name())));
+    return settingMethod.type().field(key.name()).isPresent()
+        ? settingMethod
+            .values()
+            .dependsOn(setCall.call().part(1), code -> code.name().equals(key.name()))
+        : sharesKey(setCall, delete)
+            && (key.is(Kind.TEXT)
+                || (isLock(settingMethod.name()) && isLock(deletingMethod.name())));
   }
 
   /** Whether two calls begin with the same argument. */
-  static boolean sharesKey(CallSite one, CallSite other) {
-    return one.call()
+  static boolean sharesKey(CallSite first, CallSite second) {
+    return first
+        .call()
         .argument(0)
         .map(AstNode::text)
-        .equals(other.call().argument(0).map(AstNode::text));
+        .equals(second.call().argument(0).map(AstNode::text));
   }
 }

@@ -32,8 +32,13 @@ import java.util.stream.Stream;
  */
 @AutoService(Detector.class)
 public final class ScheduledWorkDetector extends JavaCodeDetector {
-  private static final Set<String> OFF = Set.of("-", "off", "disabled");
-  private static final int CALLS_MAX = 4;
+
+  /**
+   * The values of {@code cron} or {@code every} with which Spring and Quarkus disable a schedule.
+   */
+  private static final Set<String> DISABLED_SCHEDULES = Set.of("-", "off", "disabled");
+
+  private static final int MAX_CALL_DEPTH = 4;
 
   public ScheduledWorkDetector() {
     super("java-schedules");
@@ -42,57 +47,64 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository) {
     QuartzJobs quartz = new QuartzJobs(repository);
-    Stream<CodeFlowMatch> pooled =
+    Stream<CodeFlowMatch> executorTasks =
         ScheduledTasks.of(repository).starts().stream()
             .filter(
-                start ->
-                    QuartzJobs.isAtStart(start.method())
-                        && isMade(Program.of(repository), start.type()))
+                registration ->
+                    QuartzJobs.isAtStart(registration.method())
+                        && isInstantiated(Program.of(repository), registration.type()))
             .flatMap(
-                start -> pooled(TracedMethod.of(repository, start.type(), start.method()), start));
+                registration ->
+                    tasksOfExecutor(
+                        TracedMethod.of(repository, registration.type(), registration.method()),
+                        registration));
     return Stream.concat(
-        TracedMethod.all(repository).flatMap(method -> find(method, quartz)), pooled);
+        TracedMethod.all(repository).flatMap(method -> find(method, quartz)), executorTasks);
   }
 
   /** The tasks that an executor repeats: the methods passed to it, and inline code. */
-  private static Stream<CodeFlowMatch> pooled(
-      TracedMethod method, ScheduledTasks.Registration start) {
-    SourceLocation at = start.call().at();
+  private static Stream<CodeFlowMatch> tasksOfExecutor(
+      TracedMethod method, ScheduledTasks.Registration registration) {
+    SourceLocation at = registration.call().at();
     Stream<TracedSideEffect> inline =
-        method.tracedEffects(one -> one.path().size() == 1 && start.repeats(one.first()));
+        method.tracedEffects(
+            effect -> effect.path().size() == 1 && registration.repeats(effect.first()));
     return Stream.concat(
         work(method, inline, at, Optional.empty()),
-        start.tasks().stream().flatMap(task -> work(method.other(task), at, Optional.empty())));
+        registration.tasks().stream()
+            .flatMap(task -> work(method.other(task), at, Optional.empty())));
   }
 
   private static Stream<CodeFlowMatch> find(TracedMethod method, QuartzJobs quartz) {
-    Optional<AnnotationUse> clock = clock(method);
-    if (clock.isPresent()) {
+    Optional<AnnotationUse> schedule = scheduleAnnotation(method);
+    if (schedule.isPresent()) {
       // Quarkus runs its own schedules by Quartz, where that is there.
       return work(
-          method, clock.get().at(), quartz.store().filter(any -> isOfQuarkus(method.type())));
+          method, schedule.get().at(), quartz.store().filter(unused -> isOfQuarkus(method.type())));
     }
-    Optional<TracedMethod> start = quartz.start(method);
-    if (start.isEmpty()) {
+    Optional<TracedMethod> starter = quartz.start(method);
+    if (starter.isEmpty()) {
       return Stream.empty();
     }
     SourceLocation at = method.method().at();
-    Optional<CodeFlowStep> named = reflection(method, CALLS_MAX).findFirst();
-    if (named.isEmpty()) {
+    Optional<CodeFlowStep> reflectiveCall = x(method, MAX_CALL_DEPTH).findFirst();
+    if (reflectiveCall.isEmpty()) {
       return work(method, at, quartz.store());
     }
     CodeFlowMatch flow =
         method
             .flow(CodeFlowKind.SCHEDULED_WORK)
-            .step(start.get().name() + " schedules it on every instance", start.get().method().at())
+            .step(
+                starter.get().name() + " schedules it on every instance",
+                starter.get().method().at())
             .step("a schedule starts {}", at)
-            .step(named.get())
+            .step(reflectiveCall.get())
             .fact(Attributes.EFFECT, "runs the job that a table row names");
     return Stream.of(guarded(flow, method, quartz.store()));
   }
 
   /** The annotation by which each instance runs a method, unless that is switched off. */
-  private static Optional<AnnotationUse> clock(TracedMethod method) {
+  private static Optional<AnnotationUse> scheduleAnnotation(TracedMethod method) {
     JavaType type = method.type();
     // A persistent Jakarta EE timer may be shared by all servers.
     Optional<AnnotationUse> timer = method.method().annotation("Schedule");
@@ -100,21 +112,22 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
         .or(() -> timer.filter(use -> FrameworkAnnotations.hasValue(use, "persistent", "false")))
         .filter(
             use ->
-                method.program().disabledCode().schedules(type) && isMade(method.program(), type))
+                method.program().disabledCode().schedules(type)
+                    && isInstantiated(method.program(), type))
         .filter(
             use ->
                 use.first("cron", "every").stream()
                     .flatMap(
                         text -> ConfiguredValues.of(method.repository()).of(type, text).stream())
-                    .noneMatch(value -> OFF.contains(value.text())));
+                    .noneMatch(value -> DISABLED_SCHEDULES.contains(value.text())));
   }
 
   /** Whether a container makes such an object, or one that inherits its schedules. */
-  private static boolean isMade(Program program, JavaType type) {
+  private static boolean isInstantiated(Program program, JavaType type) {
     return FrameworkAnnotations.isBean(program, type)
         || isOfQuarkus(type)
         || program.subtypes(type).stream()
-            .anyMatch(sub -> FrameworkAnnotations.isBean(program, sub));
+            .anyMatch(subtype -> FrameworkAnnotations.isBean(program, subtype));
   }
 
   private static boolean isOfQuarkus(JavaType type) {
@@ -122,41 +135,48 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
   }
 
   /** Where a job runs whatever method a row of a table names. */
-  private static Stream<CodeFlowStep> reflection(TracedMethod method, int calls) {
-    return method.callSites().stream().flatMap(callSite -> reflection(method, callSite, calls));
+  private static Stream<CodeFlowStep> x(TracedMethod method, int remainingDepth) {
+    return method.callSites().stream()
+        .flatMap(callSite -> reflection(method, callSite, remainingDepth));
   }
 
   private static Stream<CodeFlowStep> reflection(
-      TracedMethod method, CallSite callSite, int calls) {
+      TracedMethod method, CallSite callSite, int remainingDepth) {
     return callSite.call().calls("invoke") && callSite.on().equals("Method")
         ? Stream.of(
             new CodeFlowStep(
                 method.name() + " runs the method that a row names", callSite.call().at()))
         : method
             .targets(callSite)
-            .filter(any -> calls > 0)
-            .flatMap(next -> reflection(next, calls - 1));
+            .filter(unused -> remainingDepth > 0)
+            .flatMap(callee -> x(callee, remainingDepth - 1));
   }
 
   private static Stream<CodeFlowMatch> work(
-      TracedMethod job, SourceLocation clock, Optional<Guard> store) {
+      TracedMethod job, SourceLocation scheduleAt, Optional<Guard> clusteredStore) {
     // A scheduled method often only delegates to the method that does the work.
-    List<TracedSideEffect> distant = job.distantEffects();
-    return work(job, Stream.concat(job.tracedEffects().stream(), distant.stream()), clock, store);
+    List<TracedSideEffect> distantEffects = job.distantEffects();
+    return work(
+        job,
+        Stream.concat(job.tracedEffects().stream(), distantEffects.stream()),
+        scheduleAt,
+        clusteredStore);
   }
 
   /** The first effect of a job that a second run repeats. */
   private static Stream<CodeFlowMatch> work(
       TracedMethod job,
-      Stream<TracedSideEffect> events,
-      SourceLocation clock,
-      Optional<Guard> store) {
-    for (TracedSideEffect effect : events.toList()) {
+      Stream<TracedSideEffect> effects,
+      SourceLocation scheduleAt,
+      Optional<Guard> clusteredStore) {
+    for (TracedSideEffect effect : effects.toList()) {
       if (effect.effect().writes() && !IdempotentTasks.areHarmless(job, effect)) {
-        Optional<Guard> guard = store.or(() -> MutualExclusion.of(job, effect));
+        Optional<Guard> guard = clusteredStore.or(() -> MutualExclusion.of(job, effect));
+        // Saving back what was just read is harmless without a guard; with one, the guard is
+        // reported.
         if (guard.isPresent() || !IdempotentWriteBackCheck.isWriteBack(job, effect)) {
           CodeFlowMatch flow =
-              job.flow(CodeFlowKind.SCHEDULED_WORK).step("a schedule starts {}", clock);
+              job.flow(CodeFlowKind.SCHEDULED_WORK).step("a schedule starts {}", scheduleAt);
           flow.steps(effect.steps()).fact(Attributes.EFFECT, effect.effect().description());
           return Stream.of(guarded(flow, job, guard));
         }
@@ -166,13 +186,14 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
   }
 
   private static CodeFlowMatch guarded(
-      CodeFlowMatch flow, TracedMethod job, Optional<Guard> found) {
-    Guard lacking =
+      CodeFlowMatch flow, TracedMethod job, Optional<Guard> guard) {
+    // A @SchedulerLock that was not found as a guard has no effect.
+    Guard missingGuard =
         job.method()
             .annotation("SchedulerLock")
             .map(use -> new Guard("an inactive @SchedulerLock", use.at()))
             .orElse(new Guard("nothing", job.method().at()));
     return flow.fact(
-        Attributes.GUARDED_BY, found.orElse(lacking).what(), found.orElse(lacking).at());
+        Attributes.GUARDED_BY, guard.orElse(missingGuard).what(), guard.orElse(missingGuard).at());
   }
 }

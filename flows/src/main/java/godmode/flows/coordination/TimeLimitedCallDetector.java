@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Finds remote calls that run under a time limit: a lock's lease or a caller's deadline. */
 @AutoService(Detector.class)
 public final class TimeLimitedCallDetector extends JavaCodeDetector {
-  private static final String LIMITER = "resilience4j.timelimiter.";
+  private static final String TIME_LIMITER_PREFIX = "resilience4j.timelimiter.";
 
   public TimeLimitedCallDetector() {
     super("java-waits");
@@ -40,13 +40,13 @@ public final class TimeLimitedCallDetector extends JavaCodeDetector {
     if (!method.has(SideEffect.Kind.REMOTE_CALL)) {
       return Stream.empty();
     }
-    Stream<Limit> annotated =
+    Stream<Limit> annotatedLimits =
         method.method().annotations().stream().flatMap(use -> limit(method, use).stream());
-    Stream<Limit> leased =
+    Stream<Limit> leaseLimits =
         DistributedLock.in(method)
             .filter(lock -> !lock.isMarker())
             .flatMap(lock -> limit(lock).stream());
-    return Stream.concat(annotated, leased.limit(1))
+    return Stream.concat(annotatedLimits, leaseLimits.limit(1))
         .flatMap(
             limit ->
                 method
@@ -57,33 +57,39 @@ public final class TimeLimitedCallDetector extends JavaCodeDetector {
   }
 
   private static Optional<Limit> limit(TracedMethod method, AnnotationUse use) {
-    boolean lock = use.name().equals("SchedulerLock");
+    boolean isLock = use.name().equals("SchedulerLock");
     CodeFlowStep start =
         new CodeFlowStep(
-            "@" + use.name() + (lock ? " acquires a lock" : " limits the time"), use.at());
-    CodeFlowKind kind = lock ? CodeFlowKind.LEASED_CALL : CodeFlowKind.NESTED_WAIT;
+            "@" + use.name() + (isLock ? " acquires a lock" : " limits the time"), use.at());
+    CodeFlowKind kind = isLock ? CodeFlowKind.LEASED_CALL : CodeFlowKind.NESTED_WAIT;
     return time(method, use)
-        .map(time -> new Limit(kind, start, time, effect -> !lock || effect.isInline()));
+        // A lock is released when the method returns, so it does not cover asynchronous effects.
+        .map(time -> new Limit(kind, start, time, effect -> !isLock || effect.isInline()));
   }
 
   private static Optional<ConfiguredValues.Time> time(TracedMethod method, AnnotationUse use) {
     ModuleSettings settings = ModuleSettings.of(method.repository());
     String folder = method.type().folder();
-    boolean microProfile = method.type().imports("org.eclipse.microprofile");
-    Optional<String> written =
+    boolean usesMicroProfile = method.type().imports("org.eclipse.microprofile");
+    Optional<String> configuredTime =
         switch (use.name()) {
           case "SchedulerLock" -> use.text("lockAtMostFor");
           case "Timeout" ->
-              use.text("value").filter(any -> microProfile && use.first("unit").isEmpty());
+              // Only MicroProfile's annotation is meant, and only with its default unit of
+              // milliseconds.
+              use.text("value").filter(unused -> usesMicroProfile && use.first("unit").isEmpty());
           case "TimeLimiter" ->
               settings.value(
                   folder,
-                  LIMITER + "instances." + use.text("name").orElse("") + ".timeout-duration",
-                  LIMITER + "configs.default.timeout-duration");
+                  TIME_LIMITER_PREFIX
+                      + "instances."
+                      + use.text("name").orElse("")
+                      + ".timeout-duration",
+                  TIME_LIMITER_PREFIX + "configs.default.timeout-duration");
 
           default -> Optional.empty();
         };
-    return written.flatMap(
+    return configuredTime.flatMap(
         text ->
             ConfiguredValues.of(method.repository())
                 .time(method.type(), new StringValue(text, use.at())));
@@ -91,24 +97,26 @@ public final class TimeLimitedCallDetector extends JavaCodeDetector {
 
   private static Optional<Limit> limit(DistributedLock lock) {
     TracedMethod method = lock.in();
-    Predicate<TracedSideEffect> held =
+    Predicate<TracedSideEffect> isUnderLock =
         effect ->
             effect.isInline()
                 && method.isBefore(lock.taken(), effect.first())
-                && lock.released().filter(end -> method.isBefore(end, effect.first())).isEmpty();
+                && lock.released()
+                    .filter(release -> method.isBefore(release, effect.first()))
+                    .isEmpty();
     CodeFlowStep start =
         new CodeFlowStep(method.name() + " acquires a lock", lock.taken().call().at());
-    return lock.time().map(time -> new Limit(CodeFlowKind.LEASED_CALL, start, time, held));
+    return lock.time().map(time -> new Limit(CodeFlowKind.LEASED_CALL, start, time, isUnderLock));
   }
 
   private static Optional<CodeFlowMatch> flow(
       TracedMethod method, Limit limit, TracedSideEffect call) {
-    boolean leased = limit.kind() == CodeFlowKind.LEASED_CALL;
+    boolean isLease = limit.kind() == CodeFlowKind.LEASED_CALL;
     CodeFlowMatch flow = method.flow(limit.kind()).step(limit.start());
-    flow.fact(leased ? Attributes.LEASE_TIME : Attributes.CALLER_TIMEOUT, limit.time().duration());
+    flow.fact(isLease ? Attributes.LEASE_TIME : Attributes.CALLER_TIMEOUT, limit.time().duration());
     flow.steps(limit.time().from()).steps(call.steps());
     Optional<Timeout> timeout = Timeout.of(method, call);
-    if (leased && timeout.equals(Optional.of(Timeout.NONE))) {
+    if (isLease && timeout.equals(Optional.of(Timeout.NONE))) {
       return Optional.of(flow.fact(Attributes.RESPONSE_TIMEOUT, Timeout.NONE.words()));
     }
     return timeout

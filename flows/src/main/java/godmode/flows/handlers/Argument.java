@@ -17,25 +17,28 @@ import java.util.function.Predicate;
 /**
  * An expression that may name a channel, and that is followed back to where its value is made.
  *
- * @param callers the calls through which its method is reached, the outermost first
+ * @param in the method that contains the expression
+ * @param callers the calls through which that method is reached, the outermost first
  */
 record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
   static final LibraryNames NAMES = LibraryNames.of("messages.yaml");
-  private static final Set<String> LISTING = LibraryNames.of("values.yaml").all("listing");
-  private static final int STEPS_MAX = 10;
+  private static final Set<String> LIST_FACTORIES = LibraryNames.of("values.yaml").all("listing");
+
+  /** Ends the search for sources, which may run in circles. */
+  private static final int MAX_SOURCES = 10;
 
   static Argument of(TracedMethod method, AstNode code) {
     return new Argument(method, code, List.of());
   }
 
   /** What the only bean method of this name returns, in the module of another method. */
-  static Optional<Argument> ofBean(TracedMethod user, String name) {
-    return bean(user, bean -> beanName(bean).equals(name));
+  static Optional<Argument> ofBean(TracedMethod usingMethod, String name) {
+    return bean(usingMethod, bean -> beanName(bean).equals(name));
   }
 
   /** Another expression of the same method. */
-  Argument with(AstNode other) {
-    return new Argument(in, other, callers);
+  Argument with(AstNode expression) {
+    return new Argument(in, expression, callers);
   }
 
   /** One of its arguments, if it is a call. */
@@ -45,13 +48,13 @@ record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
 
   /** The expression itself, and then each that it takes its value from. */
   List<Argument> sources() {
-    List<Argument> found = new ArrayList<>();
+    List<Argument> sources = new ArrayList<>();
     for (Optional<Argument> next = Optional.of(this);
-        next.isPresent() && found.size() < STEPS_MAX;
+        next.isPresent() && sources.size() < MAX_SOURCES;
         next = next.get().source()) {
-      found.add(next.get());
+      sources.add(next.get());
     }
-    return found;
+    return sources;
   }
 
   /** The last of its sources. */
@@ -66,11 +69,13 @@ record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
   }
 
   private Optional<String> ownText() {
-    if (code.calls(LISTING)) {
+    if (code.calls(LIST_FACTORIES)) {
       List<String> items =
           code.arguments().stream().flatMap(item -> with(item).writtenText().stream()).toList();
       return items.isEmpty()
-          ? argument(0).filter(item -> !item.code.calls(LISTING)).flatMap(Argument::firstText)
+          ? argument(0)
+              .filter(item -> !item.code.calls(LIST_FACTORIES))
+              .flatMap(Argument::firstText)
           : Optional.of(String.join(",", items));
     }
     return writtenText();
@@ -84,11 +89,11 @@ record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
     Optional<StringValue> resolved = Optional.ofNullable(in.type().values().get(code.at()));
     return (code.is(Kind.TEXT) ? Optional.of(code.text()) : resolved.map(StringValue::text))
         .filter(text -> !text.contains(StringValue.UNKNOWN))
-        .or(this::injected);
+        .or(this::injectedPlaceholder);
   }
 
   /** The placeholder of a field that Spring fills, read through its getter. */
-  private Optional<String> injected() {
+  private Optional<String> injectedPlaceholder() {
     String getter = code.is(Kind.CALL) && code.arguments().isEmpty() ? code.text() : "";
     return in.callSite(code).flatMap(in::receiver).stream()
         .flatMap(type -> type.fields().stream())
@@ -104,18 +109,22 @@ record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
     return text().or(() -> origin().address().flatMap(Argument::text));
   }
 
+  /**
+   * The argument that names the channel, if the expression builds a message, a queue or an
+   * exchange.
+   */
   private Optional<Argument> address() {
-    AstNode made = code.is(Kind.LAMBDA) ? code.last() : code;
-    List<AstNode> links = new ArrayList<>(made.chainedCalls());
-    links.add(made.root(Kind.CALL));
-    for (AstNode link : links) {
-      if (link.calls("setHeader", 2) && NAMES.has("channel-headers", link.part(1).text())) {
-        return with(link).argument(1);
+    AstNode builder = code.is(Kind.LAMBDA) ? code.last() : code;
+    List<AstNode> chainedCalls = new ArrayList<>(builder.chainedCalls());
+    chainedCalls.add(builder.root(Kind.CALL));
+    for (AstNode call : chainedCalls) {
+      if (call.calls("setHeader", 2) && NAMES.has("channel-headers", call.part(1).text())) {
+        return with(call).argument(1);
       }
       String name =
-          link.is(Kind.NEW) ? new TypeReference(link.type(), in.type()).simple() : link.text();
-      if (link.is(Kind.NEW, Kind.CALL) && (NAMES.matches("addressing", name) || declares(link))) {
-        return with(link).argument(0);
+          call.is(Kind.NEW) ? new TypeReference(call.type(), in.type()).simple() : call.text();
+      if (call.is(Kind.NEW, Kind.CALL) && (NAMES.matches("addressing", name) || declares(call))) {
+        return with(call).argument(0);
       }
     }
     return Optional.empty();
@@ -128,26 +137,32 @@ record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
         : node.is(Kind.CALL) && NAMES.has("declaring-builders", node.receiver().name());
   }
 
+  /** The expression from which this one takes its value; empty if there is none, or several. */
   private Optional<Argument> source() {
     if (code.calls("getName", 0)) {
-      return with(code.receiver()).declared().flatMap(Argument::address);
+      return with(code.receiver()).injectedBean().flatMap(Argument::address);
     }
     if (code.is(Kind.CALL)) {
       return result();
     }
     String name = code.name();
-    List<AstNode> assigned = in.values().of(name);
-    if (name.isEmpty() || assigned.size() > 1) {
+    List<AstNode> assignedValues = in.values().of(name);
+    if (name.isEmpty() || assignedValues.size() > 1) {
       return Optional.empty();
     }
     if (in.parameter(name) >= 0) {
-      return assigned.isEmpty() ? passed(in.parameter(name)).or(this::declared) : Optional.empty();
+      return assignedValues.isEmpty()
+          ? passedArgument(in.parameter(name)).or(this::injectedBean)
+          : Optional.empty();
     }
-    return assigned.stream().findFirst().map(this::with).or(this::declared);
+    return assignedValues.stream().findFirst().map(this::with).or(this::injectedBean);
   }
 
-  /** An event that is published has other arguments than its listener. */
-  private Optional<Argument> passed(int index) {
+  /**
+   * The argument that the caller passes. A caller that publishes an event has other arguments than
+   * the listener, so its call must match the method.
+   */
+  private Optional<Argument> passedArgument(int index) {
     if (callers.isEmpty()) {
       return Optional.empty();
     }
@@ -177,7 +192,7 @@ record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
   }
 
   /** The bean that Spring injects for a queue or an exchange: by qualifier, by name, or by type. */
-  private Optional<Argument> declared() {
+  private Optional<Argument> injectedBean() {
     if (code.is(Kind.CALL)) {
       return result();
     }
@@ -189,20 +204,22 @@ record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
     return variable
         .filter(it -> NAMES.matches("declarables", it.type()))
         .flatMap(
-            it ->
+            injected ->
                 ofBean(
                         in,
-                        it.annotation("Qualifier")
+                        injected
+                            .annotation("Qualifier")
                             .flatMap(use -> use.text("value"))
-                            .orElse(it.name()))
-                    .or(() -> bean(in, bean -> bean.result().equals(it.type()))));
+                            .orElse(injected.name()))
+                    .or(() -> bean(in, bean -> bean.result().equals(injected.type()))));
   }
 
-  private static Optional<Argument> bean(TracedMethod user, Predicate<JavaType.Method> fits) {
+  private static Optional<Argument> bean(
+      TracedMethod usingMethod, Predicate<JavaType.Method> isWanted) {
     List<TracedMethod> beans =
-        user.visibleTypes().stream()
-            .flatMap(type -> TracedMethod.in(user.repository(), type))
-            .filter(method -> method.method().has("Bean") && fits.test(method.method()))
+        usingMethod.visibleTypes().stream()
+            .flatMap(type -> TracedMethod.in(usingMethod.repository(), type))
+            .filter(method -> method.method().has("Bean") && isWanted.test(method.method()))
             .toList();
     return beans.size() == 1 ? returned(beans.get(0), List.of()) : Optional.empty();
   }

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /** Finds what a consumer receives from: its channels, and for RabbitMQ how they are bound. */
 final class ConsumedChannels {
   /** {@code #{orders.name}} names the bean of a queue. */
-  private static final Pattern BEAN = Pattern.compile("#\\{@?(\\w+)\\.(name|getName\\(\\))}");
+  private static final Pattern BEAN_EXPRESSION =
+      Pattern.compile("#\\{@?(\\w+)\\.(name|getName\\(\\))}");
 
   private final MessageConsumer consumer;
   private final ServiceSettings settings;
@@ -36,27 +37,29 @@ final class ConsumedChannels {
       add(HandlerOption.CHANNEL, settings.destination(consumer.binding()).stream().toList());
       return options;
     }
-    List<String> written =
+    List<String> annotatedNames =
         attributes(consumer.library().channelAttributes().toArray(String[]::new));
-    List<Argument> inCode =
-        consumer.listener().isPresent() ? beans(written) : subscription().stream().toList();
+    List<Argument> channelExpressions =
+        consumer.listener().isPresent() ? beans(annotatedNames) : subscription().stream().toList();
     List<String> names =
         resolved(
-            Stream.concat(written.stream(), inCode.stream().flatMap(it -> it.channel().stream()))
+            Stream.concat(
+                    annotatedNames.stream(),
+                    channelExpressions.stream().flatMap(it -> it.channel().stream()))
                 .toList());
     add(HandlerOption.CHANNEL, names);
     if (consumer.library().broker().equals(Optional.of("rabbitmq"))) {
       addDeclarations(
-          Stream.concat(names.stream(), inCode.stream().map(RabbitDeclarations::idOf))
+          Stream.concat(names.stream(), channelExpressions.stream().map(RabbitDeclarations::idOf))
               .distinct()
               .toList());
     }
     return options;
   }
 
-  private List<Argument> beans(List<String> written) {
-    return written.stream()
-        .map(BEAN::matcher)
+  private List<Argument> beans(List<String> annotatedNames) {
+    return annotatedNames.stream()
+        .map(BEAN_EXPRESSION::matcher)
         .filter(Matcher::matches)
         .flatMap(bean -> Argument.ofBean(consumer.method(), bean.group(1)).stream())
         .toList();
@@ -65,17 +68,18 @@ final class ConsumedChannels {
   /** What a plain client subscribes to in the consumer's method, or else once in its type. */
   private Optional<Argument> subscription() {
     TracedMethod method = consumer.method();
-    List<Argument> own = subscriptions(method).toList();
-    List<Argument> all =
-        own.isEmpty()
+    List<Argument> inMethod = subscriptions(method).toList();
+    List<Argument> candidates =
+        inMethod.isEmpty()
             ? TracedMethod.in(method.repository(), method.type())
                 .flatMap(this::subscriptions)
                 .toList()
-            : own;
-    return all.stream()
+            : inMethod;
+    return candidates.stream()
+        // Of several subscriptions, only the one that registers this consumer counts.
         .filter(
             call ->
-                all.size() == 1
+                candidates.size() == 1
                     || call.code().at().equals(consumer.at())
                     || call.code().has(consumer.scope()))
         .findFirst()
@@ -88,24 +92,26 @@ final class ConsumedChannels {
   }
 
   private void addDeclarations(List<String> queues) {
-    RabbitDeclarations declared = RabbitDeclarations.of(consumer.method().repository());
+    RabbitDeclarations declarations = RabbitDeclarations.of(consumer.method().repository());
     List<RabbitDeclarations.Binding> bindings =
-        queues.stream().flatMap(it -> declared.bindingsOf(it).stream()).toList();
+        queues.stream().flatMap(it -> declarations.bindingsOf(it).stream()).toList();
     List<String> exchanges =
         new ArrayList<>(bindings.stream().map(RabbitDeclarations.Binding::exchange).toList());
     List<String> keys =
         new ArrayList<>(bindings.stream().flatMap(it -> it.key().stream()).toList());
-    List<String> ownKeys = attributes("bindings.key");
-    if (resolved(ownKeys).size() == ownKeys.size()) {
+    List<String> annotatedKeys = attributes("bindings.key");
+    // An exchange without all its keys would seem to deliver less than it does.
+    if (resolved(annotatedKeys).size() == annotatedKeys.size()) {
       exchanges.addAll(resolved(attributes("bindings.exchange.value", "bindings.exchange.name")));
-      keys.addAll(resolved(ownKeys));
+      keys.addAll(resolved(annotatedKeys));
     }
     add(HandlerOption.EXCHANGE, exchanges);
+    // A binding without a key gets every message, so the other keys restrict nothing.
     if (bindings.stream().allMatch(it -> it.key().isPresent())) {
       add(HandlerOption.BINDING, keys);
     }
     queues.stream()
-        .flatMap(it -> declared.notDurable(it).stream())
+        .flatMap(it -> declarations.notDurable(it).stream())
         .findFirst()
         .or(() -> Optional.of(consumer.at()).filter(unused -> declaresTransientQueue()))
         .ifPresent(
@@ -128,8 +134,8 @@ final class ConsumedChannels {
         .toList();
   }
 
-  private List<String> resolved(List<String> written) {
-    return written.stream().flatMap(it -> settings.name(it).stream()).toList();
+  private List<String> resolved(List<String> names) {
+    return names.stream().flatMap(it -> settings.name(it).stream()).toList();
   }
 
   private void add(HandlerOption option, List<String> names) {

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 @AutoService(Detector.class)
 public final class HandlerDetector implements Detector {
   /** The options that say what follows the work on a message. */
-  private static final Set<HandlerOption> AFTER_WORK =
+  private static final Set<HandlerOption> OPTIONS_AFTER_WORK =
       Set.of(HandlerOption.ACKNOWLEDGES, HandlerOption.ON_THROW, HandlerOption.ATTEMPTS);
 
   @Override
@@ -51,19 +51,23 @@ public final class HandlerDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    Set<JavaType.Method> consumers = new HashSet<>();
+    Set<JavaType.Method> consumerMethods = new HashSet<>();
     for (ConsumerDescription described : ConsumerDescription.all(repository)) {
       TracedMethod method = described.consumer().method();
-      consumers.add(method.method());
+      consumerMethods.add(method.method());
       if (!isComposedAfterAnother(described.consumer())) {
         report(method, owner -> consumer(described, owner), sink);
       }
     }
-    Map<JavaType.Method, EntryMethod> entries = new HashMap<>();
-    EntryMethod.all(repository).forEach(entry -> entries.put(entry.method().method(), entry));
+    Map<JavaType.Method, EntryMethod> entriesByMethod = new HashMap<>();
+    EntryMethod.all(repository)
+        .forEach(entry -> entriesByMethod.put(entry.method().method(), entry));
     for (TracedMethod method :
-        TracedMethod.all(repository).filter(it -> !consumers.contains(it.method())).toList()) {
-      Optional<EntryMethod> entry = Optional.ofNullable(entries.get(method.method()));
+        TracedMethod.all(repository)
+            .filter(it -> !consumerMethods.contains(it.method()))
+            .toList()) {
+      Optional<EntryMethod> entry = Optional.ofNullable(entriesByMethod.get(method.method()));
+      // A send is reported at its entry point or, without one, at its outermost known caller.
       if (StreamOutputs.isSupplier(method)
           || (entry.isPresent() ? sends(method).findAny().isPresent() : isOutermost(method))) {
         report(method, owner -> producer(method, entry, owner), sink);
@@ -71,9 +75,10 @@ public final class HandlerDetector implements Detector {
     }
   }
 
-  private void report(TracedMethod method, Function<String, Handler> described, EvidenceSink sink) {
+  private void report(
+      TracedMethod method, Function<String, Handler> handlerForOwner, EvidenceSink sink) {
     for (String folder : ModuleTypes.of(method.repository()).startedFrom(method.type().folder())) {
-      Handler handler = described.apply(Module.id(folder));
+      Handler handler = handlerForOwner.apply(Module.id(folder));
       sink.of(
               id(),
               new Evidence.Source(handler.owner(), SourceFileKind.APPLICATION, Environment.DEFAULT))
@@ -81,6 +86,10 @@ public final class HandlerDetector implements Detector {
     }
   }
 
+  /**
+   * Whether a function gets its input from another one, as {@code b} in {@code a|b}, and so from no
+   * channel.
+   */
   private static boolean isComposedAfterAnother(MessageConsumer consumer) {
     TracedMethod method = consumer.method();
     return consumer.library().hasBindings()
@@ -94,17 +103,17 @@ public final class HandlerDetector implements Detector {
 
   /** Whether a method has a send that was traced from none of its callers, and is no dead code. */
   private static boolean isOutermost(TracedMethod method) {
-    List<CallSite> own = sends(method).toList();
-    if (own.isEmpty()) {
+    List<CallSite> sends = sends(method).toList();
+    if (sends.isEmpty()) {
       return false;
     }
-    Set<SourceLocation> above =
+    Set<SourceLocation> tracedFromCallers =
         method.callers().stream()
             .filter(caller -> !caller.method().equals(method.method()))
             .flatMap(caller -> caller.tracedEffects().stream())
             .map(effect -> effect.callSite().call().at())
             .collect(Collectors.toSet());
-    return own.stream().anyMatch(send -> !above.contains(send.call().at()))
+    return sends.stream().anyMatch(send -> !tracedFromCallers.contains(send.call().at()))
         && !UncalledMethods.of(method.repository()).isUncalled(method.type(), method.method());
   }
 
@@ -112,8 +121,10 @@ public final class HandlerDetector implements Detector {
     TriggerKind kind =
         entry
             .map(
-                it ->
-                    it.kind() == Wiring.EntryKind.ROUTE ? TriggerKind.ROUTE : TriggerKind.SCHEDULE)
+                entryMethod ->
+                    entryMethod.kind() == Wiring.EntryKind.ROUTE
+                        ? TriggerKind.ROUTE
+                        : TriggerKind.SCHEDULE)
             .orElse(TriggerKind.PROGRAM);
     ServiceSettings settings = ServiceSettings.of(method);
     List<Handler.Effect> effects =
@@ -139,9 +150,9 @@ public final class HandlerDetector implements Detector {
     if (isFunction) {
       StreamOutputs.of(method, settings).ifPresent(effects::add);
     }
-    boolean isHidden = isReactive(consumer, effects) || onlyAcknowledges(described);
+    boolean isEndOfWorkUnknown = isReactive(consumer, effects) || onlyAcknowledges(described);
     List<HandlerOptions.Setting> options = new ArrayList<>(settings.agreed(described::options));
-    options.removeIf(it -> isHidden && AFTER_WORK.contains(it.option()));
+    options.removeIf(it -> isEndOfWorkUnknown && OPTIONS_AFTER_WORK.contains(it.option()));
     options.addAll(0, ConsumedChannels.of(consumer, settings));
     Handler.Trigger trigger =
         new Handler.Trigger(

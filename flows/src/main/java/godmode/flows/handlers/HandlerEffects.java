@@ -26,24 +26,29 @@ record HandlerEffects(TracedMethod method, Handler.TriggerKind trigger, ServiceS
     return completed(traced);
   }
 
+  /**
+   * Adds a begin and a commit around the effects of each transaction, and the details of each send.
+   */
   List<Handler.Effect> completed(List<TracedEffect> traced) {
     List<Handler.Effect> effects = new ArrayList<>();
-    Optional<List<CallSite>> open = Optional.empty();
-    for (TracedEffect next : traced) {
-      Optional<List<CallSite>> transaction = next.call().flatMap(this::transaction);
-      if (!transaction.equals(open)) {
-        open.ifPresent(unused -> commit(effects));
+    Optional<List<CallSite>> openTransaction = Optional.empty();
+    for (TracedEffect current : traced) {
+      Optional<List<CallSite>> transaction = current.call().flatMap(this::transaction);
+      if (!transaction.equals(openTransaction)) {
+        openTransaction.ifPresent(unused -> commit(effects));
         transaction.ifPresent(
-            unused -> effects.add(boundary(Handler.EffectKind.BEGIN, next.effect())));
-        open = transaction;
+            unused -> effects.add(boundary(Handler.EffectKind.BEGIN, current.effect())));
+        openTransaction = transaction;
       }
-      next.call()
+      current
+          .call()
           .filter(call -> call.effect().is(SideEffect.Kind.PUBLISH))
           .flatMap(
-              send -> new SendDescription(method, send, settings).complete(next.effect(), trigger))
-          .ifPresentOrElse(effects::add, () -> effects.add(withoutChannel(next.effect())));
+              send ->
+                  new SendDescription(method, send, settings).complete(current.effect(), trigger))
+          .ifPresentOrElse(effects::add, () -> effects.add(withoutChannel(current.effect())));
     }
-    open.ifPresent(unused -> commit(effects));
+    openTransaction.ifPresent(unused -> commit(effects));
     return effects;
   }
 
@@ -67,35 +72,36 @@ record HandlerEffects(TracedMethod method, Handler.TriggerKind trigger, ServiceS
     effects.add(boundary(Handler.EffectKind.COMMIT, effects.get(effects.size() - 1)));
   }
 
-  private static Handler.Effect boundary(Handler.EffectKind kind, Handler.Effect beside) {
+  private static Handler.Effect boundary(Handler.EffectKind kind, Handler.Effect neighbor) {
     return new Handler.Effect(
         kind,
         "",
         "",
         true,
-        beside.onError(),
+        neighbor.onError(),
         "",
         HandlerOptions.NONE,
-        beside.function(),
-        beside.at());
+        neighbor.function(),
+        neighbor.at());
   }
 
   /**
    * The transaction of an effect, identified by the calls that lead to the method that opens it.
    */
-  private Optional<List<CallSite>> transaction(TracedSideEffect call) {
-    List<TracedMethod> path = method.path(call);
-    if (call.async()
+  private Optional<List<CallSite>> transaction(TracedSideEffect effect) {
+    List<TracedMethod> path = method.path(effect);
+    // Another thread, and code that runs after the commit, are outside the transaction.
+    if (effect.async()
         || path.stream().anyMatch(HandlerEffects::runsAfterCommit)
-        || call.anyCallSite(site -> isAfterCommit(path, site))) {
+        || effect.anyCallSite(site -> isAfterCommit(path, site))) {
       return Optional.empty();
     }
     return IntStream.range(0, path.size())
         .filter(
             i ->
                 path.get(i).inTransaction()
-                    || call.callSites().get(i).is(CallSite.Context.TEMPLATE))
-        .mapToObj(i -> call.callSites().subList(0, i))
+                    || effect.callSites().get(i).is(CallSite.Context.TEMPLATE))
+        .mapToObj(i -> effect.callSites().subList(0, i))
         .findFirst();
   }
 

@@ -42,7 +42,7 @@ final class RabbitDeclarations {
   }
 
   List<Binding> bindingsOf(String queue) {
-    return bindings.stream().filter(it -> it.queue().equals(queue)).toList();
+    return bindings.stream().filter(binding -> binding.queue().equals(queue)).toList();
   }
 
   /** Where a queue is declared so that it ends with its broker or its consumer. */
@@ -52,6 +52,7 @@ final class RabbitDeclarations {
 
   private void read(Argument call) {
     AstNode code = call.code();
+    // Spring AMQP: BindingBuilder.bind(queue).to(exchange).with(key).
     if (code.calls("to", 1) && code.receiver().calls("bind", 1)) {
       AstNode chain = call.in().body().chainFrom(code);
       Optional<AstNode> key =
@@ -59,12 +60,15 @@ final class RabbitDeclarations {
               .filter(link -> link.calls("with", 1))
               .map(AstNode::last)
               .findFirst();
+      // A chain that continues otherwise, as with header conditions, has no key to report.
       if (key.isPresent() || chain.equals(code)) {
         bind(call.with(code.receiver().last()), call.with(code.last()), key.map(call::with));
       }
     } else if (code.calls("queueBind") && code.arguments().size() >= 3) {
+      // The plain client: channel.queueBind(queue, exchange, key). Part 0 is the receiver.
       bind(call.with(code.part(1)), call.with(code.part(2)), call.argument(2));
     } else if (code.is(Kind.NEW) && code.type().equals("Binding") && code.arguments().size() == 5) {
+      // new Binding(queue, type, exchange, key, arguments).
       bind(call.with(code.part(0)), call.with(code.part(2)), call.argument(3));
     } else if (isTransient(call)) {
       Argument queue =
@@ -77,9 +81,9 @@ final class RabbitDeclarations {
 
   private static boolean isTransient(Argument call) {
     AstNode code = call.code();
-    boolean takesFlag =
+    boolean hasDurableArgument =
         code.calls("queueDeclare") || (code.is(Kind.NEW) && code.type().equals("Queue"));
-    return takesFlag
+    return hasDurableArgument
         ? call.argument(1)
             .filter(flag -> flag.origin().code().is(Kind.LITERAL, "false"))
             .isPresent()
@@ -98,7 +102,7 @@ final class RabbitDeclarations {
     }
   }
 
-  private static Optional<String> nameOf(Argument named) {
-    return named.channel().flatMap(ServiceSettings.of(named.in())::name);
+  private static Optional<String> nameOf(Argument expression) {
+    return expression.channel().flatMap(ServiceSettings.of(expression.in())::name);
   }
 }

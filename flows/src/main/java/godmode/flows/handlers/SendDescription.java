@@ -21,8 +21,8 @@ import java.util.Set;
 
 /** Describes one send of a handler: where it goes, its options, and whether it is waited for. */
 final class SendDescription {
-  private static final Set<String> AWAITING = LibraryNames.of("needs.yaml").all("awaiting");
-  private static final Map<String, String> BROKERS =
+  private static final Set<String> AWAITING_METHODS = LibraryNames.of("needs.yaml").all("awaiting");
+  private static final Map<String, String> BROKERS_BY_TECHNOLOGY =
       LibraryNames.of("messages.yaml").table("brokers");
 
   private final TracedMethod handler;
@@ -50,19 +50,20 @@ final class SendDescription {
             handler.other(send.last()), send.callSite().call(), chain.subList(0, chain.size() - 1));
     this.arguments =
         call.code().arguments().stream().map(call::with).filter(it -> !isExtra(it)).toList();
-    String count = String.valueOf(arguments.size());
+    String argumentCount = String.valueOf(arguments.size());
     this.signature =
         library.rows("sends").stream()
             .filter(row -> row.matches("methods", send.callSite().call().text()))
-            .filter(row -> row.any("count").stream().allMatch(count::equals))
+            .filter(row -> row.any("count").stream().allMatch(argumentCount::equals))
             .findFirst();
   }
 
-  private static boolean isExtra(Argument given) {
-    return given.code().is(Kind.LAMBDA, Kind.REFERENCE)
-        || given
+  /** Whether an argument is a callback or a similar extra, and neither address nor message. */
+  private static boolean isExtra(Argument argument) {
+    return argument.code().is(Kind.LAMBDA, Kind.REFERENCE)
+        || argument
             .in()
-            .typeOf(given.code())
+            .typeOf(argument.code())
             .filter(type -> Argument.NAMES.matches("send-extras", type.simple()))
             .isPresent();
   }
@@ -77,7 +78,7 @@ final class SendDescription {
    *
    * @return empty if neither the broker nor the channel is known, as for channels within a process
    */
-  Optional<Handler.Effect> complete(Handler.Effect plain, Handler.TriggerKind trigger) {
+  Optional<Handler.Effect> complete(Handler.Effect basicEffect, Handler.TriggerKind trigger) {
     String binding = library.hasBindings() ? binding().orElse("") : "";
     List<HandlerOptions.Setting> options =
         new ArrayList<>(
@@ -86,45 +87,53 @@ final class SendDescription {
                     withPersistence(
                         new OptionValues(
                             new OptionValues.Site(
-                                handler, configuration, Optional.empty(), binding, plain.at()),
+                                handler,
+                                configuration,
+                                Optional.empty(),
+                                binding,
+                                basicEffect.at()),
                             library.rows("sending")))));
-    Map<HandlerOption, String> shown = library.hasBindings() ? destination(binding) : address();
+    Map<HandlerOption, String> optionsFromCode =
+        library.hasBindings() ? destination(binding) : address();
     Optional<String> broker =
-        library.broker().or(() -> Optional.ofNullable(BROKERS.get(send.effect().technology())));
-    if (broker.isEmpty() && shown.isEmpty() && library.name().isEmpty()) {
+        library
+            .broker()
+            .or(() -> Optional.ofNullable(BROKERS_BY_TECHNOLOGY.get(send.effect().technology())));
+    if (broker.isEmpty() && optionsFromCode.isEmpty() && library.name().isEmpty()) {
       return Optional.empty();
     }
-    Optional<AnnouncedWrites.Announcement> announced = AnnouncedWrites.of(handler, send);
+    Optional<AnnouncedWrites.Announcement> announcement = AnnouncedWrites.of(handler, send);
     // The relay of an outbox is judged by how it sends.
-    boolean isOutbox = announced.filter(AnnouncedWrites.Announcement::isOutbox).isPresent();
+    boolean isOutbox = announcement.filter(AnnouncedWrites.Announcement::isOutbox).isPresent();
     if (isOutbox && trigger != Handler.TriggerKind.SCHEDULE) {
-      shown.put(HandlerOption.OUTBOX, "true");
+      optionsFromCode.put(HandlerOption.OUTBOX, "true");
     }
-    shown.put(
+    optionsFromCode.put(
         HandlerOption.ANNOUNCES,
-        announced
+        announcement
             .filter(unused -> !isOutbox)
             .map(AnnouncedWrites.Announcement::changes)
             .orElse("false"));
-    shown.forEach(
+    optionsFromCode.forEach(
         (option, value) ->
-            options.add(new HandlerOptions.Setting(option, value, false, "", plain.at())));
-    options.addAll(plain.options().settings());
-    HandlerOptions all = new HandlerOptions(options);
-    Waiting waiting = waiting(all, trigger);
+            options.add(new HandlerOptions.Setting(option, value, false, "", basicEffect.at())));
+    options.addAll(basicEffect.options().settings());
+    HandlerOptions allOptions = new HandlerOptions(options);
+    Waiting waiting = waiting(allOptions, trigger);
     return Optional.of(
         new Handler.Effect(
             Handler.EffectKind.SEND,
             target(broker),
             "",
-            plain.awaited() && waiting != Waiting.NO,
-            waiting == Waiting.YES ? plain.onError() : Handler.OnError.UNKNOWN,
-            library.name().isEmpty() ? plain.library() : library.name(),
-            all,
-            plain.function(),
-            plain.at()));
+            basicEffect.awaited() && waiting != Waiting.NO,
+            waiting == Waiting.YES ? basicEffect.onError() : Handler.OnError.UNKNOWN,
+            library.name().isEmpty() ? basicEffect.library() : library.name(),
+            allOptions,
+            basicEffect.function(),
+            basicEffect.at()));
   }
 
+  /** Whether the handler waits until the broker has confirmed the send. */
   private enum Waiting {
     YES,
     NO,
@@ -135,10 +144,10 @@ final class SendDescription {
   private Waiting waiting(HandlerOptions options, Handler.TriggerKind trigger) {
     List<TracedMethod> path = handler.path(send);
     if (send.async()) {
-      boolean isLeft =
+      boolean isFireAndForget =
           trigger == Handler.TriggerKind.ROUTE
               && path.stream().noneMatch(method -> method.any(SendDescription::awaits));
-      if (isLeft) {
+      if (isFireAndForget) {
         return Waiting.NO;
       }
     }
@@ -147,10 +156,10 @@ final class SendDescription {
     }
     AstNode body = call.in().body();
     AstNode chain = body.chainFrom(call.code());
-    AstNode around = body.ancestors(chain).get(0);
+    AstNode parent = body.ancestors(chain).get(0);
     if (awaits(chain)
-        || (!around.assigned().isEmpty()
-            && call.in().values().callsOn(around.assigned()).stream()
+        || (!parent.assigned().isEmpty()
+            && call.in().values().callsOn(parent.assigned()).stream()
                 .anyMatch(SendDescription::awaits))) {
       return Waiting.YES;
     }
@@ -163,13 +172,17 @@ final class SendDescription {
                             code ->
                                 code.calls(Argument.NAMES.all("flushing"))
                                     || closesProducer(code)));
-    return mayBeAwaited || isHandedOn(around) ? Waiting.UNKNOWN : Waiting.NO;
+    return mayBeAwaited || isHandedOn(parent) ? Waiting.UNKNOWN : Waiting.NO;
   }
 
+  /**
+   * Whether a call waits for a future. With one argument, {@code get} is a lookup in a collection.
+   */
   private static boolean awaits(AstNode code) {
-    return code.calls(AWAITING) && code.arguments().size() != 1;
+    return code.calls(AWAITING_METHODS) && code.arguments().size() != 1;
   }
 
+  /** Whether the code is a try-with-resources of a producer, whose closing flushes its messages. */
   private static boolean closesProducer(AstNode code) {
     return code.is(Kind.TRY)
         && code.part(0).is(Kind.LOCAL)
@@ -177,10 +190,11 @@ final class SendDescription {
   }
 
   /** Whether the future of a send is used for more than callbacks. */
-  private boolean isHandedOn(AstNode around) {
-    String future = around.assigned();
+  private boolean isHandedOn(AstNode parent) {
+    String future = parent.assigned();
     if (future.isEmpty()) {
-      return !around.is(Kind.BLOCK, Kind.LAMBDA) && !around.is(Kind.IF, Kind.LOOP);
+      // A send that is a statement of its own discards its future.
+      return !parent.is(Kind.BLOCK, Kind.LAMBDA) && !parent.is(Kind.IF, Kind.LOOP);
     }
     return call.in()
         .any(
@@ -188,13 +202,13 @@ final class SendDescription {
                 (code.is(Kind.RETURN) && code.mentions(future))
                     || (code.is(Kind.CALL, Kind.NEW)
                         && code.arguments().stream()
-                            .anyMatch(given -> given.name().equals(future))));
+                            .anyMatch(argument -> argument.name().equals(future))));
   }
 
   /** A message without properties is transient. */
   private OptionValues withPersistence(OptionValues options) {
     argument("properties")
-        .map(given -> given.origin().code())
+        .map(properties -> properties.origin().code())
         .flatMap(SendDescription::isPersistent)
         .ifPresent(it -> options.set(HandlerOption.PERSISTENT, it, call.code().at()));
     return options;
@@ -209,6 +223,7 @@ final class SendDescription {
     }
     return properties
         .first(code -> code.calls("deliveryMode", 1) && code.last().is(Kind.LITERAL))
+        // In AMQP, delivery mode 2 means persistent.
         .map(code -> code.last().text().equals("2"));
   }
 
@@ -234,16 +249,16 @@ final class SendDescription {
   }
 
   private Map<HandlerOption, String> destination(String binding) {
-    Map<HandlerOption, String> found = new EnumMap<>(HandlerOption.class);
-    settings.destination(binding).ifPresent(it -> found.put(HandlerOption.CHANNEL, it));
-    return found;
+    Map<HandlerOption, String> options = new EnumMap<>(HandlerOption.class);
+    settings.destination(binding).ifPresent(it -> options.put(HandlerOption.CHANNEL, it));
+    return options;
   }
 
   /** A routing key says nothing while its exchange is unknown. */
   private Map<HandlerOption, String> address() {
-    Map<HandlerOption, String> found = new EnumMap<>(HandlerOption.class);
+    Map<HandlerOption, String> options = new EnumMap<>(HandlerOption.class);
     Optional<String> exchange = name("exchange");
-    exchange.filter(it -> !it.isEmpty()).ifPresent(it -> found.put(HandlerOption.EXCHANGE, it));
+    exchange.filter(it -> !it.isEmpty()).ifPresent(it -> options.put(HandlerOption.EXCHANGE, it));
     if (exchange.isPresent() || argument("exchange").isEmpty()) {
       name("channel")
           .or(
@@ -253,9 +268,9 @@ final class SendDescription {
                       .flatMap(Argument::channel)
                       .flatMap(settings::name))
           .filter(it -> !it.isEmpty())
-          .ifPresent(it -> found.put(HandlerOption.CHANNEL, it));
+          .ifPresent(it -> options.put(HandlerOption.CHANNEL, it));
     }
-    return found;
+    return options;
   }
 
   private Optional<String> name(String role) {
@@ -269,6 +284,7 @@ final class SendDescription {
                     .flatMap(key -> settings.name(key, "")));
   }
 
+  /** The argument that has a role, such as "channel", at the index that the signature gives. */
   private Optional<Argument> argument(String role) {
     return signature
         .flatMap(row -> row.any(role).stream().findFirst())

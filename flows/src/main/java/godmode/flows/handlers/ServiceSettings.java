@@ -18,12 +18,17 @@ import java.util.regex.Pattern;
  * value on which those disagree is unknown.
  */
 record ServiceSettings(List<SpringConfiguration> configurations) {
-  private static final Pattern NAMES = Pattern.compile("[\\w.:/*#, -]{0,300}");
 
-  /** {@code #{'a,b'.split(',')}} and {@code #{'a'}}. */
+  /** Matches names and wildcard patterns of channels, but no unresolved placeholder. */
+  private static final Pattern CHANNEL_NAMES = Pattern.compile("[\\w.:/*#, -]{0,300}");
+
+  /**
+   * Matches the Spring expressions <code>#{'a,b'.split(',')}</code> and <code>#{'a'}</code>. Group
+   * 1 is the quoted text.
+   */
   private static final Pattern QUOTED = Pattern.compile("#\\{'([^']*)'(\\.split\\(.*\\))?}");
 
-  /** Those of the service that runs a method. */
+  /** The configurations of the service that runs a method. */
   static ServiceSettings of(TracedMethod method) {
     ParsedRepository repository = method.repository();
     List<SpringConfiguration> deployed =
@@ -40,15 +45,15 @@ record ServiceSettings(List<SpringConfiguration> configurations) {
     List<String> names =
         configurations.stream()
             .map(settings -> QUOTED.matcher(settings.replaced(written).strip()).replaceFirst("$1"))
-            .filter(NAMES.asMatchPredicate())
+            .filter(CHANNEL_NAMES.asMatchPredicate())
             .distinct()
             .toList();
     return names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty();
   }
 
   /** The name under a key, or a default where no deployment has the key. */
-  Optional<String> name(String key, String otherwise) {
-    return has(key) ? name("${" + key + "}") : name(otherwise);
+  Optional<String> name(String key, String defaultName) {
+    return has(key) ? name("${" + key + "}") : name(defaultName);
   }
 
   boolean has(String key) {
@@ -66,14 +71,15 @@ record ServiceSettings(List<SpringConfiguration> configurations) {
 
   /** The options that have the same value in all configurations. */
   List<HandlerOptions.Setting> agreed(Function<SpringConfiguration, OptionValues> reader) {
-    List<HandlerOptions> all =
+    List<HandlerOptions> optionsPerConfiguration =
         configurations.stream().map(reader).map(OptionValues::options).toList();
-    return all.get(0).settings().stream()
+    return optionsPerConfiguration.get(0).settings().stream()
         .filter(
-            first ->
-                all.stream()
+            setting ->
+                optionsPerConfiguration.stream()
                     .allMatch(
-                        other -> other.text(first.option()).equals(Optional.of(first.value()))))
+                        options ->
+                            options.text(setting.option()).equals(Optional.of(setting.value()))))
         .toList();
   }
 }

@@ -17,7 +17,9 @@ import java.util.regex.Pattern;
  * Describes the results of functions, which Spring Cloud Stream sends without a call in the code.
  */
 final class StreamOutputs {
-  private static final Pattern PRODUCING =
+
+  /** Matches a function or supplier, except those of Kafka Streams, which have their own binder. */
+  private static final Pattern PRODUCING_TYPE =
       Pattern.compile("(Function|Supplier)<(?!KStream|KTable).*");
 
   private StreamOutputs() {}
@@ -31,12 +33,12 @@ final class StreamOutputs {
 
   /** The send of the result of a function, or of the last function that it is composed with. */
   static Optional<Handler.Effect> of(TracedMethod function, ServiceSettings settings) {
-    List<String> composed = MessageConsumer.composition(function);
-    String last = composed.get(composed.size() - 1);
+    List<String> composedNames = MessageConsumer.composition(function);
+    String lastName = composedNames.get(composedNames.size() - 1);
     boolean hasResult =
         function.program().inModule(function.type().folder()).stream()
-            .flatMap(type -> type.methods(last).stream())
-            .anyMatch(bean -> bean.has("Bean") && PRODUCING.matcher(bean.result()).matches());
+            .flatMap(type -> type.methods(lastName).stream())
+            .anyMatch(bean -> bean.has("Bean") && PRODUCING_TYPE.matcher(bean.result()).matches());
     if (!hasResult) {
       return Optional.empty();
     }
@@ -55,8 +57,9 @@ final class StreamOutputs {
     settings
         .destination(binding)
         .ifPresent(
-            it ->
-                options.add(new HandlerOptions.Setting(HandlerOption.CHANNEL, it, false, "", at)));
+            channel ->
+                options.add(
+                    new HandlerOptions.Setting(HandlerOption.CHANNEL, channel, false, "", at)));
     return Optional.of(
         new Handler.Effect(
             Handler.EffectKind.SEND,
@@ -70,6 +73,7 @@ final class StreamOutputs {
             at));
   }
 
+  /** The name that Spring Cloud Stream gives the output binding: {@code enrich-out-0}. */
   private static String binding(TracedMethod function) {
     return String.join("", MessageConsumer.composition(function)) + "-out-0";
   }

@@ -30,8 +30,8 @@ public final class AcknowledgementDetector extends JavaCodeDetector {
   }
 
   private static Stream<CodeFlowMatch> flows(ConsumerDescription described) {
-    TracedHandler plain = described.traced(List.of(), described.effects());
-    TracedHandler handler = plain.startingWith(start(described.consumer(), plain));
+    TracedHandler withoutStart = described.traced(List.of(), described.effects());
+    TracedHandler handler = withoutStart.startingWith(start(described.consumer(), withoutStart));
     return handler.flows().acknowledgements().stream()
         .filter(flow -> isCertain(described, flow))
         .map(handler::match);
@@ -43,11 +43,12 @@ public final class AcknowledgementDetector extends JavaCodeDetector {
   private static boolean isCertain(ConsumerDescription described, HandlerFlow flow) {
     boolean isListener = described.consumer().listener().isPresent();
     List<Handler.Effect> effects = described.effects().stream().map(TracedEffect::effect).toList();
+    // The first fact of such a flow is when it acknowledges.
     if (flow.facts().get(0).value() == MessageAckTiming.ALWAYS
         && described.afterFailure().ending() == Ending.RETURNS) {
       return isListener
           && described.consumer().work().stream()
-              .anyMatch(it -> !it.effect().is(SideEffect.Kind.PUBLISH));
+              .anyMatch(work -> !work.effect().is(SideEffect.Kind.PUBLISH));
     }
     return !isListener
         || !effects.stream().allMatch(it -> it.kind() == EffectKind.WORK && it.awaited());
@@ -57,14 +58,15 @@ public final class AcknowledgementDetector extends JavaCodeDetector {
     if (consumer.listener().isPresent() && !consumer.acks().isEmpty()) {
       return MessageListeners.arrival(consumer.method(), consumer.listener().get());
     }
-    boolean isAtOnce =
+    boolean acknowledgesOnDelivery =
         handler
             .trigger()
             .options()
             .is(HandlerOption.ACKNOWLEDGES, HandlerOption.Acknowledgement.ON_DELIVERY);
+    // The braces are replaced by the name of the method.
     String text =
         switch (consumer.form()) {
-          case LISTENER -> isAtOnce ? "nothing waits for {}" : "a message starts {}";
+          case LISTENER -> acknowledgesOnDelivery ? "nothing waits for {}" : "a message starts {}";
           case ACKNOWLEDGING -> "a message starts this part of {}";
           case UNACKNOWLEDGED -> "{} has each message acknowledged on delivery";
           case POLLING -> "{} polls, which commits what it got before";

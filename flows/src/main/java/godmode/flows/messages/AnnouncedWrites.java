@@ -37,7 +37,11 @@ public final class AnnouncedWrites {
     List<TracedMethod> path = new ArrayList<>(method.path(send));
     Collections.reverse(path);
     return path.stream()
-        .flatMap(on -> in(on, own -> own.callSite().equals(send.callSite())).findFirst().stream())
+        .flatMap(
+            methodOnPath ->
+                in(methodOnPath, candidate -> candidate.callSite().equals(send.callSite()))
+                    .findFirst()
+                    .stream())
         .findFirst()
         .map(pair -> new Announcement(pair.write().effect().target(), pair.isOutbox()));
   }
@@ -46,28 +50,30 @@ public final class AnnouncedWrites {
     return in(method, send -> true);
   }
 
-  private static Stream<OutboxRelays> in(TracedMethod method, Predicate<TracedSideEffect> wanted) {
+  private static Stream<OutboxRelays> in(
+      TracedMethod method, Predicate<TracedSideEffect> isWanted) {
     List<TracedSideEffect> sends =
         method.normalEffects(effect -> effect.is(SideEffect.Kind.PUBLISH));
+    // Code that runs at startup seeds data, and runs again at the next start.
     if (sends.isEmpty() || FrameworkAnnotations.isStartup(method.type(), method.method())) {
       return Stream.empty();
     }
     List<TracedSideEffect> writes =
         method.normalEffects(SideEffect::changesDatabase).stream()
-            .filter(write -> isHalf(method, write))
+            .filter(write -> mayBeAnnounced(method, write))
             .toList();
     return sends.stream()
-        .filter(send -> wanted.test(send) && !isReply(method, send))
+        .filter(send -> isWanted.test(send) && !isReply(method, send))
         .flatMap(send -> nearest(method, writes, send).stream());
   }
 
   /** Excludes audit logs and writes that the next lookup repeats: {@code getOrCreate(key)}. */
-  private static boolean isHalf(TracedMethod method, TracedSideEffect write) {
+  private static boolean mayBeAnnounced(TracedMethod method, TracedSideEffect write) {
     return !NAMES.matches("audits", write.effect().target())
         && method.path(write).stream()
             .skip(1)
-            .filter(on -> on.method().name().matches("(get|find|fetch|load)([A-Z].*)?"))
-            .allMatch(on -> on.has(SideEffect.Kind.PUBLISH));
+            .filter(callee -> callee.method().name().matches("(get|find|fetch|load)([A-Z].*)?"))
+            .allMatch(callee -> callee.has(SideEffect.Kind.PUBLISH));
   }
 
   /** A caller that waits for a reply notices its absence and retries. */
@@ -85,31 +91,36 @@ public final class AnnouncedWrites {
     if (writes.stream().anyMatch(write -> write.first().equals(send.first()))) {
       return Optional.empty();
     }
-    List<TracedSideEffect> together =
+    List<TracedSideEffect> relatedWrites =
         writes.stream()
             .filter(write -> !areApart(method.method(), write.first(), send.first()))
             .filter(
                 write ->
                     new SharedValueAnalysis(method).link(write.first().call(), send.first().call()))
             .toList();
-    return together.stream()
+    return relatedWrites.stream()
         .filter(write -> method.isBefore(write.first(), send.first()))
-        .reduce((one, next) -> next)
-        .or(() -> together.stream().findFirst())
+        .reduce((earlier, later) -> later)
+        .or(() -> relatedWrites.stream().findFirst())
         .map(write -> new OutboxRelays(method, write, send));
   }
 
-  /** Two loops over different lists of a request do different work, too. */
-  private static boolean areApart(Method method, CallSite one, CallSite other) {
-    List<AstNode> lists =
+  /**
+   * Whether two calls never belong together: they are in exclusive branches, or in loops over
+   * different lists.
+   */
+  private static boolean areApart(Method method, CallSite first, CallSite second) {
+    List<AstNode> iteratedLists =
         method.body().all(Kind.LOOP).stream()
             .filter(loop -> loop.is(Kind.LOOP, "each"))
-            .filter(loop -> loop.has(one.call()) != loop.has(other.call()))
+            .filter(loop -> loop.has(first.call()) != loop.has(second.call()))
+            // Navigates from the loop's variable declaration to the expression that it iterates
+            // over.
             .map(loop -> loop.part(0).last().last())
             .filter(list -> list.is(Kind.CALL))
             .toList();
-    return CallBranches.areExclusive(method, one, other)
-        || CallBranches.areExclusive(method, other, one)
-        || (lists.size() == 2 && !lists.get(0).isEquivalent(lists.get(1)));
+    return CallBranches.areExclusive(method, first, second)
+        || CallBranches.areExclusive(method, second, first)
+        || (iteratedLists.size() == 2 && !iteratedLists.get(0).isEquivalent(iteratedLists.get(1)));
   }
 }

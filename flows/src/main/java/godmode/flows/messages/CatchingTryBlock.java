@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 /**
  * The nearest try block on the path to an effect that does not rethrow.
  *
+ * @param attempt the try statement
  * @param depth the number of calls from the start of the path to the block
  * @param quiet whether its method returns nothing that reveals the failure
  */
@@ -56,13 +57,15 @@ record CatchingTryBlock(TracedSideEffect effect, AstNode attempt, int depth, boo
   }
 
   /** The listener's own response to every failure of an effect, besides logging it. */
-  static Optional<AstNode> answer(TracedSideEffect effect, Predicate<AstNode> answer) {
-    Predicate<AstNode> allowed =
+  static Optional<AstNode> answer(TracedSideEffect effect, Predicate<AstNode> isResponse) {
+    Predicate<AstNode> isAllowedStatement =
         code ->
-            code.is(Kind.RETURN) ? code.parts().isEmpty() : !code.is(Kind.IF) && code.any(answer);
+            code.is(Kind.RETURN)
+                ? code.parts().isEmpty()
+                : !code.is(Kind.IF) && code.any(isResponse);
     return of(effect)
-        .filter(kept -> kept.depth == 0)
-        .flatMap(kept -> SwallowedExceptions.handler(kept.attempt, allowed))
-        .flatMap(handler -> handler.first(answer));
+        .filter(block -> block.depth == 0)
+        .flatMap(block -> SwallowedExceptions.handler(block.attempt, isAllowedStatement))
+        .flatMap(handler -> handler.first(isResponse));
   }
 }
