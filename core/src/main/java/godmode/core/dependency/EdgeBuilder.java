@@ -188,7 +188,7 @@ final class EdgeBuilder {
       return Stream.of(call);
     }
     // A proxy without routes in its code has no code that could call the target.
-    if (roles.purposefulRoutes(link.source()) == 0) {
+    if (!roles.hasPurposefulRoute(link.source())) {
       return Stream.of(connectionEdge);
     }
     boolean mayForward =

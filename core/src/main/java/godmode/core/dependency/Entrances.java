@@ -85,7 +85,7 @@ final class Entrances {
             .filter(
                 it ->
                     roles.isSite(it)
-                        && roles.purposefulRoutes(it) == 0
+                        && !roles.hasPurposefulRoute(it)
                         && !roles.hasRules(it)
                         && requests.hasNoKnownTarget(it))
             .toList();
@@ -161,7 +161,7 @@ final class Entrances {
         && callsFromServices.size() == requests.to(id).size()
         && roles.entries(id).isEmpty()
         && !roles.isSite(id)
-        && roles.purposefulRoutes(id) > 0
+        && roles.hasPurposefulRoute(id)
         // A gateway with known routes would have one to this application if users needed it.
         && (hasRoutingGateway
             || roles

@@ -122,7 +122,7 @@ final class FunctionFinder {
         .filter(it -> graph.node(it).isPresent())
         .forEach(
             service -> {
-              if (!enteredComponents.contains(service) && roles.purposefulRoutes(service) > 0) {
+              if (!enteredComponents.contains(service) && roles.hasPurposefulRoute(service)) {
                 enter(
                     service,
                     entrances.declaredAccessTo(service),
@@ -287,7 +287,7 @@ final class FunctionFinder {
     boolean isProxy =
         !forwardingEdges.isEmpty() || (roles.isGateway(handler) && roles.hasRules(handler));
     // Without routes that do real work, the application as a whole is the function.
-    if (!isProxy && roles.purposefulRoutes(handler) == 0) {
+    if (!isProxy && !roles.hasPurposefulRoute(handler)) {
       boolean isUncalled = name.equals(handler) && evidence.isEmpty();
       SystemFunction.Cause cause =
           isUncalled ? causeOfUncalled(handler) : SystemFunction.Cause.REQUEST;

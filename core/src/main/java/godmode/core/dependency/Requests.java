@@ -105,7 +105,7 @@ final class Requests {
 
   /** A site with routes or a database of its own does the work itself. */
   boolean hasOnlyPages(String site) {
-    return roles.purposefulRoutes(site) == 0
+    return !roles.hasPurposefulRoute(site)
         && !uses(site, ComponentType.DATABASE)
         && !uses(site, ComponentType.BROKER);
   }

@@ -60,7 +60,7 @@ final class Roles {
   /** The services whose code has a message listener or a schedule. */
   private final Set<String> servicesWithBackgroundWork = new HashSet<>();
 
-  private final Map<String, Long> purposefulRouteCounts = new ConcurrentHashMap<>();
+  private final Map<String, Boolean> hasPurposefulRouteById = new ConcurrentHashMap<>();
 
   private Roles(Design design) {
     this.design = design;
@@ -167,7 +167,7 @@ final class Roles {
   /** Whether a gateway passes requests on, as opposed to answering them with calls of its own. */
   boolean isMereGateway(String id) {
     return isGateway(id)
-        && (purposefulRoutes(id) == 0
+        && (!hasPurposefulRoute(id)
             || routeNames(id).filter(it -> !CATCH_ALL.matcher(it).find()).count()
                 <= ROUTES_OF_MERE_GATEWAY_MAX);
   }
@@ -183,7 +183,7 @@ final class Roles {
     return hasType(id, it -> it == ComponentType.SERVICE)
         // Unless the name says that it is a worker, it must have a listener or a schedule, and no
         // way in from outside.
-        && purposefulRoutes(id) == 0
+        && !hasPurposefulRoute(id)
         && (isBackground(id)
             || (servicesWithBackgroundWork.contains(id)
                 && highestPublishedPorts.getOrDefault(id, 0) == 0
@@ -224,7 +224,7 @@ final class Roles {
 
   /** Whether its code has routes that a browser or an app can ask for. */
   boolean hasWebApi(String id) {
-    return purposefulRoutes(id) > 0 && routeNames(id).anyMatch(Roles::isForBrowsers);
+    return hasPurposefulRoute(id) && routeNames(id).anyMatch(Roles::isForBrowsers);
   }
 
   /** False for the methods of gRPC and other remote calls between services. */
@@ -234,20 +234,19 @@ final class Roles {
   }
 
   /**
-   * Counts the routes that show what the application is for. Routes that only sign users in, or
-   * serve files, cannot be all that an application does, and so do not count.
+   * Whether a route shows what the application is for. Routes that only sign users in, or serve
+   * files, cannot be all that an application does, and so do not count.
    */
-  long purposefulRoutes(String id) {
+  boolean hasPurposefulRoute(String id) {
     ServiceName service = namesById.getOrDefault(id, ServiceName.of(id));
-    return purposefulRouteCounts.computeIfAbsent(
+    return hasPurposefulRouteById.computeIfAbsent(
         id,
         unused ->
             routeNames(id)
-                .filter(
+                .anyMatch(
                     route ->
                         !RouteMeaning.isRoute(route)
-                            || RouteMeaning.of(route, "", service).showsPurposeOf(service))
-                .count());
+                            || RouteMeaning.of(route, "", service).showsPurposeOf(service)));
   }
 
   boolean isNamed(String id, Predicate<ServiceName> nameTest) {

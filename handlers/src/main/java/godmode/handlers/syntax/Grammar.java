@@ -3,6 +3,7 @@ package godmode.handlers.syntax;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.treesitter.TSLanguage;
 import org.treesitter.TSSymbolType;
 
@@ -11,18 +12,48 @@ final class Grammar {
   private static final Map<String, Grammar> LOADED = new HashMap<>();
   private static final Map<String, UnparsableSourceException> FAILURES = new HashMap<>();
 
+  /**
+   * The node types that consist of an opening bracket, items with commas or nothing between them,
+   * and a closing bracket. Python's block has no brackets.
+   */
+  private static final Set<String> BRACKETED_TYPES =
+      Set.of(
+          "argument_list",
+          "arguments",
+          "array",
+          "block",
+          "class_body",
+          "declaration_list",
+          "dictionary",
+          "formal_parameters",
+          "list",
+          "literal_value",
+          "named_imports",
+          "object",
+          "parameter_list",
+          "parameters",
+          "parenthesized_expression",
+          "statement_block",
+          "tuple");
+
   private final TSLanguage language;
   private final String[] types;
   private final boolean[] isNamed;
+  private final boolean[] isBracketed;
   private final String[] fields;
 
-  private Grammar(TSLanguage language) {
+  private Grammar(String name, TSLanguage language) {
     this.language = language;
     this.types = new String[language.symbolCount()];
     this.isNamed = new boolean[types.length];
+    this.isBracketed = new boolean[types.length];
     for (int symbol = 0; symbol < types.length; symbol++) {
       types[symbol] = language.symbolName(symbol);
       isNamed[symbol] = language.symbolType(symbol) == TSSymbolType.TSSymbolTypeRegular;
+      isBracketed[symbol] =
+          isNamed[symbol]
+              && BRACKETED_TYPES.contains(types[symbol])
+              && !(name.equals("python") && types[symbol].equals("block"));
     }
     this.fields = new String[language.fieldCount() + 1];
     fields[0] = "";
@@ -56,7 +87,7 @@ final class Grammar {
     }
     String file = libraries.find("tree-sitter-" + name).toString();
     try {
-      return new Grammar(TSLanguage.load(file, "tree_sitter_" + name.replace('-', '_')));
+      return new Grammar(name, TSLanguage.load(file, "tree_sitter_" + name.replace('-', '_')));
     } catch (LinkageError | RuntimeException e) {
       throw new UnparsableSourceException(
           1,
@@ -76,6 +107,11 @@ final class Grammar {
   /** Whether a symbol is a rule of the grammar, and not a keyword or a sign. */
   boolean isNamed(int symbol) {
     return isNamed[symbol];
+  }
+
+  /** Whether a symbol is a list in brackets, such as the arguments of a call. */
+  boolean isBracketed(int symbol) {
+    return isBracketed[symbol];
   }
 
   /** The name of a field; empty for the number 0, which means no field. */

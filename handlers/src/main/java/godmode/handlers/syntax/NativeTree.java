@@ -85,16 +85,49 @@ final class NativeTree implements AutoCloseable {
     }
   }
 
-  List<Node> children(TSNode parent, int depth) {
+  /**
+   * The children of a node. Each node that crosses to Java is costly, so the brackets and commas of
+   * a bracketed list are left out.
+   */
+  List<Node> children(TSNode parent, int depth, boolean isBracketed) {
     if (depth > SourceLimits.DEPTH_MAX) {
       throw SourceLimits.tooDeep(line(parent.getStartByte()));
     }
     List<Node> children = new ArrayList<>();
     cursor.reset(parent);
-    for (boolean hasNode = cursor.gotoFirstChild(); hasNode; hasNode = cursor.gotoNextSibling()) {
-      children.add(node(cursor.currentNode(), cursor.currentFieldId(), depth));
+    boolean hasNode = cursor.gotoFirstChild();
+    if (hasNode && isBracketed && startsWithOneOf("([{", parent)) {
+      hasNode = cursor.gotoNextSibling();
+    }
+    for (; hasNode; hasNode = cursor.gotoNextSibling()) {
+      TSNode child = cursor.currentNode();
+      if (!isBracketed || !startsWithOneOf(",)]}", child)) {
+        children.add(node(child, cursor.currentFieldId(), depth));
+      }
     }
     return children;
+  }
+
+  /** Whether a node starts with one of these characters. */
+  private boolean startsWithOneOf(String characters, TSNode node) {
+    int start = NativeCalls.startByte(node);
+    return start < source.length && characters.indexOf(source[start]) >= 0;
+  }
+
+  /**
+   * Where a name ends that consists of ASCII letters, digits and underscores. The result is -1 if
+   * the name may contain other characters, such as {@code $} or {@code ä}.
+   */
+  int endOfPlainName(int start) {
+    int end = start;
+    while (end < source.length
+        && source[end] > 0
+        && (Character.isLetterOrDigit(source[end]) || source[end] == '_')) {
+      end++;
+    }
+    return end > start && end < source.length && " .,:;=()[]{}\n".indexOf(source[end]) >= 0
+        ? end
+        : -1;
   }
 
   private Node node(TSNode node, int field, int depth) {

@@ -5,12 +5,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.treesitter.TSNode;
 
 /** A node of a tree-sitter syntax tree. Native calls are slow, so each is made at most once. */
 final class Node {
+  private static final Set<String> NAME_TYPES =
+      Set.of("identifier", "field_identifier", "property_identifier", "type_identifier");
+
   private final NativeTree tree;
   private final TSNode node;
 
@@ -37,14 +41,14 @@ final class Node {
 
   String text() {
     if (text == null) {
-      text = tree.text(start(), NativeCalls.endByte(node));
+      text = tree.text(start(), end());
     }
     return text;
   }
 
   /** The length of its text in bytes. */
   int length() {
-    return NativeCalls.endByte(node) - start();
+    return end() - start();
   }
 
   /** The body of this function. The translation may run later, and on another thread. */
@@ -110,9 +114,15 @@ final class Node {
     return start;
   }
 
+  /** The end of a name is found in the text, which is faster than a native call. */
+  private int end() {
+    int end = symbol >= 0 && NAME_TYPES.contains(type()) ? tree.endOfPlainName(start()) : -1;
+    return end >= 0 ? end : NativeCalls.endByte(node);
+  }
+
   private List<Node> allChildren() {
     if (allChildren == null) {
-      allChildren = tree.children(node, depth + 1);
+      allChildren = tree.children(node, depth + 1, tree.grammar().isBracketed(symbol()));
     }
     return allChildren;
   }
