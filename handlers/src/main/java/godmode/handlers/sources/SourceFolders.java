@@ -17,19 +17,22 @@ import java.util.function.Predicate;
 /** The source files of one language and the project files of a repository, by path. */
 final class SourceFolders {
   private final Language language;
-  private final List<SourceFile> own;
-  private final Map<String, SourceFile> byPath = new HashMap<>();
-  private final Map<String, List<SourceFile>> byFolder = new TreeMap<>();
+  private final List<SourceFile> ownFiles;
+  private final Map<String, SourceFile> sourcesByPath = new HashMap<>();
+  private final Map<String, List<SourceFile>> sourcesByFolder = new TreeMap<>();
+
+  /** The files that are not source code of the language, such as {@code package.json}. */
   private final List<SourceFile> projectFiles = new ArrayList<>();
+
   private final Map<String, FileOutline> outlines = new HashMap<>();
   private final Map<String, DeclaredNames> declaredNames = new HashMap<>();
   private final Map<String, ExportedWords> exportedWords = new HashMap<>();
 
-  SourceFolders(Language language, List<SourceFile> own, List<SourceFile> shared) {
+  SourceFolders(Language language, List<SourceFile> ownFiles, List<SourceFile> sharedFiles) {
     this.language = language;
-    this.own = own.stream().filter(this::isSource).toList();
-    own.forEach(this::add);
-    shared.forEach(this::add);
+    this.ownFiles = ownFiles.stream().filter(this::isSource).toList();
+    ownFiles.forEach(this::add);
+    sharedFiles.forEach(this::add);
   }
 
   private boolean isSource(SourceFile file) {
@@ -39,27 +42,27 @@ final class SourceFolders {
   private void add(SourceFile file) {
     if (!isSource(file)) {
       projectFiles.add(file);
-    } else if (byPath.putIfAbsent(file.path(), file) == null) {
-      byFolder.computeIfAbsent(file.folder(), folder -> new ArrayList<>()).add(file);
+    } else if (sourcesByPath.putIfAbsent(file.path(), file) == null) {
+      sourcesByFolder.computeIfAbsent(file.folder(), folder -> new ArrayList<>()).add(file);
     }
   }
 
   /** The source files of the application itself. */
   List<SourceFile> own() {
-    return own;
+    return ownFiles;
   }
 
   Optional<SourceFile> file(String path) {
-    return Optional.ofNullable(byPath.get(path));
+    return Optional.ofNullable(sourcesByPath.get(path));
   }
 
   /** The folders that directly hold a source file, in alphabetical order. */
   Set<String> folders() {
-    return byFolder.keySet();
+    return sourcesByFolder.keySet();
   }
 
   List<SourceFile> in(String folder) {
-    return byFolder.getOrDefault(folder, List.of());
+    return sourcesByFolder.getOrDefault(folder, List.of());
   }
 
   List<SourceFile> projectFiles(Predicate<String> hasName) {

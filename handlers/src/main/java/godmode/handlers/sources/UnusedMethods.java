@@ -27,9 +27,10 @@ import java.util.stream.Stream;
  */
 final class UnusedMethods {
   /** A name in more files is taken as used, so that these need no parsing. */
-  private static final int FILES_WITH_NAME_MAX = 8;
+  private static final int MAX_FILES_WITH_NAME = 8;
 
-  private static final int BASES_DEPTH_MAX = 8;
+  /** Limits how far base classes are followed, because their names may form a cycle. */
+  private static final int MAX_BASE_DEPTH = 8;
 
   private final Collection<SourceFile> files;
   private final Map<String, List<SourceFile>> filesByWord = new HashMap<>();
@@ -47,9 +48,9 @@ final class UnusedMethods {
 
   /** Whether a file has a method of this name, and the application never calls it. */
   boolean contains(String path, String name) {
-    List<SourceFile> naming = filesWith(name);
-    return naming.size() <= FILES_WITH_NAME_MAX
-        && naming.stream()
+    List<SourceFile> filesWithName = filesWith(name);
+    return filesWithName.size() <= MAX_FILES_WITH_NAME
+        && filesWithName.stream()
             .filter(it -> it.path().equals(path))
             .flatMap(it -> methodsOf(it).stream())
             .anyMatch(it -> it.name().equals(name))
@@ -57,40 +58,41 @@ final class UnusedMethods {
   }
 
   private boolean isUsed(String name) {
-    Set<String> seen = new HashSet<>(Set.of(name));
-    Deque<String> pending = new ArrayDeque<>(seen);
+    Set<String> visited = new HashSet<>(Set.of(name));
+    Deque<String> pending = new ArrayDeque<>(visited);
     while (!pending.isEmpty()) {
       Optional<Set<String>> callers =
           callersByName.computeIfAbsent(pending.remove(), this::callersOf);
       if (callers.isEmpty()) {
         return true;
       }
-      callers.get().stream().filter(seen::add).forEach(pending::add);
+      callers.get().stream().filter(visited::add).forEach(pending::add);
     }
     return false;
   }
 
   /** The methods in which a name occurs; empty if it also occurs in code that may run anyway. */
   private Optional<Set<String>> callersOf(String name) {
-    List<SourceFile> naming = filesWith(name);
-    if (naming.size() > FILES_WITH_NAME_MAX) {
+    List<SourceFile> filesWithName = filesWith(name);
+    if (filesWithName.size() > MAX_FILES_WITH_NAME) {
       return Optional.empty();
     }
-    Pattern word = Pattern.compile("(?<![\\w$]|\\bdef )" + Pattern.quote(name) + "(?![\\w$])");
+    // Finds the whole name, except where Python's "def" declares it.
+    Pattern nameUse = Pattern.compile("(?<![\\w$]|\\bdef )" + Pattern.quote(name) + "(?![\\w$])");
     Set<String> callers = new HashSet<>();
-    for (SourceFile file : naming) {
+    for (SourceFile file : filesWithName) {
       List<String> lines = linesOf(file);
       for (int i = 0; i < lines.size(); i++) {
-        if (lines.get(i).contains(name) && word.matcher(lines.get(i)).find()) {
+        if (lines.get(i).contains(name) && nameUse.matcher(lines.get(i)).find()) {
           int line = i + 1;
-          Optional<Method> around =
+          Optional<Method> enclosingMethod =
               methodsOf(file).stream()
                   .filter(it -> it.firstLine() <= line && line <= it.lastLine())
                   .findFirst();
-          if (around.isEmpty()) {
+          if (enclosingMethod.isEmpty()) {
             return Optional.empty();
           }
-          callers.add(around.get().name());
+          callers.add(enclosingMethod.get().name());
         }
       }
     }
@@ -119,7 +121,7 @@ final class UnusedMethods {
 
   /** Whether a class inherits from no class of a library that may call its methods. */
   private boolean isPlain(TypeTree type, int depth) {
-    return depth < BASES_DEPTH_MAX
+    return depth < MAX_BASE_DEPTH
         && !Libraries.words().matches("mixins", type.name())
         && type.bases().stream()
             .map(Parts::lastName)
@@ -127,8 +129,8 @@ final class UnusedMethods {
   }
 
   private boolean isOwnPlain(String base, int depth) {
-    List<TypeTree> declared = typesByName.computeIfAbsent(base, this::typesNamed);
-    return declared.size() == 1 && isPlain(declared.get(0), depth + 1);
+    List<TypeTree> baseTypes = typesByName.computeIfAbsent(base, this::typesNamed);
+    return baseTypes.size() == 1 && isPlain(baseTypes.get(0), depth + 1);
   }
 
   private List<TypeTree> typesNamed(String name) {
@@ -143,20 +145,23 @@ final class UnusedMethods {
     return text.contains("class " + type) || text.contains("interface " + type);
   }
 
-  /** A method goes on while its lines are indented more deeply, or close a bracket. */
+  /**
+   * Returns the last line of a method. It continues while its lines are indented more deeply, or
+   * close a bracket and open a block, as the end of a long signature does.
+   */
   private static int lastLine(List<String> lines, int firstLine) {
     int indentation = indentation(lines.get(firstLine - 1));
-    int last = firstLine;
-    while (last < lines.size()) {
-      String next = lines.get(last);
-      if (!next.isBlank()
-          && indentation(next) <= indentation
-          && !(indentation(next) == indentation && next.matches("\\s*[)}].*[:{]\\s*"))) {
+    int lastLine = firstLine;
+    while (lastLine < lines.size()) {
+      String nextLine = lines.get(lastLine);
+      if (!nextLine.isBlank()
+          && indentation(nextLine) <= indentation
+          && !(indentation(nextLine) == indentation && nextLine.matches("\\s*[)}].*[:{]\\s*"))) {
         break;
       }
-      last++;
+      lastLine++;
     }
-    return last;
+    return lastLine;
   }
 
   private static int indentation(String line) {

@@ -14,17 +14,18 @@ final class BoundedParse {
   /** The parser reports after every hundred steps. Valid code needs few steps for each byte. */
   private static final int BYTES_PER_REPORT = 10;
 
-  private static final int REPORTS_MIN = 1_000;
+  /** The reports that every file may use, however short it is. */
+  private static final int BASE_REPORTS = 1_000;
 
   /** Small, so that the parser must ask again for text that it scans again. */
   private static final int CHUNK_BYTES = 256;
 
-  private static final int READ_BYTES_MAX = 16 << 20;
-  private static final Duration TIME_MAX = Duration.ofSeconds(30);
+  private static final int MAX_READ_BYTES = 16 << 20;
+  private static final Duration MAX_TIME = Duration.ofSeconds(30);
 
   private final byte[] source;
-  private final long start = System.nanoTime();
-  private int reports;
+  private final long startNanos = System.nanoTime();
+  private int progressReports;
   private int readBytes;
   private boolean isExhausted;
 
@@ -32,7 +33,7 @@ final class BoundedParse {
     this.source = source;
   }
 
-  /** The caller closes the tree. */
+  /** Parses the source, or throws if a limit is reached. The caller closes the tree. */
   TSTree run(Grammar grammar) {
     try (TSParser parser = new TSParser()) {
       parser.setLanguage(grammar.language());
@@ -54,7 +55,7 @@ final class BoundedParse {
   }
 
   private int read(int offset, byte[] buffer) {
-    isExhausted |= readBytes > READ_BYTES_MAX;
+    isExhausted |= readBytes > MAX_READ_BYTES;
     if (isExhausted || offset >= source.length) {
       return 0;
     }
@@ -65,10 +66,10 @@ final class BoundedParse {
   }
 
   private boolean shouldStop() {
-    reports++;
+    progressReports++;
     isExhausted |=
-        reports > REPORTS_MIN + source.length / BYTES_PER_REPORT
-            || System.nanoTime() - start > TIME_MAX.toNanos();
+        progressReports > BASE_REPORTS + source.length / BYTES_PER_REPORT
+            || System.nanoTime() - startNanos > MAX_TIME.toNanos();
     return isExhausted;
   }
 }

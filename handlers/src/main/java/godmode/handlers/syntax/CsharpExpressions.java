@@ -21,9 +21,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Translates the expressions and types of C#. */
+/**
+ * Translates the expressions and types of C# from the parser's nodes to the syntax tree that all
+ * languages share.
+ */
 final class CsharpExpressions {
+
+  /** Finds the separators and the type suffix of a number, as in {@code 1_000L}. */
   private static final Pattern NUMBER_MARKS = Pattern.compile("(?i)_|[lufdm]+$");
+
+  /** Finds the quotes around a literal, including the {@code @} of a verbatim string. */
   private static final Pattern QUOTES = Pattern.compile("^@?[\"']+|[\"']+$");
 
   /** Generic types that stand for their argument. */
@@ -70,6 +77,7 @@ final class CsharpExpressions {
           new Conditional(
               field(node, "condition"), field(node, "consequence"), field(node, "alternative"));
       case "prefix_unary_expression" -> prefixed(node);
+      // A trailing "!" only suppresses warnings about null.
       case "postfix_unary_expression" -> node.hasToken("!") ? last(node) : parts(node);
       case "typeof_expression" ->
           new Call(
@@ -92,14 +100,20 @@ final class CsharpExpressions {
     };
   }
 
-  /** An expression whose type is declared, which {@code new()} then makes. */
+  /**
+   * Translates an expression whose type is declared, so that a bare {@code new()} creates that
+   * type.
+   */
   static Expression ofType(Node node, Optional<Expression> type) {
     return node.type().equals("implicit_object_creation_expression")
         ? creation(node, type)
         : of(node);
   }
 
-  /** The last operand. The keyword {@code this} is no named child. */
+  /**
+   * Translates the last operand. The keyword {@code this} is a token and not a child, so it is
+   * checked separately.
+   */
   private static Expression last(Node node) {
     List<Node> children = node.children();
     if (node.hasToken("this")) {
@@ -114,6 +128,7 @@ final class CsharpExpressions {
 
   private static Expression member(Expression object, Node access) {
     String name = access.field("name").map(CsharpExpressions::simpleName).orElse("");
+    // Reading Result waits for a task.
     return name.equals("Result") && object instanceof Call
         ? new Await(object)
         : new Member(object, name);
@@ -132,10 +147,12 @@ final class CsharpExpressions {
     Expression callee = field(node, "function");
     List<Argument> arguments = arguments(node);
     if (callee.equals(new Name("nameof"))) {
+      // The value of nameof(a.b) is its last name, "b".
       return new Literal(node.text().replaceAll("(?s)^.*[.(]|\\W", ""));
     }
     if (callee instanceof Member member) {
       switch (member.name()) {
+        // These calls change nothing that the analysis follows.
         case "ConfigureAwait", "GetAwaiter", "AsTask", "ToString" -> {
           return member.object();
         }
@@ -164,6 +181,7 @@ final class CsharpExpressions {
     if (initializers.isEmpty()) {
       return call;
     }
+    // A bare new() with an initializer is taken for a collection.
     boolean isCollection =
         type.orElse(new Name("List")) instanceof Name name
             && name.name().matches("List|HashSet|Dictionary");
@@ -178,6 +196,7 @@ final class CsharpExpressions {
     List<Argument> fields = new ArrayList<>();
     for (Node element : initializer.children()) {
       List<Node> parts = element.children();
+      // A pair is "Name = value", or "{ key, value }" in the initializer of a dictionary.
       boolean isPair =
           parts.size() == 2
               && (element.type().equals("assignment_expression")
@@ -193,6 +212,10 @@ final class CsharpExpressions {
     return fields;
   }
 
+  /**
+   * Translates {@code new { Id = id, name }}, whose names and values are siblings in the parser's
+   * tree.
+   */
   private static Expression anonymous(Node node) {
     List<Argument> fields = new ArrayList<>();
     String name = "";
@@ -242,7 +265,10 @@ final class CsharpExpressions {
     };
   }
 
-  /** The check of a call's result is a decision. That of a parameter is left out. */
+  /**
+   * Translates {@code value ?? throw …}. Checking a call's result is a decision; checking a
+   * parameter is left out.
+   */
   private static Expression required(Expression value, Node thrown) {
     return value instanceof Call || value instanceof Await
         ? new Binary(Operator.OR_THROW, value, last(thrown))
@@ -271,12 +297,15 @@ final class CsharpExpressions {
     if (parts.size() == 1 && parts.get(0).type().equals("assignment_expression")) {
       return argumentName(parts.get(0));
     }
+    // A named argument has two children: the name and the value.
     return parts.size() == 2 ? parts.get(0).text() : "";
   }
 
   /** The value after the equals sign of a variable or a parameter. */
   static Optional<Node> initializer(Node node) {
-    return node.hasToken("=") ? node.children().stream().reduce((a, b) -> b) : Optional.empty();
+    return node.hasToken("=")
+        ? node.children().stream().reduce((earlier, later) -> later)
+        : Optional.empty();
   }
 
   /** A named type, without its namespace and type arguments. */

@@ -28,6 +28,8 @@ import java.util.function.Supplier;
 
 /** Translates the statements of one C# function. */
 final class CsharpStatements {
+
+  /** Whether the innermost statement that {@code break} can leave is a loop, and not a switch. */
   private boolean breakEndsLoop = true;
 
   /** The body of a function: a block, or an expression whose value is returned. */
@@ -45,6 +47,7 @@ final class CsharpStatements {
     List<Statement> translated = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
       Node node = nodes.get(i);
+      // A using declaration covers the rest of its block.
       if (node.type().equals("local_declaration_statement") && node.hasToken("using")) {
         translated.addAll(using(node, block(nodes.subList(i + 1, nodes.size()))));
         break;
@@ -114,6 +117,8 @@ final class CsharpStatements {
       case "throw_statement", "throw_expression" ->
           List.of(new Throw(operand(node).orElse(Expression.UNKNOWN), line));
       case "continue_statement" -> List.of(new Continue(line));
+      // The shared tree has one statement for leaving an iteration, whether the loop continues or
+      // not.
       case "break_statement" -> breakEndsLoop ? List.of(new Continue(line)) : List.of();
       default -> List.of(new Evaluate(CsharpExpressions.of(node)));
     };
@@ -129,6 +134,7 @@ final class CsharpStatements {
     Expression target = CsharpExpressions.field(node, "left");
     Expression value = CsharpExpressions.field(node, "right");
     int line = node.line();
+    // "x.Event += handler" subscribes to an event, so it is treated as a call.
     if (node.hasToken("+=") && target instanceof Member) {
       return new Evaluate(new Call(target, List.of(new Argument("", value, line)), line));
     }
@@ -151,12 +157,13 @@ final class CsharpStatements {
     if (resources.isEmpty()) {
       return List.of(new Using(operand(node).orElse(Expression.UNKNOWN), "", body));
     }
-    List<Statement> inner = body;
+    List<Statement> nestedBody = body;
     for (int i = resources.size() - 1; i >= 0; i--) {
       Assign resource = resources.get(i);
-      inner = List.of(new Using(resource.value(), ((Name) resource.target()).name(), inner));
+      nestedBody =
+          List.of(new Using(resource.value(), ((Name) resource.target()).name(), nestedBody));
     }
-    return inner;
+    return nestedBody;
   }
 
   private Catch catchClause(Node node) {
@@ -164,6 +171,7 @@ final class CsharpStatements {
         CsharpExpressions.children(node, "catch_declaration").stream()
             .flatMap(it -> it.field("type").stream())
             .map(CsharpExpressions::simpleName)
+            // Catching Exception catches everything, which an empty list stands for.
             .filter(it -> !it.equals("Exception"))
             .toList();
     List<Statement> body = field(node, "body");
@@ -178,10 +186,10 @@ final class CsharpStatements {
   }
 
   private List<Statement> breaking(boolean endsLoop, Supplier<List<Statement>> translation) {
-    boolean outer = breakEndsLoop;
+    boolean previous = breakEndsLoop;
     breakEndsLoop = endsLoop;
     List<Statement> translated = translation.get();
-    breakEndsLoop = outer;
+    breakEndsLoop = previous;
     return translated;
   }
 
@@ -202,10 +210,11 @@ final class CsharpStatements {
     return translated;
   }
 
+  /** Translates a switch to a chain of conditions. */
   private List<Statement> cases(Node node) {
     List<Statement> translated = new ArrayList<>(field(node, "value"));
-    List<Statement> chain = translated;
-    List<Statement> fallback = List.of();
+    List<Statement> currentBranch = translated;
+    List<Statement> defaultBody = List.of();
     for (Node section : node.field("body").map(Node::children).orElse(List.of())) {
       List<Statement> body =
           block(
@@ -213,14 +222,14 @@ final class CsharpStatements {
                   .filter(it -> it.type().endsWith("_statement") || it.type().equals("block"))
                   .toList());
       if (section.hasToken("default")) {
-        fallback = body;
+        defaultBody = body;
       } else if (!body.isEmpty()) {
         List<Statement> otherwise = new ArrayList<>();
-        chain.add(new If(Expression.UNKNOWN, body, otherwise));
-        chain = otherwise;
+        currentBranch.add(new If(Expression.UNKNOWN, body, otherwise));
+        currentBranch = otherwise;
       }
     }
-    chain.addAll(fallback);
+    currentBranch.addAll(defaultBody);
     return translated;
   }
 }

@@ -24,30 +24,41 @@ import java.util.regex.Pattern;
 /** Translates the declarations of a C# file to the common tree. Namespaces are flattened. */
 final class CsharpTranslator {
   private static final Pattern TASK = Pattern.compile("(?s)(Value)?Task(<.*)?");
+
+  /**
+   * Matches the parameters of an extension method, such as {@code (this IServiceCollection
+   * services)}.
+   */
   private static final Pattern EXTENSION_PARAMETERS =
       Pattern.compile("(?s)\\(\\s*(\\[[^]]*]\\s*)?this\\s.*");
 
   private static final Set<String> HTTP_METHODS = Set.of("Get", "Post", "Put", "Patch", "Delete");
 
+  /** The namespaces whose names are visible without a prefix. */
   private final List<String> openImports = new ArrayList<>();
+
   private final List<Statement> types = new ArrayList<>();
-  private final List<Node> program = new ArrayList<>();
+  private final List<Node> topLevelStatements = new ArrayList<>();
 
   private CsharpTranslator() {}
 
   static FileTree translate(String path, Node root) {
-    CsharpTranslator file = new CsharpTranslator();
-    root.children().forEach(file::declare);
-    List<Statement> statements = new ArrayList<>(file.types);
-    statements.addAll(new CsharpStatements().block(file.program));
-    return new FileTree(path, Language.CSHARP, file.openImports, statements);
+    CsharpTranslator translator = new CsharpTranslator();
+    root.children().forEach(translator::declare);
+    List<Statement> statements = new ArrayList<>(translator.types);
+    statements.addAll(new CsharpStatements().block(translator.topLevelStatements));
+    return new FileTree(path, Language.CSHARP, translator.openImports, statements);
   }
 
   private void declare(Node node) {
     switch (node.type()) {
       case "using_directive" ->
-          node.children().stream().reduce((a, b) -> b).map(Node::text).ifPresent(openImports::add);
-      case "global_statement" -> program.addAll(node.children());
+          node.children().stream()
+              .reduce((earlier, later) -> later)
+              .map(Node::text)
+              .ifPresent(openImports::add);
+      case "global_statement" -> topLevelStatements.addAll(node.children());
+      // The declarations inside a part with a syntax error are still read.
       case "namespace_declaration", "declaration_list", "preproc_if", "preproc_else", "ERROR" ->
           node.children().forEach(this::declare);
       case "class_declaration",
@@ -62,23 +73,25 @@ final class CsharpTranslator {
   private TypeTree type(Node node) {
     List<Assign> fields = new ArrayList<>();
     List<FunctionTree> methods = new ArrayList<>();
-    for (Node list : CsharpExpressions.children(node, "parameter_list")) {
+    // The parameters of a primary constructor also become fields.
+    for (Node parameterList : CsharpExpressions.children(node, "parameter_list")) {
       List<Statement> body = new ArrayList<>();
-      for (Parameter parameter : parameters(list)) {
+      for (Parameter parameter : parameters(parameterList)) {
         Name name = new Name(parameter.name());
         Member field = new Member(Expression.THIS, parameter.name());
-        fields.add(new Assign(name, Expression.UNKNOWN, parameter.type(), true, list.line()));
-        body.add(new Assign(field, name, Optional.empty(), false, list.line()));
+        fields.add(
+            new Assign(name, Expression.UNKNOWN, parameter.type(), true, parameterList.line()));
+        body.add(new Assign(field, name, Optional.empty(), false, parameterList.line()));
       }
       methods.add(
           new FunctionTree(
               FunctionTree.CONSTRUCTOR,
-              parameters(list),
+              parameters(parameterList),
               body,
               List.of(),
               Optional.empty(),
               false,
-              list.line()));
+              parameterList.line()));
     }
     node.field("body").ifPresent(body -> addMembers(body, fields, methods));
     List<Expression> bases =
@@ -114,7 +127,12 @@ final class CsharpTranslator {
         .map(Call.class::cast)
         .filter(it -> HTTP_METHODS.contains(Parts.lastName(it)))
         .findFirst()
-        .map(it -> new Call(new Name(Parts.lastName(it) + "Attribute"), it.arguments(), it.line()))
+        .map(
+            attribute ->
+                new Call(
+                    new Name(Parts.lastName(attribute) + "Attribute"),
+                    attribute.arguments(),
+                    attribute.line()))
         .map(
             request ->
                 new FunctionTree(
@@ -175,18 +193,19 @@ final class CsharpTranslator {
 
   private static List<Statement> body(Node function) {
     List<Statement> body = new ArrayList<>();
+    // The first type parameter is bound to the type argument of the call.
     CsharpExpressions.children(function, "type_parameter_list").stream()
         .flatMap(it -> it.children().stream())
         .limit(1)
         .forEach(
-            it ->
+            typeParameter ->
                 body.add(
                     new Assign(
-                        new Name(name(it)),
+                        new Name(name(typeParameter)),
                         new Name(FunctionTree.TYPE_ARGUMENT),
                         Optional.empty(),
                         true,
-                        it.line())));
+                        typeParameter.line())));
     for (Node initializer : CsharpExpressions.children(function, "constructor_initializer")) {
       if (initializer.hasToken("base") || initializer.hasToken("this")) {
         Member constructor = new Member(Expression.THIS, FunctionTree.CONSTRUCTOR);
@@ -201,29 +220,30 @@ final class CsharpTranslator {
     return body;
   }
 
-  private static List<Parameter> parameters(Node list) {
-    if (list.type().equals("implicit_parameter")) {
-      return List.of(new Parameter(list.text(), Optional.empty(), Optional.empty()));
+  private static List<Parameter> parameters(Node parameterList) {
+    if (parameterList.type().equals("implicit_parameter")) {
+      return List.of(new Parameter(parameterList.text(), Optional.empty(), Optional.empty()));
     }
-    return CsharpExpressions.children(list, "parameter").stream()
+    return CsharpExpressions.children(parameterList, "parameter").stream()
         .map(
-            it ->
+            parameter ->
                 new Parameter(
-                    name(it),
-                    it.field("type").flatMap(CsharpExpressions::typeWithArguments),
-                    CsharpExpressions.initializer(it).map(CsharpExpressions::of)))
+                    name(parameter),
+                    parameter.field("type").flatMap(CsharpExpressions::typeWithArguments),
+                    CsharpExpressions.initializer(parameter).map(CsharpExpressions::of)))
         .toList();
   }
 
   private static List<Expression> attributes(Node node) {
     return CsharpExpressions.children(node, "attribute_list").stream()
         .flatMap(it -> CsharpExpressions.children(it, "attribute").stream())
+        // [Mvc.HttpGetAttribute] is the same as [HttpGet].
         .<Expression>map(
-            it ->
+            attribute ->
                 new Call(
-                    new Name(name(it).replaceAll("^.*\\.|Attribute$", "")),
-                    CsharpExpressions.arguments(it),
-                    it.line()))
+                    new Name(name(attribute).replaceAll("^.*\\.|Attribute$", "")),
+                    CsharpExpressions.arguments(attribute),
+                    attribute.line()))
         .toList();
   }
 

@@ -17,14 +17,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeferredBodies {
   /** The native trees of this much text take about 100 MB. */
-  private static final int OPEN_BYTES_MAX = 2_000_000;
+  private static final int MAX_OPEN_BYTES = 2_000_000;
 
   /**
    * A longer body is translated at once, so that its file is refused if it is nested too deeply.
    */
-  private static final int BODY_BYTES_MAX = 2 * SourceLimits.DEPTH_MAX;
+  private static final int MAX_DEFERRED_BODY_BYTES = 2 * SourceLimits.DEPTH_MAX;
 
+  /** The size of the source text of all native trees that are open. */
   private static final AtomicInteger OPEN_BYTES = new AtomicInteger();
+
   private static final Cleaner CLEANER = Cleaner.create();
 
   private final Cleaner.Cleanable closing;
@@ -48,7 +50,7 @@ final class DeferredBodies {
    * @param close must not refer to the nodes of the tree
    */
   static Optional<DeferredBodies> keepOpen(Runnable close, int sourceBytes) {
-    if (OPEN_BYTES.addAndGet(sourceBytes) > OPEN_BYTES_MAX) {
+    if (OPEN_BYTES.addAndGet(sourceBytes) > MAX_OPEN_BYTES) {
       OPEN_BYTES.addAndGet(-sourceBytes);
       return Optional.empty();
     }
@@ -56,7 +58,7 @@ final class DeferredBodies {
   }
 
   synchronized List<Statement> body(Node function, Supplier<List<Statement>> translation) {
-    if (function.length() > BODY_BYTES_MAX) {
+    if (function.length() > MAX_DEFERRED_BODY_BYTES) {
       return translation.get();
     }
     unfinished++;
@@ -99,7 +101,10 @@ final class DeferredBodies {
       return statements;
     }
 
-    /** A body that is short and yet too deep, such as 500 negations, is a call of unknown code. */
+    /**
+     * Runs the pending translation. A body that is short and yet too deep, such as 500 negations,
+     * becomes a call of unknown code.
+     */
     private void translate() {
       Supplier<List<Statement>> pending = translation;
       if (pending != null) {

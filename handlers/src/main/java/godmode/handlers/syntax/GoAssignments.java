@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 
 /** Translates Go's assignments. Only the first result of a call is a value. */
 record GoAssignments(GoExpressions expressions) {
-  List<Statement> assign(Node node, List<Node> targets, String field, boolean declares) {
+  List<Statement> assign(Node node, List<Node> targets, String valueField, boolean declares) {
     List<Expression> values =
-        node.field(field).stream()
+        node.field(valueField).stream()
             .flatMap(
                 it -> it.type().equals("expression_list") ? it.children().stream() : Stream.of(it))
             .map(expressions::of)
@@ -29,9 +29,10 @@ record GoAssignments(GoExpressions expressions) {
     Optional<Expression> type = node.field("type").flatMap(GoExpressions::type);
     List<Statement> assignments = new ArrayList<>();
     for (int i = 0; i < targets.size(); i++) {
-      Node written = targets.get(i);
+      Node targetNode = targets.get(i);
       Expression value = i < values.size() ? values.get(i) : Expression.UNKNOWN;
-      Expression target = declares ? expressions.declare(written.text()) : expressions.of(written);
+      Expression target =
+          declares ? expressions.declare(targetNode.text()) : expressions.of(targetNode);
       if (node.hasToken("+=")) {
         value = new Binary(Operator.PLUS, target, value);
       } else if (!declares && !node.hasToken("=")) {
@@ -40,7 +41,7 @@ record GoAssignments(GoExpressions expressions) {
       assignments.add(
           target instanceof Name || target instanceof Member
               ? new Assign(target, value, type, declares, node.line())
-              : new Evaluate(new GoCollections(expressions).store(written, value)));
+              : new Evaluate(new GoCollections(expressions).store(targetNode, value)));
     }
     return assignments;
   }
@@ -52,8 +53,8 @@ record GoAssignments(GoExpressions expressions) {
   /** The variable that gets the last result of a call, which is the error if there is one. */
   static Optional<String> resultVariable(Node node) {
     List<Node> targets = node.field("left").map(Node::children).orElse(List.of());
-    boolean calls = node.field("right").filter(it -> it.text().contains("(")).isPresent();
-    return calls && !targets.isEmpty()
+    boolean isCall = node.field("right").filter(it -> it.text().contains("(")).isPresent();
+    return isCall && !targets.isEmpty()
         ? Optional.of(targets.get(targets.size() - 1).text())
         : Optional.empty();
   }

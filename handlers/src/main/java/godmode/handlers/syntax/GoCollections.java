@@ -11,16 +11,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Translates the operations on Go's slices and maps, which often hold tables of handlers. */
+/**
+ * Translates the operations on Go's slices and maps, which often hold tables of handlers. They
+ * become calls of synthetic methods, whose names start with {@code %} so that they clash with no
+ * real ones.
+ */
 record GoCollections(GoExpressions expressions) {
   /** Each entry nests one call deeper, so a longer table stays a plain literal. */
-  private static final int ENTRIES_MAX = 24;
+  private static final int MAX_ENTRIES = 24;
 
   /** A call of {@code append}, or of {@code make} for a slice or a map. */
   Optional<Expression> builtInCall(Node call) {
     String name = call.field("function").filter(GoCollections::isName).map(Node::text).orElse("");
     List<Node> arguments = call.field("arguments").map(Node::children).orElse(List.of());
-    if (arguments.isEmpty() || arguments.size() > ENTRIES_MAX) {
+    if (arguments.isEmpty() || arguments.size() > MAX_ENTRIES) {
       return Optional.empty();
     }
     if (name.equals("make") && arguments.get(0).type().matches("(map|slice)_type")) {
@@ -42,7 +46,7 @@ record GoCollections(GoExpressions expressions) {
   Optional<Expression> map(Node literal) {
     List<Node> entries = literal.field("body").map(Node::children).orElse(List.of());
     if (literal.field("type").filter(it -> it.type().equals("map_type")).isEmpty()
-        || entries.size() > ENTRIES_MAX
+        || entries.size() > MAX_ENTRIES
         || entries.stream()
             .flatMap(it -> it.field("key").stream())
             .allMatch(it -> it.text().startsWith("\""))) {

@@ -16,17 +16,17 @@ import java.util.Optional;
 
 /** Joins a Go statement that can fail and the later tests of its error into one {@code try}. */
 final class GoErrorHandling {
-  private final GoStatements function;
-  private final String variable;
+  private final GoStatements statements;
+  private final String errorVariable;
   private final List<Catch> catches = new ArrayList<>();
   private final List<Statement> onSuccess = new ArrayList<>();
 
   /** What runs between the call and its test, and so also after a failure. */
-  private final List<Statement> between = new ArrayList<>();
+  private final List<Statement> beforeTest = new ArrayList<>();
 
-  GoErrorHandling(GoStatements function, String variable) {
-    this.function = function;
-    this.variable = variable;
+  GoErrorHandling(GoStatements statements, String errorVariable) {
+    this.statements = statements;
+    this.errorVariable = errorVariable;
   }
 
   static Statement ignoringErrors(List<Statement> body, int line) {
@@ -36,23 +36,28 @@ final class GoErrorHandling {
   /**
    * Translates a failing statement with its tests.
    *
-   * @param rest the later statements of the block, from which the translated ones are removed
+   * @param remaining the later statements of the block, from which the translated ones are removed
    * @param isLocal whether the variable ends with the block, so that nothing else can test it
    */
-  List<Statement> around(List<Statement> failing, Deque<Node> rest, boolean isLocal, int line) {
-    Optional<Node> use = nextUse(rest);
-    while (use.isPresent() && !catchesAll() && !GoErrors.branches(use.get(), variable).isEmpty()) {
-      takeThrough(use.get(), rest);
-      addTest(GoErrors.branches(use.get(), variable), rest);
-      use = catchesAll() ? Optional.empty() : nextUse(rest);
+  List<Statement> around(
+      List<Statement> failing, Deque<Node> remaining, boolean isLocal, int line) {
+    Optional<Node> use = nextUse(remaining);
+    while (use.isPresent()
+        && !catchesAll()
+        && !GoErrors.branches(use.get(), errorVariable).isEmpty()) {
+      takeThrough(use.get(), remaining);
+      addTest(GoErrors.branches(use.get(), errorVariable), remaining);
+      use = catchesAll() ? Optional.empty() : nextUse(remaining);
     }
-    if (!catchesAll() && GoErrors.isVariable(variable)) {
+    if (!catchesAll() && GoErrors.isVariable(errorVariable)) {
+      // An outer block may test an error that is not local; one that is never read is ignored.
       if (use.isEmpty() && !isLocal) {
-        function.leaveUntested(variable);
+        statements.leaveUntested(errorVariable);
       } else if (use.isEmpty() || overwrites(use.get())) {
         catches.add(new Catch(List.of(), List.of(), line));
+        // A call that takes the error, such as check(err), is its handler.
       } else if (use.get().type().equals("expression_statement")) {
-        takeThrough(use.get(), rest);
+        takeThrough(use.get(), remaining);
         catchAll(List.of(use.get()), use.get().line());
       }
     }
@@ -61,7 +66,7 @@ final class GoErrorHandling {
 
   /** Translates a failing statement that is part of its only test. */
   List<Statement> testedBy(List<Statement> failing, Node test) {
-    addTest(GoErrors.branches(test, variable), new ArrayDeque<>());
+    addTest(GoErrors.branches(test, errorVariable), new ArrayDeque<>());
     if (!catchesAll()) {
       catchAll(List.of(), test.line());
     }
@@ -71,69 +76,76 @@ final class GoErrorHandling {
   private List<Statement> joined(List<Statement> failing) {
     List<Statement> body =
         new ArrayList<>(
-            between.isEmpty() ? failing : List.of(new Try(failing, List.of(), between)));
-    boolean failureLeaves = catches.stream().allMatch(it -> leaves(it.body()));
+            beforeTest.isEmpty() ? failing : List.of(new Try(failing, List.of(), beforeTest)));
+    boolean doAllFailuresLeave = catches.stream().allMatch(it -> leaves(it.body()));
     List<Statement> result = new ArrayList<>();
-    (failureLeaves ? result : body).addAll(onSuccess);
+    // If a failure continues, the code for success must stay inside the try, where it is skipped.
+    (doAllFailuresLeave ? result : body).addAll(onSuccess);
     result.add(0, new Try(body, catches, List.of()));
     return result;
   }
 
   /** The next statement that tests or returns the error, or else the first that mentions it. */
-  private Optional<Node> nextUse(Deque<Node> rest) {
-    Optional<Node> first = Optional.empty();
-    for (Node node : rest) {
-      if (!GoErrors.mentions(node, variable) || hides(node)) {
+  private Optional<Node> nextUse(Deque<Node> remaining) {
+    Optional<Node> firstMention = Optional.empty();
+    for (Node node : remaining) {
+      if (!GoErrors.mentions(node, errorVariable) || hides(node)) {
         continue;
       }
       if (overwrites(node)) {
-        return first.or(() -> Optional.of(node));
+        return firstMention.or(() -> Optional.of(node));
       }
-      if (node.type().equals("return_statement") || !GoErrors.branches(node, variable).isEmpty()) {
+      if (node.type().equals("return_statement")
+          || !GoErrors.branches(node, errorVariable).isEmpty()) {
         return Optional.of(node);
       }
-      first = first.or(() -> Optional.of(node));
+      firstMention = firstMention.or(() -> Optional.of(node));
     }
-    return first;
+    return firstMention;
   }
 
+  /**
+   * Whether the statement declares its own variable of that name, as in {@code if err := …; err !=
+   * nil}.
+   */
   private boolean hides(Node node) {
     return node.field("initializer").filter(this::overwrites).isPresent();
   }
 
   private boolean overwrites(Node node) {
-    return node.field("left").filter(it -> GoErrors.mentions(it, variable)).isPresent();
+    return node.field("left").filter(it -> GoErrors.mentions(it, errorVariable)).isPresent();
   }
 
-  private void takeThrough(Node last, Deque<Node> rest) {
+  private void takeThrough(Node last, Deque<Node> remaining) {
     List<Node> skipped = new ArrayList<>();
-    while (!rest.getFirst().equals(last)) {
-      skipped.add(rest.removeFirst());
+    while (!remaining.getFirst().equals(last)) {
+      skipped.add(remaining.removeFirst());
     }
-    rest.removeFirst();
-    (catches.isEmpty() ? between : onSuccess).addAll(function.partOfBlock(skipped));
+    remaining.removeFirst();
+    (catches.isEmpty() ? beforeTest : onSuccess).addAll(statements.partOfBlock(skipped));
   }
 
-  private void addTest(List<Branch> branches, Deque<Node> rest) {
+  private void addTest(List<Branch> branches, Deque<Node> remaining) {
     boolean successIsHandled = false;
     for (Branch branch : branches) {
       boolean isElse = branch.condition().isEmpty();
       if (branch.outcome() == Outcome.PARTICULAR) {
         String error = branch.condition().map(Node::text).orElse("");
-        List<Statement> body = function.afterFailure(variable, branch.body());
+        List<Statement> body = statements.afterFailure(errorVariable, branch.body());
         catches.add(new Catch(List.of(error), body, branch.line()));
       } else if (branch.outcome() == Outcome.FAILED || (isElse && successIsHandled)) {
         catchAll(branch.body(), branch.line());
       } else if (branch.outcome() == Outcome.SUCCEEDED || isElse) {
-        onSuccess.addAll(function.branch(branch.condition(), branch.body()));
+        onSuccess.addAll(statements.branch(branch.condition(), branch.body()));
         successIsHandled = isElse || branch.condition().filter(this::isPlain).isPresent();
       } else {
-        onSuccess.addAll(function.branch(branch.condition(), branch.body()));
+        onSuccess.addAll(statements.branch(branch.condition(), branch.body()));
       }
     }
+    // After "if err == nil { return }", the rest of the block handles the failure.
     if (!catchesAll() && successIsHandled && leaves(onSuccess)) {
-      List<Node> afterwards = List.copyOf(rest);
-      rest.clear();
+      List<Node> afterwards = List.copyOf(remaining);
+      remaining.clear();
       catchAll(afterwards, branches.get(0).line());
     }
   }
@@ -143,7 +155,7 @@ final class GoErrorHandling {
   }
 
   private void catchAll(List<Node> body, int line) {
-    catches.add(new Catch(List.of(), function.afterFailure(variable, body), line));
+    catches.add(new Catch(List.of(), statements.afterFailure(errorVariable, body), line));
   }
 
   private boolean catchesAll() {

@@ -11,15 +11,28 @@ import java.util.regex.Pattern;
 
 /** Recognizes Go's error values, which have no syntax of their own, and the tests on them. */
 final class GoErrors {
+
+  /** Matches the usual names of error variables, such as {@code err} or {@code saveErr}. */
   private static final Pattern VARIABLE = Pattern.compile("e|er|err\\w*|\\w*(Err|_err)(or)?\\d*");
+
+  /** Finds the {@code .Err()} or {@code .Error} at the end of an expression. */
   private static final Pattern ACCESSOR = Pattern.compile("\\.Err(or)?(\\(\\))?$");
+
+  /** Matches a declared error, such as {@code sql.ErrNoRows} or {@code io.EOF}. */
   private static final Pattern CONSTANT = Pattern.compile("(\\w+\\.)?([Ee]rr[A-Z]\\w*|EOF)");
+
+  /** Matches a function that creates an error, such as {@code errors.New} or {@code fmt.Errorf}. */
   private static final Pattern CONSTRUCTOR =
       Pattern.compile("\\w*[Ee]rr\\w*\\.\\w+|(\\w+\\.)*(Errorf?|[Nn]ew\\w*Err\\w*|Wrap\\w*)");
+
+  /** Matches a call that does not return, such as {@code log.Fatalf} or {@code log.Fatal().Msg}. */
   private static final Pattern EXIT =
       Pattern.compile("panic|os\\.Exit|.*\\.(Fatal|Panic)(f|ln|w|\\(\\)\\..*)?", Pattern.DOTALL);
 
-  /** What a condition says about an error. */
+  /**
+   * What a condition says about an error. In a compound condition, the earlier constant usually
+   * wins.
+   */
   enum Outcome {
     FAILED,
     /** It is one particular error, as with {@code errors.Is}. */
@@ -87,11 +100,13 @@ final class GoErrors {
     Outcome outcome = condition.map(it -> outcome(it, variable)).orElse(Outcome.UNRELATED);
     branches.add(
         new Branch(outcome, condition, GoStatements.body(node, "consequence"), node.line()));
-    for (Node other : node.fields("alternative")) {
-      if (other.type().equals("if_statement") && other.field("initializer").isEmpty()) {
-        addIf(other, variable, branches);
+    for (Node alternative : node.fields("alternative")) {
+      if (alternative.type().equals("if_statement") && alternative.field("initializer").isEmpty()) {
+        addIf(alternative, variable, branches);
       } else {
-        branches.add(new Branch(Outcome.UNRELATED, Optional.empty(), List.of(other), other.line()));
+        branches.add(
+            new Branch(
+                Outcome.UNRELATED, Optional.empty(), List.of(alternative), alternative.line()));
       }
     }
   }
@@ -124,6 +139,8 @@ final class GoErrors {
     Node last = parts.get(parts.size() - 1);
     return switch (condition.type()) {
       case "parenthesized_expression", "expression_list" -> outcome(first, variable);
+      // A call with the error as an argument, such as errors.Is(err, …), tests for a particular
+      // one.
       case "call_expression" ->
           last.children().stream().anyMatch(it -> isError(it, variable))
               ? Outcome.PARTICULAR
@@ -136,10 +153,10 @@ final class GoErrors {
 
   private static Outcome comparison(String operator, Node left, Node right, String variable) {
     if (operator.equals("&&") || operator.equals("||")) {
-      Set<Outcome> both = EnumSet.of(outcome(left, variable), outcome(right, variable));
-      return operator.equals("&&") && both.contains(Outcome.PARTICULAR)
+      Set<Outcome> operandOutcomes = EnumSet.of(outcome(left, variable), outcome(right, variable));
+      return operator.equals("&&") && operandOutcomes.contains(Outcome.PARTICULAR)
           ? Outcome.PARTICULAR
-          : Collections.min(both);
+          : Collections.min(operandOutcomes);
     }
     if (!isError(left, variable) && !isError(right, variable)) {
       return Outcome.UNRELATED;
@@ -148,6 +165,7 @@ final class GoErrors {
     if (operator.equals("==")) {
       return ifEqual;
     }
+    // "err != nil" shows a failure, whereas "err != io.EOF" also holds after a success.
     return ifEqual == Outcome.SUCCEEDED ? Outcome.FAILED : Outcome.UNRELATED;
   }
 

@@ -18,9 +18,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Translates Go's expressions and types. */
+/**
+ * Translates Go's expressions and types from the parser's nodes to the syntax tree that all
+ * languages share. A method's receiver becomes {@code this}.
+ */
 final class GoExpressions {
+
+  /** Matches the types whose conversions, such as {@code string(x)}, keep the value. */
   private static final Pattern CONVERSION = Pattern.compile("string|u?int\\d*|float\\d+|any");
+
   private static final Pattern BASIC_TYPE =
       Pattern.compile(CONVERSION.pattern() + "|bool|byte|rune|error");
 
@@ -44,9 +50,9 @@ final class GoExpressions {
   }
 
   <T> T inScope(Supplier<T> translation) {
-    String outer = receiver;
+    String outerReceiver = receiver;
     T result = translation.get();
-    receiver = outer;
+    receiver = outerReceiver;
     return result;
   }
 

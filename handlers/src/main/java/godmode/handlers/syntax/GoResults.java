@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The results of one Go function. It tells a return from a failure. */
+/** Translates the returns of one Go function. A return with an error becomes a throw. */
 final class GoResults {
   private final GoExpressions expressions;
   private final List<Node> results;
 
   /** The variables that are known to hold an error at this point. */
-  private final Deque<String> failed = new ArrayDeque<>();
+  private final Deque<String> failedVariables = new ArrayDeque<>();
 
   GoResults(Node function, GoExpressions expressions) {
     this.expressions = expressions;
@@ -37,24 +37,27 @@ final class GoResults {
   }
 
   List<Statement> whileFailed(String variable, Supplier<List<Statement>> translation) {
-    failed.push(variable);
+    failedVariables.push(variable);
     List<Statement> body = translation.get();
-    failed.pop();
+    failedVariables.pop();
     return body;
   }
 
   boolean mentionsFailure(Node node) {
-    return failed.stream().anyMatch(it -> GoErrors.mentions(node, it));
+    return failedVariables.stream().anyMatch(it -> GoErrors.mentions(node, it));
   }
 
   List<Statement> exit(Node node) {
     List<Node> values = node.children().stream().flatMap(it -> it.children().stream()).toList();
     Optional<Node> errorResult =
-        results.stream().reduce((a, b) -> b).filter(it -> typeOf(it).text().equals("error"));
+        results.stream()
+            .reduce((earlier, later) -> later)
+            .filter(it -> typeOf(it).text().equals("error"));
+    // A bare return gives back the named results.
     if (values.isEmpty()) {
       Optional<String> name = errorResult.flatMap(it -> it.field("name")).map(Node::text);
       return List.of(
-          name.filter(failed::contains).isPresent()
+          name.filter(failedVariables::contains).isPresent()
               ? new Throw(new Name(name.get()), node.line())
               : new Return(Optional.empty(), node.line()));
     }
@@ -63,6 +66,7 @@ final class GoResults {
       return List.of(new Throw(new Opaque(translated), node.line()));
     }
     Return returned = new Return(Optional.of(translated.get(0)), node.line());
+    // Only the first value is returned, but calls in the others still run.
     return translated.stream().skip(1).allMatch(it -> it instanceof Name || it instanceof Literal)
         ? List.of(returned)
         : List.of(new Evaluate(new Opaque(translated.subList(1, translated.size()))), returned);
@@ -72,8 +76,10 @@ final class GoResults {
   private boolean isFailure(List<Node> values) {
     Node error = values.get(values.size() - 1);
     if (mentionsFailure(error)) {
+      // A single call that takes the error may handle it and return nil.
       return values.size() > 1 || !error.type().equals("call_expression") || GoErrors.isNew(error);
     }
+    // Wrap, WithStack and Join return nil for an error that is nil.
     return GoErrors.isNew(error) && !error.text().matches("(?s)[\\w.]*(Wrap|With|Join).*");
   }
 

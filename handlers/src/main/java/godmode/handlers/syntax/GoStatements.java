@@ -37,8 +37,12 @@ final class GoStatements {
   private final GoResults results;
 
   /** The errors that an inner block has assigned, and that an outer one may test. */
-  private final Deque<String> untested = new ArrayDeque<>();
+  private final Deque<String> untestedErrors = new ArrayDeque<>();
 
+  /**
+   * Whether the innermost statement that {@code break} can leave is a loop, and not a switch or
+   * select.
+   */
   private boolean breakEndsLoop = true;
 
   private GoStatements(String receiver, Node function) {
@@ -52,22 +56,22 @@ final class GoStatements {
   }
 
   static FunctionTree function(Node node, String receiver) {
-    GoStatements function = new GoStatements(receiver, node);
+    GoStatements translator = new GoStatements(receiver, node);
     List<Parameter> parameters = new ArrayList<>();
     for (Node parameter : node.field("parameters").map(Node::children).orElse(List.of())) {
       Optional<Expression> type = parameter.field("type").flatMap(GoExpressions::type);
       List<String> names = parameter.fields("name").stream().map(Node::text).toList();
       for (String name : names.isEmpty() ? List.of("_") : names) {
-        function.expressions.declare(name);
+        translator.expressions.declare(name);
         parameters.add(new Parameter(name, type, Optional.empty()));
       }
     }
     return new FunctionTree(
         node.field("name").map(Node::text).orElse(""),
         parameters,
-        node.body(() -> function.block(body(node, "body"))),
+        node.body(() -> translator.block(body(node, "body"))),
         List.of(),
-        function.results.type(),
+        translator.results.type(),
         false,
         node.line());
   }
@@ -93,7 +97,7 @@ final class GoStatements {
   }
 
   void leaveUntested(String variable) {
-    untested.push(variable);
+    untestedErrors.push(variable);
   }
 
   List<Statement> afterFailure(String variable, List<Node> nodes) {
@@ -108,6 +112,7 @@ final class GoStatements {
   /** A branch that runs after a success, and only if any other part of its condition holds. */
   List<Statement> branch(Optional<Node> condition, List<Node> nodes) {
     return condition
+        // A plain test for nil has no other part.
         .filter(it -> !it.text().matches("([\\w.()]+ == )?nil"))
         .map(it -> List.<Statement>of(new If(expressions.of(it), block(nodes), List.of())))
         .orElseGet(() -> block(nodes));
@@ -117,17 +122,18 @@ final class GoStatements {
     return expressions.inScope(() -> sequence(new ArrayDeque<>(nodes), true));
   }
 
-  private List<Statement> sequence(Deque<Node> rest, boolean endsScope) {
+  private List<Statement> sequence(Deque<Node> remaining, boolean endsScope) {
     List<Statement> translated = new ArrayList<>();
-    while (!rest.isEmpty()) {
-      Node node = rest.removeFirst();
+    while (!remaining.isEmpty()) {
+      Node node = remaining.removeFirst();
+      // A deferred call is the finally block of everything after it.
       if (node.type().equals("defer_statement")) {
         List<Statement> cleanup = discarding(node);
-        translated.add(new Try(sequence(rest, endsScope), List.of(), cleanup));
+        translated.add(new Try(sequence(remaining, endsScope), List.of(), cleanup));
       } else if (node.field("initializer").isPresent()) {
         translated.addAll(expressions.inScope(() -> initialized(node)));
       } else {
-        translated.addAll(withTests(node, rest, endsScope));
+        translated.addAll(withTests(node, remaining, endsScope));
       }
     }
     return translated;
@@ -136,20 +142,20 @@ final class GoStatements {
   /** An {@code if} or a {@code switch} that starts with a statement of its own. */
   private List<Statement> initialized(Node node) {
     Node initializer = node.field("initializer").orElseThrow();
-    List<Statement> first = statement(initializer);
+    List<Statement> initialization = statement(initializer);
     String variable = GoAssignments.resultVariable(initializer).orElse("");
     if (GoErrors.branches(node, variable).isEmpty()) {
-      return Stream.concat(first.stream(), statement(node).stream()).toList();
+      return Stream.concat(initialization.stream(), statement(node).stream()).toList();
     }
-    return new GoErrorHandling(this, variable).testedBy(first, node);
+    return new GoErrorHandling(this, variable).testedBy(initialization, node);
   }
 
-  private List<Statement> withTests(Node node, Deque<Node> rest, boolean endsScope) {
-    int known = untested.size();
+  private List<Statement> withTests(Node node, Deque<Node> remaining, boolean endsScope) {
+    int untestedBefore = untestedErrors.size();
     List<Statement> translated = statement(node);
     Optional<String> variable = GoAssignments.resultVariable(node);
-    while (untested.size() > known) {
-      variable = Optional.of(untested.pop());
+    while (untestedErrors.size() > untestedBefore) {
+      variable = Optional.of(untestedErrors.pop());
     }
     if (variable.isEmpty()) {
       return translated;
@@ -158,13 +164,15 @@ final class GoStatements {
       return List.of(GoErrorHandling.ignoringErrors(translated, node.line()));
     }
     boolean isLocal = endsScope && node.type().equals("short_var_declaration");
-    return new GoErrorHandling(this, variable.get()).around(translated, rest, isLocal, node.line());
+    return new GoErrorHandling(this, variable.get())
+        .around(translated, remaining, isLocal, node.line());
   }
 
   private List<Statement> statement(Node node) {
     int line = node.line();
     return switch (node.type()) {
       case "block" -> block(statements(node));
+      // The first child is the label.
       case "labeled_statement" -> block(node.children().stream().skip(1).toList());
       case "var_declaration", "var_spec_list", "const_declaration" ->
           node.children().stream().flatMap(it -> statement(it).stream()).toList();
@@ -190,6 +198,7 @@ final class GoStatements {
       case "return_statement" -> results.exit(node);
       case "continue_statement" -> List.of(new Continue(line));
       case "break_statement" ->
+          // A break with a label is taken to leave a loop.
           breakEndsLoop || !node.children().isEmpty() ? List.of(new Continue(line)) : List.of();
       case "type_declaration", "empty_statement" -> List.of();
       default -> List.of(new Evaluate(expressions.of(node)));
@@ -200,6 +209,10 @@ final class GoStatements {
     return node.children().stream().findFirst().map(expressions::of).orElse(Expression.UNKNOWN);
   }
 
+  /**
+   * Translates a call whose results are discarded. Its error is ignored, unless the call itself
+   * handles an earlier error.
+   */
   private List<Statement> discarding(Node node) {
     Expression value = operand(node);
     if (node.children().stream().anyMatch(GoErrors::isExit)) {
@@ -232,10 +245,10 @@ final class GoStatements {
   }
 
   private List<Statement> breaking(boolean endsLoop, Supplier<List<Statement>> translation) {
-    boolean outer = breakEndsLoop;
+    boolean previous = breakEndsLoop;
     breakEndsLoop = endsLoop;
     List<Statement> translated = translation.get();
-    breakEndsLoop = outer;
+    breakEndsLoop = previous;
     return translated;
   }
 
@@ -285,19 +298,19 @@ final class GoStatements {
                 ? assignments.assign(
                     node, node.field("alias").map(Node::children).orElse(List.of()), "value", true)
                 : List.of());
-    List<Statement> chain = translated;
+    List<Statement> currentBranch = translated;
     for (Node clause : clauses(node)) {
       List<Node> nodes = new ArrayList<>(clause.fields("communication"));
       nodes.addAll(statements(clause));
       if (clause.type().equals("default_case")) {
-        chain.addAll(block(nodes));
+        currentBranch.addAll(block(nodes));
       } else {
         List<Statement> otherwise = new ArrayList<>();
         Expression condition = new Opaque(List.of(expressions.field(clause, "value")));
         List<Statement> then = new ArrayList<>(narrowing(node, clause));
         then.addAll(block(nodes));
-        chain.add(new If(condition, then, otherwise));
-        chain = otherwise;
+        currentBranch.add(new If(condition, then, otherwise));
+        currentBranch = otherwise;
       }
     }
     return translated;

@@ -26,20 +26,26 @@ import java.util.regex.Pattern;
 
 /** Translates the declarations of a Go file to the common tree. */
 final class GoTranslator {
+
+  /** Finds a tag such as {@code env:"PORT,required"}; group 1 is the variable. */
   private static final Pattern VARIABLE_TAG =
       Pattern.compile("\\b(?:env|envconfig):\"(\\w+)[^\"]*\"");
+
+  /** Finds a default such as {@code envDefault:"8080"}; group 1 is the value. */
   private static final Pattern DEFAULT_TAG =
       Pattern.compile("\\b(?:envDefault|env-default|default)(?::\"|=)([^\"]*)\"");
 
+  /** The packages imported with a dot, whose names are visible without a prefix. */
   private final List<String> openImports = new ArrayList<>();
+
   private final List<Statement> statements = new ArrayList<>();
 
   private GoTranslator() {}
 
   static FileTree translate(String path, Node root) {
-    GoTranslator file = new GoTranslator();
-    root.children().forEach(file::declare);
-    return new FileTree(path, Language.GO, file.openImports, file.statements);
+    GoTranslator translator = new GoTranslator();
+    root.children().forEach(translator::declare);
+    return new FileTree(path, Language.GO, translator.openImports, translator.statements);
   }
 
   private void declare(Node node) {
@@ -92,6 +98,7 @@ final class GoTranslator {
     for (Node field : node.field("type").map(GoTranslator::members).orElse(List.of())) {
       Optional<Expression> type = field.field("type").flatMap(GoExpressions::type);
       List<String> names = field.fields("name").stream().map(Node::text).toList();
+      // A field without a name is embedded, so its type also acts as a base.
       if (names.isEmpty() && type.isPresent()) {
         bases.add(type.get());
         names = List.of(GoExpressions.lastName(type.get()));
@@ -109,7 +116,9 @@ final class GoTranslator {
         : List.of();
   }
 
-  /** What a field is set to by the libraries that read its tag from the environment. */
+  /**
+   * Returns the value that libraries give a field by reading the environment variable in its tag.
+   */
   private static Expression value(Node field) {
     List<Node> nested = field.field("type").map(GoTranslator::members).orElse(List.of());
     if (!nested.isEmpty()) {
@@ -128,7 +137,9 @@ final class GoTranslator {
     }
     Argument name = new Argument("", new Literal(variable.group(1)), field.line());
     Expression read = new Call(new Member(new Import("os"), "Getenv"), List.of(name), field.line());
-    Matcher fallback = DEFAULT_TAG.matcher(tag);
-    return fallback.find() ? new Binary(Operator.OR, read, new Literal(fallback.group(1))) : read;
+    Matcher defaultTag = DEFAULT_TAG.matcher(tag);
+    return defaultTag.find()
+        ? new Binary(Operator.OR, read, new Literal(defaultTag.group(1)))
+        : read;
   }
 }
