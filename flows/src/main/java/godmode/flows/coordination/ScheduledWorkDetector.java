@@ -87,7 +87,7 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
       return Stream.empty();
     }
     SourceLocation at = method.method().at();
-    Optional<CodeFlowStep> reflectiveCall = x(method, MAX_CALL_DEPTH).findFirst();
+    Optional<CodeFlowStep> reflectiveCall = reflectiveCalls(method, MAX_CALL_DEPTH).findFirst();
     if (reflectiveCall.isEmpty()) {
       return work(method, at, quartz.store());
     }
@@ -135,12 +135,12 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
   }
 
   /** Where a job runs whatever method a row of a table names. */
-  private static Stream<CodeFlowStep> x(TracedMethod method, int remainingDepth) {
+  private static Stream<CodeFlowStep> reflectiveCalls(TracedMethod method, int remainingDepth) {
     return method.callSites().stream()
-        .flatMap(callSite -> reflection(method, callSite, remainingDepth));
+        .flatMap(callSite -> reflectiveCalls(method, callSite, remainingDepth));
   }
 
-  private static Stream<CodeFlowStep> reflection(
+  private static Stream<CodeFlowStep> reflectiveCalls(
       TracedMethod method, CallSite callSite, int remainingDepth) {
     return callSite.call().calls("invoke") && callSite.on().equals("Method")
         ? Stream.of(
@@ -149,7 +149,7 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
         : method
             .targets(callSite)
             .filter(unused -> remainingDepth > 0)
-            .flatMap(callee -> x(callee, remainingDepth - 1));
+            .flatMap(callee -> reflectiveCalls(callee, remainingDepth - 1));
   }
 
   private static Stream<CodeFlowMatch> work(
