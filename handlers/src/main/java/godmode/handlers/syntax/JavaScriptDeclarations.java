@@ -16,17 +16,23 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Translates the functions, classes and types of JavaScript and TypeScript. */
+/**
+ * Translates the functions, classes and types of JavaScript and TypeScript from tree-sitter's nodes
+ * to the common tree.
+ */
 final class JavaScriptDeclarations {
-  private static final Set<String> WRAPPERS = Set.of("Promise", "Readonly", "Partial", "Awaited");
+
+  /** Generic types whose argument is the type that matters, as in {@code Promise<Order>}. */
+  private static final Set<String> WRAPPER_TYPES =
+      Set.of("Promise", "Readonly", "Partial", "Awaited");
 
   private final ScriptBlocks blocks;
   private final JavaScriptExpressions expressions;
-  private final Consumer<Node> statements;
+  private final Consumer<Node> statementTranslator;
 
-  JavaScriptDeclarations(ScriptBlocks blocks, Consumer<Node> statements) {
+  JavaScriptDeclarations(ScriptBlocks blocks, Consumer<Node> statementTranslator) {
     this.blocks = blocks;
-    this.statements = statements;
+    this.statementTranslator = statementTranslator;
     this.expressions = new JavaScriptExpressions(blocks, this);
   }
 
@@ -69,8 +75,9 @@ final class JavaScriptDeclarations {
         blocks.collect(
             () ->
                 parameters(node).stream()
-                    .filter(it -> !pattern(it).type().equals("this"))
-                    .forEach(it -> parameters.add(parameter(it))));
+                    // TypeScript's parameter "this" only declares a type, and takes no argument.
+                    .filter(parameter -> !pattern(parameter).type().equals("this"))
+                    .forEach(parameter -> parameters.add(parameter(parameter))));
     Runnable translation =
         () -> {
           preamble.forEach(blocks::add);
@@ -88,8 +95,9 @@ final class JavaScriptDeclarations {
 
   private void body(Node body) {
     if (body.type().equals("statement_block")) {
-      statements.accept(body);
+      statementTranslator.accept(body);
     } else {
+      // An arrow function without braces returns its expression.
       blocks.add(new Statement.Return(Optional.of(expressions.of(body)), body.line()));
     }
   }
@@ -112,14 +120,18 @@ final class JavaScriptDeclarations {
     Optional<Expression> type = node.field("type").flatMap(this::type);
     if (isDestructured) {
       expressions.assign(pattern, new Name(name), Optional.empty(), true);
-    } else if (isProperty(node)) {
+    } else if (isParameterProperty(node)) {
       Member field = new Member(Expression.THIS, name);
       blocks.add(new Assign(field, new Name(name), type, false, node.line()));
     }
     return new Parameter(name, type, initialValue(node));
   }
 
-  private static boolean isProperty(Node parameter) {
+  /**
+   * Whether a constructor's parameter also declares a field, as {@code private readonly db: Db}
+   * does.
+   */
+  private static boolean isParameterProperty(Node parameter) {
     return parameter.hasToken("accessibility_modifier") || parameter.hasToken("readonly");
   }
 
@@ -144,13 +156,14 @@ final class JavaScriptDeclarations {
   Name declareType(Node node, List<Node> decorators) {
     List<Assign> fields = new ArrayList<>();
     List<FunctionTree> methods = new ArrayList<>();
-    List<Node> pending = new ArrayList<>();
+    List<Node> pendingDecorators = new ArrayList<>();
     for (Node member : node.field("body").map(Node::children).orElse(List.of())) {
+      // The grammar lists the decorators of a method before it, as members of the class.
       if (member.type().equals("decorator")) {
-        pending.add(member);
+        pendingDecorators.add(member);
       } else {
-        member(member, pending, fields, methods);
-        pending.clear();
+        member(member, pendingDecorators, fields, methods);
+        pendingDecorators.clear();
       }
     }
     String name = node.field("name").map(Node::text).orElse(FileTree.DEFAULT);
@@ -168,11 +181,14 @@ final class JavaScriptDeclarations {
         .flatMap(it -> it.children().stream())
         .filter(it -> it.hasToken("static"))
         .filter(
-            it ->
-                it.field("value")
+            staticField ->
+                staticField
+                    .field("value")
                     .filter(value -> value.type().equals("new_expression"))
                     .isPresent())
-        .forEach(it -> blocks.add(new Statement.Evaluate(new Member(new Name(name), name(it)))));
+        .forEach(
+            staticField ->
+                blocks.add(new Statement.Evaluate(new Member(new Name(name), name(staticField)))));
     return new Name(name);
   }
 
@@ -185,7 +201,7 @@ final class JavaScriptDeclarations {
         } else if (!member.hasToken("set")) {
           methods.add(function(member, decorators));
           parameters(member).stream()
-              .filter(JavaScriptDeclarations::isProperty)
+              .filter(JavaScriptDeclarations::isParameterProperty)
               .forEach(it -> fields.add(field(pattern(it).text(), it)));
         }
       }
@@ -194,7 +210,8 @@ final class JavaScriptDeclarations {
               .field("value")
               .filter(JavaScriptDeclarations::isFunction)
               .ifPresentOrElse(
-                  it -> methods.add(function(name(member), it, decorators(member))),
+                  functionValue ->
+                      methods.add(function(name(member), functionValue, decorators(member))),
                   () -> fields.add(field(name(member), member)));
       default -> {}
     }
@@ -205,7 +222,10 @@ final class JavaScriptDeclarations {
       case "class_heritage" ->
           node.children().stream()
               .flatMap(
-                  it -> it.type().endsWith("_clause") ? bases(it) : Stream.of(expressions.of(it)));
+                  child ->
+                      child.type().endsWith("_clause")
+                          ? bases(child)
+                          : Stream.of(expressions.of(child)));
       case "extends_clause" -> node.field("value").map(expressions::of).stream();
       case "implements_clause", "extends_type_clause" ->
           node.children().stream().flatMap(it -> type(it).stream());
@@ -220,7 +240,8 @@ final class JavaScriptDeclarations {
       case "nested_type_identifier" ->
           node.field("module").flatMap(this::type).map(module -> new Member(module, name(node)));
       case "generic_type" ->
-          node.field(WRAPPERS.contains(name(node)) ? "type_arguments" : "name").flatMap(this::type);
+          node.field(WRAPPER_TYPES.contains(name(node)) ? "type_arguments" : "name")
+              .flatMap(this::type);
       case "type_annotation",
           "union_type",
           "intersection_type",

@@ -21,7 +21,10 @@ import godmode.handlers.tree.Statement.Assign;
 import java.util.List;
 import java.util.Optional;
 
-/** Translates the expressions and assignments of JavaScript and TypeScript. */
+/**
+ * Translates the expressions and assignments of JavaScript and TypeScript from tree-sitter's nodes
+ * to the common tree.
+ */
 final class JavaScriptExpressions {
   private static final Member MODULE_EXPORTS = new Member(new Name("module"), "exports");
   private static final Name EXPORTS = new Name("exports");
@@ -64,6 +67,7 @@ final class JavaScriptExpressions {
           "template_substitution",
           "instantiation_expression" ->
           child(node, 0);
+      // In <Order>value, the first child is the type.
       case "type_assertion" -> child(node, 1);
       case "member_expression" -> member(node);
       case "subscript_expression" ->
@@ -107,6 +111,7 @@ final class JavaScriptExpressions {
   private Expression member(Node node) {
     Expression object = of(node.field("object"));
     String name = text(node, "property");
+    // exports.a and module.exports.a stand for the variable a of the file.
     if (object.equals(EXPORTS)
         || (object.equals(DEFAULT_EXPORT) && node.text().equals("module.exports." + name))) {
       return new Name(name);
@@ -130,20 +135,22 @@ final class JavaScriptExpressions {
         node.field("arguments")
             .map(it -> it.type().equals("arguments") ? arguments(it) : List.of(argument(it)))
             .orElse(List.of());
-    Expression first = arguments.isEmpty() ? Expression.UNKNOWN : arguments.get(0).value();
+    Expression firstArgument = arguments.isEmpty() ? Expression.UNKNOWN : arguments.get(0).value();
     if ((callee.equals(new Name("require")) || callee.equals(new Name("import")))
-        && first instanceof Literal module) {
+        && firstArgument instanceof Literal module) {
       return new Expression.Import(module.text());
     }
+    // Binding a method to its own object, as in this.handle.bind(this), keeps the method.
     if (callee instanceof Member bind
         && bind.name().equals("bind")
         && arguments.size() == 1
-        && (first.equals(Expression.THIS)
-            || (bind.object() instanceof Member method && method.object().equals(first)))) {
+        && (firstArgument.equals(Expression.THIS)
+            || (bind.object() instanceof Member method && method.object().equals(firstArgument)))) {
       return bind.object();
     }
     List<Expression> types =
         node.field("type_arguments").flatMap(declarations::type).stream().toList();
+    // In a chain over several lines, a call is cited at the name of its method.
     int line = function.flatMap(it -> it.field("property")).orElse(node).line();
     Call call = new Call(callee, arguments, types, line);
     return isAwaited ? new Expression.Await(call) : call;
@@ -181,6 +188,8 @@ final class JavaScriptExpressions {
       case "*" -> new Binary(Operator.TIMES, left, right);
       case "||", "??" -> new Binary(Operator.OR, left, right);
       case "&&" -> new Conditional(left, right, new Literal("false"));
+      // A comparison with null is treated as a test for a value; other comparisons are not
+      // evaluated.
       case "==", "===" -> right.equals(Expression.NULL) ? new Not(left) : unknown;
       case "!=", "!==" -> right.equals(Expression.NULL) ? left : unknown;
       default -> unknown;
@@ -220,12 +229,13 @@ final class JavaScriptExpressions {
   }
 
   /** Adds the assignments to a variable, a member or a pattern, and returns the value. */
-  Expression assign(Node target, Expression value, Optional<Expression> type, boolean declares) {
+  Expression assign(
+      Node target, Expression value, Optional<Expression> type, boolean isDeclaration) {
     int line = target.line();
     if (target.type().equals("object_pattern") || target.type().equals("array_pattern")) {
       Expression source = blocks.evaluatedOnce(value, line);
       for (Node part : target.children()) {
-        destructure(part, source, target.type().equals("array_pattern"), declares);
+        destructure(part, source, target.type().equals("array_pattern"), isDeclaration);
       }
       return source;
     }
@@ -234,15 +244,16 @@ final class JavaScriptExpressions {
       return blocks.evaluatedOnce(value, line);
     }
     boolean isExport = variable instanceof Name && target.type().equals("member_expression");
+    // exports.a = a would only assign the variable to itself.
     if (!(isExport && variable.equals(value))) {
-      blocks.add(new Assign(variable, value, type, declares || isExport, line));
+      blocks.add(new Assign(variable, value, type, isDeclaration || isExport, line));
     }
     return variable;
   }
 
-  private void destructure(Node part, Expression source, boolean isArray, boolean declares) {
+  private void destructure(Node part, Expression source, boolean isArray, boolean isDeclaration) {
     if (part.type().equals("rest_pattern")) {
-      part.children().forEach(it -> assign(it, source, Optional.empty(), declares));
+      part.children().forEach(it -> assign(it, source, Optional.empty(), isDeclaration));
       return;
     }
     Node binding = part.field("value").orElse(part);
@@ -256,6 +267,6 @@ final class JavaScriptExpressions {
             .field("right")
             .<Expression>map(fallback -> new Binary(Operator.OR, element, of(fallback)))
             .orElse(element);
-    assign(target, value, Optional.empty(), declares);
+    assign(target, value, Optional.empty(), isDeclaration);
   }
 }

@@ -17,6 +17,8 @@ final class JavaScriptTranslator {
   private final JavaScriptDeclarations declarations =
       new JavaScriptDeclarations(blocks, this::statement);
   private final JavaScriptExpressions expressions = declarations.expressions();
+
+  /** The modules whose names all become visible, through {@code export * from}. */
   private final List<String> openImports = new ArrayList<>();
 
   /** Whether {@code break} leaves a switch rather than a loop. */
@@ -69,7 +71,7 @@ final class JavaScriptTranslator {
                   expressions.of(node.field("condition")),
                   block(node.field("consequence")),
                   block(node.field("alternative"))));
-      case "switch_statement" -> choice(node);
+      case "switch_statement" -> translateSwitch(node);
       case "for_statement", "for_in_statement", "while_statement", "do_statement" -> loop(node);
       case "try_statement" ->
           blocks.add(
@@ -84,6 +86,8 @@ final class JavaScriptTranslator {
       case "throw_statement" ->
           blocks.add(new Statement.Throw(expressions.of(first(node)), node.line()));
       case "break_statement", "continue_statement" -> {
+        // The common tree has one statement for leaving an iteration. A break in a switch only ends
+        // its case.
         if (!isInSwitch || node.type().equals("continue_statement")) {
           blocks.add(new Statement.Continue(node.line()));
         }
@@ -106,6 +110,7 @@ final class JavaScriptTranslator {
 
   private void importNames(Node node) {
     Optional<Import> module = source(node);
+    // An import without names, such as import './worker', still runs the module.
     if (module.isPresent() && node.children().size() == 1) {
       blocks.declare(blocks.temporary(), module.get(), node.line());
     }
@@ -148,6 +153,7 @@ final class JavaScriptTranslator {
           Name original = new Name(text(renamed, "name"));
           renamed.field("alias").ifPresent(it -> blocks.declare(it.text(), original, it.line()));
         }
+        // Without a declaration, it exports an expression: export default app.
       } else if (node.field("declaration").isEmpty()) {
         blocks.declare(FileTree.DEFAULT, expressions.of(part), node.line());
       } else {
@@ -169,27 +175,32 @@ final class JavaScriptTranslator {
     node.field("name").ifPresent(target -> expressions.assign(target, value, type, true));
   }
 
-  private void choice(Node node) {
+  /**
+   * Translates a switch to a chain of decisions with unknown conditions. Fall-through is ignored.
+   */
+  private void translateSwitch(Node node) {
     blocks.evaluatedOnce(expressions.of(node.field("value")), node.line());
     boolean wasInSwitch = isInSwitch;
     isInSwitch = true;
     List<List<Statement>> branches = new ArrayList<>();
-    List<Statement> chain = List.of();
+    List<Statement> elseBranch = List.of();
     for (Node clause : node.field("body").map(Node::children).orElse(List.of())) {
       boolean isDefault = clause.type().equals("switch_default");
+      // The first child of a case is its label.
       List<Node> statements = clause.children().stream().skip(isDefault ? 0 : 1).toList();
       List<Statement> body = blocks.collect(() -> statements.forEach(this::statement));
       if (isDefault) {
-        chain = body;
+        elseBranch = body;
       } else if (!statements.isEmpty()) {
+        // The list is reversed, because the chain is built from the last case to the first.
         branches.add(0, body);
       }
     }
     isInSwitch = wasInSwitch;
     for (List<Statement> branch : branches) {
-      chain = List.of(new Statement.If(Expression.UNKNOWN, branch, chain));
+      elseBranch = List.of(new Statement.If(Expression.UNKNOWN, branch, elseBranch));
     }
-    chain.forEach(blocks::add);
+    elseBranch.forEach(blocks::add);
   }
 
   private void loop(Node node) {

@@ -6,9 +6,9 @@ import org.treesitter.TSNode;
 import org.treesitter.TSParser;
 
 /**
- * The binding's native functions, which only a subclass of its parser may call. Passing a node to
- * native code costs more than the work on it, and the methods of {@link TSNode} pass it twice,
- * first to test it for null. The nodes of a cursor are never null.
+ * Exposes the native functions of tree-sitter's Java binding, which only a subclass of its parser
+ * may call. Passing a node to native code costs more than the work on it, and the methods of {@link
+ * TSNode} pass it twice, first to test it for null. The nodes of a cursor are never null.
  */
 final class NativeCalls extends TSParser {
   private static final VarHandle FIRST_CONTEXT_WORD = firstContextWord();

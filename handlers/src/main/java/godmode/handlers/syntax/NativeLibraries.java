@@ -22,6 +22,8 @@ import java.util.zip.CRC32;
 final class NativeLibraries {
   private final Optional<Path> packageFolder;
   private final Path cacheFolder;
+
+  /** The path of a library, with {@code %s} for its name; empty on an unsupported platform. */
   private final Optional<String> namePattern;
 
   NativeLibraries(Optional<Path> packageFolder, Path cacheFolder, String system, String processor) {
@@ -57,9 +59,10 @@ final class NativeLibraries {
         throw unsupported();
       }
       byte[] content = resource.readAllBytes();
-      CRC32 version = new CRC32();
-      version.update(content);
-      Path file = cacheFolder.resolve(Long.toHexString(version.getValue())).resolve(name);
+      CRC32 checksum = new CRC32();
+      checksum.update(content);
+      // The checksum names the folder, so that different versions do not overwrite each other.
+      Path file = cacheFolder.resolve(Long.toHexString(checksum.getValue())).resolve(name);
       // CI keeps the cache inside the reviewed repository, so a file in it is never trusted.
       if (!Files.isRegularFile(file)
           || Files.size(file) != content.length
@@ -69,6 +72,7 @@ final class NativeLibraries {
       return file;
     } catch (IOException e) {
       throw new UnparsableSourceException(
+          // The problem has no line of its own, so the first is cited.
           1, "its parser cannot be written to the cache; name another folder in GODMODE_CACHE_DIR");
     }
   }

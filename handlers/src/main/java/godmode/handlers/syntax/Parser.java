@@ -18,7 +18,9 @@ public final class Parser {
     return parse(path, text, false);
   }
 
-  /** The same tree, at less cost if most of its functions are never read. */
+  /**
+   * Like {@link #parse(String, String)}, at less cost if most functions of the file are never read.
+   */
   public static FileTree parseLazily(String path, String text) {
     return parse(path, text, true);
   }
@@ -26,9 +28,9 @@ public final class Parser {
   private static FileTree parse(String path, String text, boolean defersBodies) {
     Language language = Language.of(path).orElseThrow();
     // The grammar lacks this form of TypeScript 5, and the plain form exports the same types.
-    String readable =
+    String parsableText =
         language == Language.JAVASCRIPT ? text.replace("export type *", "export      *") : text;
-    byte[] source = readable.getBytes(StandardCharsets.UTF_8);
+    byte[] source = parsableText.getBytes(StandardCharsets.UTF_8);
     SourceLimits.check(language, source);
     Grammar grammar = Grammar.named(grammarName(language, path));
     try (NativeTree tree = new NativeTree(grammar, source, defersBodies)) {

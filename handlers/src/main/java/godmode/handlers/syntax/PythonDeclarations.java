@@ -16,18 +16,18 @@ import java.util.function.Predicate;
 
 /** Translates the functions and classes of Python. */
 final class PythonDeclarations {
-  private static final Set<String> GETTERS =
+  private static final Set<String> GETTER_DECORATORS =
       Set.of("property", "cached_property", "functools.cached_property");
 
   private final ScriptBlocks blocks;
   private final PythonExpressions expressions;
-  private final Consumer<Node> statements;
+  private final Consumer<Node> statementTranslator;
 
   PythonDeclarations(
-      ScriptBlocks blocks, PythonExpressions expressions, Consumer<Node> statements) {
+      ScriptBlocks blocks, PythonExpressions expressions, Consumer<Node> statementTranslator) {
     this.blocks = blocks;
     this.expressions = expressions;
-    this.statements = statements;
+    this.statementTranslator = statementTranslator;
   }
 
   void declare(Node node) {
@@ -37,6 +37,7 @@ final class PythonDeclarations {
             : new Statement.Define(function(node, false)));
   }
 
+  /** The function or class itself, without the node that wraps it with its decorators. */
   private static Node definition(Node node) {
     return node.field("definition").orElse(node);
   }
@@ -48,22 +49,23 @@ final class PythonDeclarations {
         .toList();
   }
 
-  private static boolean hasDecorator(Node node, Predicate<String> written) {
-    return decorators(node).stream().map(Node::text).anyMatch(written);
+  private static boolean hasDecorator(Node node, Predicate<String> isWanted) {
+    return decorators(node).stream().map(Node::text).anyMatch(isWanted);
   }
 
   private FunctionTree function(Node decorated, boolean isMethod) {
     Node node = definition(decorated);
     List<Expression> decorators = decorators(decorated).stream().map(expressions::of).toList();
     List<Parameter> parameters = expressions.parameters(node);
-    boolean takesObject =
+    boolean takesSelf =
         isMethod && !parameters.isEmpty() && !hasDecorator(decorated, "staticmethod"::equals);
-    String self = takesObject ? parameters.get(0).name() : expressions.scope().self();
+    // A nested function sees the object of the method around it.
+    String selfName = takesSelf ? parameters.get(0).name() : expressions.scope().self();
     String name = node.field("name").map(Node::text).orElse("");
     return new FunctionTree(
         name.equals("__init__") ? FunctionTree.CONSTRUCTOR : name,
-        takesObject ? parameters.subList(1, parameters.size()) : parameters,
-        node.body(() -> body(node, new PythonExpressions.Scope(self))),
+        takesSelf ? parameters.subList(1, parameters.size()) : parameters,
+        node.body(() -> body(node, new PythonExpressions.Scope(selfName))),
         decorators,
         node.field("return_type").flatMap(expressions::type),
         node.hasToken("async"),
@@ -71,19 +73,20 @@ final class PythonDeclarations {
   }
 
   private List<Statement> body(Node function, PythonExpressions.Scope scope) {
-    PythonExpressions.Scope outer = expressions.scope();
+    PythonExpressions.Scope outerScope = expressions.scope();
     expressions.enter(scope);
     try {
       return blocks.collect(
           () -> {
-            function.field("body").ifPresent(statements);
+            function.field("body").ifPresent(statementTranslator);
             scope.yielded().stream()
                 .findFirst()
                 .ifPresent(
-                    it -> blocks.add(new Statement.Return(Optional.of(it), function.line())));
+                    yielded ->
+                        blocks.add(new Statement.Return(Optional.of(yielded), function.line())));
           });
     } finally {
-      expressions.enter(outer);
+      expressions.enter(outerScope);
     }
   }
 
@@ -93,15 +96,17 @@ final class PythonDeclarations {
     List<FunctionTree> methods = new ArrayList<>();
     for (Node member : node.field("body").map(Node::children).orElse(List.of())) {
       if (!definition(member).type().equals("function_definition")) {
-        for (Statement statement : blocks.collect(() -> statements.accept(member))) {
+        for (Statement statement : blocks.collect(() -> statementTranslator.accept(member))) {
           if (statement instanceof Assign field && field.target() instanceof Name) {
             fields.add(field);
           }
         }
-      } else if (hasDecorator(member, GETTERS::contains)) {
+      } else if (hasDecorator(member, GETTER_DECORATORS::contains)) {
         fields.add(ScriptBlocks.property(function(member, true)));
+        // An abstract method has no behavior, and a setter would hide its getter.
       } else if (!hasDecorator(
-          member, it -> it.endsWith("abstractmethod") || it.endsWith(".setter"))) {
+          member,
+          decorator -> decorator.endsWith("abstractmethod") || decorator.endsWith(".setter"))) {
         methods.add(function(member, true));
       }
     }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** Translates the expressions, type hints and parameters of Python. */
 final class PythonExpressions {
   /** Type hints whose first argument is the type of the value. */
-  private static final Pattern WRAPPERS =
+  private static final Pattern WRAPPER_HINT =
       Pattern.compile(
           "(\\w+\\.)?(Optional|Union|Annotated|Final|ClassVar|[Tt]ype|Awaitable|(Async)?(Generator|Iterator))");
 
@@ -56,8 +56,8 @@ final class PythonExpressions {
     return scope;
   }
 
-  void enter(Scope entered) {
-    scope = entered;
+  void enter(Scope newScope) {
+    scope = newScope;
   }
 
   Expression of(Optional<Node> node) {
@@ -86,6 +86,7 @@ final class PythonExpressions {
       case "comparison_operator" -> comparison(node);
       case "not_operator" -> new Not(child(node, 0));
       case "conditional_expression" ->
+          // Python writes the condition in the middle: a if condition else b.
           new Conditional(child(node, 1), child(node, 0), child(node, 2));
       case "lambda" -> lambda(node);
       case "named_expression" -> {
@@ -136,19 +137,22 @@ final class PythonExpressions {
         && method.object() instanceof Literal template) {
       return PythonStrings.format(template, arguments);
     }
+    // In a chain over several lines, a call is cited at the name of its method.
     int line = node.field("function").flatMap(it -> it.field("attribute")).orElse(node).line();
     return new Call(callee, arguments, line);
   }
 
   private List<Argument> arguments(Node list) {
     List<Node> children = list.children();
-    Stream<Argument> key =
+    // The key of a dictionary with one entry is kept, too, unless evaluating it again would repeat
+    // a call.
+    Stream<Argument> keyOfSingleEntry =
         children.stream()
             .filter(it -> children.size() == 1 && it.type().equals("pair"))
             .flatMap(it -> it.field("key").stream())
             .map(it -> new Argument(Argument.KEY, of(it), it.line()))
             .filter(it -> !(it.value() instanceof Call));
-    return Stream.concat(children.stream().map(this::argument), key).toList();
+    return Stream.concat(children.stream().map(this::argument), keyOfSingleEntry).toList();
   }
 
   private Argument argument(Node node) {
@@ -185,6 +189,7 @@ final class PythonExpressions {
 
   private Expression comparison(Node node) {
     List<Node> operands = node.children();
+    // A comparison with None is treated as a test for a value; other comparisons are not evaluated.
     if (operands.size() != 2 || !operands.get(1).type().equals("none")) {
       return opaque(node);
     }
@@ -202,7 +207,10 @@ final class PythonExpressions {
             "", parameters(node), body, List.of(), Optional.empty(), false, node.line()));
   }
 
-  /** A loop before the statement, and a list of what it computes. */
+  /**
+   * Translates a comprehension to a loop before the statement, and returns a list of what it
+   * computes.
+   */
   private Expression comprehension(Node node) {
     String element = blocks.temporary();
     List<Statement> body =
@@ -242,8 +250,8 @@ final class PythonExpressions {
         }
       }
       case "identifier" -> {
-        boolean declares = !scope.outerNames().contains(target.text());
-        blocks.add(new Assign(new Name(target.text()), value, type, declares, line));
+        boolean isDeclaration = !scope.outerNames().contains(target.text());
+        blocks.add(new Assign(new Name(target.text()), value, type, isDeclaration, line));
       }
       default -> {
         if (of(target) instanceof Member member) {
@@ -258,6 +266,7 @@ final class PythonExpressions {
   List<Parameter> parameters(Node function) {
     return function.field("parameters").stream()
         .flatMap(it -> it.children().stream())
+        // The markers * and / in a signature are no parameters.
         .filter(it -> !it.type().endsWith("_separator"))
         .map(this::parameter)
         .toList();
@@ -278,10 +287,11 @@ final class PythonExpressions {
       case "type", "union_type", "binary_operator" ->
           parts.stream().flatMap(it -> type(it).stream()).findFirst();
       case "generic_type", "subscript" ->
-          WRAPPERS.matcher(parts.get(0).text()).matches()
+          WRAPPER_HINT.matcher(parts.get(0).text()).matches()
               ? typeArguments(hint).stream().flatMap(it -> type(it).stream()).findFirst()
               : type(parts.get(0));
       case "string" ->
+          // A forward reference names its class in quotes: "Order".
           of(hint) instanceof Literal name && name.text().matches("\\w+")
               ? Optional.of(new Name(name.text()))
               : Optional.empty();

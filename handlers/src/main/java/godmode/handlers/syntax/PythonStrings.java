@@ -12,7 +12,13 @@ import java.util.regex.Pattern;
 
 /** Turns Python's three ways of formatting a string into concatenations. */
 final class PythonStrings {
+
+  /**
+   * Matches {@code {}}, {@code {0}} or {@code {host:>10}}. Group 1 is the index or name, if any.
+   */
   private static final Pattern BRACES = Pattern.compile("\\{(\\w*+)[^{}]*+}");
+
+  /** Matches {@code %s}, {@code %.2f} or {@code %(host)s}. Group 1 is the name, if any. */
   private static final Pattern PERCENT = Pattern.compile("%(?:\\((\\w++)\\))?[\\d.]*+[sdifr]");
 
   private PythonStrings() {}
@@ -41,23 +47,23 @@ final class PythonStrings {
     return filled(
         template.text(),
         PERCENT,
-        values instanceof Expression.Struct several
-            ? several.fields()
+        values instanceof Expression.Struct tuple
+            ? tuple.fields()
             : List.of(new Argument("", values, line)));
   }
 
   private static Expression filled(String template, Pattern placeholder, List<Argument> arguments) {
     List<Expression> parts = new ArrayList<>();
     Matcher matcher = placeholder.matcher(template);
-    int end = 0;
-    int position = 0;
+    int literalStart = 0;
+    int nextPosition = 0;
     while (matcher.find()) {
-      parts.add(new Literal(template.substring(end, matcher.start())));
+      parts.add(new Literal(template.substring(literalStart, matcher.start())));
       String key = Objects.requireNonNullElse(matcher.group(1), "");
-      parts.add(argument(key.isEmpty() ? String.valueOf(position++) : key, arguments));
-      end = matcher.end();
+      parts.add(argument(key.isEmpty() ? String.valueOf(nextPosition++) : key, arguments));
+      literalStart = matcher.end();
     }
-    parts.add(new Literal(template.substring(end)));
+    parts.add(new Literal(template.substring(literalStart)));
     parts.removeIf(new Literal("")::equals);
     return ScriptBlocks.concatenation(parts);
   }

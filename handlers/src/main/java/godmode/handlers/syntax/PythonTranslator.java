@@ -15,12 +15,14 @@ import java.util.Set;
 
 /** Translates the statements of a Python file to the common tree. */
 final class PythonTranslator {
-  private static final Set<String> ALL_ERRORS = Set.of("Exception", "BaseException");
+  private static final Set<String> CATCH_ALL_TYPES = Set.of("Exception", "BaseException");
 
   private final ScriptBlocks blocks = new ScriptBlocks();
   private final PythonExpressions expressions = new PythonExpressions(blocks);
   private final PythonDeclarations declarations =
       new PythonDeclarations(blocks, expressions, this::statement);
+
+  /** The modules whose names all become visible, through {@code from module import *}. */
   private final List<String> openImports = new ArrayList<>();
 
   private PythonTranslator() {}
@@ -48,10 +50,10 @@ final class PythonTranslator {
           node.children().forEach(name -> expressions.scope().outerNames().add(name.text()));
       case "function_definition", "class_definition", "decorated_definition" ->
           declarations.declare(node);
-      case "if_statement" -> decision(node, node.fields("alternative"));
+      case "if_statement" -> translateIf(node, node.fields("alternative"));
       case "match_statement" -> match(node);
       case "for_statement", "while_statement" -> loop(node);
-      case "try_statement" -> attempt(node);
+      case "try_statement" -> translateTry(node);
       case "with_statement" -> with(node);
       case "return_statement" ->
           blocks.add(new Statement.Return(first(node).map(expressions::of), node.line()));
@@ -75,6 +77,7 @@ final class PythonTranslator {
     if (node.type().equals("aliased_import")) {
       blocks.declare(text(node, "alias"), new Import(text(node, "name")), node.line());
     } else {
+      // import a.b binds only the name a.
       String root = node.text().replaceFirst("\\..*", "");
       blocks.declare(root, new Import(root), node.line());
     }
@@ -82,6 +85,7 @@ final class PythonTranslator {
 
   private void importNames(Node node) {
     String module = text(node, "module_name");
+    // The first child is the module.
     for (Node imported : node.children().stream().skip(1).toList()) {
       if (imported.type().equals("wildcard_import")) {
         openImports.add(module);
@@ -96,10 +100,12 @@ final class PythonTranslator {
   private void assignment(Node node) {
     Optional<Node> right = node.field("right");
     Expression value;
+    // A chained assignment: a = b = value.
     if (right.filter(it -> it.type().equals("assignment")).isPresent()) {
       assignment(right.get());
       value = expressions.of(right.get().field("left"));
     } else if (right.isEmpty()) {
+      // A name with only a type hint may get its value by injection.
       value = node.field("type").flatMap(expressions::injected).orElse(Expression.UNKNOWN);
     } else {
       value = expressions.of(right);
@@ -115,12 +121,13 @@ final class PythonTranslator {
       return expressions.of(node);
     }
     return new Expression.Call(
+        // No method of a program can begin with a percent sign, so it marks a built-in operation.
         new Expression.Member(expressions.of(variable), "%extend"),
         List.of(new Expression.Argument("", expressions.of(node.field("right")), node.line())),
         node.line());
   }
 
-  private void decision(Node branch, List<Node> alternatives) {
+  private void translateIf(Node branch, List<Node> alternatives) {
     if (branch.type().equals("else_clause")) {
       statement(branch);
       return;
@@ -131,23 +138,28 @@ final class PythonTranslator {
         alternatives.isEmpty()
             ? List.of()
             : blocks.collect(
-                () -> decision(alternatives.get(0), alternatives.subList(1, alternatives.size())));
+                () ->
+                    translateIf(alternatives.get(0), alternatives.subList(1, alternatives.size())));
     blocks.add(new Statement.If(condition, then, otherwise));
   }
 
+  /**
+   * Translates a match to a chain of decisions with unknown conditions, built from the last case.
+   */
   private void match(Node node) {
     blocks.evaluatedOnce(expressions.of(node.field("subject")), node.line());
     List<Node> cases = node.field("body").map(Node::children).orElse(List.of());
-    List<Statement> chain = List.of();
+    List<Statement> elseBranch = List.of();
     for (int i = cases.size() - 1; i >= 0; i--) {
       Node clause = cases.get(i);
       List<Statement> body = block(clause.field("consequence"));
       boolean matchesAll =
           clause.field("guard").isEmpty()
               && first(clause).filter(pattern -> pattern.text().equals("_")).isPresent();
-      chain = matchesAll ? body : List.of(new Statement.If(Expression.UNKNOWN, body, chain));
+      elseBranch =
+          matchesAll ? body : List.of(new Statement.If(Expression.UNKNOWN, body, elseBranch));
     }
-    chain.forEach(blocks::add);
+    elseBranch.forEach(blocks::add);
   }
 
   private void loop(Node node) {
@@ -166,15 +178,17 @@ final class PythonTranslator {
               node.field("body").ifPresent(this::statement);
             });
     blocks.add(new Statement.Loop(body));
+    // The else of a loop runs unless the loop is left by a break.
     node.field("alternative")
         .ifPresent(
-            it ->
+            elseClause ->
                 blocks.add(
-                    new Statement.If(Expression.UNKNOWN, block(Optional.of(it)), List.of())));
+                    new Statement.If(
+                        Expression.UNKNOWN, block(Optional.of(elseClause)), List.of())));
   }
 
   /** The {@code else} of a {@code try} goes to its body, since it only runs after a success. */
-  private void attempt(Node node) {
+  private void translateTry(Node node) {
     List<Statement> body = new ArrayList<>();
     List<Catch> catches = new ArrayList<>();
     List<Statement> cleanup = new ArrayList<>();
@@ -195,6 +209,7 @@ final class PythonTranslator {
     return new Catch(types, block(body), clause.line());
   }
 
+  /** The names of the errors that a clause catches; empty if it catches all. */
   private static List<String> errorTypes(Node node) {
     List<String> types =
         switch (node.type()) {
@@ -204,7 +219,7 @@ final class PythonTranslator {
               node.children().stream().map(PythonTranslator::simpleName).toList();
           default -> List.of(simpleName(node));
         };
-    return types.stream().anyMatch(ALL_ERRORS::contains) ? List.of() : types;
+    return types.stream().anyMatch(CATCH_ALL_TYPES::contains) ? List.of() : types;
   }
 
   private static String simpleName(Node node) {
@@ -229,6 +244,7 @@ final class PythonTranslator {
     Node resource = item.type().equals("as_pattern") ? first(item).orElse(item) : item;
     List<Statement> inner =
         blocks.collect(() -> using(resources.subList(1, resources.size()), body));
+    // contextlib.suppress(Error) is a try with an empty handler.
     if (resource.field("function").filter(it -> simpleName(it).equals("suppress")).isPresent()) {
       List<String> types =
           resource.field("arguments").map(PythonTranslator::errorTypes).orElse(List.of());

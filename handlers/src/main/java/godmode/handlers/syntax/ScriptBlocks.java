@@ -22,24 +22,24 @@ import java.util.regex.Pattern;
  * languages allow assignments and loops inside expressions.
  */
 final class ScriptBlocks {
-  private static final Pattern INDEX = Pattern.compile("-?\\d+");
+  private static final Pattern INTEGER = Pattern.compile("-?\\d+");
   private static final Pattern DECIMAL = Pattern.compile("\\d+(\\.\\d+)?");
 
-  private List<Statement> current = new ArrayList<>();
-  private int temporaries;
+  private List<Statement> currentBlock = new ArrayList<>();
+  private int temporaryCount;
 
   /** The statements that are added while the translation runs. */
   List<Statement> collect(Runnable translation) {
-    List<Statement> outer = current;
-    current = new ArrayList<>();
+    List<Statement> outerBlock = currentBlock;
+    currentBlock = new ArrayList<>();
     translation.run();
-    List<Statement> block = List.copyOf(current);
-    current = outer;
+    List<Statement> block = List.copyOf(currentBlock);
+    currentBlock = outerBlock;
     return block;
   }
 
   void add(Statement statement) {
-    current.add(statement);
+    currentBlock.add(statement);
   }
 
   void declare(String variable, Expression value, int line) {
@@ -48,7 +48,7 @@ final class ScriptBlocks {
 
   /** A name that no variable of the program has. */
   String temporary() {
-    return "%" + temporaries++;
+    return "%" + temporaryCount++;
   }
 
   /** A variable with this value, so that using it several times does not repeat its calls. */
@@ -67,10 +67,13 @@ final class ScriptBlocks {
         .orElse(new Literal(""));
   }
 
-  /** {@code object[key]}. */
+  /**
+   * Translates {@code object[key]}: a number selects an element, a text a member, and anything else
+   * becomes a call of {@code get}.
+   */
   static Expression indexed(Expression object, Expression key, int line) {
     if (key instanceof Literal literal) {
-      return INDEX.matcher(literal.text()).matches()
+      return INTEGER.matcher(literal.text()).matches()
           ? new Expression.Element(object)
           : new Member(object, literal.text());
     }
@@ -83,6 +86,7 @@ final class ScriptBlocks {
     return new Assign(new Name(getter.name()), value, getter.result(), true, getter.line());
   }
 
+  /** A decimal number; other notations, such as {@code 0x1F} or {@code 1e3}, are unknown. */
   static Expression number(String written) {
     String digits = written.replace("_", "");
     return DECIMAL.matcher(digits).matches() ? new Literal(digits) : Expression.UNKNOWN;

@@ -25,7 +25,7 @@ final class SourceLimits {
     BitSet indentations = new BitSet();
     boolean isInIndentation = true;
     int indentation = 0;
-    int depth = 0;
+    int bracketDepth = 0;
     int angleDepth = 0;
     int line = 1;
     for (byte character : source) {
@@ -47,18 +47,20 @@ final class SourceLimits {
           }
           isInIndentation = false;
           if (character == '(' || character == '[' || character == '{') {
-            depth++;
-          } else if (depth > 0 && (character == ')' || character == ']' || character == '}')) {
-            depth--;
+            bracketDepth++;
+          } else if (bracketDepth > 0
+              && (character == ')' || character == ']' || character == '}')) {
+            bracketDepth--;
           } else if (character == '<' && language == Language.CSHARP) {
             // Each may start type arguments, and the parser's memory grows with their square.
             angleDepth++;
           } else if (character == ';') {
+            // A statement ends all type arguments, so any open angle bracket was a comparison.
             angleDepth = 0;
           } else if (character == '>' && angleDepth > 0) {
             angleDepth--;
           }
-          if (depth + angleDepth > DEPTH_MAX) {
+          if (bracketDepth + angleDepth > DEPTH_MAX) {
             throw tooDeep(line);
           }
         }

@@ -1,6 +1,9 @@
 package godmode.handlers.syntax;
 
-/** A file has no syntax tree. */
+/**
+ * Thrown if a file cannot be parsed. It has no stack trace, because it reports bad input and no
+ * defect.
+ */
 public final class UnparsableSourceException extends RuntimeException {
   private final int line;
   private final String reason;

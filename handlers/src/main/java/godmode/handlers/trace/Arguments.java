@@ -11,16 +11,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The arguments that hold for a call of a library, the nearest first, with their nested fields. */
+/**
+ * Looks up the options of a library call by name, including the fields nested in its arguments. If
+ * several have one name, the nearest to the call wins. Names are folded, which means compared
+ * without case and separators.
+ */
 public final class Arguments {
-  private static final int NESTING_MAX = 5;
-  private static final int SIZE_MAX = 600;
 
-  /** Each argument and field, under the folded ends of its path. */
+  /** This limit and the next bound the work on very large option objects. */
+  private static final int MAX_NESTING = 5;
+
+  private static final int MAX_BINDINGS = 600;
+
+  /**
+   * Each argument and field, under every suffix of its path: {@code retry.max} is found as {@code
+   * max} and {@code retrymax}.
+   */
   private final Map<String, Binding> nearestByKey = new HashMap<>();
 
   private final Set<Value> visited = Collections.newSetFromMap(new IdentityHashMap<>());
-  private int size;
+  private int bindingCount;
   private boolean hasUnknownOptions;
 
   private Arguments() {}
@@ -31,14 +41,14 @@ public final class Arguments {
     return arguments;
   }
 
-  /** Those of one call, and what was set on its result. */
+  /** The arguments of one call, and what was set on its result. */
   public static Arguments ofCall(LibraryObject call) {
     Arguments arguments = new Arguments();
     arguments.addObject(call, List.of(), 0);
     return arguments;
   }
 
-  /** Those of a call and of all calls that made the value on which it is called. */
+  /** The arguments of a call and of all calls that made the value on which it is called. */
   public static Arguments ofChain(LibraryObject call) {
     Arguments arguments = new Arguments();
     call.chain().forEach(link -> arguments.addObject(link, List.of(), 0));
@@ -84,21 +94,22 @@ public final class Arguments {
   }
 
   private void addAll(List<Binding> bindings, List<String> path, int nesting) {
-    if (bindings.isEmpty() || nesting > NESTING_MAX || size > SIZE_MAX) {
+    if (bindings.isEmpty() || nesting > MAX_NESTING || bindingCount > MAX_BINDINGS) {
       return;
     }
-    List<List<String>> keys = new ArrayList<>(bindings.size());
+    List<List<String>> keysPerBinding = new ArrayList<>(bindings.size());
     for (Binding binding : bindings) {
       List<String> ownKeys = keys(path, binding.name());
-      keys.add(ownKeys);
+      keysPerBinding.add(ownKeys);
       if (!binding.isPositional()) {
-        size++;
+        bindingCount++;
         ownKeys.forEach(key -> nearestByKey.putIfAbsent(key, binding));
       }
     }
     for (int i = 0; i < bindings.size(); i++) {
+      // The fields of a message's payload are data, even if they are named like options.
       if (!Libraries.words().matches("payloads", bindings.get(i).name())) {
-        addNested(bindings.get(i), keys.get(i), nesting + 1);
+        addNested(bindings.get(i), keysPerBinding.get(i), nesting + 1);
       }
     }
   }
@@ -109,7 +120,7 @@ public final class Arguments {
       if (visited.add(fields)) {
         addAll(
             fields.entries().stream()
-                .map(it -> it.isPositional() && isOptions(binding) ? it.named("*") : it)
+                .map(entry -> entry.isPositional() && isOptions(binding) ? entry.named("*") : entry)
                 .toList(),
             path,
             nesting);
@@ -118,6 +129,7 @@ public final class Arguments {
       object.chain().stream()
           .filter(it -> !it.isConstant())
           .forEach(it -> addObject(it, path, nesting));
+      // An object that is only declared was built elsewhere, with options that are not visible.
       hasUnknownOptions |=
           isOptions(binding) && object.origin() == LibraryObject.Origin.DECLARATION;
     } else if (isOptions(binding)
@@ -136,9 +148,9 @@ public final class Arguments {
     for (int dot = name.lastIndexOf('.'); dot > 0; dot = name.lastIndexOf('.', dot - 1)) {
       keys.add(fold(name.substring(dot + 1)));
     }
-    String own = fold(name);
-    keys.add(own);
-    path.forEach(outer -> keys.add(outer + own));
+    String foldedName = fold(name);
+    keys.add(foldedName);
+    path.forEach(outerKey -> keys.add(outerKey + foldedName));
     return keys;
   }
 }

@@ -7,21 +7,23 @@ import java.util.Optional;
 
 /** Follows settings that are nested in sections, and the objects that a library fills from them. */
 final class BoundSettings {
-  private static final int PATH_LENGTH_MAX = 200;
+
+  /** Ends the descent into settings of a recursive type. */
+  private static final int MAX_PATH_LENGTH = 200;
 
   private final Tracer tracer;
 
   /**
    * The section from which an {@link Instance}, or each object of an {@link OwnType}, is filled.
    */
-  private final IdentityHashMap<Value, String> sections = new IdentityHashMap<>();
+  private final IdentityHashMap<Value, String> sectionsByObject = new IdentityHashMap<>();
 
   BoundSettings(Tracer tracer) {
     this.tracer = tracer;
   }
 
   static Value below(Value.Variable section, String key) {
-    return section.name().length() > PATH_LENGTH_MAX
+    return section.name().length() > MAX_PATH_LENGTH
         ? Value.UNKNOWN
         : new Value.Variable(path(section.name(), key), Optional.empty());
   }
@@ -34,23 +36,26 @@ final class BoundSettings {
   void bind(LibraryObject call, CallSite site) {
     Arguments arguments = Arguments.ofCall(call);
     Value section = arguments.find("section").map(Binding::value).orElse(new Value.Text(""));
-    Optional<String> name =
+    Optional<String> sectionName =
         section instanceof Value.Variable variable
             ? Optional.of(variable.name())
             : Texts.WITHOUT_DEPLOYMENT.exactly(section);
-    if (name.isPresent() && !site.getsMessage()) {
-      bind(arguments.find("object").map(Binding::value).orElseGet(() -> typeOf(site)), name.get());
+    // An object that is filled from a message holds data, and no settings.
+    if (sectionName.isPresent() && !site.getsMessage()) {
+      bind(
+          arguments.find("object").map(Binding::value).orElseGet(() -> typeOf(site)),
+          sectionName.get());
     }
   }
 
   private void bind(Value filled, String section) {
     for (Value choice : Values.choices(filled)) {
       if (choice instanceof Instance instance) {
-        sections.put(instance, section);
+        sectionsByObject.put(instance, section);
         // Code that gets the object by its type alone sees the same settings.
-        sections.putIfAbsent(instance.type, section);
+        sectionsByObject.putIfAbsent(instance.type, section);
       } else if (choice instanceof OwnType) {
-        sections.put(choice, section);
+        sectionsByObject.put(choice, section);
       }
     }
   }
@@ -63,17 +68,17 @@ final class BoundSettings {
 
   /** Calls a method of a .NET configuration section; empty if it is none. */
   Optional<Value> call(Value.Variable section, CallSite site) {
-    Optional<Value> first = site.arguments().stream().map(Binding::value).findFirst();
+    Optional<Value> firstArgument = site.arguments().stream().map(Binding::value).findFirst();
     return switch (site.name()) {
       case "GetSection", "GetRequiredSection", "GetValue", "get" ->
           Optional.of(
-              first
+              firstArgument
                   .flatMap(Texts.WITHOUT_DEPLOYMENT::exactly)
                   .map(key -> below(section, key))
                   .orElse(Value.UNKNOWN));
       case "Get", "Bind" -> {
         Value filled =
-            first.orElseGet(
+            firstArgument.orElseGet(
                 () -> typeOf(site) instanceof OwnType type ? Types.blank(type, false) : section);
         bind(filled, section.name());
         yield Optional.of(filled);
@@ -84,8 +89,8 @@ final class BoundSettings {
 
   /** The value of a field: its setting if the object is filled from some, else the initial one. */
   Value field(Instance object, Statement.Assign field, Scope scope, Value initial) {
-    String section = sections.getOrDefault(object, sections.get(object.type));
-    if (section == null || object.isFromMessage || section.length() > PATH_LENGTH_MAX) {
+    String section = sectionsByObject.getOrDefault(object, sectionsByObject.get(object.type));
+    if (section == null || object.isFromMessage || section.length() > MAX_PATH_LENGTH) {
       return initial;
     }
     String path = path(section, Parts.lastName(field.target()));
@@ -94,8 +99,8 @@ final class BoundSettings {
             .type()
             .map(it -> tracer.expressions.evaluate(it, Frame.outside(scope, Value.UNKNOWN)))
             .orElse(Value.UNKNOWN);
-    if (type instanceof OwnType own) {
-      Instance nested = Types.blank(own, false);
+    if (type instanceof OwnType nestedType) {
+      Instance nested = Types.blank(nestedType, false);
       bind(nested, path);
       return nested;
     }
@@ -109,13 +114,20 @@ final class BoundSettings {
       return new Fields(
           nested.entries().stream()
               .map(
-                  it -> new Binding(it.name(), setting(path(path, it.name()), it.value()), it.at()))
+                  entry ->
+                      new Binding(
+                          entry.name(),
+                          setting(path(path, entry.name()), entry.value()),
+                          entry.at()))
               .toList());
     }
+    // If the initial value is an environment variable, that comes first, and the setting is its
+    // fallback.
     if (initial instanceof Value.Variable variable) {
       return new Value.Variable(
           variable.name(), Optional.of(new Value.Variable(path, variable.fallback())));
     }
+    // A computed text or a library's object is kept; any other initial value becomes the default.
     return initial instanceof Value.Joined || initial instanceof LibraryObject
         ? initial
         : new Value.Variable(

@@ -18,16 +18,17 @@ final class Branches {
   /** What one branch has set, and the objects that it has made. */
   static final class Branch {
     private final List<Write> writes = new ArrayList<>(0);
-    private final List<Value> made = new ArrayList<>(0);
+    private final List<Value> createdObjects = new ArrayList<>(0);
   }
 
   /**
    * A field that is set.
    *
-   * @param owner the object or the file that has it
-   * @param name with its path in the owner
+   * @param owner the object or the file that has the field
+   * @param name the name of the field, with its path in the owner
+   * @param markConditional marks the stored value as set on some paths only
    */
-  private record Write(Object owner, String name, Value value, Runnable doubt) {}
+  private record Write(Object owner, String name, Value value, Runnable markConditional) {}
 
   Branch follow(Runnable code) {
     Branch branch = new Branch();
@@ -50,7 +51,7 @@ final class Branches {
   /** An object that a branch makes has the options of that branch wherever it exists. */
   <T extends Value> T made(T object) {
     if (current != null) {
-      current.made.add(object);
+      current.createdObjects.add(object);
     }
     return object;
   }
@@ -67,14 +68,15 @@ final class Branches {
     if (current != null) {
       LibraryObject owner = object;
       String path = field.name();
+      // A write to options.retry.max belongs to the object at the root of that path.
       while (owner.origin() == LibraryObject.Origin.MEMBER && owner.parent().isPresent()) {
         path = owner.type() + "." + path;
         owner = owner.parent().get();
       }
-      LibraryObject holder = owner;
+      LibraryObject root = owner;
       Binding stored = field.named(path);
       current.writes.add(
-          new Write(holder, path, field.value(), () -> holder.configure(stored.conditional())));
+          new Write(root, path, field.value(), () -> root.configure(stored.conditional())));
     }
   }
 
@@ -87,36 +89,41 @@ final class Branches {
   }
 
   /**
-   * Ends one branch of a decision.
+   * Ends one branch of a decision, and marks what only it has set as conditional.
    *
    * @param isTaken whether the code after the decision is reached only through it
-   * @param tested the values in the condition. A test for the object that is set, or for the value
-   *     that it gets, only asks whether there is one
+   * @param conditionValues the values in the condition. A test for the object that is set, or for
+   *     the value that it gets, only asks whether there is one
    */
-  void end(Branch branch, Branch other, boolean isTaken, List<Value> tested) {
+  void end(Branch branch, Branch other, boolean isTaken, List<Value> conditionValues) {
     if (!branch.writes.isEmpty()) {
-      Set<Object> made = Collections.newSetFromMap(new IdentityHashMap<>());
-      made.addAll(branch.made);
+      Set<Object> createdInBranch = Collections.newSetFromMap(new IdentityHashMap<>());
+      createdInBranch.addAll(branch.createdObjects);
       for (Write write : branch.writes) {
-        if (made.contains(write.owner())) {
+        if (createdInBranch.contains(write.owner())) {
           continue;
         }
         if (!isTaken
-            && tested.stream()
-                .noneMatch(it -> it.equals(write.owner()) || isSame(it, write.value()))
-            && other.writes.stream().noneMatch(it -> isSame(it, write))) {
-          write.doubt().run();
+            && conditionValues.stream()
+                .noneMatch(value -> value.equals(write.owner()) || isSame(value, write.value()))
+            && other.writes.stream().noneMatch(otherWrite -> isSame(otherWrite, write))) {
+          write.markConditional().run();
         } else if (current != null) {
+          // The write is certain for this decision, but an enclosing one may still make it
+          // conditional.
           current.writes.add(write);
         }
       }
     }
     if (current != null) {
-      current.made.addAll(branch.made);
+      current.createdObjects.addAll(branch.createdObjects);
     }
   }
 
-  /** Two flags are often equal by chance. */
+  /**
+   * Whether the condition tests the value that is written. Flags and unknown values do not count,
+   * because they are often equal by chance.
+   */
   private static boolean isSame(Value tested, Value written) {
     return tested.equals(written)
         && !(tested instanceof Value.Unknown)

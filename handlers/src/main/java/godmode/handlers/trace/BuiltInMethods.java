@@ -13,13 +13,19 @@ import java.util.stream.Stream;
 
 /** The methods of texts, collections and functions that keep or pass on a known value. */
 final class BuiltInMethods {
-  private static final Pattern KEEPS_TEXT =
+
+  /**
+   * Matches methods, such as {@code strip} or {@code toString}, whose result is treated as the same
+   * text.
+   */
+  private static final Pattern TEXT_KEEPING_METHOD =
       Pattern.compile(
           "(?i)(to_?)?string|[lr]?strip|trim\\w*|split|encode|decode|(to)?lower(case)?|get_secret_value|unicode_string");
-  private static final Pattern ADDS =
+
+  private static final Pattern ADDING_METHOD =
       Pattern.compile("(?i)append|push|add|set|put|setdefault|tryadd");
-  private static final Set<String> MERGES = Set.of("update", "extend", "%extend");
-  private static final Pattern COPIES =
+  private static final Set<String> MERGING_METHODS = Set.of("update", "extend", "%extend");
+  private static final Pattern COPYING_METHOD =
       Pattern.compile("(?i)copy|values|items|tolist|toarray|slice");
 
   /** The placeholders of Go, Python and C#: {@code %s}, {@code {}}, {@code {0}}, {@code {host}}. */
@@ -27,10 +33,11 @@ final class BuiltInMethods {
 
   private BuiltInMethods() {}
 
-  /** Empty if the method is none of them. */
+  /** Evaluates a call of a built-in method; empty if the method is none of them. */
   static Optional<Value> call(Tracer tracer, Value receiver, CallSite site) {
     String name = site.name();
     List<Binding> arguments = site.arguments();
+    // The translators name operations of the language with a percent sign; this one is Python's +=.
     if (name.equals("%extend")) {
       return receiver instanceof Fields list
           ? onCollection(list, site, tracer.branches)
@@ -44,6 +51,7 @@ final class BuiltInMethods {
         case "bind" -> Optional.of(function);
         case "Invoke" -> Optional.of(tracer.ownCalls.call(function, site));
         case "call", "apply" ->
+            // The first argument of JavaScript's call and apply is the receiver.
             Optional.of(
                 tracer.ownCalls.call(
                     function, site.withArguments(arguments.stream().skip(1).toList())));
@@ -66,7 +74,9 @@ final class BuiltInMethods {
         receiver instanceof Value.Text
             || receiver instanceof Value.Variable
             || receiver instanceof Value.Joined;
-    return isText && KEEPS_TEXT.matcher(name).matches() ? Optional.of(receiver) : Optional.empty();
+    return isText && TEXT_KEEPING_METHOD.matcher(name).matches()
+        ? Optional.of(receiver)
+        : Optional.empty();
   }
 
   private static Optional<Value> onCollection(Fields fields, CallSite site, Branches branches) {
@@ -82,17 +92,18 @@ final class BuiltInMethods {
       Value fallback = arguments.size() > 1 ? arguments.get(1).value() : Value.UNKNOWN;
       return Optional.of(key.map(it -> fields.get(it).orElse(fallback)).orElseGet(fields::element));
     }
-    if (ADDS.matcher(site.name()).matches() && !arguments.isEmpty()) {
+    if (ADDING_METHOD.matcher(site.name()).matches() && !arguments.isEmpty()) {
+      // The last argument is the value. With two, as in put(key, value), the first names it.
       branches.set(
           fields,
           arguments.get(arguments.size() - 1).named(arguments.size() > 1 ? key.orElse("") : ""));
       return Optional.of(fields);
     }
-    if (MERGES.contains(site.name())) {
+    if (MERGING_METHODS.contains(site.name())) {
       for (Binding argument : arguments) {
         List<Binding> entries =
-            argument.value() instanceof Fields more && argument.isPositional()
-                ? List.copyOf(more.entries())
+            argument.value() instanceof Fields merged && argument.isPositional()
+                ? List.copyOf(merged.entries())
                 : List.of(
                     argument.isPositional()
                         ? argument.named(Expression.Argument.SPREAD)
@@ -101,7 +112,7 @@ final class BuiltInMethods {
       }
       return Optional.of(fields);
     }
-    return COPIES.matcher(site.name()).matches() ? Optional.of(fields) : Optional.empty();
+    return COPYING_METHOD.matcher(site.name()).matches() ? Optional.of(fields) : Optional.empty();
   }
 
   /** Fills arguments into the placeholders of a text. */
@@ -111,18 +122,18 @@ final class BuiltInMethods {
     }
     List<Value> parts = new ArrayList<>();
     Matcher placeholder = PLACEHOLDER.matcher(text.text());
-    int end = 0;
+    int literalStart = 0;
     for (int position = 0; placeholder.find(); position++) {
       String key = Objects.requireNonNullElse(placeholder.group(1), "");
-      Stream<Binding> filling =
+      Stream<Binding> candidates =
           key.matches("\\d{0,3}")
               ? arguments.stream().skip(key.isEmpty() ? position : Integer.parseInt(key))
               : arguments.stream().filter(it -> it.name().equals(key));
-      parts.add(new Value.Text(text.text().substring(end, placeholder.start())));
-      parts.add(filling.map(Binding::value).findFirst().orElse(Value.UNKNOWN));
-      end = placeholder.end();
+      parts.add(new Value.Text(text.text().substring(literalStart, placeholder.start())));
+      parts.add(candidates.map(Binding::value).findFirst().orElse(Value.UNKNOWN));
+      literalStart = placeholder.end();
     }
-    parts.add(new Value.Text(text.text().substring(end)));
+    parts.add(new Value.Text(text.text().substring(literalStart)));
     return Values.join(parts);
   }
 }

@@ -22,8 +22,9 @@ record CallSite(
     Frame frame,
     Frame.ResultUse resultUse,
     SourceLocation at) {
-  CallSite withArguments(List<Binding> others) {
-    return new CallSite(name, receiverName, others, argumentSteps, type, frame, resultUse, at);
+  CallSite withArguments(List<Binding> newArguments) {
+    return new CallSite(
+        name, receiverName, newArguments, argumentSteps, type, frame, resultUse, at);
   }
 
   /** Records the steps of the arguments, once. */
@@ -40,6 +41,7 @@ record CallSite(
     return functions;
   }
 
+  /** Whether any argument comes from a received message. */
   boolean getsMessage() {
     for (Binding argument : arguments) {
       if (Values.isFromMessage(argument.value())) {
