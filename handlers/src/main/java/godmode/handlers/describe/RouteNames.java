@@ -21,14 +21,17 @@ import java.util.stream.Stream;
 
 /** Names a route as {@code POST /orders/{id}}, from its registration and the routers above it. */
 final class RouteNames {
-  private static final int MOUNTS_MAX = 8;
+  private static final int MAX_MOUNT_DEPTH = 8;
 
-  /** A parameter as frameworks write it: {@code :id}, {@code <int:id>}, {@code {id:int}}. */
+  /**
+   * Matches a parameter as frameworks write it: {@code :id}, {@code <int:id>}, {@code {id:int}} or
+   * {@code (?P<id>...)}. The one group that takes part is its name.
+   */
   private static final Pattern PARAMETER =
       Pattern.compile(
           "\\(\\?P<(\\w+)>[^)]*\\)|<(?:\\w+:)?(\\w+)>|\\{\\**(\\w+)[^}]*}|(?<=/):(\\w+)\\??");
 
-  /** Go's standard library writes the method into the path. */
+  /** Matches {@code GET /orders}, because Go's standard library writes the method into the path. */
   private static final Pattern METHOD_AND_PATH = Pattern.compile("([A-Z]+) +(/.*)");
 
   private static final Pattern CONTROLLER_SUFFIX = Pattern.compile("Controller$");
@@ -47,19 +50,19 @@ final class RouteNames {
 
   Written written(Step.Use registration, List<Binding> fromMethodName) {
     LibraryObject call = registration.call();
-    Arguments own = ownArguments(call, fromMethodName);
+    Arguments ownArguments = ownArguments(call, fromMethodName);
     String path =
-        first(List.of("path", "url"), own, Arguments.ofChain(call))
+        first(List.of("path", "url"), ownArguments, Arguments.ofChain(call))
                 .map(it -> texts.sketch(it.value()))
                 .orElse("")
-            + own.find("subpath").map(it -> "/" + texts.sketch(it.value())).orElse("");
+            + ownArguments.find("subpath").map(it -> "/" + texts.sketch(it.value())).orElse("");
     List<String> methods =
-        first(List.of("methods", "method"), own, Arguments.ofCall(call))
+        first(List.of("methods", "method"), ownArguments, Arguments.ofCall(call))
             .map(it -> texts.all(it.value()))
             .orElse(List.of(""));
-    Matcher combined = METHOD_AND_PATH.matcher(path);
-    return combined.matches()
-        ? new Written(List.of(combined.group(1)), combined.group(2))
+    Matcher methodAndPath = METHOD_AND_PATH.matcher(path);
+    return methodAndPath.matches()
+        ? new Written(List.of(methodAndPath.group(1)), methodAndPath.group(2))
         : new Written(methods, path);
   }
 
@@ -70,54 +73,60 @@ final class RouteNames {
   /** One name for each method; none if the path is not known. */
   List<String> of(Step.Use registration, List<Binding> fromMethodName) {
     LibraryObject call = registration.call();
-    Arguments own = ownArguments(call, fromMethodName);
+    Arguments ownArguments = ownArguments(call, fromMethodName);
     Written written = written(registration, fromMethodName);
     String path = written.path();
+    // A gRPC service is named by an argument, or by the type argument of its registration.
     String service =
-        own.find("service")
-            .or(() -> own.find("typeItself").flatMap(it -> own.find("type")))
+        ownArguments
+            .find("service")
+            .or(() -> ownArguments.find("typeItself").flatMap(it -> ownArguments.find("type")))
             .filter(it -> it.value() instanceof Value.Text)
             .map(it -> texts.sketch(it.value()))
             .orElse("");
+    // In ASP.NET Core, a template that starts with "/" or "~/" ignores that of its controller.
     boolean isAbsolute =
         path.startsWith("~/")
             || (path.startsWith("/")
-                && own.find("class").isPresent()
+                && ownArguments.find("class").isPresent()
                 && call.library().globals().contains("Route"));
-    String whole =
-        (isAbsolute ? "" : prefix(call, MOUNTS_MAX))
+    String fullPath =
+        (isAbsolute ? "" : prefix(call, MAX_MOUNT_DEPTH))
             + "/"
             + service
             + "/"
             + path.substring(path.startsWith("~") ? 1 : 0);
     // An action without any template has the conventional route of ASP.NET Core MVC.
-    if (whole.matches("/+")
-        && own.find("class").isPresent()
+    if (fullPath.matches("/+")
+        && ownArguments.find("class").isPresent()
         && !isAbsolute
         && call.library().globals().contains("Route")) {
-      whole = "/[controller]/[action]";
+      fullPath = "/[controller]/[action]";
     }
     String controller =
-        own.find("class")
+        ownArguments
+            .find("class")
             .map(it -> CONTROLLER_SUFFIX.matcher(texts.sketch(it.value())).replaceFirst(""))
             .orElse("");
-    String action = own.find("function").map(it -> texts.sketch(it.value())).orElse("");
-    String named = normalize(whole.replace("[controller]", controller).replace("[action]", action));
+    String action = ownArguments.find("function").map(it -> texts.sketch(it.value())).orElse("");
+    String normalizedPath =
+        normalize(fullPath.replace("[controller]", controller).replace("[action]", action));
     return path.contains(Texts.GAP)
         ? List.of()
         : written.methods().stream()
             .map(RouteNames::method)
             .distinct()
-            .map(method -> (method + " " + named).strip())
+            .map(method -> (method + " " + normalizedPath).strip())
             .toList();
   }
 
-  private static Optional<Binding> first(List<String> names, Arguments own, Arguments others) {
-    for (Arguments source : List.of(own, others)) {
+  private static Optional<Binding> first(
+      List<String> names, Arguments ownArguments, Arguments fallbackArguments) {
+    for (Arguments source : List.of(ownArguments, fallbackArguments)) {
       for (String name : names) {
-        Optional<Binding> found = source.find(name);
-        if (found.isPresent()) {
-          return found;
+        Optional<Binding> binding = source.find(name);
+        if (binding.isPresent()) {
+          return binding;
         }
       }
     }
@@ -148,10 +157,10 @@ final class RouteNames {
   private String ownPrefix(LibraryObject link) {
     return link.arguments().stream()
         .flatMap(
-            it ->
-                it.value() instanceof Fields options && !it.name().equals("prefix")
+            argument ->
+                argument.value() instanceof Fields options && !argument.name().equals("prefix")
                     ? options.entries().stream()
-                    : Stream.of(it))
+                    : Stream.of(argument))
         .filter(it -> it.name().equals("prefix") || it.name().equals("url_prefix"))
         .map(it -> "/" + texts.sketch(it.value()).replace(Texts.GAP, ""))
         .distinct()
@@ -159,27 +168,28 @@ final class RouteNames {
   }
 
   private static String normalize(String path) {
-    String parameters =
+    String withBracedParameters =
         PARAMETER
             .matcher(path)
             .replaceAll(
-                found ->
+                match ->
                     "{"
-                        + IntStream.rangeClosed(1, found.groupCount())
-                            .mapToObj(found::group)
+                        + IntStream.rangeClosed(1, match.groupCount())
+                            .mapToObj(match::group)
                             .filter(Objects::nonNull)
                             .findFirst()
                             .orElse("")
                         + "}");
-    return withoutSpareSlashes(parameters.replace("^", "").replace("$", ""));
+    // The anchors are left over from routes that are regular expressions.
+    return withoutSpareSlashes(withBracedParameters.replace("^", "").replace("$", ""));
   }
 
   /** A path without doubled slashes, and without one at its end unless it is the root. */
   static String withoutSpareSlashes(String path) {
-    String single = path.contains("//") ? SLASHES.matcher(path).replaceAll("/") : path;
-    return single.length() > 1 && single.endsWith("/")
-        ? single.substring(0, single.length() - 1)
-        : single;
+    String collapsed = path.contains("//") ? SLASHES.matcher(path).replaceAll("/") : path;
+    return collapsed.length() > 1 && collapsed.endsWith("/")
+        ? collapsed.substring(0, collapsed.length() - 1)
+        : collapsed;
   }
 
   /** The path in the name of a route. */

@@ -12,11 +12,11 @@ import java.util.Optional;
 
 /** The options that an application gives a framework in one place, for calls in other places. */
 final class Setups {
-  private final List<Use> all;
+  private final List<Use> setupCalls;
   private final Texts texts;
 
   Setups(Trace trace, Texts texts) {
-    this.all = trace.calls().stream().filter(it -> it.action() == Action.SET_UP).toList();
+    this.setupCalls = trace.calls().stream().filter(it -> it.action() == Action.SET_UP).toList();
     this.texts = texts;
   }
 
@@ -30,16 +30,17 @@ final class Setups {
     List<Optional<String>> products =
         (use.action() == Action.CALL ? fitting(use) : of(use))
             .stream().map(it -> product(use, it)).distinct().toList();
-    String usual = use.call().library().target();
+    String libraryTarget = use.call().library().target();
+    // If the setups name different brokers, it is only known that some broker is used.
     if (products.size() > 1 && use.action() != Action.CALL) {
       return "broker";
     }
-    return products.size() == 1 ? products.get(0).orElse(usual) : usual;
+    return products.size() == 1 ? products.get(0).orElse(libraryTarget) : libraryTarget;
   }
 
   /** The options on which all setups agree; empty if there is no setup. */
-  static Optional<HandlerOptions> agreed(List<HandlerOptions> each) {
-    return each.stream()
+  static Optional<HandlerOptions> agreed(List<HandlerOptions> optionsOfSetups) {
+    return optionsOfSetups.stream()
         .reduce(
             (first, second) ->
                 new HandlerOptions(
@@ -49,12 +50,13 @@ final class Setups {
   }
 
   private List<Arguments> fitting(Use use) {
-    return all.stream()
+    return setupCalls.stream()
         .filter(it -> it.call().library() == use.call().library())
         .filter(
-            it ->
+            setup ->
+                // The rule's "for" is a pattern for the actions that the setup applies to.
                 EnumSpelling.of(use.action())
-                    .matches(it.call().rule().sets().getOrDefault("for", ".*")))
+                    .matches(setup.call().rule().sets().getOrDefault("for", ".*")))
         .map(it -> Arguments.ofCall(it.call()))
         .toList();
   }

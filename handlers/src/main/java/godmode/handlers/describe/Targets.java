@@ -27,7 +27,7 @@ final class Targets {
 
   private final Texts texts;
   private final Setups setups;
-  private final Function<String, Optional<String>> units;
+  private final Function<String, Optional<String>> componentByHost;
 
   /**
    * What a call talks to.
@@ -48,10 +48,10 @@ final class Targets {
   }
 
   /** Takes the variables of a deployment, and the component for each of its host names. */
-  Targets(Texts texts, Function<String, Optional<String>> units, Setups setups) {
+  Targets(Texts texts, Function<String, Optional<String>> componentByHost, Setups setups) {
     this.setups = setups;
     this.texts = texts.assumingComplete();
-    this.units = units;
+    this.componentByHost = componentByHost;
   }
 
   Target of(Step.Use use) {
@@ -59,53 +59,56 @@ final class Targets {
     Arguments arguments = Arguments.ofChain(use.call());
     String address = text(arguments, "address", "url", "host", "HostName", "connectionString");
     if (use.action() != Action.CALL) {
-      return new Target(kind, part(address, "host").flatMap(units).orElse(""), "");
+      return new Target(kind, addressPart(address, "host").flatMap(componentByHost).orElse(""), "");
     }
     String base = text(arguments, "base", "baseUrl", "baseAddress", "prefixUrl");
     // A client that is set up elsewhere gets a relative path, whose first part is no host.
     boolean isRelative = base.isEmpty() && RELATIVE_PATH.matcher(address).matches();
-    String whole =
+    String fullAddress =
         !isRelative && (base.isEmpty() || address.contains("://")) ? address : base + "/" + address;
     String host =
-        part(whole, "host")
+        addressPart(fullAddress, "host")
             .filter(
-                it ->
-                    HOST_NAME.matcher(it).matches()
-                        && !it.equals("localhost")
-                        && !it.equals("null"))
+                hostName ->
+                    // Neither the caller's own machine nor the text of a missing value names
+                    // another component.
+                    HOST_NAME.matcher(hostName).matches()
+                        && !hostName.equals("localhost")
+                        && !hostName.equals("null"))
             .orElse("");
     String method = RouteNames.method(text(arguments, "method"));
-    Arguments own = Arguments.ofCall(use.call());
+    Arguments ownArguments = Arguments.ofCall(use.call());
     String procedure =
         Stream.of("path", "cmd", "pattern")
             .filter(it -> Libraries.words().matches("procedures", use.call().library().name()))
-            .flatMap(it -> own.find(it).stream())
+            .flatMap(it -> ownArguments.find(it).stream())
             .findFirst()
             .map(it -> "/" + text(arguments, "service") + "/" + texts.sketch(it.value()))
             .orElse("");
-    String path = RouteNames.withoutSpareSlashes(part(whole, "path").orElse("") + procedure);
+    String path =
+        RouteNames.withoutSpareSlashes(addressPart(fullAddress, "path").orElse("") + procedure);
     return new Target(
         kind,
-        host.isEmpty() ? "" : units.apply(host).orElse(host),
+        host.isEmpty() ? "" : componentByHost.apply(host).orElse(host),
         path.isEmpty() ? "" : (method + " " + path).strip());
   }
 
   /** The component that has a host name. */
   Optional<String> unitAt(String host) {
-    return units.apply(host);
+    return componentByHost.apply(host);
   }
 
   private String text(Arguments arguments, String... names) {
     for (String name : names) {
-      Optional<Binding> found = arguments.find(name);
-      if (found.isPresent()) {
-        return texts.sketch(found.get().value());
+      Optional<Binding> binding = arguments.find(name);
+      if (binding.isPresent()) {
+        return texts.sketch(binding.get().value());
       }
     }
     return "";
   }
 
-  private static Optional<String> part(String address, String group) {
+  private static Optional<String> addressPart(String address, String group) {
     Matcher parts = ADDRESS.matcher(address);
     return parts.matches()
         ? Optional.ofNullable(parts.group(group)).filter(it -> !it.isEmpty())

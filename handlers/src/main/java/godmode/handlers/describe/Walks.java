@@ -12,15 +12,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What walks through the steps of a trace find. No deployment changes it, so each is made once for
- * all of them. Not thread-safe.
+ * Caches what the walks through the steps of a trace find. No deployment changes these results, so
+ * each walk is made once for all of them. Not thread-safe.
  */
 public final class Walks {
-  /** Limits in visited steps. Beyond them, what becomes of an error is unknown. */
+
+  /**
+   * The most steps that the failures of one handler may visit. Beyond this or the total limit, what
+   * becomes of an error is unknown.
+   */
   private static final int HANDLER_VISITS_MAX = 200_000;
 
   private static final int TOTAL_VISITS_MAX = 10_000_000;
 
+  /** The most unfollowed calls that are kept for one handler. */
   private static final int UNFOLLOWED_MAX = 30;
 
   final Trace trace;
@@ -32,7 +37,12 @@ public final class Walks {
   private int totalVisits;
   private @Nullable Requests requests;
 
-  /** The steps of one handler. */
+  /**
+   * The steps of one handler.
+   *
+   * @param order its effects in the order in which they run
+   * @param unfollowed its calls whose code was not found
+   */
   record Body(List<Placed> order, Failures failures, List<Step> unfollowed) {}
 
   /** Counts the steps that the failures of one handler visit. */
@@ -70,10 +80,10 @@ public final class Walks {
   Optional<List<Step>> sendingProgram(Run run) {
     return sendingPrograms.computeIfAbsent(
         run,
-        it ->
-            it.registration().isEmpty()
-                    && Step.flatten(it.steps()).anyMatch(step -> step.does(Action.SEND))
-                ? Optional.of(Threads.joined(it.steps()))
+        program ->
+            program.registration().isEmpty()
+                    && Step.flatten(program.steps()).anyMatch(step -> step.does(Action.SEND))
+                ? Optional.of(Threads.joined(program.steps()))
                 : Optional.empty());
   }
 
@@ -87,11 +97,14 @@ public final class Walks {
   Body body(List<Step> steps) {
     return bodies.computeIfAbsent(
         steps,
-        it ->
+        handlerSteps ->
             new Body(
-                EffectOrder.of(it),
-                new Failures(it, trace.language(), new Budget()),
-                Step.flatten(it).filter(Walks::isUnfollowed).limit(UNFOLLOWED_MAX).toList()));
+                EffectOrder.of(handlerSteps),
+                new Failures(handlerSteps, trace.language(), new Budget()),
+                Step.flatten(handlerSteps)
+                    .filter(Walks::isUnfollowed)
+                    .limit(UNFOLLOWED_MAX)
+                    .toList()));
   }
 
   private static boolean isUnfollowed(Step step) {

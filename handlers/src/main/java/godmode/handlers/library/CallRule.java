@@ -9,11 +9,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What some calls of a library do.
+ * What some calls of a library do, as one entry of a library file describes it.
  *
- * @param name of the function; for an override, of the application's method
- * @param on the types that it is called on
- * @param returns empty if the result is named after the call
+ * @param name matches the name of the function; for an override, that of the application's method
+ * @param on matches the types that it is called on
+ * @param isOverride whether it describes methods of the application's subclasses that the library
+ *     calls
+ * @param isDistinct whether the name alone proves it, on a value of unknown origin
+ * @param when the patterns that arguments must match, by their names
+ * @param parameters the names of the arguments, by position
+ * @param sets further arguments, unless the call has its own of that name
+ * @param isAsync whether the call only starts the work
+ * @param handler the arguments that hold the function to run
+ * @param methods matches the methods to run, if the handler is a class or an object
+ * @param resources the routes that a router makes for a class
+ * @param passes the types of the values that the handler gets
+ * @param returns the type of the result; empty if the result is named after the call
+ * @param registeredBy what the application's code must contain for a class of a referenced project
+ *     to count
  */
 public record CallRule(
     Pattern name,
@@ -87,6 +100,7 @@ public record CallRule(
   /** The named groups of a pattern that took part in matching a name. */
   public static Map<String, String> groups(Pattern pattern, String name) {
     Map<String, String> groups = new LinkedHashMap<>();
+    // Most patterns have no named group, and need not be matched again.
     if (pattern.pattern().contains("(?<")) {
       Matcher match = pattern.matcher(name);
       if (match.matches()) {

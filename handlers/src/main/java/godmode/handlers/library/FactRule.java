@@ -7,10 +7,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * How a library writes one fact. The module's README defines the keys.
+ * How a library writes one fact, such as the size of a pool. A "site" is a call or an object in the
+ * code.
  *
+ * @param file matches the names of the files to search
  * @param words a file is parsed for this rule only if its text has all of them
+ * @param name matches the name of the function or type
+ * @param receiver matches the name before its dot
  * @param from the arguments that hold the value; empty if the site itself is the fact
+ * @param value what the literal in such an argument must match
  * @param named the arguments that hold the name of a channel
  * @param target the catalog id of a broker; empty for any
  */
@@ -86,6 +91,7 @@ public record FactRule(
 
   /** Rules out most files for several rules in one pass. Each of them must have words. */
   public static TextSearch firstWords(List<FactRule> rules) {
+    // Escapes each punctuation character, because the search takes regular expressions.
     return new TextSearch(
         rules.stream().map(it -> it.words().get(0).replaceAll("\\W", "\\\\$0")).toList());
   }

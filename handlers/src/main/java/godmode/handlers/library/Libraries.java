@@ -32,22 +32,25 @@ public final class Libraries {
           "Microsoft.Extensions.DependencyInjection");
 
   private final Language language;
-  private final List<Library> all;
+  private final List<Library> libraries;
   private @Nullable TextSearch rootWords;
 
   private Libraries(Language language) {
     this.language = language;
     String folder = "/godmode/handlers/libraries/" + language.name().toLowerCase(Locale.ROOT) + "/";
-    Map<String, LibraryNames> limits = new LinkedHashMap<>();
-    LibraryNames.entriesOf(folder + "limits.yaml").forEach(it -> limits.put(it.one("library"), it));
-    List<Library> libraries = new ArrayList<>();
+    Map<String, LibraryNames> limitsByLibrary = new LinkedHashMap<>();
+    LibraryNames.entriesOf(folder + "limits.yaml")
+        .forEach(it -> limitsByLibrary.put(it.one("library"), it));
+    List<Library> loaded = new ArrayList<>();
     for (String file : FILES) {
       for (LibraryNames entry : LibraryNames.entriesOf(folder + file + ".yaml")) {
-        libraries.add(new Library(entry, Optional.ofNullable(limits.remove(entry.one("library")))));
+        loaded.add(
+            new Library(entry, Optional.ofNullable(limitsByLibrary.remove(entry.one("library")))));
       }
     }
-    limits.values().forEach(entry -> libraries.add(new Library(entry, Optional.empty())));
-    this.all = List.copyOf(libraries);
+    // The remaining entries are libraries that have only limits.
+    limitsByLibrary.values().forEach(entry -> loaded.add(new Library(entry, Optional.empty())));
+    this.libraries = List.copyOf(loaded);
   }
 
   public static Libraries of(Language language) {
@@ -60,19 +63,19 @@ public final class Libraries {
   }
 
   public List<Library> all() {
-    return all;
+    return libraries;
   }
 
   /** The library that a module belongs to. */
   public Optional<Library> containing(String module) {
-    return all.stream()
+    return libraries.stream()
         .filter(it -> it.fit(module) > 0)
         .max(Comparator.comparingInt(it -> it.fit(module)));
   }
 
   /** The libraries that an application with these imports can use. */
   public List<Library> usableWith(Set<String> modules) {
-    return all.stream()
+    return libraries.stream()
         .filter(it -> modules.stream().anyMatch(module -> it.fit(module) > 0) || needsNoImport(it))
         .toList();
   }
@@ -93,18 +96,21 @@ public final class Libraries {
 
   private TextSearch findRootWords() {
     Stream<String> settings =
-        all.stream()
+        libraries.stream()
             .filter(Library::readsConstants)
             .flatMap(it -> it.options().stream())
             .flatMap(it -> it.from().stream())
             .filter(Libraries::namesConstant)
             .flatMap(it -> Stream.of(it, it.toUpperCase(Locale.ROOT)));
-    Stream<String> written =
+    Stream<String> listedWords =
         words().any("roots-" + language.name().toLowerCase(Locale.ROOT)).stream();
-    return new TextSearch(Stream.concat(settings, written).distinct().toList());
+    return new TextSearch(Stream.concat(settings, listedWords).distinct().toList());
   }
 
-  /** Whether a name is particular enough to be taken for a setting wherever it is written. */
+  /**
+   * Whether a name is particular enough to be taken for a setting wherever it is written, as {@code
+   * task_acks_late} is.
+   */
   public static boolean namesConstant(String name) {
     return name.contains("_");
   }

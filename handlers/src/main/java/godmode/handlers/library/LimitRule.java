@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  *
  * @param program its name in a chain of limits
  * @param on the type of the value that has the limit; empty if each request has it
+ * @param when the patterns that arguments must match, by their names
  * @param from names of arguments, of which the first that is given counts
  * @param within finds the value, as its first group, in a longer text such as an address
  * @param host finds the server in a connection string, each of which has a pool of its own
@@ -39,6 +40,7 @@ public record LimitRule(
     boolean isStopTimer) {
 
   static LimitRule read(LibraryNames library, LibraryNames entry) {
+    // The file writes both in one text, such as "client response".
     String[] sideAndKind = entry.one("limit").split(" ", 2);
     return new LimitRule(
         Entries.text(entry, "program").orElseGet(() -> library.one("library")),

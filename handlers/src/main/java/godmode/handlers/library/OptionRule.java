@@ -13,9 +13,14 @@ import java.util.stream.Stream;
  * How the arguments of a library give one option.
  *
  * @param calls what the calls do, or their names; empty for all
+ * @param when the patterns that arguments must match, by their names
+ * @param from the names of the arguments that hold the value
  * @param values what each written value means; empty if it means itself
+ * @param scale the factor that turns the written number into seconds
+ * @param fallback the value if no such argument is given
  * @param since the first version for which it holds; may be empty
  * @param before the first version for which it no longer holds; may be empty
+ * @param change how to make the option safe, as a sentence without a final period
  */
 public record OptionRule(
     HandlerOption option,
@@ -51,14 +56,14 @@ public record OptionRule(
   public boolean holdsFor(Optional<String> version) {
     return version
         .map(
-            it ->
-                (since.isEmpty() || compare(it, since) >= 0)
-                    && (before.isEmpty() || compare(it, before) < 0))
+            knownVersion ->
+                (since.isEmpty() || compare(knownVersion, since) >= 0)
+                    && (before.isEmpty() || compare(knownVersion, before) < 0))
         .orElse(before.isEmpty());
   }
 
-  private static int compare(String version, String other) {
-    return Arrays.compare(numbers(version), numbers(other));
+  private static int compare(String version, String otherVersion) {
+    return Arrays.compare(numbers(version), numbers(otherVersion));
   }
 
   private static long[] numbers(String version) {

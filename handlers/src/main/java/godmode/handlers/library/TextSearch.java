@@ -23,6 +23,7 @@ public final class TextSearch {
   private static final Pattern LITERAL_START =
       Pattern.compile("(?:(?:[\\w@<]|\\\\\\p{Punct})(?![?*{]))+");
 
+  /** An expression with the literal text that it starts with. */
   private record Sought(String start, Pattern pattern) {}
 
   private final Sought[][] byFirstCharacter = new Sought[ASCII][0];
@@ -37,11 +38,12 @@ public final class TextSearch {
       if (!literal.lookingAt()) {
         throw new IllegalArgumentException(expression + " does not start with literal text");
       }
+      // Removes the backslashes of escaped characters.
       String start = literal.group().replaceAll("\\\\(.)", "$1");
       Sought[] earlier = byFirstCharacter[start.charAt(0)];
-      Sought[] all = Arrays.copyOf(earlier, earlier.length + 1);
-      all[earlier.length] = new Sought(start, Pattern.compile(expression));
-      byFirstCharacter[start.charAt(0)] = all;
+      Sought[] extended = Arrays.copyOf(earlier, earlier.length + 1);
+      extended[earlier.length] = new Sought(start, Pattern.compile(expression));
+      byFirstCharacter[start.charAt(0)] = extended;
       for (int second = 0; second < ASCII; second++) {
         startsWithPair[start.charAt(0) * ASCII + second] |=
             start.length() == 1 || second == start.charAt(1);
@@ -72,20 +74,20 @@ public final class TextSearch {
     if (bytes.length < text.length()) {
       // A pair of surrogates has become one byte.
       bytes = new byte[text.length()];
-      for (int at = 0; at < bytes.length; at++) {
-        bytes[at] = (byte) text.charAt(at);
+      for (int offset = 0; offset < bytes.length; offset++) {
+        bytes[offset] = (byte) text.charAt(offset);
       }
     }
     return bytes;
   }
 
   private Optional<MatchResult> find(String text, byte[] characters, int from) {
-    for (int at = nextPair(characters, from);
-        at < characters.length;
-        at = nextPair(characters, at + 1)) {
-      for (Sought sought : byFirstCharacter[characters[at] & ASCII_MASK]) {
-        if (text.startsWith(sought.start(), at)) {
-          Matcher match = sought.pattern().matcher(text).region(at, characters.length);
+    for (int offset = nextPair(characters, from);
+        offset < characters.length;
+        offset = nextPair(characters, offset + 1)) {
+      for (Sought sought : byFirstCharacter[characters[offset] & ASCII_MASK]) {
+        if (text.startsWith(sought.start(), offset)) {
+          Matcher match = sought.pattern().matcher(text).region(offset, characters.length);
           if (match.useTransparentBounds(true).lookingAt()) {
             return Optional.of(match);
           }
@@ -97,12 +99,13 @@ public final class TextSearch {
 
   /** The next place at which an expression may start. The last character is always tried. */
   private int nextPair(byte[] characters, int from) {
-    boolean[] starts = startsWithPair;
-    int at = from;
-    while (at < characters.length - 1
-        && !starts[(characters[at] & ASCII_MASK) * ASCII + (characters[at + 1] & ASCII_MASK)]) {
-      at++;
+    boolean[] pairTable = startsWithPair;
+    int offset = from;
+    while (offset < characters.length - 1
+        && !pairTable[
+            (characters[offset] & ASCII_MASK) * ASCII + (characters[offset + 1] & ASCII_MASK)]) {
+      offset++;
     }
-    return at;
+    return offset;
   }
 }

@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 
 /** The files of one application in one language, and those that it imports. Not thread-safe. */
 public final class ApplicationSources implements Sources {
+
+  /** A method name that more files declare is too common to tell which one is meant. */
   private static final int FILES_WITH_METHOD_MAX = 6;
 
   /** Fewer files are not worth starting threads. */
@@ -43,14 +45,14 @@ public final class ApplicationSources implements Sources {
   private final Predicate<String> hasRootWord;
   private final BiConsumer<SourceLocation, String> notChecked;
   private final Map<String, Boolean> tracedModules = new HashMap<>();
-  private final Map<String, List<SourceFile>> resolved = new HashMap<>();
-  private final Map<String, Optional<FileTree>> trees = new HashMap<>();
+  private final Map<String, List<SourceFile>> filesByScopeAndModule = new HashMap<>();
+  private final Map<String, Optional<FileTree>> treesByPath = new HashMap<>();
 
   /** The application's files and all that they import, without generated ones. */
   private final Map<String, SourceFile> reachable = new LinkedHashMap<>();
 
   private final Set<String> ownPaths = new HashSet<>();
-  private final Map<String, List<SourceFile>> importers = new HashMap<>();
+  private final Map<String, List<SourceFile>> importersByUnit = new HashMap<>();
   private final Set<String> importedModules = new LinkedHashSet<>();
   private final Map<String, List<SourceFile>> filesByName = new HashMap<>();
   private final Map<String, List<SourceFile>> filesByMethod = new HashMap<>();
@@ -63,22 +65,22 @@ public final class ApplicationSources implements Sources {
   /**
    * Scans the application's files for imports, and parses none.
    *
-   * @param own the files that the application runs
-   * @param shared the other files of that language, which count only if they are imported, and the
-   *     repository's {@linkplain #isProjectFile project files}
+   * @param ownFiles the files that the application runs
+   * @param sharedFiles the other files of that language, which count only if they are imported, and
+   *     the repository's {@linkplain #isProjectFile project files}
    * @param isTracedModule whether a module is a library with a trigger or a send
    * @param hasRootWord whether its text makes a file a root without such an import
    * @param notChecked gets each place that cannot be read, with the reason
    */
   public ApplicationSources(
       Language language,
-      List<SourceFile> own,
-      List<SourceFile> shared,
+      List<SourceFile> ownFiles,
+      List<SourceFile> sharedFiles,
       Predicate<String> isTracedModule,
       Predicate<String> hasRootWord,
       BiConsumer<SourceLocation, String> notChecked) {
     this.language = language;
-    this.files = new SourceFolders(language, own, shared);
+    this.files = new SourceFolders(language, ownFiles, sharedFiles);
     this.isTracedModule = module -> tracedModules.computeIfAbsent(module, isTracedModule::test);
     this.hasRootWord = hasRootWord;
     this.notChecked = notChecked;
@@ -112,15 +114,17 @@ public final class ApplicationSources implements Sources {
         continue;
       }
       importedModules.addAll(outline.imports());
+      // C# imports namespaces and not files, so its files come from project references.
       if (language != Language.CSHARP) {
         for (String module : outline.imports()) {
           List<SourceFile> imported = resolve(file, module);
           if (!imported.isEmpty()) {
             String unit = unitOf(imported.get(0));
-            if (!importers.containsKey(unit)) {
+            // The files of a unit are queued only for its first importer.
+            if (!importersByUnit.containsKey(unit)) {
               pending.addAll(imported);
             }
-            importers.computeIfAbsent(unit, key -> new ArrayList<>()).add(file);
+            importersByUnit.computeIfAbsent(unit, key -> new ArrayList<>()).add(file);
           }
         }
       }
@@ -133,13 +137,14 @@ public final class ApplicationSources implements Sources {
   }
 
   private List<SourceFile> resolve(SourceFile from, String module) {
+    // The scope is what the result depends on besides the module, and so is part of the cache key.
     String scope =
         switch (language) {
           case CSHARP -> "";
           case GO -> from.folder();
           case PYTHON, JAVASCRIPT -> from.path();
         };
-    return resolved.computeIfAbsent(
+    return filesByScopeAndModule.computeIfAbsent(
         scope + "\n" + module,
         key ->
             resolver.resolve(from, module).stream()
@@ -161,7 +166,7 @@ public final class ApplicationSources implements Sources {
     while (!pending.isEmpty()) {
       String unit = unitOf(pending.remove());
       if (visitedUnits.add(unit)) {
-        importers.getOrDefault(unit, List.of()).stream()
+        importersByUnit.getOrDefault(unit, List.of()).stream()
             .filter(it -> !isView(it))
             .filter(roots::add)
             .forEach(pending::add);
@@ -184,6 +189,7 @@ public final class ApplicationSources implements Sources {
     return parse(
         roots.stream()
             .filter(file -> ownPaths.contains(file.path()))
+            // Programs come first.
             .sorted(Comparator.comparing(file -> !files.outline(file).isProgram())),
         Parser::parse);
   }
@@ -218,11 +224,13 @@ public final class ApplicationSources implements Sources {
   }
 
   private List<FileTree> findImported(FileTree from, String module, String name) {
-    boolean hasManyFiles = language == Language.GO || language == Language.CSHARP;
+    boolean hasManyFilesPerModule = language == Language.GO || language == Language.CSHARP;
     return parse(
         files.file(from.path()).stream()
             .flatMap(file -> resolve(file, module).stream())
-            .filter(file -> !hasManyFiles || files.declaredNames(file).topLevel().contains(name)));
+            .filter(
+                file ->
+                    !hasManyFilesPerModule || files.declaredNames(file).topLevel().contains(name)));
   }
 
   @Override
@@ -262,23 +270,23 @@ public final class ApplicationSources implements Sources {
 
   @Override
   public boolean isImported(String path) {
-    return files.file(path).map(this::unitOf).filter(importers::containsKey).isPresent();
+    return files.file(path).map(this::unitOf).filter(importersByUnit::containsKey).isPresent();
   }
 
   @Override
   public Set<String> leadingTo(String path) {
-    Set<String> found = new HashSet<>(Set.of(path));
+    Set<String> paths = new HashSet<>(Set.of(path));
     Set<String> visitedUnits = new HashSet<>();
     Deque<SourceFile> pending = new ArrayDeque<>(files.file(path).stream().toList());
     while (!pending.isEmpty()) {
       String unit = unitOf(pending.remove());
       if (visitedUnits.add(unit)) {
-        importers.getOrDefault(unit, List.of()).stream()
-            .filter(it -> found.add(it.path()))
+        importersByUnit.getOrDefault(unit, List.of()).stream()
+            .filter(it -> paths.add(it.path()))
             .forEach(pending::add);
       }
     }
-    return found;
+    return paths;
   }
 
   @Override
@@ -325,13 +333,13 @@ public final class ApplicationSources implements Sources {
 
   private List<FileTree> parse(
       Stream<SourceFile> selected, BiFunction<String, String, FileTree> parser) {
-    List<SourceFile> wanted = selected.toList();
+    List<SourceFile> selectedFiles = selected.toList();
     List<SourceFile> unread =
-        wanted.stream().filter(file -> !trees.containsKey(file.path())).toList();
+        selectedFiles.stream().filter(file -> !treesByPath.containsKey(file.path())).toList();
     // A result is stored on this thread, in the order of the files.
     inParallel(unread, file -> read(file, parser)).forEach(Runnable::run);
-    return wanted.stream()
-        .flatMap(file -> trees.getOrDefault(file.path(), Optional.empty()).stream())
+    return selectedFiles.stream()
+        .flatMap(file -> treesByPath.getOrDefault(file.path(), Optional.empty()).stream())
         .toList();
   }
 
@@ -343,10 +351,10 @@ public final class ApplicationSources implements Sources {
       synchronized (file) {
         tree = file.parse(FileTree.class, text -> parser.apply(file.path(), text));
       }
-      return () -> trees.put(file.path(), Optional.of(tree));
+      return () -> treesByPath.put(file.path(), Optional.of(tree));
     } catch (UnparsableSourceException e) {
       return () -> {
-        trees.put(file.path(), Optional.empty());
+        treesByPath.put(file.path(), Optional.empty());
         notChecked.accept(new SourceLocation(file.path(), e.line(), 1), e.reason());
       };
     }

@@ -17,11 +17,16 @@ import java.util.stream.Stream;
 
 /** Finds the projects that a C# application references, and the files of a namespace in them. */
 final class CsharpImports implements ImportResolver {
-  private static final Pattern REFERENCE =
+
+  /** Finds {@code <ProjectReference Include="..\Core\Core.csproj">}; group 1 is the path. */
+  private static final Pattern PROJECT_REFERENCE =
       Pattern.compile("<ProjectReference\\s[^>]{0,200}?Include=\"([^\"]+)\"");
 
-  private static final Pattern PACKAGE =
+  /** Finds {@code <PackageReference Include="Shop.Core">}; group 1 is the name. */
+  private static final Pattern PACKAGE_REFERENCE =
       Pattern.compile("<PackageReference\\s[^>]{0,200}?Include=\"([^\"]+)\"");
+
+  /** Finds the name under which a project is published, as group 1. */
   private static final Pattern PUBLISHED_NAME =
       Pattern.compile("<(?:PackageId|AssemblyName)>([\\w.]+)<");
 
@@ -32,29 +37,30 @@ final class CsharpImports implements ImportResolver {
   CsharpImports(SourceFolders files, Predicate<String> isLibrary) {
     this.files = files;
     this.isLibrary = isLibrary;
-    Map<String, SourceFile> projects = new HashMap<>();
+    Map<String, SourceFile> projectsByFolder = new HashMap<>();
     files
         .projectFiles(name -> name.endsWith(".csproj"))
-        .forEach(project -> projects.putIfAbsent(project.folder(), project));
+        .forEach(project -> projectsByFolder.putIfAbsent(project.folder(), project));
     Map<String, String> foldersByPackage = new HashMap<>();
-    projects.forEach(
+    projectsByFolder.forEach(
         (folder, project) ->
             PUBLISHED_NAME
                 .matcher(project.text().orElse(""))
                 .results()
                 .forEach(name -> foldersByPackage.put(name.group(1), folder)));
-    Set<String> referenced = new HashSet<>();
+    Set<String> referencedFolders = new HashSet<>();
     Deque<String> pending = new ArrayDeque<>();
-    files.own().forEach(file -> projectOf(file.folder(), projects).ifPresent(pending::add));
+    files.own().forEach(file -> projectOf(file.folder(), projectsByFolder).ifPresent(pending::add));
     while (!pending.isEmpty()) {
-      SourceFile project = projects.get(pending.remove());
-      if (project != null && referenced.add(project.folder())) {
-        for (Matcher found = REFERENCE.matcher(project.text().orElse("")); found.find(); ) {
-          String path = SourceFolders.join(project.folder(), found.group(1).replace('\\', '/'));
+      SourceFile project = projectsByFolder.get(pending.remove());
+      if (project != null && referencedFolders.add(project.folder())) {
+        for (Matcher reference = PROJECT_REFERENCE.matcher(project.text().orElse(""));
+            reference.find(); ) {
+          String path = SourceFolders.join(project.folder(), reference.group(1).replace('\\', '/'));
           pending.add(SourceFolders.parent(path));
         }
         // A repository can also publish a project as a package, and use it as one.
-        PACKAGE
+        PACKAGE_REFERENCE
             .matcher(project.text().orElse(""))
             .results()
             .map(name -> foldersByPackage.get(name.group(1)))
@@ -64,13 +70,20 @@ final class CsharpImports implements ImportResolver {
     }
     this.linkedFiles =
         files.folders().stream()
-            .filter(folder -> projectOf(folder, projects).filter(referenced::contains).isPresent())
+            .filter(
+                folder ->
+                    projectOf(folder, projectsByFolder)
+                        .filter(referencedFolders::contains)
+                        .isPresent())
             .flatMap(folder -> files.in(folder).stream())
             .toList();
   }
 
-  private static Optional<String> projectOf(String folder, Map<String, SourceFile> projects) {
-    return SourceFolders.ancestors(folder).stream().filter(projects::containsKey).findFirst();
+  private static Optional<String> projectOf(
+      String folder, Map<String, SourceFile> projectsByFolder) {
+    return SourceFolders.ancestors(folder).stream()
+        .filter(projectsByFolder::containsKey)
+        .findFirst();
   }
 
   @Override

@@ -19,30 +19,54 @@ import java.util.stream.Stream;
  * @param bases in C#: the names in the base lists of its types
  */
 record DeclaredNames(Set<String> topLevel, Set<String> methods, Set<String> bases) {
+
+  /** Longer lines are skipped, which bounds the time that the patterns take. */
   private static final int LINE_LENGTH_MAX = 500;
+
+  /** Matches an indented {@code def save}; group 1 is the name. */
   private static final Pattern PYTHON_METHOD = Pattern.compile("\\s+(?:async\\s+)?def\\s+(\\w+)");
+
+  /**
+   * Matches an indented method such as {@code async save(order)} before its brace, or a property
+   * such as {@code save = () =>}; group 1 is the name.
+   */
   private static final Pattern JAVASCRIPT_METHOD =
       Pattern.compile(
           "\\s++(?:(?:public|private|protected|static|override|readonly|async)\\s+){0,4}#?([\\w$]++)"
               + "(?:(?:<[^(]*>)?\\((?:[^()'\"`]*\\).*\\{.*|\\{?|.*\\)(?::.*)? \\{)$"
               + "|\\s*[=:]\\s*(?:async\\b|function\\b|\\(.*=>))");
+
+  /** Matches {@code func (s *Store) Save}; group 1 is the type and group 2 the method. */
   private static final Pattern GO_METHOD =
       Pattern.compile("func\\s*\\((?:\\w+\\s+)?\\*?\\s*(\\w+)[^)]*\\)\\s*(\\w+)");
+
   private static final Pattern GO_DECLARATION =
       Pattern.compile("(?:func|type|var|const)\\s+(\\w+)");
+
+  /** Matches the start of a group of declarations, such as {@code var (}. */
   private static final Pattern GO_GROUP = Pattern.compile("(?:type|var|const)\\s*\\(");
+
   private static final Pattern GO_GROUP_MEMBER = Pattern.compile("\\s+(\\w+)");
   private static final TextSearch CSHARP_TYPE_KEYWORDS =
       new TextSearch(List.of("namespace", "class", "struct", "record", "interface", "enum"));
+
+  /** Finds a declaration such as {@code record class Order}; group 1 is the name. */
   private static final Pattern CSHARP_TYPE =
       Pattern.compile(
           "\\b(?:namespace|record\\s+class|record\\s+struct|class|struct|record|interface|enum)"
               + "\\s+([\\w.]+)");
+
+  /** Finds {@code class Orders : Base, IOrders}; group 1 is the list after the colon. */
   private static final TextSearch CSHARP_BASES =
       new TextSearch(
           Stream.of("class", "record", "interface")
               .map(keyword -> keyword + " \\w++[^:;{]{0,1000}+:([^;{]{1,500})")
               .toList());
+
+  /**
+   * Matches {@code public Task Save(Order order)}; group 1 is the name, and group 2 the first word
+   * of its parameters.
+   */
   private static final Pattern CSHARP_METHOD =
       Pattern.compile(
           "\\s*+(?:public|internal|protected|private|static|async)\\s[^=]*?"
@@ -68,9 +92,9 @@ record DeclaredNames(Set<String> topLevel, Set<String> methods, Set<String> base
         CSHARP_BASES
             .matchesIn(text)
             .forEach(
-                it ->
+                match ->
                     names.bases.addAll(
-                        List.of(it.group(1).replaceAll("<[^>]*>", "").split("\\W+"))));
+                        List.of(match.group(1).replaceAll("<[^>]*>", "").split("\\W+"))));
       }
     }
     return new DeclaredNames(
@@ -102,10 +126,13 @@ record DeclaredNames(Set<String> topLevel, Set<String> methods, Set<String> base
           topLevel.add(type.group(1));
         }
       }
+      // "p" stands for public, protected and private.
       if (startsWithAny(line, "p", "internal", "static", "async") && line.indexOf('(') >= 0) {
         Matcher method = CSHARP_METHOD.matcher(line);
         if (method.lookingAt()) {
           methods.add(method.group(1));
+          // A second key with the first parameter's type finds a handler by the type of its
+          // message.
           methods.add(method.group(1) + "(" + method.group(2));
         }
       }
@@ -157,9 +184,9 @@ record DeclaredNames(Set<String> topLevel, Set<String> methods, Set<String> base
   }
 
   private static void add(Pattern pattern, String line, Set<String> names) {
-    Matcher found = pattern.matcher(line);
-    if (found.lookingAt()) {
-      names.add(found.group(1));
+    Matcher matcher = pattern.matcher(line);
+    if (matcher.lookingAt()) {
+      names.add(matcher.group(1));
     }
   }
 }

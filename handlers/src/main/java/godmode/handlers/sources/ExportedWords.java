@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
  * @param isOpen whether it passes on all names of another file
  */
 record ExportedWords(Set<String> words, boolean isOpen) {
-  private static final Pattern BEFORE_STAR =
+
+  /** Matches {@code import *}, {@code export *} and the end of {@code export type *}. */
+  private static final Pattern STAR_IMPORT_OR_EXPORT =
       Pattern.compile("(?:import|export|type)[\\s\\\\]*+\\*");
 
   static ExportedWords of(SourceFile file) {
@@ -23,17 +25,20 @@ record ExportedWords(Set<String> words, boolean isOpen) {
   private static ExportedWords scan(String text) {
     Set<String> words = new HashSet<>();
     boolean isOpen = false;
-    int start = 0;
-    for (int at = 0; at <= text.length(); at++) {
-      if (at == text.length() || !Character.isJavaIdentifierPart(text.charAt(at))) {
-        if (at > start) {
-          String word = text.substring(start, at);
+    int wordStart = 0;
+    for (int offset = 0; offset <= text.length(); offset++) {
+      if (offset == text.length() || !Character.isJavaIdentifierPart(text.charAt(offset))) {
+        if (offset > wordStart) {
+          String word = text.substring(wordStart, offset);
           words.add(word);
           isOpen |=
               (word.equals("import") || word.equals("export") || word.equals("type"))
-                  && BEFORE_STAR.matcher(text).region(start, text.length()).lookingAt();
+                  && STAR_IMPORT_OR_EXPORT
+                      .matcher(text)
+                      .region(wordStart, text.length())
+                      .lookingAt();
         }
-        start = at + 1;
+        wordStart = offset + 1;
       }
     }
     return new ExportedWords(words, isOpen);

@@ -10,9 +10,16 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Knows which functions of its shared code an application names. */
+/**
+ * Tells which functions of the code that several applications share are named by this application,
+ * and so may be called.
+ */
 final class Exports {
+
+  /** Matches the name of a function that Go exports, or that is public by convention in C#. */
   private static final Pattern EXPORTED = Pattern.compile("[A-Z]\\w*");
+
+  /** Matches a name after a dot, such as {@code .Save}, as group 1. */
   private static final Pattern SELECTOR = Pattern.compile("\\.\\s*+([A-Z]\\w*+)");
 
   /** Libraries call such methods through their interfaces. */
@@ -65,10 +72,12 @@ final class Exports {
     }
     index();
     String folder = SourceFolders.parent(path);
+    // In C#, the folders below a program belong to its project; in Go, they are other packages.
     boolean isInProgram =
         programFolders.contains(folder)
             || (!isGo
                 && SourceFolders.ancestors(folder).stream().anyMatch(programFolders::contains));
+    // Without a known program, nothing shows which code is shared.
     return programFolders.isEmpty()
         || isInProgram
         || foldersByName.getOrDefault(function, Set.of()).stream()

@@ -14,10 +14,12 @@ import java.util.regex.Pattern;
 
 /** Resolves Go's import paths by the modules of the repository, or else by their ending. */
 final class GoImports implements ImportResolver {
+
+  /** Matches {@code module example.com/shop} in go.mod; group 1 is the module's path. */
   private static final Pattern MODULE = Pattern.compile("(?m)^module\\s+\"?([^\\s\"]+)");
 
   /** The packages of the standard library that have packages below them. */
-  private static final Pattern STANDARD =
+  private static final Pattern STANDARD_LIBRARY =
       Pattern.compile(
           "(?:archive|compress|container|crypto|database|debug|encoding|go|hash|html|image|io|log"
               + "|math|mime|net|os|path|regexp|runtime|sync|testing|text|time|unicode)/.*");
@@ -54,11 +56,13 @@ final class GoImports implements ImportResolver {
       }
     }
     List<String> ancestors = SourceFolders.ancestors(from.folder());
+    // With a go.mod above the file, an import that matches no module is external.
     if (ancestors.stream().anyMatch(moduleFolders::contains)
         || isLibrary.test(module)
-        || STANDARD.matcher(module).matches()) {
+        || STANDARD_LIBRARY.matcher(module).matches()) {
       return List.of();
     }
+    // Without one, tries ever shorter endings of the import path below the folders around the file.
     for (int slash = module.indexOf('/'); slash >= 0; slash = module.indexOf('/', slash + 1)) {
       for (String root : ancestors) {
         String folder = SourceFolders.join(root, module.substring(slash));

@@ -12,16 +12,34 @@ import java.util.regex.Pattern;
 
 /** Resolves relative imports, the aliases of tsconfig.json, and the packages of a workspace. */
 final class JavaScriptImports implements ImportResolver {
-  private static final List<String> ENDINGS =
+  private static final List<String> EXTENSIONS =
       List.of("", ".ts", ".js", ".tsx", ".jsx", ".mts", ".mjs", ".cts", ".cjs");
+
+  /**
+   * Matches the extension of compiled code, because TypeScript imports {@code a.ts} as {@code
+   * a.js}.
+   */
   private static final Pattern COMPILED_EXTENSION = Pattern.compile("\\.[cm]?jsx?$");
+
+  /**
+   * Matches the usual aliases for the source folder, such as {@code ~/db} and {@code src/db}; group
+   * 1 is the path.
+   */
   private static final Pattern CONVENTIONAL_ALIAS = Pattern.compile("(?:[@~#]/|#|(?=src/))(.+)");
+
+  /** Finds the object {@code paths} of tsconfig.json; group 1 is its content. */
   private static final Pattern PATHS = Pattern.compile("\"paths\"\\s*:\\s*\\{([^}]*)");
-  private static final Pattern PATH = Pattern.compile("\"([^\"]+)\"\\s*:\\s*\\[\\s*\"([^\"]+)\"");
+
+  /** Finds one entry of {@code paths}; group 1 is the alias and group 2 its first target. */
+  private static final Pattern PATH_ENTRY =
+      Pattern.compile("\"([^\"]+)\"\\s*:\\s*\\[\\s*\"([^\"]+)\"");
+
+  /** Finds {@code baseUrl} outside a comment; group 1 is its value. */
   private static final Pattern BASE_URL =
       Pattern.compile("(?m)^[^/\\n]{0,200}\"baseUrl\"\\s*:\\s*\"([^\"]*)\"");
-  private static final Pattern NAME = Pattern.compile("\"name\"\\s*:\\s*\"([^\"]+)\"");
-  private static final Pattern MAIN = Pattern.compile("\"main\"\\s*:\\s*\"([^\"]+)\"");
+
+  private static final Pattern PACKAGE_NAME = Pattern.compile("\"name\"\\s*:\\s*\"([^\"]+)\"");
+  private static final Pattern PACKAGE_MAIN = Pattern.compile("\"main\"\\s*:\\s*\"([^\"]+)\"");
   private static final Pattern OUTPUT_FOLDER = Pattern.compile("^(?:\\./)?(?:dist|build|lib)/");
 
   /** An entry of {@code paths}; its target is relative to the repository. */
@@ -42,7 +60,7 @@ final class JavaScriptImports implements ImportResolver {
   private final SourceFolders files;
   private final Predicate<String> isLibrary;
   private final Map<String, List<Alias>> aliasesByFolder = new HashMap<>();
-  private final Map<String, WorkspacePackage> packages = new HashMap<>();
+  private final Map<String, WorkspacePackage> packagesByName = new HashMap<>();
 
   JavaScriptImports(SourceFolders files, Predicate<String> isLibrary) {
     this.files = files;
@@ -50,9 +68,10 @@ final class JavaScriptImports implements ImportResolver {
     files.projectFiles(JavaScriptImports::isCompilerConfiguration).forEach(this::addAliases);
     for (SourceFile manifest : files.projectFiles("package.json"::equals)) {
       String text = manifest.text().orElse("");
-      WorkspacePackage found =
-          new WorkspacePackage(manifest.folder(), first(MAIN, text).orElse("index"));
-      first(NAME, text).ifPresent(name -> packages.putIfAbsent(name, found));
+      WorkspacePackage workspacePackage =
+          new WorkspacePackage(manifest.folder(), firstGroup(PACKAGE_MAIN, text).orElse("index"));
+      firstGroup(PACKAGE_NAME, text)
+          .ifPresent(name -> packagesByName.putIfAbsent(name, workspacePackage));
     }
   }
 
@@ -62,13 +81,14 @@ final class JavaScriptImports implements ImportResolver {
 
   private void addAliases(SourceFile configuration) {
     String text = configuration.text().orElse("");
-    Optional<String> baseUrl = first(BASE_URL, text);
+    Optional<String> baseUrl = firstGroup(BASE_URL, text);
     String base = SourceFolders.join(configuration.folder(), baseUrl.orElse(""));
     List<Alias> aliases =
         aliasesByFolder.computeIfAbsent(configuration.folder(), folder -> new ArrayList<>());
-    for (Matcher path = PATH.matcher(first(PATHS, text).orElse("")); path.find(); ) {
+    for (Matcher path = PATH_ENTRY.matcher(firstGroup(PATHS, text).orElse("")); path.find(); ) {
       aliases.add(new Alias(path.group(1), SourceFolders.join(base, path.group(2))));
     }
+    // With a baseUrl, every module may be a path below it.
     if (baseUrl.isPresent()) {
       aliases.add(new Alias("*", SourceFolders.join(base, "*")));
     }
@@ -110,12 +130,15 @@ final class JavaScriptImports implements ImportResolver {
 
   private void addWorkspacePaths(String module, List<String> candidates) {
     for (String name : SourceFolders.ancestors(module)) {
-      WorkspacePackage found = packages.get(name);
-      if (found != null) {
-        String entry = name.equals(module) ? found.main() : module.substring(name.length() + 1);
+      WorkspacePackage workspacePackage = packagesByName.get(name);
+      if (workspacePackage != null) {
+        String entry =
+            name.equals(module) ? workspacePackage.main() : module.substring(name.length() + 1);
+        // The entry usually names compiled output such as dist/index.js, whose source is needed
+        // here.
         String source = OUTPUT_FOLDER.matcher(entry).replaceFirst("");
         for (String path : List.of("src/" + source, source, entry)) {
-          candidates.add(SourceFolders.join(found.folder(), path));
+          candidates.add(SourceFolders.join(workspacePackage.folder(), path));
         }
       }
     }
@@ -124,7 +147,7 @@ final class JavaScriptImports implements ImportResolver {
   private Optional<SourceFile> moduleAt(String path) {
     String stem = COMPILED_EXTENSION.matcher(path).replaceFirst("");
     for (String candidate : List.of(path, stem, path.isEmpty() ? "index" : path + "/index")) {
-      for (String ending : ENDINGS) {
+      for (String ending : EXTENSIONS) {
         Optional<SourceFile> file = files.file(candidate + ending);
         if (file.isPresent()) {
           return file;
@@ -134,8 +157,8 @@ final class JavaScriptImports implements ImportResolver {
     return Optional.empty();
   }
 
-  private static Optional<String> first(Pattern pattern, String text) {
-    Matcher found = pattern.matcher(text);
-    return found.find() ? Optional.of(found.group(1)) : Optional.empty();
+  private static Optional<String> firstGroup(Pattern pattern, String text) {
+    Matcher matcher = pattern.matcher(text);
+    return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
   }
 }

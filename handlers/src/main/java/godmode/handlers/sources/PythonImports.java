@@ -23,7 +23,7 @@ final class PythonImports implements ImportResolver {
   private final Map<String, List<String>> foldersByName = new HashMap<>();
 
   /** The application imports through these folders, so they are not on its search path. */
-  private final Set<String> packageNames = new HashSet<>();
+  private final Set<String> packageFolders = new HashSet<>();
 
   private final Set<String> foldersWithRelativeImports = new HashSet<>();
 
@@ -52,7 +52,7 @@ final class PythonImports implements ImportResolver {
       for (String folder : foldersByName.getOrDefault(segments[i], List.of())) {
         String child = folder + "/" + segments[i + 1];
         if (allFolders.contains(child) || files.file(child + ".py").isPresent()) {
-          packageNames.add(folder);
+          packageFolders.add(folder);
         }
       }
     }
@@ -76,14 +76,17 @@ final class PythonImports implements ImportResolver {
     }
     String relative = module.substring(dots).replace('.', '/');
     if (dots > 0) {
+      // One dot is the file's own package, and each further dot goes up one folder.
       return Optional.of(SourceFolders.join(from.folder(), "../".repeat(dots - 1) + relative))
           .filter(this::exists);
     }
-    String top = relative.split("/", -1)[0];
+    String topLevelName = relative.split("/", -1)[0];
     boolean isKnownLibrary = isLibrary.test(module);
     for (String root : SourceFolders.ancestors(from.folder())) {
-      String topPath = SourceFolders.join(root, top);
+      String topPath = SourceFolders.join(root, topLevelName);
       String path = SourceFolders.join(root, relative);
+      // A file does not import itself, and a package is not on the search path. A known library is
+      // hidden only by a real module in a folder that is not a package.
       if (exists(path)
           && !from.path().equals(topPath + ".py")
           && !isUsedAsPackage(root)
@@ -93,11 +96,14 @@ final class PythonImports implements ImportResolver {
     }
     return isKnownLibrary
         ? Optional.empty()
-        : foldersByName.getOrDefault(top, List.of()).stream()
+        : foldersByName.getOrDefault(topLevelName, List.of()).stream()
             .map(SourceFolders::parent)
             .filter(root -> !hasInit(root) && !isUsedAsPackage(root))
             .map(root -> SourceFolders.join(root, relative))
-            .filter(path -> moduleAt(path).isPresent() || (!top.equals(relative) && exists(path)))
+            // A folder without __init__.py counts only for a dotted name.
+            .filter(
+                path ->
+                    moduleAt(path).isPresent() || (!topLevelName.equals(relative) && exists(path)))
             .min(SourceFolders.nearestTo(from.folder()))
             .or(() -> onExtendedPath(from, module));
   }
@@ -116,7 +122,7 @@ final class PythonImports implements ImportResolver {
   /** Django puts the folder of {@code manage.py} on the search path, even if it is a package. */
   private boolean isUsedAsPackage(String folder) {
     return !folder.isEmpty()
-        && (packageNames.contains(folder) || foldersWithRelativeImports.contains(folder))
+        && (packageFolders.contains(folder) || foldersWithRelativeImports.contains(folder))
         && files.file(SourceFolders.join(folder, "manage.py")).isEmpty();
   }
 
