@@ -19,23 +19,31 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The files of an application that the command of a container starts, and what these import. */
+/**
+ * Finds the files of an application that the command of a container starts, and what these import.
+ * A {@link Runner} is a container that runs the application; a command is a list of words.
+ */
 final class StartedCode {
-  /** The declaration of a subcommand with Cobra or urfave/cli. */
+
+  /**
+   * Matches the declaration of a subcommand with Cobra or urfave/cli; group 1 is its name, such as
+   * {@code worker}.
+   */
   private static final Pattern SUBCOMMAND =
       Pattern.compile(
           "\\b(?:cobra|cli)\\.Command\\s*\\{[^{}]{0,400}?\\b(?:Use|Name):\\s*\"([\\w-]+)");
 
   /** Django loads the code of an application by its settings, not by imports. */
-  private static final Set<String> LOADERS = Set.of("manage.py", "wsgi.py", "asgi.py", "celery.py");
+  private static final Set<String> DJANGO_ENTRY_FILES =
+      Set.of("manage.py", "wsgi.py", "asgi.py", "celery.py");
 
   private final Application application;
   private final Sources sources;
   private final ParsedRepository repository;
   private final TechnologyLookup catalog;
-  private final IdentityHashMap<DeployedUnit, List<List<String>>> commands =
+  private final IdentityHashMap<DeployedUnit, List<List<String>>> commandsByUnit =
       new IdentityHashMap<>();
-  private final Map<List<List<String>>, Set<String>> programs = new HashMap<>();
+  private final Map<List<List<String>>, Set<String>> startedFilesByCommands = new HashMap<>();
 
   StartedCode(
       Application application,
@@ -48,12 +56,12 @@ final class StartedCode {
     this.catalog = catalog;
   }
 
-  /** The commands that its command leads to. */
+  /** The commands that the runner's own command leads to. */
   List<List<String>> commands(Runner runner) {
     return runner.unit().map(this::commands).orElse(List.of());
   }
 
-  /** The commands of the containers that are deployed with it. */
+  /** The commands of the containers that are deployed with the runner. */
   Stream<List<String>> commandsBeside(Runner runner) {
     return runner.group().stream()
         .flatMap(it -> it.servers().stream())
@@ -61,61 +69,72 @@ final class StartedCode {
   }
 
   private List<List<String>> commands(DeployedUnit unit) {
-    return commands.computeIfAbsent(unit, it -> StartedPrograms.of(it, repository, catalog));
+    return commandsByUnit.computeIfAbsent(unit, it -> StartedPrograms.of(it, repository, catalog));
   }
 
   /**
-   * The containers, without those whose programs do not import a file. Where no program does, a
-   * framework loads it, and all may.
+   * Returns the containers that may load a file: all but those whose programs do not import it. If
+   * no program imports it, a framework loads it, and all may.
    */
   List<Runner> mayLoad(
       String file, List<Runner> peers, Function<Runner, List<List<String>>> commandsOf) {
-    List<Set<String>> started =
+    List<Set<String>> startedFiles =
         peers.stream()
-            .map(it -> programs.computeIfAbsent(commandsOf.apply(it), this::find))
+            .map(
+                it ->
+                    startedFilesByCommands.computeIfAbsent(
+                        commandsOf.apply(it), this::startedFilesOf))
             .toList();
-    if (started.stream().allMatch(Set::isEmpty)) {
+    if (startedFiles.stream().allMatch(Set::isEmpty)) {
       return peers;
     }
-    Set<String> leading = sources.leadingTo(file);
-    if (started.stream().allMatch(it -> Collections.disjoint(it, leading))) {
+    Set<String> importingFiles = sources.leadingTo(file);
+    if (startedFiles.stream().allMatch(it -> Collections.disjoint(it, importingFiles))) {
       return peers;
     }
     return IntStream.range(0, peers.size())
-        .filter(i -> started.get(i).isEmpty() || !Collections.disjoint(started.get(i), leading))
+        .filter(
+            i ->
+                startedFiles.get(i).isEmpty()
+                    || !Collections.disjoint(startedFiles.get(i), importingFiles))
         .mapToObj(peers::get)
         .toList();
   }
 
-  /** Empty if the commands may start any file. */
-  private Set<String> find(List<List<String>> lines) {
-    List<String> words = lines.stream().flatMap(List::stream).toList();
+  /** Returns the paths of the files that the commands start; empty if they may start any file. */
+  private Set<String> startedFilesOf(List<List<String>> commandLines) {
+    List<String> words = commandLines.stream().flatMap(List::stream).toList();
     if (application.language() == Language.GO) {
       return ofSubcommand(words);
     }
     String text = String.join(" ", words);
-    List<SourceFile> named =
+    List<SourceFile> namedFiles =
         application.files().stream()
             .filter(it -> text.contains(stem(it)) && Roles.names(words, it.path()))
             .toList();
-    return named.stream().anyMatch(it -> LOADERS.contains(it.name()))
+    return namedFiles.stream().anyMatch(it -> DJANGO_ENTRY_FILES.contains(it.name()))
         ? Set.of()
-        : named.stream().map(SourceFile::path).collect(Collectors.toSet());
+        : namedFiles.stream().map(SourceFile::path).collect(Collectors.toSet());
   }
 
+  /**
+   * Returns the name without its extension, as a quick filter. It is empty for a file such as
+   * {@code index.js}, which a command can start by its folder.
+   */
   private static String stem(SourceFile file) {
     return file.name().replaceFirst("^(index|__main__|main)?\\.\\w+$|\\.\\w+$", "");
   }
 
   /** The file that declares the subcommand, and those of its package that declare none. */
   private Set<String> ofSubcommand(List<String> words) {
-    List<SourceFile> declaring =
+    List<SourceFile> declaringFiles =
         application.files().stream()
             .filter(it -> subcommands(it).anyMatch(words::contains))
             .toList();
-    Set<String> folders = declaring.stream().map(SourceFile::folder).collect(Collectors.toSet());
+    Set<String> folders =
+        declaringFiles.stream().map(SourceFile::folder).collect(Collectors.toSet());
     return Stream.concat(
-            declaring.stream(),
+            declaringFiles.stream(),
             application.files().stream()
                 .filter(it -> folders.contains(it.folder()) && subcommands(it).findAny().isEmpty()))
         .map(SourceFile::path)

@@ -12,10 +12,15 @@ import java.util.stream.Stream;
 
 /** Tells the messages of a store such as Redis from its other uses: a message has a consumer. */
 final class StoreMessages {
+
+  /**
+   * The value of the option {@code NEEDS_CONSUMER} for a send that is a message if it names its
+   * channel.
+   */
   private static final String UNLESS_NAMED = "unless-named";
 
-  private final Set<String> consumed;
-  private final Set<String> brokers;
+  private final Set<String> consumedChannels;
+  private final Set<String> brokersWithConsumers;
 
   /** Takes the handlers of all applications. */
   StoreMessages(Stream<DescribedHandler> handlers) {
@@ -24,8 +29,9 @@ final class StoreMessages {
             .filter(it -> it.kind() == Handler.TriggerKind.MESSAGE)
             .map(it -> it.handler().trigger())
             .toList();
-    brokers = consumers.stream().map(Handler.Trigger::broker).collect(Collectors.toSet());
-    consumed =
+    brokersWithConsumers =
+        consumers.stream().map(Handler.Trigger::broker).collect(Collectors.toSet());
+    consumedChannels =
         consumers.stream()
             .flatMap(it -> it.options().names(HandlerOption.CHANNEL).stream())
             .collect(Collectors.toSet());
@@ -46,7 +52,7 @@ final class StoreMessages {
             handler.owner(),
             handler.name(),
             handler.trigger(),
-            handler.effects().stream().map(it -> isData(it) ? asWrite(it) : it).toList(),
+            handler.effects().stream().map(it -> isUnconsumedPush(it) ? asWrite(it) : it).toList(),
             handler.afterFailure()),
         described.targets(),
         described.unfollowed(),
@@ -61,15 +67,20 @@ final class StoreMessages {
         && !handler.effects().isEmpty()
         && handler.effects().stream()
             .allMatch(
-                it ->
-                    it.options().text(HandlerOption.NEEDS_CONSUMER).orElse("").equals(UNLESS_NAMED)
-                        && it.options().get(HandlerOption.CHANNEL).isEmpty()
-                        && !brokers.contains(it.target()));
+                effect ->
+                    effect
+                            .options()
+                            .text(HandlerOption.NEEDS_CONSUMER)
+                            .orElse("")
+                            .equals(UNLESS_NAMED)
+                        && effect.options().get(HandlerOption.CHANNEL).isEmpty()
+                        && !brokersWithConsumers.contains(effect.target()));
   }
 
-  private boolean isData(Effect effect) {
+  private boolean isUnconsumedPush(Effect effect) {
     return effect.options().is(HandlerOption.NEEDS_CONSUMER, true)
-        && effect.options().names(HandlerOption.CHANNEL).stream().noneMatch(consumed::contains);
+        && effect.options().names(HandlerOption.CHANNEL).stream()
+            .noneMatch(consumedChannels::contains);
   }
 
   private static Effect asWrite(Effect push) {

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
  * follows functions without a caller, so a shared wrapper appears in each application that has it.
  */
 final class UnusedSharedConsumers {
+
+  /** The places of the consumers that code in another file starts. */
   private final Set<SourceLocation> startedElsewhere;
 
   /** Takes the handlers of all applications. */
@@ -36,6 +38,7 @@ final class UnusedSharedConsumers {
         && trigger.options().get(HandlerOption.CHANNEL).isEmpty();
   }
 
+  /** Whether the tracer found no caller outside the file that has the consumer. */
   private static boolean startsInOwnFile(DescribedHandler described) {
     return described.entryFile().equals(described.handler().trigger().at().file());
   }

@@ -21,8 +21,9 @@ public record DescribedHandler(
     boolean isMiddleware,
     String entryFile,
     Set<SourceLocation> conditional) {
-  public DescribedHandler with(Handler other) {
-    return new DescribedHandler(other, targets, unfollowed, isMiddleware, entryFile, conditional);
+  public DescribedHandler with(Handler newHandler) {
+    return new DescribedHandler(
+        newHandler, targets, unfollowed, isMiddleware, entryFile, conditional);
   }
 
   public Handler.TriggerKind kind() {

@@ -35,9 +35,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes the handlers of one application in one deployment. */
+/**
+ * Turns the trace of one application into handlers, with the settings of one deployment. The trace
+ * has a {@link Run} for each piece of code that can start by itself; its {@link Use} steps are
+ * calls of known libraries, and its {@link Opaque} steps are code that was not followed.
+ */
 public final class Describer {
-  private static final Map<Action, EffectKind> KINDS =
+  private static final Map<Action, EffectKind> EFFECT_KINDS =
       Map.of(
           Action.CALL,
           EffectKind.CALL,
@@ -58,34 +62,43 @@ public final class Describer {
 
   private final Walks walks;
   private final Trace trace;
+
+  /** The id of the component that runs the application. */
   private final String owner;
+
   private final Options options;
   private final Targets targets;
   private final Texts texts;
-  private final Function<String, Optional<String>> units;
+  private final Function<String, Optional<String>> componentOfHost;
   private final RouteNames routes;
+
+  /**
+   * The variables that this description has read. With the resolved hosts, they decide whether it
+   * holds for another deployment.
+   */
   private final Set<String> readVariables = new HashSet<>();
+
   private final Map<String, Optional<String>> resolvedHosts = new HashMap<>();
 
   /**
    * Prepares the description.
    *
-   * @param units gives the component for a host name
+   * @param componentOfHost gives the component for a host name
    * @param versions gives the version of a library that the application uses
    */
   public Describer(
       Walks walks,
       String owner,
       Texts texts,
-      Function<String, Optional<String>> units,
+      Function<String, Optional<String>> componentOfHost,
       Function<Library, Optional<String>> versions) {
     this.walks = walks;
     this.trace = walks.trace;
     this.owner = owner;
     this.texts = texts.reportingTo(readVariables::add);
-    this.units = host -> resolvedHosts.computeIfAbsent(host, units);
+    this.componentOfHost = host -> resolvedHosts.computeIfAbsent(host, componentOfHost);
     this.options = new Options(trace, this.texts, versions);
-    this.targets = new Targets(this.texts, this.units, new Setups(trace, this.texts));
+    this.targets = new Targets(this.texts, this.componentOfHost, new Setups(trace, this.texts));
     this.routes = new RouteNames(this.texts);
   }
 
@@ -93,22 +106,23 @@ public final class Describer {
    * The limits of its servers, pools and requests.
    *
    * @param command the words that start the owner
-   * @param code gives the rest of the line at a place
+   * @param restOfLine gives the rest of the line at a place
    */
-  public List<Limit> limits(List<String> command, Function<SourceLocation, String> code) {
+  public List<Limit> limits(List<String> command, Function<SourceLocation, String> restOfLine) {
     return new LimitDescriber(
             walks,
             owner,
             targets,
-            host -> !host.isEmpty() && units.apply(host).isPresent(),
-            new LimitReader(texts, code),
+            host -> !host.isEmpty() && componentOfHost.apply(host).isPresent(),
+            new LimitReader(texts, restOfLine),
             command)
         .limits();
   }
 
   public List<DescribedHandler> handlers() {
+    // Deployments that agree on all the variables and hosts that matter share one description.
     for (Description earlier : walks.descriptions) {
-      if (earlier.holdsFor(texts, units)) {
+      if (earlier.holdsFor(texts, componentOfHost)) {
         return earlier.handlersOf(owner);
       }
     }
@@ -126,24 +140,25 @@ public final class Describer {
       loops.forEach(
           loop ->
               handlers.add(consumer(loop.receive(), loop.receive().function(), loop.body(), run)));
+      // A function with a receive loop is described by that loop. A route stays a route.
       if (run.registration().isPresent() && (loops.isEmpty() || isRoute)) {
-        handlers.addAll(registered(run.registration().get(), run));
+        handlers.addAll(registeredHandlers(run.registration().get(), run));
       }
     }
     trace.runs().stream()
         .filter(it -> it.registration().isEmpty() && isMiddleware(it))
         .map(
-            it ->
+            middleware ->
                 describe(
-                    trigger(TriggerKind.PROGRAM, it.name(), "", it.at()),
-                    it.name(),
-                    it.steps(),
-                    it))
+                    trigger(TriggerKind.PROGRAM, middleware.name(), "", middleware.at()),
+                    middleware.name(),
+                    middleware.steps(),
+                    middleware))
         .filter(it -> !it.targets().isEmpty())
         .forEach(handlers::add);
     // A send outside all handlers counts once, with the first piece of the program that reaches it.
-    Set<List<Object>> sends = new HashSet<>();
-    handlers.forEach(it -> sends.addAll(sendsOf(it)));
+    Set<List<Object>> seenSends = new HashSet<>();
+    handlers.forEach(it -> seenSends.addAll(sendKeysOf(it)));
     for (Run run : trace.runs()) {
       Optional<List<Step>> steps = walks.sendingProgram(run);
       if (steps.isPresent()) {
@@ -153,7 +168,7 @@ public final class Describer {
                 run.name(),
                 steps.get(),
                 run);
-        if (sends.addAll(sendsOf(program))) {
+        if (seenSends.addAll(sendKeysOf(program))) {
           handlers.add(program);
         }
       }
@@ -161,17 +176,22 @@ public final class Describer {
     return withoutVagueRepeats(handlers.stream().distinct().toList());
   }
 
-  private static List<List<Object>> sendsOf(DescribedHandler described) {
+  /**
+   * Returns the keys by which sends are told apart: the place, and the place with the channel if
+   * that is known.
+   */
+  private static List<List<Object>> sendKeysOf(DescribedHandler described) {
     return described.handler().effects().stream()
         .filter(it -> it.kind() == EffectKind.SEND)
         .flatMap(
-            it ->
+            send ->
                 Stream.<List<Object>>of(
-                        List.of(it.at()),
-                        List.of(it.at(), it.options().names(HandlerOption.CHANNEL)))
+                        List.of(send.at()),
+                        List.of(send.at(), send.options().names(HandlerOption.CHANNEL)))
                     .filter(
                         key ->
-                            key.size() == 1 || it.options().get(HandlerOption.CHANNEL).isPresent()))
+                            key.size() == 1
+                                || send.options().get(HandlerOption.CHANNEL).isPresent()))
         .toList();
   }
 
@@ -179,17 +199,18 @@ public final class Describer {
   private static List<DescribedHandler> withoutVagueRepeats(List<DescribedHandler> handlers) {
     Predicate<DescribedHandler> hasChannel =
         it -> it.handler().trigger().options().get(HandlerOption.CHANNEL).isPresent();
-    Set<SourceLocation> named =
+    Set<SourceLocation> placesWithChannel =
         handlers.stream()
             .filter(hasChannel)
             .map(it -> it.handler().trigger().at())
             .collect(Collectors.toSet());
     return handlers.stream()
-        .filter(it -> hasChannel.test(it) || !named.contains(it.handler().trigger().at()))
+        .filter(
+            it -> hasChannel.test(it) || !placesWithChannel.contains(it.handler().trigger().at()))
         .toList();
   }
 
-  private List<DescribedHandler> registered(Use registration, Run run) {
+  private List<DescribedHandler> registeredHandlers(Use registration, Run run) {
     String library = registration.call().library().name();
     String name = run.name().isEmpty() ? registration.function() : run.name();
     return switch (registration.action()) {
@@ -205,6 +226,7 @@ public final class Describer {
               .toList();
       case SUBSCRIBE ->
           List.of(
+              // A subscription to a service, as with gRPC, answers requests like a route.
               targets.of(registration).isService()
                   ? describe(
                       trigger(
@@ -212,7 +234,7 @@ public final class Describer {
                           options
                               .of(registration)
                               .text(HandlerOption.CHANNEL)
-                              .orElse(orFile(name, run)),
+                              .orElse(nameOrFile(name, run)),
                           library,
                           run.at()),
                       name,
@@ -222,7 +244,7 @@ public final class Describer {
       case SCHEDULE ->
           List.of(
               describe(
-                  trigger(TriggerKind.SCHEDULE, orFile(name, run), library, run.at()),
+                  trigger(TriggerKind.SCHEDULE, nameOrFile(name, run), library, run.at()),
                   name,
                   run.steps(),
                   run));
@@ -233,7 +255,7 @@ public final class Describer {
     };
   }
 
-  private static String orFile(String name, Run run) {
+  private static String nameOrFile(String name, Run run) {
     return name.isEmpty() ? RepositoryPath.name(run.at().file()) : name;
   }
 
@@ -243,33 +265,37 @@ public final class Describer {
   }
 
   private DescribedHandler consumer(Use receive, String name, List<Step> steps, Run run) {
-    HandlerOptions given = options.of(receive);
+    HandlerOptions consumerOptions = options.of(receive);
     // Where the acknowledgment comes late, a repeat is possible anyway.
-    if (given.is(HandlerOption.ACKNOWLEDGES, HandlerOption.Acknowledgement.ON_DELIVERY)) {
-      given = given.completedBy(retry(steps));
+    if (consumerOptions.is(HandlerOption.ACKNOWLEDGES, HandlerOption.Acknowledgement.ON_DELIVERY)) {
+      consumerOptions = consumerOptions.completedBy(retryOption(steps));
     }
     boolean skipsRepeats = RepeatChecks.guardWork(steps);
-    HandlerOptions all =
-        skipsRepeats ? with(given, HandlerOption.IDEMPOTENT, "true", receive.at()) : given;
+    HandlerOptions triggerOptions =
+        skipsRepeats
+            ? with(consumerOptions, HandlerOption.IDEMPOTENT, "true", receive.at())
+            : consumerOptions;
     String function =
-        given
+        consumerOptions
             .text(HandlerOption.CHANNEL)
+            // A name in parentheses, such as "(temporary queue)", is no real name.
             .filter(it -> !it.startsWith("("))
+            // Of a queue's URL, only the last segment is its name.
             .map(it -> "consume " + it.replaceAll("[^,]*/", "").replace(",", ", "))
-            .orElse(orFile(name, run));
+            .orElse(nameOrFile(name, run));
     Trigger trigger =
         new Trigger(
             TriggerKind.MESSAGE,
             function,
             targets.of(receive).kind(),
             receive.call().library().name(),
-            all,
+            triggerOptions,
             receive.at());
     return describe(trigger, name, steps, run);
   }
 
   /** A retry on any branch can repeat the work, even if most failures end in another way. */
-  private HandlerOptions retry(List<Step> steps) {
+  private HandlerOptions retryOption(List<Step> steps) {
     return new HandlerOptions(
         Step.flattenWithClauses(steps)
             .filter(it -> it.does(Action.REQUEUE))
@@ -289,10 +315,11 @@ public final class Describer {
     Failures failures = body.failures();
     List<Placed> order = body.order();
     List<Effect> effects = new ArrayList<>();
-    List<String> used = new ArrayList<>();
-    Set<Library> inTransaction = new HashSet<>();
+    List<String> targetNames = new ArrayList<>();
+    Set<Library> librariesInTransaction = new HashSet<>();
     for (int i = 0; i < order.size(); i++) {
       Placed placed = order.get(i);
+      // Unfollowed code matters only in a consumer, where it is the work on the message.
       if (placed.step() instanceof Opaque work && trigger.kind() == TriggerKind.MESSAGE) {
         effects.add(
             new Effect(
@@ -305,24 +332,26 @@ public final class Describer {
                 HandlerOptions.NONE,
                 work.function(),
                 work.at()));
-        used.add("");
-      } else if (placed.step() instanceof Use use && KINDS.containsKey(use.action())) {
+        targetNames.add("");
+      } else if (placed.step() instanceof Use use && EFFECT_KINDS.containsKey(use.action())) {
         Targets.Target target = targets.of(use);
         Library library = use.call().library();
         // Many drivers start a transaction by themselves, which only its commit shows.
-        boolean begins =
+        boolean beginsTransaction =
             use.action() == Action.WRITE
-                && !inTransaction.contains(library)
+                && !librariesInTransaction.contains(library)
                 && isCommittedLater(library, order.subList(i, order.size()));
-        if (begins) {
+        if (beginsTransaction) {
           effects.add(effect(EffectKind.BEGIN, placed, target, HandlerOptions.NONE, failures));
-          used.add(target.name());
+          targetNames.add(target.name());
         }
-        if (begins || use.action() == Action.BEGIN) {
-          inTransaction.add(library);
+        if (beginsTransaction || use.action() == Action.BEGIN) {
+          librariesInTransaction.add(library);
         } else if (use.action() == Action.COMMIT) {
-          inTransaction.remove(library);
+          librariesInTransaction.remove(library);
         }
+        // A send announces a change only if the same run can also write. Unfollowed code before it
+        // may have written.
         boolean announcesNothing =
             use.action() == Action.SEND
                 && order.stream()
@@ -331,11 +360,11 @@ public final class Describer {
             announcesNothing
                 && order.subList(0, i).stream()
                     .anyMatch(
-                        it ->
-                            it.step() instanceof Opaque code
+                        earlier ->
+                            earlier.step() instanceof Opaque code
                                 && code.doubt() == Step.Doubt.MAY_USE_ANYTHING
-                                && it.canRunWith(placed));
-        HandlerOptions given =
+                                && earlier.canRunWith(placed));
+        HandlerOptions effectOptions =
             announcesNothing
                 ? with(
                     options.of(use),
@@ -344,26 +373,26 @@ public final class Describer {
                     use.at())
                 : options.of(use);
         if (use.call().isInCommitHook()) {
-          given = with(given, HandlerOption.COMMIT_HOOK, "true", use.at());
+          effectOptions = with(effectOptions, HandlerOption.COMMIT_HOOK, "true", use.at());
         }
         effects.add(
             effect(
                 target.isService() && use.action() == Action.SEND
                     ? EffectKind.CALL
-                    : Objects.requireNonNull(KINDS.get(use.action())),
+                    : Objects.requireNonNull(EFFECT_KINDS.get(use.action())),
                 placed,
                 target,
-                given,
+                effectOptions,
                 failures));
-        used.add(target.name());
+        targetNames.add(target.name());
       }
     }
     AfterFailure afterFailure =
         trigger.kind() == TriggerKind.MESSAGE ? failures.ofWork(work(order)) : AfterFailure.UNKNOWN;
 
     return new DescribedHandler(
-        new Handler(owner, orFile(name, run), trigger, effects, afterFailure),
-        used,
+        new Handler(owner, nameOrFile(name, run), trigger, effects, afterFailure),
+        targetNames,
         body.unfollowed().stream().map(it -> UnfollowedCall.of(it, trace, failures)).toList(),
         isMiddleware(run),
         run.entryFile(),
@@ -371,14 +400,15 @@ public final class Describer {
   }
 
   private static Set<SourceLocation> conditionalPlaces(List<Placed> order) {
-    Map<SourceLocation, Boolean> isConditional = new HashMap<>();
+    // One call can be reached in several ways, and is conditional only if all of them are.
+    Map<SourceLocation, Boolean> isConditionalByPlace = new HashMap<>();
     for (Placed placed : order) {
       if (placed.step() instanceof Use use) {
-        isConditional.merge(use.at(), placed.isConditional(), Boolean::logicalAnd);
+        isConditionalByPlace.merge(use.at(), placed.isConditional(), Boolean::logicalAnd);
       }
     }
-    isConditional.values().removeIf(it -> !it);
-    return Set.copyOf(isConditional.keySet());
+    isConditionalByPlace.values().removeIf(it -> !it);
+    return Set.copyOf(isConditionalByPlace.keySet());
   }
 
   private static boolean isMiddleware(Run run) {
@@ -387,13 +417,13 @@ public final class Describer {
         .orElseGet(() -> Libraries.words().matches("middleware", run.name()));
   }
 
-  private static boolean isCommittedLater(Library library, List<Placed> later) {
-    return later.stream()
+  private static boolean isCommittedLater(Library library, List<Placed> laterSteps) {
+    return laterSteps.stream()
         .map(Placed::step)
         .filter(
-            it ->
-                (it.does(Action.BEGIN) || it.does(Action.COMMIT))
-                    && ((Use) it).call().library() == library)
+            step ->
+                (step.does(Action.BEGIN) || step.does(Action.COMMIT))
+                    && ((Use) step).call().library() == library)
         .findFirst()
         .filter(it -> it.does(Action.COMMIT))
         .isPresent();
@@ -422,6 +452,7 @@ public final class Describer {
   /** The steps whose failure means that the message was not handled. */
   private static List<Step> work(List<Placed> order) {
     List<Placed> work = order.stream().filter(Placed::isWork).toList();
+    // If calls of libraries change something, these are the work, and unfollowed code is not.
     boolean hasChanges = work.stream().anyMatch(it -> it.step() instanceof Use);
     return work.stream().map(Placed::step).filter(it -> !hasChanges || it instanceof Use).toList();
   }

@@ -20,22 +20,23 @@ record Description(
     Texts texts,
     Set<String> variables,
     Map<String, Optional<String>> hosts) {
-  boolean holdsFor(Texts other, Function<String, Optional<String>> units) {
-    return variables.stream().allMatch(it -> texts.agreesWith(other, it))
-        && hosts.entrySet().stream().allMatch(it -> units.apply(it.getKey()).equals(it.getValue()));
+  boolean holdsFor(Texts otherTexts, Function<String, Optional<String>> componentOfHost) {
+    return variables.stream().allMatch(it -> texts.agreesWith(otherTexts, it))
+        && hosts.entrySet().stream()
+            .allMatch(it -> componentOfHost.apply(it.getKey()).equals(it.getValue()));
   }
 
   List<DescribedHandler> handlersOf(String owner) {
     return handlers.stream()
         .map(
-            it ->
-                it.with(
+            described ->
+                described.with(
                     new Handler(
                         owner,
-                        it.handler().name(),
-                        it.handler().trigger(),
-                        it.handler().effects(),
-                        it.handler().afterFailure())))
+                        described.handler().name(),
+                        described.handler().trigger(),
+                        described.handler().effects(),
+                        described.handler().afterFailure())))
         .toList();
   }
 }

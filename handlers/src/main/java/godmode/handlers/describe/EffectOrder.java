@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 /** Puts the steps of a handler that have an effect in the order of a run in which nothing fails. */
 final class EffectOrder {
   /** Further effects of one kind and library say nothing new about what a handler needs. */
-  private static final int SIMILAR_EFFECTS_MAX = 8;
+  private static final int MAX_SIMILAR_EFFECTS = 8;
 
   /** Sends and calls each have a target of their own. */
-  private static final int SENDS_AND_CALLS_MAX = 60;
+  private static final int MAX_SENDS_AND_CALLS = 60;
 
-  private final Map<Object, Integer> counts = new HashMap<>();
+  private final Map<Object, Integer> countsByKind = new HashMap<>();
 
-  private final List<Placed> placed = new ArrayList<>();
+  private final List<Placed> placedSteps = new ArrayList<>();
 
   /** One branch of a decision. */
   private record Branch(int decision, boolean isThen) {}
@@ -48,6 +48,10 @@ final class EffectOrder {
           .noneMatch(it -> other.branches.contains(new Branch(it.decision(), !it.isThen())));
     }
 
+    /**
+     * Whether one run can have this step and then the later one: a branch that ends the handler is
+     * followed only by its own steps.
+     */
     boolean canPrecede(Placed later) {
       return canRunWith(later) && (!endsBranch || later.branches.containsAll(branches));
     }
@@ -57,14 +61,14 @@ final class EffectOrder {
     }
   }
 
-  private int decisions;
+  private int decisionCount;
 
   private EffectOrder() {}
 
   static List<Placed> of(List<Step> steps) {
     EffectOrder order = new EffectOrder();
     order.add(steps, true, List.of(), false, false);
-    return withOneAcknowledgment(withoutIdleReads(order.placed));
+    return withOneAcknowledgment(withoutIdleReads(order.placedSteps));
   }
 
   private void add(
@@ -76,33 +80,34 @@ final class EffectOrder {
     boolean isConditional = isInBranch;
     for (Step step : steps) {
       if (step instanceof Choice choice) {
-        int decision = decisions++;
+        int decision = decisionCount++;
         for (boolean isThen : List.of(true, false)) {
           List<Step> block = isThen ? choice.then() : choice.otherwise();
-          List<Branch> inner =
+          List<Branch> innerBranches =
               Stream.concat(branches.stream(), Stream.of(new Branch(decision, isThen))).toList();
+          // If the other branch fails, every successful run takes this one.
           boolean isOptional =
               choice.condition() == Step.Condition.OTHER
                   && !fails(isThen ? choice.otherwise() : choice.then());
           add(
               block,
               isAwaited,
-              inner,
+              innerBranches,
               block.stream().anyMatch(Exit.class::isInstance),
               isConditional || isOptional);
         }
         isConditional |= skipsRest(choice);
       } else if (step instanceof Use || step instanceof Opaque) {
         if (step.does(Action.ACKNOWLEDGE) || isAmongFirstOfItsKind(step)) {
-          placed.add(new Placed(step, isAwaited, branches, endsBranch, isConditional));
+          placedSteps.add(new Placed(step, isAwaited, branches, endsBranch, isConditional));
         }
       } else {
         boolean isInnerConditional = isConditional;
         step.blocks()
             .forEach(
-                it ->
+                block ->
                     add(
-                        it,
+                        block,
                         isAwaited && !(step instanceof Background),
                         branches,
                         endsBranch,
@@ -114,9 +119,9 @@ final class EffectOrder {
   private static boolean fails(List<Step> block) {
     return block.stream()
         .anyMatch(
-            it ->
-                it instanceof Step.Refusal
-                    || (it instanceof Exit exit && exit.jump() == Step.Jump.THROW));
+            step ->
+                step instanceof Step.Refusal
+                    || (step instanceof Exit exit && exit.jump() == Step.Jump.THROW));
   }
 
   /** As in {@code if (!enabled) return}. */
@@ -134,54 +139,54 @@ final class EffectOrder {
             : ((Opaque) step).doubt();
     int max =
         step.does(Action.SEND) || step.does(Action.CALL)
-            ? SENDS_AND_CALLS_MAX
-            : SIMILAR_EFFECTS_MAX;
-    return counts.merge(kind, 1, Integer::sum) <= max;
+            ? MAX_SENDS_AND_CALLS
+            : MAX_SIMILAR_EFFECTS;
+    return countsByKind.merge(kind, 1, Integer::sum) <= max;
   }
 
   /** Reading the message is the work only of a handler that does nothing else. */
-  private static List<Placed> withoutIdleReads(List<Placed> all) {
+  private static List<Placed> withoutIdleReads(List<Placed> steps) {
     Predicate<Placed> onlyReads =
         it -> it.step() instanceof Opaque opaque && opaque.doubt() == Doubt.READS_MESSAGE;
-    boolean hasWork = all.stream().anyMatch(it -> it.isWork() && !onlyReads.test(it));
-    int first =
-        IntStream.range(0, all.size())
-            .filter(i -> !hasWork && onlyReads.test(all.get(i)))
+    boolean hasWork = steps.stream().anyMatch(it -> it.isWork() && !onlyReads.test(it));
+    int keptReadIndex =
+        IntStream.range(0, steps.size())
+            .filter(i -> !hasWork && onlyReads.test(steps.get(i)))
             .findFirst()
             .orElse(-1);
-    return IntStream.range(0, all.size())
-        .filter(i -> i == first || !onlyReads.test(all.get(i)))
-        .mapToObj(all::get)
+    return IntStream.range(0, steps.size())
+        .filter(i -> i == keptReadIndex || !onlyReads.test(steps.get(i)))
+        .mapToObj(steps::get)
         .toList();
   }
 
   /** Keeps the first acknowledgment that work can follow; if there is none, the last. */
-  private static List<Placed> withOneAcknowledgment(List<Placed> all) {
-    boolean hasChanges = all.stream().anyMatch(it -> it.step() instanceof Use && it.isWork());
-    List<Placed> others = new ArrayList<>();
-    Placed last = null;
-    boolean isKept = false;
-    for (int i = 0; i < all.size(); i++) {
-      Placed current = all.get(i);
+  private static List<Placed> withOneAcknowledgment(List<Placed> steps) {
+    boolean hasChanges = steps.stream().anyMatch(it -> it.step() instanceof Use && it.isWork());
+    List<Placed> kept = new ArrayList<>();
+    Placed lastAcknowledgment = null;
+    boolean hasKeptAcknowledgment = false;
+    for (int i = 0; i < steps.size(); i++) {
+      Placed current = steps.get(i);
       if (!current.step().does(Action.ACKNOWLEDGE)) {
-        others.add(current);
-      } else if (!isKept
-          && all.stream()
+        kept.add(current);
+      } else if (!hasKeptAcknowledgment
+          && steps.stream()
               .skip(i + 1L)
               .anyMatch(
-                  it ->
-                      it.isWork()
-                          && (it.step() instanceof Use || !hasChanges)
-                          && current.canPrecede(it))) {
-        others.add(current);
-        isKept = true;
+                  later ->
+                      later.isWork()
+                          && (later.step() instanceof Use || !hasChanges)
+                          && current.canPrecede(later))) {
+        kept.add(current);
+        hasKeptAcknowledgment = true;
       } else {
-        last = current;
+        lastAcknowledgment = current;
       }
     }
-    if (!isKept && last != null) {
-      others.add(last);
+    if (!hasKeptAcknowledgment && lastAcknowledgment != null) {
+      kept.add(lastAcknowledgment);
     }
-    return others;
+    return kept;
   }
 }

@@ -28,9 +28,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Follows a handler from one step that fails, along every branch, to its end. */
+/**
+ * Follows a handler from one step that fails, along every branch, to its end. Each possible
+ * continuation is a {@link State}. A guard is a try statement, and a clause is one of its catch
+ * clauses.
+ */
 final class FailureWalk {
-  private static final int STATES_MAX = 24;
+
+  /** Bounds the work; further continuations of a block are dropped. */
+  private static final int MAX_STATES = 24;
 
   private final Step failing;
   private final Walks.Budget budget;
@@ -38,8 +44,11 @@ final class FailureWalk {
   /** The steps that have the failing one inside them. */
   private final Set<Step> enclosing;
 
-  /** Without it, each level of nested decisions would multiply the work. */
-  private final IdentityHashMap<Step, List<Outcome>> outcomes = new IdentityHashMap<>();
+  /**
+   * Caches what each nested step does with a state. Without it, each level of nested decisions
+   * would multiply the work.
+   */
+  private final IdentityHashMap<Step, List<Outcome>> outcomesByStep = new IdentityHashMap<>();
 
   private record Outcome(State before, List<State> after) {}
 
@@ -83,33 +92,35 @@ final class FailureWalk {
       return marks.contains(mark);
     }
 
-    State with(Flow other) {
-      return other == flow ? this : new State(other, error, marks, settled, at);
+    State with(Flow newFlow) {
+      return newFlow == flow ? this : new State(newFlow, error, marks, settled, at);
     }
 
     State marked(Mark mark, boolean isSet) {
       if (has(mark) == isSet) {
         return this;
       }
-      Set<Mark> changed = EnumSet.of(mark);
-      changed.addAll(marks);
+      Set<Mark> newMarks = EnumSet.of(mark);
+      newMarks.addAll(marks);
       if (!isSet) {
-        changed.remove(mark);
+        newMarks.remove(mark);
       }
-      return new State(flow, error, changed, settled, at);
+      return new State(flow, error, newMarks, settled, at);
     }
 
-    State settledAs(Ending ending, SourceLocation where) {
-      boolean isOpen =
+    State settledAs(Ending ending, SourceLocation location) {
+      // The first settlement counts. A forwarded message can still be rejected or requeued, while
+      // an acknowledgment just completes the forwarding.
+      boolean canChange =
           settled == Ending.UNKNOWN
               || (settled == Ending.FORWARDS && ending != Ending.ACKNOWLEDGES);
-      return isOpen
+      return canChange
           ? new State(
               flow,
               error,
               marks,
               ending,
-              has(Mark.HANDLING) || at.isEmpty() ? Optional.of(where) : at)
+              has(Mark.HANDLING) || at.isEmpty() ? Optional.of(location) : at)
           : this;
     }
 
@@ -133,7 +144,11 @@ final class FailureWalk {
     return budget.isSpent() ? List.of() : states;
   }
 
-  /** Empty if the failing step is not among these. */
+  /**
+   * Returns the states at the end of the steps; empty if the failing step is not among them.
+   *
+   * @param isHandler whether the steps are the handler's own top level
+   */
   private List<State> from(List<Step> steps, boolean isHandler) {
     for (int i = 0; i < steps.size(); i++) {
       List<State> states = from(steps.get(i), isHandler);
@@ -154,14 +169,15 @@ final class FailureWalk {
     }
     if (step instanceof Guard guard) {
       List<State> states = from(guard.body(), false);
-      return states.isEmpty() ? from(guard.cleanup(), false) : guarded(guard, states);
+      // A failure in the cleanup is not caught by the clauses of the same guard.
+      return states.isEmpty() ? from(guard.cleanup(), false) : afterGuard(guard, states);
     }
     List<State> states = from(step.blocks());
     if (states.isEmpty()) {
       return states;
     }
     if (step instanceof Invocation invocation) {
-      return map(states, it -> it.fails() ? it : returned(it, invocation, isHandler));
+      return map(states, it -> it.fails() ? it : afterReturn(it, invocation, isHandler));
     }
     if (step instanceof Repeat) {
       // A loop that throws only after its last attempt passes the error on.
@@ -185,28 +201,29 @@ final class FailureWalk {
     return List.of();
   }
 
-  private static State returned(State state, Invocation invocation, boolean isHandler) {
-    State back = state.with(Flow.RUNS).marked(Mark.HANDLING, false);
+  private static State afterReturn(State state, Invocation invocation, boolean isHandler) {
+    State resumed = state.with(Flow.RUNS).marked(Mark.HANDLING, false);
     if (isHandler) {
-      return state.has(Mark.HANDLING) ? back.marked(Mark.SKIPPED, true) : back;
+      // A handler that returns from its error handling has left out its normal answer.
+      return state.has(Mark.HANDLING) ? resumed.marked(Mark.SKIPPED, true) : resumed;
     }
     // A result that names an error is no answer yet: the caller decides.
     boolean signals =
         state.has(Mark.SIGNALED)
             || (state.has(Mark.HANDLING) && state.flow() == Flow.RETURNS_NOTHING)
             || (state.flow() == Flow.RUNS && state.has(Mark.SKIPPED));
-    return back.marked(Mark.SIGNALED, signals && invocation.isResultUsed());
+    return resumed.marked(Mark.SIGNALED, signals && invocation.isResultUsed());
   }
 
-  private List<State> guarded(Guard guard, List<State> states) {
-    List<State> caught = new ArrayList<>();
+  private List<State> afterGuard(Guard guard, List<State> states) {
+    List<State> afterClauses = new ArrayList<>();
     for (State state : states) {
       Optional<Clause> clause =
           state.flow() == Flow.THROWS
               ? guard.clauses().stream().filter(it -> catches(it, state.error())).findFirst()
               : Optional.empty();
       if (clause.isEmpty()) {
-        caught.add(state);
+        afterClauses.add(state);
       } else {
         State entered =
             new State(
@@ -217,19 +234,20 @@ final class FailureWalk {
                     Optional.of(clause.get().at()))
                 .marked(Mark.HANDLING, true)
                 .marked(Mark.ONLY_UNREACHABLE, catchesOnlyUnreachable(guard));
-        caught.addAll(
+        afterClauses.addAll(
             map(
                 run(clause.get().body(), List.of(entered)),
                 it -> it.flow() == Flow.RUNS ? it.marked(Mark.HANDLING, false) : it));
       }
     }
-    List<State> cleaned = new ArrayList<>();
-    for (State state : caught) {
+    List<State> afterCleanup = new ArrayList<>();
+    for (State state : afterClauses) {
+      // The cleanup runs in every case, and the earlier flow continues after it.
       for (State after : run(guard.cleanup(), List.of(state.with(Flow.RUNS)))) {
-        addNew(after.with(state.flow()), cleaned);
+        addNew(after.with(state.flow()), afterCleanup);
       }
     }
-    return cleaned;
+    return afterCleanup;
   }
 
   private boolean catchesOnlyUnreachable(Guard guard) {
@@ -243,21 +261,24 @@ final class FailureWalk {
                             .allMatch(it -> Libraries.words().matches("unreachable", it)));
   }
 
-  private boolean catches(Clause clause, String thrown) {
+  private boolean catches(Clause clause, String thrownType) {
     LibraryNames words = Libraries.words();
-    String kind =
+    String outageList =
         failing instanceof Use use
             ? use.action() == Action.CALL ? "service-outages" : "store-outages"
             : "outages";
+    // An empty type stands for the original error, which a clause catches if its type is named like
+    // an outage.
     return clause.types().isEmpty()
         || clause.types().stream()
             .anyMatch(
                 type ->
-                    type.equals(thrown)
+                    type.equals(thrownType)
                         || words.matches("all-errors", type)
-                        || (thrown.isEmpty()
+                        || (thrownType.isEmpty()
                             && !words.matches("no-outages", type)
-                            && (words.matches("outages", type) || words.matches(kind, type))));
+                            && (words.matches("outages", type)
+                                || words.matches(outageList, type))));
   }
 
   private List<State> run(List<Step> steps, List<State> start) {
@@ -267,7 +288,7 @@ final class FailureWalk {
       for (State state : states) {
         for (State after :
             state.flow() == Flow.RUNS ? visit(step, state) : List.of(skip(step, state))) {
-          if (next.size() < STATES_MAX && !next.contains(after)) {
+          if (next.size() < MAX_STATES && !next.contains(after)) {
             next.add(after);
           }
         }
@@ -284,14 +305,14 @@ final class FailureWalk {
     if (step.blocks().isEmpty()) {
       return run(step, state);
     }
-    List<Outcome> known = outcomes.computeIfAbsent(step, it -> new ArrayList<>(1));
-    for (Outcome outcome : known) {
+    List<Outcome> cachedOutcomes = outcomesByStep.computeIfAbsent(step, it -> new ArrayList<>(1));
+    for (Outcome outcome : cachedOutcomes) {
       if (outcome.before().equals(state)) {
         return outcome.after();
       }
     }
     List<State> states = run(step, state);
-    known.add(new Outcome(state, states));
+    cachedOutcomes.add(new Outcome(state, states));
     return states;
   }
 
@@ -300,10 +321,10 @@ final class FailureWalk {
     if (state.has(Mark.SKIPPED) || state.flow() == Flow.ENDS_PROCESS) {
       return state;
     }
-    return matters(step) ? state.marked(Mark.SKIPPED, true) : state;
+    return isOtherWork(step) ? state.marked(Mark.SKIPPED, true) : state;
   }
 
-  private boolean matters(Step step) {
+  private boolean isOtherWork(Step step) {
     if (step instanceof Use use
         && (use.action() == Action.RESPOND
             || (use.action().needsTarget()
@@ -313,7 +334,7 @@ final class FailureWalk {
     }
     for (List<Step> block : step.blocks()) {
       for (Step inner : block) {
-        if (matters(inner)) {
+        if (isOtherWork(inner)) {
           return true;
         }
       }
@@ -340,7 +361,7 @@ final class FailureWalk {
     }
     if (step instanceof Guard guard) {
       return map(
-          guarded(guard, run(guard.body(), List.of(state))),
+          afterGuard(guard, run(guard.body(), List.of(state))),
           it -> isHandling ? it.marked(Mark.HANDLING, true) : it);
     }
     if (step instanceof Invocation
@@ -349,6 +370,7 @@ final class FailureWalk {
       boolean isLoop = step instanceof Repeat;
       return map(
           run(step.blocks().get(0), List.of(state)),
+          // A return ends only the called function, and a continue only the round of its loop.
           it -> it.fails() || (isLoop && it.flow() != Flow.CONTINUES) ? it : it.with(Flow.RUNS));
     }
     return List.of(state);
@@ -367,27 +389,28 @@ final class FailureWalk {
     return Arguments.ofChain(use.call()).find("address").map(Binding::value);
   }
 
-  private static State use(Use use, State state) {
+  private static State use(Use afterUse, State state) {
     boolean isHandling = state.has(Mark.HANDLING);
-    return switch (use.action()) {
-      case ACKNOWLEDGE -> state.settledAs(Ending.ACKNOWLEDGES, use.at());
-      case REJECT -> state.settledAs(Ending.REJECTS, use.at());
-      case REQUEUE -> state.settledAs(Ending.REQUEUES, use.at());
-      case SEND, WRITE -> isHandling ? state.settledAs(Ending.FORWARDS, use.at()) : state;
+    return switch (afterUse.action()) {
+      case ACKNOWLEDGE -> state.settledAs(Ending.ACKNOWLEDGES, afterUse.at());
+      case REJECT -> state.settledAs(Ending.REJECTS, afterUse.at());
+      case REQUEUE -> state.settledAs(Ending.REQUEUES, afterUse.at());
+      // To send or store something while handling the error keeps a record of the message.
+      case SEND, WRITE -> isHandling ? state.settledAs(Ending.FORWARDS, afterUse.at()) : state;
       case RESPOND -> isHandling ? state.marked(Mark.SKIPPED, true) : state;
       default -> state;
     };
   }
 
-  private static State exit(Exit exit, State state) {
-    return switch (exit.jump()) {
+  private static State exit(Exit afterExit, State state) {
+    return switch (afterExit.jump()) {
       case THROW ->
           new State(
               Flow.THROWS,
-              exit.error().isEmpty() ? state.error() : exit.error(),
+              afterExit.error().isEmpty() ? state.error() : afterExit.error(),
               state.marks(),
               state.settled(),
-              Optional.of(exit.at()));
+              Optional.of(afterExit.at()));
       case END_PROCESS -> state.with(Flow.ENDS_PROCESS);
       case CONTINUE -> state.with(Flow.CONTINUES);
       case RETURN_VALUE -> state.with(Flow.RETURNS_VALUE);
@@ -399,12 +422,12 @@ final class FailureWalk {
     if (state.has(Mark.HANDLING)) {
       return choice.condition() == Condition.IS_THERE_AN_ERROR
           ? run(choice.then(), List.of(state))
-          : both(choice, state);
+          : afterBothBranches(choice, state);
     }
-    State tested = state.marked(Mark.SIGNALED, false);
+    State withoutSignal = state.marked(Mark.SIGNALED, false);
     if (state.has(Mark.SIGNALED)) {
       // The first decision after a signal is taken to test it.
-      Optional<List<Step>> forFailure =
+      Optional<List<Step>> failureBranch =
           choice.blocks().stream()
               .filter(it -> givesUpDirectly(it, false))
               .findFirst()
@@ -413,20 +436,20 @@ final class FailureWalk {
                       choice.blocks().stream().anyMatch(FailureWalk::acknowledges)
                           ? choice.blocks().stream().filter(it -> !acknowledges(it)).findFirst()
                           : Optional.empty());
-      if (forFailure.isPresent()) {
+      if (failureBranch.isPresent()) {
         return map(
-            run(forFailure.get(), List.of(tested.marked(Mark.HANDLING, true))),
+            run(failureBranch.get(), List.of(withoutSignal.marked(Mark.HANDLING, true))),
             it -> it.flow() == Flow.RUNS ? it.marked(Mark.HANDLING, false) : it);
       }
     }
     // Once the code goes on as usual, its other reasons to give up are not this failure's doing.
     boolean thenGivesUp = givesUpDirectly(choice.then(), false);
     return thenGivesUp == givesUpDirectly(choice.otherwise(), false)
-        ? both(choice, tested)
-        : run(thenGivesUp ? choice.otherwise() : choice.then(), List.of(tested));
+        ? afterBothBranches(choice, withoutSignal)
+        : run(thenGivesUp ? choice.otherwise() : choice.then(), List.of(withoutSignal));
   }
 
-  private List<State> both(Choice choice, State state) {
+  private List<State> afterBothBranches(Choice choice, State state) {
     List<State> states = new ArrayList<>();
     for (List<Step> block : choice.blocks()) {
       run(block, List.of(state)).forEach(it -> addNew(it, states));

@@ -15,18 +15,21 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Says what a handler does when one of its steps fails. */
+/**
+ * Says what a handler does when one of its steps fails, by summarizing the states of a {@link
+ * FailureWalk}.
+ */
 final class Failures {
   /** The endings after which the message, or a record of it, still exists. */
-  private static final List<Ending> KEEPING =
+  private static final List<Ending> KEEPING_ENDINGS =
       List.of(Ending.FORWARDS, Ending.REQUEUES, Ending.THROWS);
 
   private final List<Step> steps;
   private final Nesting nesting;
   private final Language language;
   private final Walks.Budget budget;
-  private final IdentityHashMap<Step, List<State>> walks = new IdentityHashMap<>();
-  private final IdentityHashMap<Step, OnError> errors = new IdentityHashMap<>();
+  private final IdentityHashMap<Step, List<State>> statesByStep = new IdentityHashMap<>();
+  private final IdentityHashMap<Step, OnError> onErrorByStep = new IdentityHashMap<>();
 
   Failures(List<Step> steps, Language language, Walks.Budget budget) {
     this.budget = budget;
@@ -36,14 +39,15 @@ final class Failures {
   }
 
   private List<State> after(Step failing) {
-    return walks.computeIfAbsent(failing, it -> FailureWalk.after(it, steps, nesting, budget));
+    return statesByStep.computeIfAbsent(
+        failing, it -> FailureWalk.after(it, steps, nesting, budget));
   }
 
   OnError onError(Step failing) {
-    return errors.computeIfAbsent(
+    return onErrorByStep.computeIfAbsent(
         failing,
-        it -> {
-          List<OnError> outcomes = after(it).stream().map(this::onError).distinct().toList();
+        step -> {
+          List<OnError> outcomes = after(step).stream().map(this::onError).distinct().toList();
           return outcomes.size() == 1 ? outcomes.get(0) : OnError.UNKNOWN;
         });
   }
@@ -68,6 +72,7 @@ final class Failures {
   /** What happens to the message. Its work is dropped only if no failure of a part keeps it. */
   AfterFailure ofWork(List<Step> work) {
     List<AfterFailure> endings = work.stream().map(this::ending).toList();
+    // The order is the precedence: the endings that drop the message come last.
     return Stream.of(
             Ending.REJECTS,
             Ending.FORWARDS,
@@ -87,51 +92,55 @@ final class Failures {
     return (drop.ending() == Ending.RETURNS || drop.ending() == Ending.ACKNOWLEDGES)
         && guards()
             .filter(
-                it ->
-                    it.clauses().stream().anyMatch(one -> drop.at().equals(Optional.of(one.at()))))
+                guard ->
+                    guard.clauses().stream()
+                        .anyMatch(clause -> drop.at().equals(Optional.of(clause.at()))))
             .limit(1)
             .flatMap(inner -> Stream.concat(Stream.of(inner), nesting.around(inner).stream()))
             .filter(Step.Guard.class::isInstance)
             .map(this::ending)
-            .anyMatch(outer -> KEEPING.contains(outer.ending()) && outer.at().isPresent());
+            .anyMatch(outer -> KEEPING_ENDINGS.contains(outer.ending()) && outer.at().isPresent());
   }
 
-  /** The outer ones first. */
+  /** Returns the try statements of the handler, the outer ones first. */
   private Stream<Step.Guard> guards() {
     return Step.flatten(steps).filter(Step.Guard.class::isInstance).map(Step.Guard.class::cast);
   }
 
   private AfterFailure ending(Step failing) {
     List<AfterFailure> endings = after(failing).stream().map(Failures::ending).toList();
-    Function<Ending, Optional<AfterFailure>> find =
+    Function<Ending, Optional<AfterFailure>> firstOfKind =
         kind -> endings.stream().filter(it -> it.ending() == kind).findFirst();
     Optional<AfterFailure> keeping =
-        KEEPING.stream().flatMap(it -> find.apply(it).stream()).findFirst();
+        KEEPING_ENDINGS.stream().flatMap(it -> firstOfKind.apply(it).stream()).findFirst();
     // The last line that catches the error drops all that the inner ones pass on.
     Optional<AfterFailure> dropping =
-        find.apply(Ending.ACKNOWLEDGES)
-            .or(() -> find.apply(Ending.RETURNS))
+        firstOfKind
+            .apply(Ending.ACKNOWLEDGES)
+            .or(() -> firstOfKind.apply(Ending.RETURNS))
             .map(
                 first ->
                     endings.stream()
                         .filter(it -> it.ending() == first.ending())
                         .distinct()
-                        .min(Comparator.comparingInt(this::depth))
+                        .min(Comparator.comparingInt(this::clausePosition))
                         .orElse(first));
+    // Forwarding wins over a drop, because such code usually acknowledges the message afterwards.
     if (keeping.isPresent() && keeping.get().ending() == Ending.FORWARDS) {
       return keeping.get();
     }
     // Code that keeps some failed messages and drops others tells errors apart in ways not known.
     return keeping.isPresent() && dropping.isPresent()
         ? AfterFailure.UNKNOWN
-        : find.apply(Ending.REJECTS)
+        : firstOfKind
+            .apply(Ending.REJECTS)
             .or(() -> keeping)
             .or(() -> dropping)
             .orElse(AfterFailure.UNKNOWN);
   }
 
   /** How early the handler comes to the catch clause that decides an ending. */
-  private int depth(AfterFailure ending) {
+  private int clausePosition(AfterFailure ending) {
     List<SourceLocation> clauses =
         guards().flatMap(it -> it.clauses().stream()).map(Step.Clause::at).toList();
     int position = ending.at().map(clauses::indexOf).orElse(-1);
@@ -139,6 +148,7 @@ final class Failures {
   }
 
   private static AfterFailure ending(State state) {
+    // If the handler still fails after forwarding, the broker sees that failure.
     if (state.settled() != Ending.UNKNOWN
         && !(state.settled() == Ending.FORWARDS && state.fails())) {
       return new AfterFailure(state.settled(), state.at());

@@ -18,7 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Finds the limits that an application's code gives its servers, pools and requests. */
+/**
+ * Finds the limits, such as timeouts and pool sizes, that an application's code gives its servers,
+ * pools and requests. A rule with {@code on} applies to objects of that type, and one without
+ * applies to requests.
+ */
 final class LimitDescriber {
   private final Walks walks;
   private final String owner;
@@ -29,7 +33,7 @@ final class LimitDescriber {
   private final Set<Limit> limits = new LinkedHashSet<>();
 
   /** For each server, the pool of each connection string. */
-  private final Map<String, Map<String, Limit>> pools = new LinkedHashMap<>();
+  private final Map<String, Map<String, Limit>> poolsByServer = new LinkedHashMap<>();
 
   /** Takes the words of the command that starts the owner. */
   LimitDescriber(
@@ -48,10 +52,10 @@ final class LimitDescriber {
   }
 
   List<Limit> limits() {
-    Set<LibraryObject> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<LibraryObject> visited = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Step.Use use : walks.trace.calls()) {
       LibraryObject subject = subject(use);
-      if (seen.add(subject)) {
+      if (visited.add(subject)) {
         for (LimitRule rule : rulesOf(use)) {
           if (rule.on().filter(it -> it.matcher(subject.type()).matches()).isPresent()) {
             add(rule, use, List.of(Arguments.ofCall(subject)));
@@ -60,11 +64,12 @@ final class LimitDescriber {
       }
     }
     walks.requests().all().forEach(this::addRequest);
+    // The longest time for which a route waits for a request stands for the whole process.
     walks.requests().awaitedByRoutes().stream()
         .flatMap(request -> longestWait(request).stream())
         .max(Comparator.comparing(it -> it.value().amount()))
         .ifPresent(limits::add);
-    pools.values().forEach(it -> limits.add(sum(List.copyOf(it.values()))));
+    poolsByServer.values().forEach(it -> limits.add(sum(List.copyOf(it.values()))));
     return List.copyOf(limits);
   }
 
@@ -99,15 +104,15 @@ final class LimitDescriber {
             rule ->
                 reader.read(rule, sources, request.at()).stream()
                     .map(
-                        it ->
+                        reading ->
                             new Limit(
                                 owner,
                                 Limit.Layer.LIBRARY,
                                 rule.program(),
                                 Limit.Scope.PROCESS,
                                 rule.kind(),
-                                it.value(),
-                                it.setting())))
+                                reading.value(),
+                                reading.setting())))
         .min(Comparator.comparing(it -> it.value().amount()))
         .filter(it -> it.value().isWritten() && !it.value().isUnlimited());
   }
@@ -115,6 +120,7 @@ final class LimitDescriber {
   /** The value that a call makes, or whose fields it sets. */
   private static LibraryObject subject(Step.Use use) {
     return use.call().chain().stream()
+        // A call that configures an object follows it in the chain.
         .skip(use.action() == Action.CONFIGURE ? 1 : 0)
         .filter(it -> it.origin() != LibraryObject.Origin.MEMBER)
         .findFirst()
@@ -134,10 +140,10 @@ final class LimitDescriber {
     List<Arguments> sources = new ArrayList<>(List.of(Arguments.ofChain(request.call())));
     // A plug-in gets the client that it changes as an argument.
     List<LibraryObject> chain = request.call().chain();
-    for (Step.Use other : walks.requests().plugIns()) {
-      if (other.call().arguments().stream()
+    for (Step.Use plugIn : walks.requests().plugIns()) {
+      if (plugIn.call().arguments().stream()
           .anyMatch(it -> it.name().equals("client") && chain.contains(it.value()))) {
-        sources.add(Arguments.ofCall(other.call()));
+        sources.add(Arguments.ofCall(plugIn.call()));
       }
     }
     rules.forEach(rule -> add(rule, request, sources));
@@ -145,6 +151,7 @@ final class LimitDescriber {
 
   private void add(LimitRule rule, Step.Use use, List<Arguments> sources) {
     String file = "/" + use.at().file();
+    // Some rules hold only if the command starts this very file.
     if (rule.needsScript() && command.stream().noneMatch(word -> file.endsWith("/" + word))) {
       return;
     }
@@ -152,15 +159,15 @@ final class LimitDescriber {
     reader
         .read(rule, sources, use.at())
         .map(
-            it ->
+            reading ->
                 new Limit(
                     owner,
                     isClient ? Limit.Layer.LIBRARY : Limit.Layer.SERVER,
                     rule.program(),
                     new Limit.Scope(rule.side(), isClient ? targets.of(use).name() : "", ""),
                     rule.kind(),
-                    it.value(),
-                    it.setting()))
+                    reading.value(),
+                    reading.setting()))
         .ifPresent(it -> add(it, rule, rule.host().isEmpty() ? "" : reader.address(rule, sources)));
   }
 
@@ -171,7 +178,7 @@ final class LimitDescriber {
             .flatMap(it -> it.matcher(address).results().findFirst())
             .flatMap(it -> targets.unitAt(it.group(1)));
     if (server.isPresent() && limit.value().isKnown()) {
-      pools
+      poolsByServer
           .computeIfAbsent(server.get(), unused -> new LinkedHashMap<>())
           .putIfAbsent(address, limit.renamed(owner, server.get()));
     } else if (rule.host().isEmpty() || limit.value().origin() != Limit.Origin.DEFAULT) {

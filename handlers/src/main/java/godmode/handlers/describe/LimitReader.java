@@ -15,26 +15,37 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Evaluates one rule for a limit with the arguments of a call. */
+/**
+ * Evaluates one rule for a limit with the arguments of a call. A sketch is the text of a value with
+ * gaps for its unknown parts.
+ */
 final class LimitReader {
+
+  /** Matches a number such as {@code 30} or {@code 0.5}, short enough not to overflow. */
   private static final Pattern AMOUNT = Pattern.compile("\\d{1,12}(\\.\\d{1,9})?");
 
-  /** What follows the name of an argument or a setter whose whole value is a number. */
+  /**
+   * Matches what follows the name of an argument or a setter whose whole value is a number, such as
+   * {@code : 5000,} or {@code (10)}.
+   */
   private static final String LITERAL = "['\"]?\\s*[=:(]\\s*(?<number>\\d+)\\s*([,;)}]|$)";
 
+  /**
+   * Matches a credential in a connection string, such as {@code Password=…} or {@code User Id=…}.
+   */
   private static final Pattern CREDENTIAL =
       Pattern.compile("(?i)\\b(password|pwd|user ?(name|id)?)\\s*=[^;]*");
 
   private final Texts texts;
-  private final Function<SourceLocation, String> code;
+  private final Function<SourceLocation, String> restOfLine;
 
   /** A value with the setting that holds it. */
   record Reading(Limit.Value value, Limit.Setting setting) {}
 
   /** Takes the variables of a deployment, and the rest of the line at each place. */
-  LimitReader(Texts texts, Function<SourceLocation, String> code) {
+  LimitReader(Texts texts, Function<SourceLocation, String> restOfLine) {
     this.texts = texts;
-    this.code = code;
+    this.restOfLine = restOfLine;
   }
 
   /** Empty if the rule does not apply, or if there is neither a setting nor a certain default. */
@@ -42,24 +53,26 @@ final class LimitReader {
     boolean applies =
         rule.when().entrySet().stream()
             .allMatch(
-                it ->
-                    it.getValue()
-                        .matcher(find(it.getKey(), sources).map(this::sketch).orElse(""))
+                condition ->
+                    condition
+                        .getValue()
+                        .matcher(find(condition.getKey(), sources).map(this::sketch).orElse(""))
                         .matches());
     return applies
-        ? own(rule, sources, call).map(it -> withOverflow(rule, it, sources, call))
+        ? withoutOverflow(rule, sources, call).map(it -> withOverflow(rule, it, sources, call))
         : Optional.empty();
   }
 
-  private Optional<Reading> own(LimitRule rule, List<Arguments> sources, SourceLocation call) {
+  private Optional<Reading> withoutOverflow(
+      LimitRule rule, List<Arguments> sources, SourceLocation call) {
     for (String name : rule.from()) {
-      Optional<Binding> given = find(name, sources);
-      if (given.isPresent() && rule.within().isPresent()) {
-        return inAddress(rule, sketch(given.get()), call);
+      Optional<Binding> argument = find(name, sources);
+      if (argument.isPresent() && rule.within().isPresent()) {
+        return inAddress(rule, sketch(argument.get()), call);
       }
-      String text = given.map(this::text).orElse("");
-      if (given.isPresent() && !rule.means("default", text)) {
-        Limit.Setting setting = setting(name, rule.unit(), given.get(), call);
+      String text = argument.map(this::text).orElse("");
+      if (argument.isPresent() && !rule.means("default", text)) {
+        Limit.Setting setting = setting(name, rule.unit(), argument.get(), call);
         // A bare number is no duration in a language that has a type for them.
         boolean lacksUnit =
             rule.unit() == Limit.Unit.SECONDS_WITH_SUFFIX
@@ -74,9 +87,9 @@ final class LimitReader {
     return rule.fallback()
         .filter(unused -> rule.within().isEmpty() && !mayBeHidden(rule.from().get(0), sources))
         .map(
-            it ->
+            defaultText ->
                 new Reading(
-                    Limit.Value.byDefault(value(rule, it).amount()),
+                    Limit.Value.byDefault(value(rule, defaultText).amount()),
                     new Limit.Setting(rule.from().get(0), "", rule.unit(), call)));
   }
 
@@ -87,20 +100,22 @@ final class LimitReader {
 
   /** The default counts if no part of the address is unknown, except for its credentials. */
   private static Optional<Reading> inAddress(LimitRule rule, String address, SourceLocation call) {
-    boolean isWhole = !CREDENTIAL.matcher(address).replaceAll("").contains(Texts.GAP);
+    boolean isFullyKnown = !CREDENTIAL.matcher(address).replaceAll("").contains(Texts.GAP);
     return rule.within()
         .flatMap(it -> it.matcher(address).results().findFirst())
         .map(it -> value(rule, it.group(1)))
         .or(
             () ->
                 rule.fallback()
-                    .filter(unused -> isWhole && address.contains("="))
+                    // Only a connection string of the form key=value has this default.
+                    .filter(unused -> isFullyKnown && address.contains("="))
                     .map(it -> Limit.Value.byDefault(value(rule, it).amount())))
         .filter(unused -> !rule.means("none", address))
         .map(
-            it ->
+            poolSize ->
                 new Reading(
-                    it, new Limit.Setting("the pool size in its address", "", rule.unit(), call)));
+                    poolSize,
+                    new Limit.Setting("the pool size in its address", "", rule.unit(), call)));
   }
 
   /** Whether options that cannot be read may hold an argument, or the field {@code pool.max}. */
@@ -113,51 +128,71 @@ final class LimitReader {
                 .isPresent());
   }
 
+  /**
+   * Adds the connections that a pool may open beyond its size, as with SQLAlchemy's {@code
+   * max_overflow}.
+   */
   private Reading withOverflow(
       LimitRule rule, Reading size, List<Arguments> sources, SourceLocation call) {
     if (rule.overflow().isEmpty() || !size.value().isKnown() || size.value().isUnlimited()) {
       return size;
     }
-    Map.Entry<String, String> argument = rule.overflow().entrySet().iterator().next();
-    String name = argument.getKey();
-    Optional<Binding> given = find(name, sources);
-    Limit.Setting own = size.setting();
-    Limit.Value further = value(rule, given.map(this::text).orElse(argument.getValue()));
-    boolean isHidden = given.isEmpty() && mayBeHidden(name, sources);
-    if (isHidden || !further.isKnown()) {
-      return new Reading(Limit.Value.UNKNOWN, own);
+    Map.Entry<String, String> overflowDefault = rule.overflow().entrySet().iterator().next();
+    String name = overflowDefault.getKey();
+    Optional<Binding> overflowArgument = find(name, sources);
+    Limit.Setting sizeSetting = size.setting();
+    Limit.Value overflowAmount =
+        value(rule, overflowArgument.map(this::text).orElse(overflowDefault.getValue()));
+    boolean isHidden = overflowArgument.isEmpty() && mayBeHidden(name, sources);
+    if (isHidden || !overflowAmount.isKnown()) {
+      return new Reading(Limit.Value.UNKNOWN, sizeSetting);
     }
-    if (further.amount() == 0 || further.isUnlimited()) {
-      return further.isUnlimited() ? new Reading(further, own) : size;
+    if (overflowAmount.amount() == 0 || overflowAmount.isUnlimited()) {
+      return overflowAmount.isUnlimited() ? new Reading(overflowAmount, sizeSetting) : size;
     }
-    boolean isKeyword =
-        find(own.name(), sources)
-            .filter(it -> code.apply(it.at()).matches("(.*[(,])?\\s*" + own.name() + "\\s*=.*"))
+    // If the size is a keyword argument, as in pool_size=5, the overflow can be added beside it.
+    boolean isSizeKeywordArgument =
+        find(sizeSetting.name(), sources)
+            .filter(
+                it ->
+                    restOfLine
+                        .apply(it.at())
+                        .matches("(.*[(,])?\\s*" + sizeSetting.name() + "\\s*=.*"))
             .isPresent();
     Limit.Setting overflow =
-        given
+        overflowArgument
             .map(it -> setting(name, rule.unit(), it, call))
-            .orElse(new Limit.Setting(name, "", rule.unit(), isKeyword ? own.at() : call));
+            .orElse(
+                new Limit.Setting(
+                    name, "", rule.unit(), isSizeKeywordArgument ? sizeSetting.at() : call));
     return new Reading(
         new Limit.Value(
-            given.isPresent() ? Limit.Origin.WRITTEN : size.value().origin(),
-            size.value().amount() + further.amount()),
-        new Limit.Setting(own.name(), own.text(), own.unit(), own.at(), 0, Optional.of(overflow)));
+            overflowArgument.isPresent() ? Limit.Origin.WRITTEN : size.value().origin(),
+            size.value().amount() + overflowAmount.amount()),
+        new Limit.Setting(
+            sizeSetting.name(),
+            sizeSetting.text(),
+            sizeSetting.unit(),
+            sizeSetting.at(),
+            0,
+            Optional.of(overflow)));
   }
 
   /** Only a number that is written in place gets a text, which a fix may replace. */
-  private Limit.Setting setting(String name, Limit.Unit unit, Binding given, SourceLocation call) {
-    SourceLocation at = given.isSetByRule() ? call : given.at();
+  private Limit.Setting setting(
+      String name, Limit.Unit unit, Binding argument, SourceLocation call) {
+    SourceLocation location = argument.isSetByRule() ? call : argument.at();
     Matcher literal =
         Pattern.compile("\\b" + Pattern.quote(name.substring(name.lastIndexOf('.') + 1)) + LITERAL)
-            .matcher(code.apply(at));
-    return literal.find() && literal.group("number").equals(text(given))
+            .matcher(restOfLine.apply(location));
+    return literal.find() && literal.group("number").equals(text(argument))
         ? new Limit.Setting(
             name,
             literal.group("number"),
             unit,
-            new SourceLocation(at.file(), at.line(), at.column() + literal.start("number")))
-        : new Limit.Setting(name, "", unit, at);
+            new SourceLocation(
+                location.file(), location.line(), location.column() + literal.start("number")))
+        : new Limit.Setting(name, "", unit, location);
   }
 
   private static Limit.Value value(LimitRule rule, String text) {
@@ -171,6 +206,7 @@ final class LimitReader {
     return Limit.Value.written(
         switch (rule.unit()) {
           case NUMBER, MILLISECONDS -> number.longValue();
+          // The limit counts attempts, which include the first one.
           case RETRIES -> number.longValue() + 1;
           case SECONDS, SECONDS_WITH_SUFFIX -> number.movePointRight(3).longValue();
         });

@@ -18,12 +18,12 @@ import java.util.Set;
  * to their names, so these depend only on the registration, and not on routers or deployments.
  */
 public final class Operations {
-  private static final Set<String> MODIFYING = Set.of("POST", "PUT", "PATCH", "DELETE");
+  private static final Set<String> MODIFYING_METHODS = Set.of("POST", "PUT", "PATCH", "DELETE");
   private static final Texts TEXTS = Texts.WITHOUT_DEPLOYMENT;
 
   private Operations() {}
 
-  /** In the order of their places. */
+  /** Returns the operations in the order of their places. */
   public static List<RegisteredOperation> of(Trace trace) {
     return trace.runs().stream()
         .flatMap(run -> run.registration().flatMap(it -> of(it, run, trace.language())).stream())
@@ -35,27 +35,28 @@ public final class Operations {
   }
 
   private static Optional<RegisteredOperation> of(Use registration, Run run, Language language) {
-    Optional<String> decorated =
+    Optional<String> decoratedName =
         Arguments.of(registration.call().arguments())
             .find("function")
             .map(it -> TEXTS.sketch(it.value()))
             .filter(Operations::isName);
     if (registration.action() == Action.SUBSCRIBE && isTaskQueue(registration, language)) {
-      return decorated.map(name -> RegisteredOperation.task(name, run.at()));
+      return decoratedName.map(name -> RegisteredOperation.task(name, run.at()));
     }
     if (registration.action() != Action.ROUTE) {
       return Optional.empty();
     }
+    // Go has no decorators, so the name is that of the handler function, without its receiver.
     Optional<String> name =
         language == Language.GO
             ? Optional.of(run.name().substring(run.name().lastIndexOf('.') + 1))
                 .filter(Operations::isName)
-            : decorated;
+            : decoratedName;
     RouteNames.Written route = new RouteNames(TEXTS).written(registration, run.arguments());
     String path = route.path().replace(Texts.GAP, "*");
     return route.methods().stream()
         .map(RouteNames::method)
-        .filter(MODIFYING::contains)
+        .filter(MODIFYING_METHODS::contains)
         .findFirst()
         .map(method -> RegisteredOperation.route(name, method, path, run.at()));
   }

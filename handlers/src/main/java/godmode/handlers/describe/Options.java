@@ -37,13 +37,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluates the options of calls by the rules of their libraries. */
+/**
+ * Evaluates the options of calls, such as their channel and acknowledgment, by the rules of their
+ * libraries. A declaration is a call that declares a queue, an exchange or a binding.
+ */
 final class Options {
   /** The name of a queue that the broker names itself. */
   private static final String TEMPORARY_QUEUE = "(temporary queue)";
 
   /** Options that name something. They can have several values, and a guess does little harm. */
-  private static final Set<HandlerOption> NAMES =
+  private static final Set<HandlerOption> NAMING_OPTIONS =
       EnumSet.of(
           HandlerOption.CHANNEL,
           HandlerOption.EXCHANGE,
@@ -51,24 +54,28 @@ final class Options {
           HandlerOption.DEAD_LETTER);
 
   /** In a rule, these mean what a call does, even if another call has that name. */
-  private static final Set<String> ACTIONS =
+  private static final Set<String> ACTION_WORDS =
       Stream.of(Action.values()).map(EnumSpelling::of).collect(Collectors.toSet());
 
   /** What stands before the name of a queue in RabbitMQ's addresses for AMQP 1.0. */
   private static final Pattern QUEUE_ADDRESS = Pattern.compile("^/queues/");
 
+  /** Matches the credentials and the query of a URL, which may hold secrets. */
   private static final Pattern CREDENTIALS = Pattern.compile("(?<=://)[^/@]*@|\\?.*");
 
   private final Trace trace;
   private final Texts texts;
   private final Function<Library, Optional<String>> versions;
-  private final IdentityHashMap<LibraryObject, HandlerOptions> evaluated = new IdentityHashMap<>();
+  private final IdentityHashMap<LibraryObject, HandlerOptions> optionsByCall =
+      new IdentityHashMap<>();
   private final IdentityHashMap<LibraryObject, Arguments> argumentsOfCalls =
       new IdentityHashMap<>();
   private final Setups setups;
   private final List<Use> allDeclarations;
   private final Map<Lookup, List<Binding>> lookups = new HashMap<>();
-  private @Nullable Arguments constants;
+
+  /** The constants that configure a library, such as Celery's; collected on first use. */
+  private @Nullable Arguments settingConstants;
 
   /** A search for an option of a value of which only the type is known. */
   private record Lookup(Library library, String type, List<String> names, HandlerOption option) {}
@@ -84,7 +91,7 @@ final class Options {
 
   /** The options of a call, with those of the declarations of its channel. */
   HandlerOptions of(Use use) {
-    HandlerOptions options = evaluated.get(use.call());
+    HandlerOptions options = optionsByCall.get(use.call());
     if (options == null) {
       options = evaluate(use, List.of());
       List<Use> declarations =
@@ -100,16 +107,16 @@ final class Options {
       options = withoutIgnoredBindings(use, options);
       if (use.action().consumes()
           && options.names(HandlerOption.CHANNEL).contains(TEMPORARY_QUEUE)) {
-        Setting lost =
+        Setting notDurable =
             new Setting(
                 HandlerOption.DURABLE,
                 "false",
                 false,
                 "Consume a durable queue with a fixed name, so that messages wait while the consumer restarts",
                 use.at());
-        options = new HandlerOptions(List.of(lost)).completedBy(options);
+        options = new HandlerOptions(List.of(notDurable)).completedBy(options);
       }
-      evaluated.put(use.call(), options);
+      optionsByCall.put(use.call(), options);
     }
     return options;
   }
@@ -130,19 +137,21 @@ final class Options {
     if (options.get(HandlerOption.BINDING).isEmpty()) {
       return options;
     }
-    List<String> fanouts =
+    List<String> fanoutExchanges =
         trace.calls().stream()
             .filter(it -> it.call().library() == use.call().library())
             .map(it -> argumentsOfCalls.computeIfAbsent(it.call(), Arguments::ofChain))
             .filter(
-                it ->
-                    it.find("exchangeType")
+                arguments ->
+                    arguments
+                        .find("exchangeType")
                         .filter(type -> texts.sketch(type.value()).equalsIgnoreCase("fanout"))
                         .isPresent())
             .flatMap(it -> it.find("exchange").stream())
             .flatMap(it -> names(it.value()).stream())
             .toList();
-    return !fanouts.isEmpty() && fanouts.containsAll(options.names(HandlerOption.EXCHANGE))
+    return !fanoutExchanges.isEmpty()
+            && fanoutExchanges.containsAll(options.names(HandlerOption.EXCHANGE))
         ? new HandlerOptions(
             options.settings().stream().filter(it -> it.option() != HandlerOption.BINDING).toList())
         : options;
@@ -150,11 +159,14 @@ final class Options {
 
   private List<Use> declarations(Use use, HandlerOptions options) {
     List<String> channels = options.names(HandlerOption.CHANNEL);
+    // A send through an exchange names a routing key, and no queue.
     boolean isRouted =
         use.action() == Action.SEND && options.get(HandlerOption.EXCHANGE).isPresent();
     return allDeclarations.stream()
         .filter(it -> !isRouted && it.call().library() == use.call().library())
         .filter(it -> !Collections.disjoint(of(it).names(HandlerOption.CHANNEL), channels))
+        // All temporary queues have the same name, so only the file ties a declaration to its
+        // consumer.
         .filter(it -> !channels.contains(TEMPORARY_QUEUE) || it.at().file().equals(use.at().file()))
         .toList();
   }
@@ -170,9 +182,10 @@ final class Options {
       Use asConsumer =
           new Use(use.action(), use.name(), declaration.call(), use.function(), declaration.at());
       for (Setting setting : of(declaration).settings()) {
+        // To a sender, only the durability of the queue matters.
         if (!isSend || setting.option() == HandlerOption.DURABLE) {
           settings.merge(
-              setting.option(), setting, (old, other) -> isRouting(old) ? union(old, other) : old);
+              setting.option(), setting, (old, next) -> isRouting(old) ? union(old, next) : old);
         }
       }
       evaluate(asConsumer, List.of()).settings().stream()
@@ -201,32 +214,36 @@ final class Options {
     }
     List<Arguments> sources = new ArrayList<>(List.of(Arguments.ofChain(use.call())));
     declarations.forEach(it -> sources.add(Arguments.ofCall(it.call())));
+    // Of several possible setups of the client, only options on which all agree count.
     return Setups.agreed(
             setups.of(use).stream()
                 .map(
-                    it ->
-                        evaluateFrom(use, Stream.concat(sources.stream(), Stream.of(it)).toList()))
+                    setup ->
+                        evaluateFrom(
+                            use, Stream.concat(sources.stream(), Stream.of(setup)).toList()))
                 .toList())
         .orElseGet(() -> evaluateFrom(use, sources));
   }
 
   private HandlerOptions evaluateFrom(Use use, List<Arguments> sources) {
     Library library = use.call().library();
-    Set<HandlerOption> decided = EnumSet.noneOf(HandlerOption.class);
+    Set<HandlerOption> decidedOptions = EnumSet.noneOf(HandlerOption.class);
     List<Setting> settings = new ArrayList<>();
+    // For each option, the first rule that applies decides.
     for (OptionRule rule : library.options()) {
-      if (!decided.contains(rule.option()) && isUndecidable(rule, use, sources)) {
-        decided.add(rule.option());
+      if (!decidedOptions.contains(rule.option()) && isUndecidable(rule, use, sources)) {
+        decidedOptions.add(rule.option());
       }
-      if (decided.contains(rule.option()) || !applies(rule, use, sources)) {
+      if (decidedOptions.contains(rule.option()) || !applies(rule, use, sources)) {
         continue;
       }
-      List<Binding> given = find(rule.from(), rule.option(), use, sources);
-      if (!given.isEmpty()) {
-        decided.add(rule.option());
-        written(rule, use, given).ifPresent(settings::add);
+      List<Binding> arguments = find(rule.from(), rule.option(), use, sources);
+      if (!arguments.isEmpty()) {
+        decidedOptions.add(rule.option());
+        settingFrom(rule, use, arguments).ifPresent(settings::add);
       } else if (rule.fallback().isPresent()) {
-        decided.add(rule.option());
+        decidedOptions.add(rule.option());
+        // The default counts only if no unreadable options may set the value.
         if (rule.from().isEmpty() || sources.stream().noneMatch(Arguments::hasUnknownOptions)) {
           settings.add(
               new Setting(rule.option(), rule.fallback().get(), true, rule.change(), use.at()));
@@ -239,7 +256,7 @@ final class Options {
   /** Whether it depends on a branch if the rule applies. */
   private boolean isUndecidable(OptionRule rule, Use use, List<Arguments> sources) {
     return !rule.when().isEmpty()
-        && !NAMES.contains(rule.option())
+        && !NAMING_OPTIONS.contains(rule.option())
         && isFor(rule, use)
         && rule.when().keySet().stream()
             .flatMap(name -> find(List.of(name), rule.option(), use, sources).stream())
@@ -248,7 +265,7 @@ final class Options {
 
   private static boolean isFor(OptionRule rule, Use use) {
     return rule.calls().isEmpty()
-        || (rule.calls().contains(use.name()) && !ACTIONS.contains(use.name()))
+        || (rule.calls().contains(use.name()) && !ACTION_WORDS.contains(use.name()))
         || rule.calls().contains(EnumSpelling.of(use.action()));
   }
 
@@ -274,15 +291,17 @@ final class Options {
       List<String> names, HandlerOption option, Use use, List<Arguments> sources) {
     for (Arguments source : sources) {
       for (String name : names) {
-        Optional<Binding> found = source.find(name);
-        if (found.isPresent()) {
-          return List.of(found.get());
+        Optional<Binding> argument = source.find(name);
+        if (argument.isPresent()) {
+          return List.of(argument.get());
         }
       }
     }
     Library library = use.call().library();
     List<LibraryObject> chain = use.call().chain();
     LibraryObject root = chain.get(chain.size() - 1);
+    // A value of which only the declared type is known, such as an injected client, was configured
+    // by another call.
     boolean isMadeElsewhere =
         root.origin() == LibraryObject.Origin.DECLARATION && library.transports().isEmpty();
     if (!isMadeElsewhere && !library.readsConstants()) {
@@ -296,56 +315,60 @@ final class Options {
   private List<Binding> findElsewhere(Lookup lookup) {
     Library library = lookup.library();
     List<String> names = lookup.names();
-    List<Use> others =
+    List<Use> libraryCalls =
         trace.calls().stream()
             .filter(it -> it.call().library() == library && it.action() != Action.DECLARE)
             .filter(it -> it.call().madeBy(Action.SUBSCRIBE).isEmpty())
             .toList();
     List<Use> ofSameType =
-        others.stream().filter(it -> isSameType(it.call().type(), lookup.type())).toList();
-    List<Binding> elsewhere =
-        (ofSameType.isEmpty() && !NAMES.contains(lookup.option()) ? others : ofSameType)
+        libraryCalls.stream().filter(it -> isSameType(it.call().type(), lookup.type())).toList();
+    List<Binding> arguments =
+        (ofSameType.isEmpty() && !NAMING_OPTIONS.contains(lookup.option())
+                ? libraryCalls
+                : ofSameType)
             .stream()
                 .map(it -> argumentsOfCalls.computeIfAbsent(it.call(), Arguments::ofChain))
                 .flatMap(it -> names.stream().flatMap(name -> it.find(name).stream()).limit(1))
                 .toList();
-    return elsewhere.isEmpty() && library.readsConstants() ? constants(names) : elsewhere;
+    return arguments.isEmpty() && library.readsConstants() ? constants(names) : arguments;
   }
 
   /** An interface in C# has an I before the name of its class. */
-  private static boolean isSameType(String made, String declared) {
-    return made.equalsIgnoreCase(declared) || ("I" + made).equals(declared);
+  private static boolean isSameType(String createdType, String declaredType) {
+    return createdType.equalsIgnoreCase(declaredType) || ("I" + createdType).equals(declaredType);
   }
 
   private List<Binding> constants(List<String> names) {
-    if (constants == null) {
-      constants =
+    if (settingConstants == null) {
+      settingConstants =
           Arguments.of(
               trace.constants().stream()
+                  // Celery reads settings such as CELERY_TASK_ACKS_LATE from constants.
                   .filter(it -> it.name().matches("(?i)(celery|broker|task)_.*"))
                   .toList());
     }
-    Arguments all = constants;
+    Arguments loadedConstants = settingConstants;
     return names.stream()
         .filter(Libraries::namesConstant)
-        .flatMap(name -> all.find(name).stream())
+        .flatMap(name -> loadedConstants.find(name).stream())
         .limit(1)
         .toList();
   }
 
-  private Optional<Setting> written(OptionRule rule, Use use, List<Binding> given) {
+  private Optional<Setting> settingFrom(OptionRule rule, Use use, List<Binding> arguments) {
     List<Optional<String>> meanings =
-        given.stream().map(it -> meaning(rule, use, it.value())).distinct().toList();
-    SourceLocation at = given.get(0).isSetByRule() ? use.at() : given.get(0).at();
+        arguments.stream().map(it -> meaning(rule, use, it.value())).distinct().toList();
+    SourceLocation location = arguments.get(0).isSetByRule() ? use.at() : arguments.get(0).at();
     boolean mayBeUnset =
-        !NAMES.contains(rule.option()) && given.stream().anyMatch(Binding::isConditional);
+        !NAMING_OPTIONS.contains(rule.option())
+            && arguments.stream().anyMatch(Binding::isConditional);
     return meanings.size() > 1 || mayBeUnset
         ? Optional.empty()
-        : meanings.get(0).map(it -> new Setting(rule.option(), it, false, rule.change(), at));
+        : meanings.get(0).map(it -> new Setting(rule.option(), it, false, rule.change(), location));
   }
 
   private Optional<String> meaning(OptionRule rule, Use use, Value value) {
-    if (NAMES.contains(rule.option()) && rule.values().isEmpty()) {
+    if (NAMING_OPTIONS.contains(rule.option()) && rule.values().isEmpty()) {
       return names(rule.option(), use, value);
     }
     // A gap matches only a pattern that accepts any value.
@@ -356,6 +379,7 @@ final class Options {
 
   private static Optional<String> meaning(OptionRule rule, String text) {
     for (OptionRule.Meaning meaning : rule.values()) {
+      // A value with gaps must not be taken for unlimited attempts.
       boolean isGuess =
           text.contains(Texts.GAP)
               && rule.option() == HandlerOption.ATTEMPTS
@@ -368,6 +392,7 @@ final class Options {
       return Optional.of(
           Texts.plain(new BigDecimal(text).multiply(BigDecimal.valueOf(rule.scale()))));
     }
+    // Only switches and keywords such as "at-least-once" are passed on; other text may be a secret.
     return Optional.of(text)
         .filter(
             it -> rule.values().isEmpty() && it.matches("(?i)true|false|[a-z]+(-[a-z]+)+|manual"))
@@ -376,36 +401,38 @@ final class Options {
 
   private Optional<String> names(HandlerOption option, Use use, Value value) {
     List<String> names = names(value);
+    // A queue that is declared with an empty name gets one from the broker.
     boolean isNamedByBroker =
         option == HandlerOption.CHANNEL && use.action() != Action.SEND && names.equals(List.of(""));
-    String known =
+    String knownNames =
         names.stream()
             .filter(it -> !it.contains(Texts.GAP) && !it.isEmpty() && !it.equals("null"))
             .map(it -> CREDENTIALS.matcher(it).replaceAll(""))
             .map(it -> QUEUE_ADDRESS.matcher(it).replaceFirst(""))
             .collect(Collectors.joining(","));
-    if (known.isEmpty() && option == HandlerOption.DEAD_LETTER) {
+    // The dead-letter queue exists, although its name is unknown.
+    if (knownNames.isEmpty() && option == HandlerOption.DEAD_LETTER) {
       return Optional.of("true");
     }
     return isNamedByBroker
         ? Optional.of(TEMPORARY_QUEUE)
-        : Optional.of(known).filter(it -> !it.isEmpty());
+        : Optional.of(knownNames).filter(it -> !it.isEmpty());
   }
 
-  private static boolean isName(LibraryObject object) {
+  private static boolean isNameMember(LibraryObject object) {
     return object.origin() == LibraryObject.Origin.MEMBER && object.type().equals("name");
   }
 
   /** An object can stand for a name: a declared queue, an exchange, or the class of a message. */
   private List<String> names(Value value) {
     if (value instanceof LibraryObject object && !object.isConstant()) {
-      Optional<LibraryObject> declared = object.madeBy(Action.DECLARE);
-      return declared.isPresent()
+      Optional<LibraryObject> declaration = object.madeBy(Action.DECLARE);
+      return declaration.isPresent()
           ? evaluate(
                   new Use(
                       Action.DECLARE,
-                      declared.get().type(),
-                      declared.get(),
+                      declaration.get().type(),
+                      declaration.get(),
                       "",
                       SourceLocation.startOf("")),
                   List.of())
@@ -413,13 +440,15 @@ final class Options {
           : Stream.of("exchange", "queue")
               .flatMap(
                   name ->
-                      Arguments.ofCall(isName(object) ? object.parent().orElse(object) : object)
+                      Arguments.ofCall(
+                          isNameMember(object) ? object.parent().orElse(object) : object)
                           .find(name)
                           .stream())
               .limit(1)
               .flatMap(it -> texts.assumingComplete().all(it.value()).stream())
               .toList();
     }
+    // A job queue names a task after its function.
     if (value instanceof Closure job) {
       return List.of(job.simpleName());
     }
@@ -431,10 +460,11 @@ final class Options {
     }
     if (value instanceof Fields list
         && list.entries().size() == 1
-        && list.entries().get(0).value() instanceof Value.Variable only) {
-      return names(only);
+        && list.entries().get(0).value() instanceof Value.Variable onlyItem) {
+      return names(onlyItem);
     }
     List<String> names = texts.assumingComplete().all(value);
+    // An unknown variable still has a name, by which a producer and a consumer can be matched.
     return value instanceof Value.Variable variable && names.equals(List.of(Texts.GAP))
         ? List.of("${" + variable.name() + "}")
         : names;

@@ -25,8 +25,8 @@ final class ReceiveLoops {
    */
   static List<Loop> in(List<Step> steps, boolean mayRepeat) {
     ReceiveLoops finder = new ReceiveLoops();
-    List<Use> open = finder.unassigned(steps);
-    open.stream()
+    List<Use> receivesOutsideLoops = finder.unassigned(steps);
+    receivesOutsideLoops.stream()
         .filter(it -> mayRepeat && hasWork(after(it, steps)))
         .forEach(it -> finder.loops.add(new Loop(it, steps)));
     return finder.loops;
@@ -34,22 +34,22 @@ final class ReceiveLoops {
 
   /** Assigns each receiving call to the innermost loop that has work after it; returns the rest. */
   private List<Use> unassigned(List<Step> steps) {
-    List<Use> open = new ArrayList<>();
+    List<Use> unassignedReceives = new ArrayList<>();
     for (Step step : steps) {
       if (step.does(Action.RECEIVE) || step.does(Action.STREAM)) {
-        open.add((Use) step);
+        unassignedReceives.add((Use) step);
       }
       for (List<Step> block : step.blocks()) {
         for (Use receive : unassigned(block)) {
           if (step instanceof Repeat && hasWork(after(receive, block))) {
             loops.add(new Loop(receive, block));
           } else {
-            open.add(receive);
+            unassignedReceives.add(receive);
           }
         }
       }
     }
-    return open;
+    return unassignedReceives;
   }
 
   private static Stream<Step> after(Use receive, List<Step> steps) {

@@ -8,16 +8,20 @@ import java.util.List;
 final class RepeatChecks {
   private RepeatChecks() {}
 
-  /** A check counts if one of its branches leaves, or if no write follows outside them. */
+  /**
+   * Whether a check for a repeated message guards the work. It counts if one of its branches
+   * leaves, or if no write follows outside them.
+   */
   static boolean guardWork(List<Step> steps) {
-    List<Step> all = Step.flatten(steps).toList();
-    for (int i = 0; i < all.size(); i++) {
-      if (all.get(i) instanceof Step.Choice check
+    List<Step> allSteps = Step.flatten(steps).toList();
+    for (int i = 0; i < allSteps.size(); i++) {
+      if (allSteps.get(i) instanceof Step.Choice check
           && check.condition() == Step.Condition.IS_MESSAGE_REPEATED) {
-        long end = i + Step.flatten(List.of(check)).count();
+        long indexAfterCheck = i + Step.flatten(List.of(check)).count();
         boolean leaves =
             check.blocks().stream().flatMap(List::stream).anyMatch(Step.Exit.class::isInstance);
-        if (leaves || all.stream().skip(end).noneMatch(it -> it.does(Action.WRITE))) {
+        if (leaves
+            || allSteps.stream().skip(indexAfterCheck).noneMatch(it -> it.does(Action.WRITE))) {
           return true;
         }
       }

@@ -14,11 +14,12 @@ import java.util.stream.Stream;
 /**
  * The requests of an application to other services.
  *
+ * @param awaitedByRoutes those for which a route waits before it responds
  * @param plugIns the calls that get a client as an argument, and may change it
  */
 record Requests(List<Use> all, List<Use> awaitedByRoutes, List<Use> plugIns) {
   /** A shared function is reached by many handlers, mostly with the same client. */
-  private static final int PER_LINE_MAX = 8;
+  private static final int MAX_PER_LINE = 8;
 
   static Requests in(Trace trace) {
     Stream<Trace.Run> routes =
@@ -26,34 +27,34 @@ record Requests(List<Use> all, List<Use> awaitedByRoutes, List<Use> plugIns) {
             .filter(
                 run -> run.registration().filter(it -> it.action() == Action.ROUTE).isPresent());
     return new Requests(
-        among(trace.runs().stream().flatMap(run -> Step.flatten(run.steps()))),
-        among(routes.flatMap(run -> awaited(run.steps()))),
+        requestsAmong(trace.runs().stream().flatMap(run -> Step.flatten(run.steps()))),
+        requestsAmong(routes.flatMap(run -> awaited(run.steps()))),
         trace.calls().stream()
             .filter(
                 use -> use.call().arguments().stream().anyMatch(it -> it.name().equals("client")))
             .toList());
   }
 
-  private static List<Use> among(Stream<Step> steps) {
-    Map<SourceLocation, Integer> counts = new HashMap<>();
+  private static List<Use> requestsAmong(Stream<Step> steps) {
+    Map<SourceLocation, Integer> countsByLine = new HashMap<>();
     return steps
         .filter(step -> step.does(Action.CALL))
         .map(Use.class::cast)
-        .filter(request -> counts.merge(request.at(), 1, Integer::sum) <= PER_LINE_MAX)
+        .filter(request -> countsByLine.merge(request.at(), 1, Integer::sum) <= MAX_PER_LINE)
         .toList();
   }
 
   private static Stream<Step> awaited(List<Step> steps) {
-    List<Step> all = new ArrayList<>();
-    addAwaited(steps, all);
-    return all.stream();
+    List<Step> awaitedSteps = new ArrayList<>();
+    addAwaited(steps, awaitedSteps);
+    return awaitedSteps.stream();
   }
 
-  private static void addAwaited(List<Step> steps, List<Step> all) {
+  private static void addAwaited(List<Step> steps, List<Step> awaitedSteps) {
     for (Step step : steps) {
       if (!(step instanceof Step.Background)) {
-        all.add(step);
-        step.blocks().forEach(block -> addAwaited(block, all));
+        awaitedSteps.add(step);
+        step.blocks().forEach(block -> addAwaited(block, awaitedSteps));
       }
     }
   }
