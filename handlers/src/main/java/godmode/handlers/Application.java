@@ -23,7 +23,8 @@ record Application(
     List<SourceFile> files,
     List<ApplicationFolders.Owner> owners,
     List<ApplicationFolders.Owner> presumedOwners) {
-  /** One whose owners are still to be added. */
+
+  /** Creates an application whose owners are still to be added. */
   Application(Language language, List<SourceFile> files) {
     this(language, files, new ArrayList<>(), new ArrayList<>());
   }
@@ -39,13 +40,15 @@ record Application(
 
   /** The version of a library that a dependency file beside or above the code pins. */
   Optional<String> versionOf(Library library, ParsedRepository repository) {
-    String folder =
+    String rootFolder =
         files.stream()
             .map(SourceFile::folder)
             .min(Comparator.comparingInt(String::length))
             .orElse("");
     for (String name : library.packages()) {
-      Pattern pinned =
+      // Matches celery==5.3, "bullmq": "^5.1", sarama v1.42 and "MassTransit" Version="8.1"; group
+      // 1 is the version.
+      Pattern pinnedVersion =
           Pattern.compile(
               "(?i)(?<![\\w-])"
                   + Pattern.quote(name)
@@ -53,12 +56,14 @@ record Application(
       Optional<String> version =
           repository.files().ending("txt", "toml", "json", "mod", "csproj").stream()
               .filter(
-                  it ->
-                      it.name()
+                  file ->
+                      file.name()
                           .matches("requirements.*|pyproject.toml|package.json|go.mod|.*csproj"))
-              .filter(it -> it.folder().isEmpty() || (folder + "/").startsWith(it.folder() + "/"))
+              .filter(
+                  it -> it.folder().isEmpty() || (rootFolder + "/").startsWith(it.folder() + "/"))
+              // The nearest dependency file comes first.
               .sorted(Comparator.comparingInt(it -> -it.folder().length()))
-              .flatMap(it -> pinned.matcher(it.text().orElse("")).results())
+              .flatMap(it -> pinnedVersion.matcher(it.text().orElse("")).results())
               .map(it -> it.group(1))
               .findFirst();
       if (version.isPresent()) {

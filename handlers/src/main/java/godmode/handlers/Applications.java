@@ -23,9 +23,15 @@ import java.util.stream.Collectors;
 
 /** Divides the source files of a language into applications, and finds what runs each. */
 final class Applications {
+
+  /** Matches the entry point of a program in Go, Python or C#, such as {@code package main}. */
   private static final Pattern PROGRAM =
       Pattern.compile("(?m)^package main\\b|^if __name__ ==|\\bstatic [\\w<> ]{1,30} Main\\(");
 
+  /**
+   * Matches the words for a role at the end of a folded name, such as {@code service} in {@code
+   * userservice} or {@code sdepl} in {@code usersdepl}.
+   */
   private static final Pattern ROLE_ENDING =
       Pattern.compile("s?(?:(?:micro)?service|svc|srv|api)?(?:depl|deploy|deployment)?$");
 
@@ -54,65 +60,73 @@ final class Applications {
 
   private List<Application> find(List<SourceFile> files) {
     ApplicationFolders folders = new ApplicationFolders(repository, modules);
-    Map<ApplicationFolders.Owner, List<SourceFile>> byOwner = new LinkedHashMap<>();
-    Map<String, List<SourceFile>> unowned = new TreeMap<>();
+    Map<ApplicationFolders.Owner, List<SourceFile>> filesByOwner = new LinkedHashMap<>();
+    Map<String, List<SourceFile>> unownedByFolder = new TreeMap<>();
     for (SourceFile file : files) {
       List<ApplicationFolders.Owner> owners = folders.owners(file);
-      owners.forEach(owner -> byOwner.computeIfAbsent(owner, key -> new ArrayList<>()).add(file));
+      owners.forEach(
+          owner -> filesByOwner.computeIfAbsent(owner, unused -> new ArrayList<>()).add(file));
       if (owners.isEmpty() && ApplicationFolders.isRun(file.path())) {
-        unowned.computeIfAbsent(moduleFolder(file), key -> new ArrayList<>()).add(file);
+        unownedByFolder.computeIfAbsent(moduleFolder(file), unused -> new ArrayList<>()).add(file);
       }
     }
-    new SharedContexts(repository, catalog, language).divide(byOwner);
+    new SharedContexts(repository, catalog, language).divide(filesByOwner);
+    // Owners with the same files run one application.
     Map<List<String>, Application> byPaths = new LinkedHashMap<>();
-    byOwner.forEach(
-        (owner, own) ->
+    filesByOwner.forEach(
+        (owner, ownFiles) ->
             byPaths
                 .computeIfAbsent(
-                    own.stream().map(SourceFile::path).toList(),
-                    key -> new Application(language, own))
+                    ownFiles.stream().map(SourceFile::path).toList(),
+                    unused -> new Application(language, ownFiles))
                 .owners()
                 .add(owner));
-    List<Application> all = new ArrayList<>(byPaths.values());
-    unowned.forEach(
-        (folder, own) -> {
-          if (modules.usersOf(folder).isEmpty() && (byOwner.isEmpty() || hasProgram(own))) {
-            all.add(new Application(language, own));
+    List<Application> applications = new ArrayList<>(byPaths.values());
+    unownedByFolder.forEach(
+        (folder, ownFiles) -> {
+          // Unowned code is an application if it is no library of another module, and is all the
+          // code there is or has an entry point.
+          if (modules.usersOf(folder).isEmpty()
+              && (filesByOwner.isEmpty() || hasProgram(ownFiles))) {
+            applications.add(new Application(language, ownFiles));
           }
         });
-    addPublished(all);
+    addPublished(applications);
     // Beside applications, a script is a tool, but a compiled module is a program of its own.
     boolean isCompiled = language == Language.GO || language == Language.CSHARP;
-    if (isCompiled || all.stream().allMatch(it -> it.allOwners().isEmpty())) {
-      for (Application application : List.copyOf(all)) {
+    if (isCompiled || applications.stream().allMatch(it -> it.allOwners().isEmpty())) {
+      for (Application application : List.copyOf(applications)) {
         if (application.allOwners().isEmpty() && hasProgram(application.files())) {
           Map<String, Application> programs = GoPrograms.of(application, repository);
           if (programs.size() > 1) {
             programs.forEach((name, program) -> addStartedByHand(program, name));
-            all.addAll(programs.values());
+            applications.addAll(programs.values());
           } else {
             addStartedByHand(application, moduleName(application));
           }
         }
       }
     }
-    return all.stream().filter(it -> !it.allOwners().isEmpty()).toList();
+    return applications.stream().filter(it -> !it.allOwners().isEmpty()).toList();
   }
 
-  /** Gives the applications that no unit is known to run the units with their published image. */
-  private void addPublished(List<Application> all) {
+  /**
+   * Gives each application that no unit is known to run the units whose published image probably
+   * contains it.
+   */
+  private void addPublished(List<Application> applications) {
     List<Application> undeployed =
-        all.stream()
+        applications.stream()
             .filter(
-                it ->
-                    Runner.of(it, repository, catalog).stream()
+                application ->
+                    Runner.of(application, repository, catalog).stream()
                         .allMatch(runner -> runner.unit().isEmpty()))
             .toList();
-    List<List<DeployedUnit>> units =
+    List<List<DeployedUnit>> unitsByApplication =
         new PublishedImages(repository, catalog, language, imageFolders).unitsOf(undeployed);
     for (int i = 0; i < undeployed.size(); i++) {
-      List<DeployedUnit> named = namedAfter(undeployed.get(i));
-      for (DeployedUnit unit : named.isEmpty() ? units.get(i) : named) {
+      List<DeployedUnit> namesakes = namedAfter(undeployed.get(i));
+      for (DeployedUnit unit : namesakes.isEmpty() ? unitsByApplication.get(i) : namesakes) {
         for (Evidence.Source source : unit.sources()) {
           undeployed.get(i).presumedOwners().add(new ApplicationFolders.Owner(unit.name(), source));
         }
@@ -122,10 +136,11 @@ final class Applications {
 
   /** The units that are named after an application's module, such as users-depl for UserService. */
   private List<DeployedUnit> namedAfter(Application application) {
-    Set<String> ids =
+    Set<String> ownerIds =
         application.owners().stream().map(ApplicationFolders.Owner::id).collect(Collectors.toSet());
     String stem = stem(RepositoryPath.name(moduleFolder(application.files().get(0))));
-    if (ids.isEmpty()
+    // A name that fits several modules identifies none.
+    if (ownerIds.isEmpty()
         || stem.isEmpty()
         || modules.startable().stream().filter(it -> stem(it.folderName()).equals(stem)).count()
             > 1) {
@@ -136,7 +151,8 @@ final class Applications {
         .filter(unit -> unit.product().technology().isEmpty() && stem(unit.name()).equals(stem))
         .filter(
             unit ->
-                ReadinessProbe.moduleOf(unit, repository, catalog).stream().allMatch(ids::contains))
+                ReadinessProbe.moduleOf(unit, repository, catalog).stream()
+                    .allMatch(ownerIds::contains))
         .toList();
   }
 
@@ -148,6 +164,7 @@ final class Applications {
     String folder = moduleFolder(application.files().get(0));
     return modules
         .in(folder)
+        // Removes the major version from the path of a Go module, as in "example.com/shop/v2".
         .map(it -> it.builds().get(0).name().replaceFirst("/v\\d+$", ""))
         .map(RepositoryPath::name)
         .filter(it -> !it.isEmpty())

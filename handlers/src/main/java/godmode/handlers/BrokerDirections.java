@@ -20,22 +20,29 @@ import java.util.Optional;
 /** Reports whether a component publishes to a broker, consumes from it, or both. */
 record BrokerDirections(
     Application application, ParsedRepository repository, TechnologyLookup catalog) {
-  /** Directions are older than the parsers, so findings that rest on them need no opt-in. */
+
+  /**
+   * The id of an older detector. Findings that rest on directions existed before this one, so they
+   * need no opt-in.
+   */
   private static final String DETECTOR = "client-libraries";
 
-  private static final String TECHNOLOGY = "technology:";
+  private static final String TECHNOLOGY_PREFIX = "technology:";
 
   /** The target of a library that works with several brokers, such as MassTransit. */
-  private static final String ANY_BROKER = TECHNOLOGY + "broker";
+  private static final String ANY_BROKER = TECHNOLOGY_PREFIX + "broker";
 
   private record Direction(String target, ConnectionKind kind) {}
 
   void report(Runner runner, List<DescribedHandler> handlers, EvidenceSink sink) {
-    Map<Direction, SourceLocation> firstPlaces = directions(handlers);
+    Map<Direction, SourceLocation> firstPlaceByDirection = directions(handlers);
     boolean namesBroker =
-        firstPlaces.keySet().stream().anyMatch(it -> namedBroker(it.target()).isPresent());
-    firstPlaces.forEach(
-        (direction, at) ->
+        firstPlaceByDirection.keySet().stream()
+            .anyMatch(it -> namedBroker(it.target()).isPresent());
+    firstPlaceByDirection.forEach(
+        (direction, location) ->
+            // A library for several brokers probably uses the only one whose client the application
+            // imports.
             (direction.target().equals(ANY_BROKER) && !namesBroker
                     ? onlyImportedBroker()
                     : namedBroker(direction.target()))
@@ -46,32 +53,34 @@ record BrokerDirections(
                             runner.name(), "client:" + id, direction.kind(), id, List.of()))
                 .ifPresent(
                     claim ->
-                        runner.sources().forEach(it -> sink.of(DETECTOR, it).inferred(claim, at))));
+                        runner
+                            .sources()
+                            .forEach(it -> sink.of(DETECTOR, it).inferred(claim, location))));
   }
 
   /** A request that goes through a broker is published, too. */
   private static Map<Direction, SourceLocation> directions(List<DescribedHandler> handlers) {
-    Map<Direction, SourceLocation> firstPlaces = new LinkedHashMap<>();
+    Map<Direction, SourceLocation> firstPlaceByDirection = new LinkedHashMap<>();
     for (DescribedHandler described : handlers) {
       Handler.Trigger trigger = described.handler().trigger();
       if (trigger.kind() == Handler.TriggerKind.MESSAGE) {
-        firstPlaces.putIfAbsent(
+        firstPlaceByDirection.putIfAbsent(
             new Direction(trigger.broker(), ConnectionKind.CONSUME), trigger.at());
       }
       for (Handler.Effect effect : described.handler().effects()) {
         if (effect.kind() == EffectKind.SEND || effect.kind() == EffectKind.CALL) {
-          firstPlaces.putIfAbsent(
+          firstPlaceByDirection.putIfAbsent(
               new Direction(effect.target(), ConnectionKind.PUBLISH), effect.at());
         }
       }
     }
-    return firstPlaces;
+    return firstPlaceByDirection;
   }
 
   private Optional<Technology> namedBroker(String target) {
-    return target.startsWith(TECHNOLOGY)
+    return target.startsWith(TECHNOLOGY_PREFIX)
         ? catalog
-            .byId(target.substring(TECHNOLOGY.length()))
+            .byId(target.substring(TECHNOLOGY_PREFIX.length()))
             .filter(it -> it.type() == ComponentType.BROKER)
         : Optional.empty();
   }

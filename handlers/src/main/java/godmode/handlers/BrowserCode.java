@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 
 /** Recognizes the timers of a web page, which the container only serves. */
 final class BrowserCode {
+
+  /** Matches a member of a browser's globals, such as {@code window.location}. */
   private static final Pattern MEMBER = Pattern.compile("\\b(?:window|document)\\.\\w+");
 
   private BrowserCode() {}

@@ -21,10 +21,18 @@ import java.util.stream.Stream;
 
 /** What the Dockerfile and the Compose service of a container say about the code that it runs. */
 final class BuiltContainer {
+
+  /** The language of each official base image. */
   private static final Map<String, Language> RUNTIMES =
       Map.of("python", Language.PYTHON, "node", Language.JAVASCRIPT, "golang", Language.GO);
+
+  /** Matches {@code go build}, {@code go install} and {@code go run}. */
   private static final Pattern GO_COMMAND = Pattern.compile("\\bgo\\s+(?:build|install|run)\\b");
+
+  /** Matches a step that may compile Go code, directly or through a Makefile. */
   private static final Pattern BUILD_TOOL = Pattern.compile("\\b(?:go|make)\\b");
+
+  /** Matches what separates the words of a command, in shell form and in JSON form. */
   private static final Pattern SEPARATOR = Pattern.compile("[\\s\"',;&\\[\\]]+");
 
   private final ComposeService service;
@@ -86,7 +94,9 @@ final class BuiltContainer {
     return paths.has(file);
   }
 
-  /** Whether it picks a file out of the context, from the folder that has its name. */
+  /**
+   * Whether the container explicitly copies a file that lies in the folder named after its service.
+   */
   boolean owns(SourceFile file) {
     return file.path().startsWith(RepositoryPath.join(context, service.name()) + "/")
         && picks(file);
@@ -95,6 +105,7 @@ final class BuiltContainer {
   /** Whether it gets a file by a path of its own, and not only with the whole context. */
   boolean picks(SourceFile file) {
     return paths.prefixes().stream()
+        // A prefix that is longer than the context and its slash names something inside it.
         .anyMatch(it -> it.length() > context.length() + 1 && (file.path() + "/").startsWith(it));
   }
 
@@ -107,6 +118,7 @@ final class BuiltContainer {
   /** Whether it is built on a store, a broker or the runtime of another language. */
   boolean hasOtherBase(Language language, TechnologyLookup catalog) {
     String base = dockerfile.base().map(ConfigNode::written).orElse("");
+    // Removes the tag or the digest.
     String name = RepositoryPath.name(base).replaceFirst("[:@].*", "");
     // A compiled Go program needs no runtime, so it can be added to any.
     boolean isCompiledHere = language == Language.GO && buildsGo();
@@ -116,33 +128,40 @@ final class BuiltContainer {
 
   /** The Go programs that it is known to run, as folders of main packages; none if unknown. */
   List<String> goPrograms(List<SourceFile> mainFiles) {
-    List<String> present =
+    List<String> copiedPrograms =
         mainFiles.stream()
             .filter(it -> has(it) && (context.isEmpty() || it.path().startsWith(context + "/")))
             .map(SourceFile::folder)
             .distinct()
             .toList();
-    List<String> selected =
+    List<String> pickedPrograms =
         mainFiles.stream().filter(this::picks).map(SourceFile::folder).distinct().toList();
     List<String> command = words(command());
-    List<String> building =
+    List<String> buildWords =
         words(
             dockerfile.steps().stream()
+                // A step of one word may be the value of a build argument that names a package.
                 .filter(it -> GO_COMMAND.matcher(it).find() || !it.strip().contains(" "))
+                // The path after -o is the output, and no package.
                 .map(it -> it.replaceAll("\\s-o[ =]\\S+", " ")));
-    List<String> built = present.stream().filter(it -> hasPath(building, it)).toList();
-    List<String> candidates = built.isEmpty() ? present : built;
+    List<String> builtPrograms =
+        copiedPrograms.stream().filter(it -> hasPath(buildWords, it)).toList();
+    List<String> candidates = builtPrograms.isEmpty() ? copiedPrograms : builtPrograms;
     boolean mayCompile = dockerfile.steps().stream().anyMatch(BUILD_TOOL.asPredicate());
-    boolean buildsAll = building.stream().anyMatch(it -> it.endsWith("/..."));
-    boolean buildsContext = built.isEmpty() && buildsGo() && !buildsAll;
+    // "./..." builds every package.
+    boolean buildsAll = buildWords.stream().anyMatch(it -> it.endsWith("/..."));
+    boolean buildsContext = builtPrograms.isEmpty() && buildsGo() && !buildsAll;
+    // The signs go from the strongest to the weakest, and the first that names a program decides.
     return Stream.of(
-            present.stream().filter(it -> command.contains("run") && hasPath(command, it)).toList(),
+            copiedPrograms.stream()
+                .filter(it -> command.contains("run") && hasPath(command, it))
+                .toList(),
             candidates.stream().filter(it -> hasName(command, it)).toList(),
-            present.stream().filter(it -> buildsContext && it.equals(context)).toList(),
+            copiedPrograms.stream().filter(it -> buildsContext && it.equals(context)).toList(),
             candidates.stream().filter(it -> hasName(List.of(service.name()), it)).toList(),
-            built,
-            selected.size() == 1 && mayCompile ? selected : List.<String>of(),
-            present.size() == 1 && mayCompile ? present : List.<String>of())
+            builtPrograms,
+            pickedPrograms.size() == 1 && mayCompile ? pickedPrograms : List.<String>of(),
+            copiedPrograms.size() == 1 && mayCompile ? copiedPrograms : List.<String>of())
         .filter(it -> !it.isEmpty())
         .findFirst()
         .orElse(List.of());
@@ -173,6 +192,7 @@ final class BuiltContainer {
     String path = folder.substring(context.length()).replaceFirst("^/", "");
     return !path.isEmpty()
         && words.stream()
+            // Cuts "cmd/api/main.go", "cmd/api/..." and "cmd/api/" to the package's folder.
             .map(it -> "/" + it.replaceFirst("/([^/]*\\.go|\\.{3})?$", ""))
             .anyMatch(it -> it.endsWith("/" + path));
   }

@@ -12,7 +12,8 @@ import java.util.List;
 
 /** Reports the limits that are written in an application's code. */
 final class CodeLimits {
-  /** Findings that rest on this source block only if the configuration enforces it. */
+
+  /** The detector id. Findings that rest on it block only if the configuration enforces it. */
   private static final String SOURCE = "limits-code";
 
   private CodeLimits() {}
@@ -20,20 +21,21 @@ final class CodeLimits {
   static void report(
       Describer describer, Runner runner, ParsedRepository repository, EvidenceSink sink) {
     List<Limit> limits =
-        describer.limits(List.of(runner.words().split("\\s+")), at -> code(at, repository));
+        describer.limits(
+            List.of(runner.words().split("\\s+")), location -> code(location, repository));
     for (Evidence.Source source : runner.sources()) {
       limits.forEach(it -> LimitedProgram.report(it, sink.of(SOURCE, source)));
     }
   }
 
-  /** The rest of the line. */
-  private static String code(SourceLocation at, ParsedRepository repository) {
+  /** The source text from a location to the end of its line. */
+  private static String code(SourceLocation location, ParsedRepository repository) {
     return repository
         .snapshot()
-        .file(at.file())
+        .file(location.file())
         .flatMap(SourceFile::text)
-        .flatMap(text -> text.lines().skip(Math.max(0, at.line() - 1)).findFirst())
-        .map(line -> line.substring(Math.min(line.length(), Math.max(0, at.column() - 1))))
+        .flatMap(text -> text.lines().skip(Math.max(0, location.line() - 1)).findFirst())
+        .map(line -> line.substring(Math.min(line.length(), Math.max(0, location.column() - 1))))
         .orElse("");
   }
 }

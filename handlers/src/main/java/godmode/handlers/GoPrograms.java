@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 final class GoPrograms {
 
   /** Folders whose name says nothing about their program. */
-  private static final Pattern GENERIC = Pattern.compile("cmd|main|src");
+  private static final Pattern GENERIC_FOLDER = Pattern.compile("cmd|main|src");
 
   /** Whether a file has the function at which a program starts. */
   private record Main(boolean isDeclared) {
@@ -34,6 +34,7 @@ final class GoPrograms {
       String name = name(folder);
       boolean isUnique = names.indexOf(name) == names.lastIndexOf(name);
       programs.put(
+          // Programs of the same name are told apart by their paths.
           isUnique || folder.isEmpty() ? name : folder.replace("cmd/", "").replace('/', '-'),
           new Application(module.language(), files));
     }
@@ -53,7 +54,7 @@ final class GoPrograms {
   static List<SourceFile> filesOf(
       List<String> programs, List<SourceFile> files, ParsedRepository repository) {
     GoImports imports = GoImports.of(repository);
-    List<SourceFile> reached =
+    List<SourceFile> importedFiles =
         files.stream()
             .filter(
                 file ->
@@ -61,18 +62,19 @@ final class GoPrograms {
                         .anyMatch(
                             it -> it.equals(file.folder()) || imports.reach(it, file.folder())))
             .toList();
-    List<String> mains = mainFolders(reached);
-    return reached.stream()
-        .filter(it -> programs.contains(it.folder()) || !mains.contains(it.folder()))
+    List<String> mainPackages = mainFolders(importedFiles);
+    // The folder of another program can be reached by its path, but is never imported.
+    return importedFiles.stream()
+        .filter(it -> programs.contains(it.folder()) || !mainPackages.contains(it.folder()))
         .toList();
   }
 
   /** The name of the program in a folder. */
   static String name(String folder) {
-    String at = folder;
-    while (GENERIC.matcher(RepositoryPath.name(at)).matches()) {
-      at = RepositoryPath.folder(at);
+    String current = folder;
+    while (GENERIC_FOLDER.matcher(RepositoryPath.name(current)).matches()) {
+      current = RepositoryPath.folder(current);
     }
-    return at.isEmpty() ? "application" : RepositoryPath.name(at);
+    return current.isEmpty() ? "application" : RepositoryPath.name(current);
   }
 }

@@ -43,7 +43,11 @@ import java.util.stream.Stream;
 /** Reports the handlers of Python, JavaScript, TypeScript, Go and C#, and what each one needs. */
 @AutoService(Detector.class)
 public final class HandlersDetector implements Detector {
-  /** The rule about held tasks is older than this detector, so it needs no opt-in to block. */
+
+  /**
+   * The detector id for the facts about held tasks. Their rule is older than this detector, so it
+   * needs no opt-in to block.
+   */
   private static final String HELD_TASKS = "held-tasks";
 
   /** The handlers that one component runs in one deployment. */
@@ -64,11 +68,11 @@ public final class HandlersDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    List<Supplier<List<Analyzed>>> work = new ArrayList<>();
+    List<Supplier<List<Analyzed>>> tasks = new ArrayList<>();
     for (Language language : Language.values()) {
       List<SourceFile> files = repository.files().ending(language.extensions());
       if (!files.isEmpty()) {
-        List<SourceFile> shared =
+        List<SourceFile> languageFiles =
             Stream.concat(
                     files.stream(),
                     repository.files().ending("json", "mod", "csproj").stream()
@@ -76,32 +80,34 @@ public final class HandlersDetector implements Detector {
                 .toList();
         for (SiblingPrograms siblings :
             SiblingPrograms.group(Applications.of(repository, catalog, language, files))) {
-          work.add(() -> analyze(siblings, shared, repository, catalog));
+          tasks.add(() -> analyze(siblings, languageFiles, repository, catalog));
         }
       }
     }
-    if (work.isEmpty()) {
+    if (tasks.isEmpty()) {
       return;
     }
-    List<Deployed> all = new ArrayList<>();
-    for (List<Analyzed> group : ParallelExecutor.onAllCores().map(work, Supplier::get)) {
+    List<Deployed> deployments = new ArrayList<>();
+    for (List<Analyzed> group : ParallelExecutor.onAllCores().map(tasks, Supplier::get)) {
       for (Analyzed analyzed : group) {
         analyzed.evidence().forEach(sink::accept);
-        all.addAll(analyzed.deployed());
+        deployments.addAll(analyzed.deployed());
       }
     }
-    UnusedSharedConsumers unused =
-        new UnusedSharedConsumers(all.stream().flatMap(it -> it.handlers().stream()));
-    all.replaceAll(it -> new Deployed(it.runner(), unused.removeFrom(it.handlers())));
-    StoreMessages messages = new StoreMessages(all.stream().flatMap(it -> it.handlers().stream()));
-    all.replaceAll(it -> new Deployed(it.runner(), messages.resolve(it.handlers())));
+    UnusedSharedConsumers unusedConsumers =
+        new UnusedSharedConsumers(deployments.stream().flatMap(it -> it.handlers().stream()));
+    deployments.replaceAll(
+        it -> new Deployed(it.runner(), unusedConsumers.removeFrom(it.handlers())));
+    StoreMessages messages =
+        new StoreMessages(deployments.stream().flatMap(it -> it.handlers().stream()));
+    deployments.replaceAll(it -> new Deployed(it.runner(), messages.resolve(it.handlers())));
     RequestedConsumers requested =
-        new RequestedConsumers(all.stream().flatMap(it -> it.handlers().stream()));
-    all.replaceAll(it -> new Deployed(it.runner(), requested.asRoutes(it.handlers())));
+        new RequestedConsumers(deployments.stream().flatMap(it -> it.handlers().stream()));
+    deployments.replaceAll(it -> new Deployed(it.runner(), requested.asRoutes(it.handlers())));
     KnownRoutes routes =
-        new KnownRoutes(all.stream().flatMap(it -> it.handlers().stream()).toList());
+        new KnownRoutes(deployments.stream().flatMap(it -> it.handlers().stream()).toList());
     List<ReadinessProbe> probes = ReadinessProbe.all(repository, catalog);
-    for (Deployed deployed : all) {
+    for (Deployed deployed : deployments) {
       Needs needs = new Needs(deployed.handlers(), routes, catalog);
       deployed
           .runner()
@@ -118,30 +124,32 @@ public final class HandlersDetector implements Detector {
 
   private List<Analyzed> analyze(
       SiblingPrograms siblings,
-      List<SourceFile> shared,
+      List<SourceFile> languageFiles,
       ParsedRepository repository,
       TechnologyLookup catalog) {
-    List<Analyzed> all = new ArrayList<>();
-    Walks common = null;
+    List<Analyzed> results = new ArrayList<>();
+    Walks sharedWalks = null;
     for (Application application : siblings.programs()) {
       List<Evidence> evidence = new ArrayList<>();
       EvidenceSink sink = evidence::add;
       EvidenceSink.Scoped out = sink.of(id(), application.allOwners().get(0).source());
-      Sources sources = sources(application, shared, out);
-      boolean usesCommon = siblings.canShareTrace(application, sources);
-      if (usesCommon && common == null) {
-        common = new Walks(Tracer.traceWithout(sources, siblings.mainPaths(application)));
+      Sources sources = sources(application, languageFiles, out);
+      boolean usesSharedTrace = siblings.canShareTrace(application, sources);
+      if (usesSharedTrace && sharedWalks == null) {
+        sharedWalks = new Walks(Tracer.traceWithout(sources, siblings.mainPaths(application)));
       }
-      Walks walks = usesCommon && common != null ? common : new Walks(Tracer.trace(sources));
-      if (usesCommon || !walks.trace().isComplete()) {
+      Walks walks =
+          usesSharedTrace && sharedWalks != null ? sharedWalks : new Walks(Tracer.trace(sources));
+      // A shared trace lacks the values that each main function sets.
+      if (usesSharedTrace || !walks.trace().isComplete()) {
         out.stated(
             Claim.Unreadable.advisory("its application is too large for all calls to be followed"),
             SourceLocation.startOf(application.files().get(0).path()));
       }
-      all.add(
+      results.add(
           new Analyzed(analyze(application, sources, walks, repository, catalog, sink), evidence));
     }
-    return all;
+    return results;
   }
 
   private List<Deployed> analyze(
@@ -156,10 +164,10 @@ public final class HandlersDetector implements Detector {
     List<Deployed> deployed = describe(application, sources, walks, repository, catalog, sink);
     BrokerDirections directions = new BrokerDirections(application, repository, catalog);
     // What rests on a presumed owner must not change findings that need no opt-in.
-    List<Deployed> certain =
+    List<Deployed> withCertainOwner =
         deployed.stream().filter(it -> !application.isPresumed(it.runner())).toList();
-    certain.forEach(it -> directions.report(it.runner(), it.handlers(), sink));
-    certain.forEach(it -> reportHeldTasks(it.runner(), deployed, sink));
+    withCertainOwner.forEach(it -> directions.report(it.runner(), it.handlers(), sink));
+    withCertainOwner.forEach(it -> reportHeldTasks(it.runner(), deployed, sink));
     // A module that runs in an image would be listed twice if it also ran by itself.
     return deployed.stream()
         .filter(it -> application.presumedOwners().isEmpty() || application.isPresumed(it.runner()))
@@ -167,14 +175,14 @@ public final class HandlersDetector implements Detector {
   }
 
   /** One component may delay the tasks that another runs, so all of a deployment are read. */
-  private void reportHeldTasks(Runner runner, List<Deployed> application, EvidenceSink sink) {
-    List<Handler> together =
-        application.stream()
+  private void reportHeldTasks(Runner runner, List<Deployed> deployedRunners, EvidenceSink sink) {
+    List<Handler> deploymentHandlers =
+        deployedRunners.stream()
             .filter(it -> !Collections.disjoint(it.runner().sources(), runner.sources()))
             .flatMap(it -> it.handlers().stream())
             .map(DescribedHandler::handler)
             .toList();
-    for (ObservedValue<?> fact : HeldTasks.facts(together)) {
+    for (ObservedValue<?> fact : HeldTasks.facts(deploymentHandlers)) {
       runner
           .sources()
           .forEach(source -> sink.of(HELD_TASKS, source).attribute(runner.name(), fact));
@@ -182,15 +190,15 @@ public final class HandlersDetector implements Detector {
   }
 
   private static Sources sources(
-      Application application, List<SourceFile> shared, EvidenceSink.Scoped out) {
+      Application application, List<SourceFile> languageFiles, EvidenceSink.Scoped out) {
     Libraries libraries = Libraries.of(application.language());
     return new ApplicationSources(
         application.language(),
         application.files(),
-        shared,
+        languageFiles,
         module -> libraries.containing(module).filter(Library::startsTracing).isPresent(),
         libraries.rootWords()::occursIn,
-        (at, why) -> out.stated(Claim.Unreadable.advisory(why), at));
+        (location, why) -> out.stated(Claim.Unreadable.advisory(why), location));
   }
 
   private static List<Deployed> describe(
@@ -207,7 +215,7 @@ public final class HandlersDetector implements Detector {
     List<Deployed> deployed = new ArrayList<>();
 
     Map<Library, Optional<String>> versions = new HashMap<>();
-    StartedCode started = new StartedCode(application, sources, repository, catalog);
+    StartedCode startedCode = new StartedCode(application, sources, repository, catalog);
     for (Runner runner : runners) {
       Describer describer =
           new Describer(
@@ -228,20 +236,25 @@ public final class HandlersDetector implements Detector {
       Set<String> entryFiles =
           handlers.stream().map(DescribedHandler::entryFile).collect(Collectors.toSet());
       // Handlers of one kind in one file run in the same containers.
-      Map<List<Object>, Roles.Verdict> decided = new HashMap<>();
-      Roles roles = new Roles(peers, entryFiles, started);
+      Map<List<Object>, Roles.Verdict> verdicts = new HashMap<>();
+      Roles roles = new Roles(peers, entryFiles, startedCode);
       List<DescribedHandler> running = new ArrayList<>();
-      for (DescribedHandler it : handlers) {
-        Trigger trigger = it.handler().trigger();
+      for (DescribedHandler described : handlers) {
+        Trigger trigger = described.handler().trigger();
         Roles.Verdict verdict =
-            decided.computeIfAbsent(
-                List.of(it.kind(), it.entryFile(), trigger.at().file(), trigger.library()),
-                key ->
-                    Roles.isNeverStarted(runner, it, sources)
+            verdicts.computeIfAbsent(
+                List.of(
+                    described.kind(),
+                    described.entryFile(),
+                    trigger.at().file(),
+                    trigger.library()),
+                unused ->
+                    Roles.isNeverStarted(runner, described, sources)
                         ? Roles.Verdict.DOES_NOT_RUN
-                        : roles.of(runner, it));
-        if (verdict != Roles.Verdict.DOES_NOT_RUN && !BrowserCode.isTimer(it, repository)) {
-          running.add(verdict == Roles.Verdict.RUNS ? it : Roles.withPresumedOwner(it));
+                        : roles.of(runner, described));
+        if (verdict != Roles.Verdict.DOES_NOT_RUN && !BrowserCode.isTimer(described, repository)) {
+          running.add(
+              verdict == Roles.Verdict.RUNS ? described : Roles.withPresumedOwner(described));
         }
       }
       deployed.add(new Deployed(runner, running));
@@ -251,6 +264,7 @@ public final class HandlersDetector implements Detector {
 
   private static void report(
       List<DescribedHandler> handlers, Needs needs, EvidenceSink.Scoped out) {
+    // Routes for operations, such as health checks and metrics, are no functions of the users.
     List<DescribedHandler> functions =
         handlers.stream()
             .filter(it -> !Libraries.words().matches("operational", it.path()))
@@ -266,6 +280,7 @@ public final class HandlersDetector implements Detector {
                 new Wiring.Entry(trigger.function(), kind, handler.owner(), List.of())),
             trigger.at());
       }
+      // Start-up code serves no request, unless it installs middleware.
       if (trigger.kind() != TriggerKind.PROGRAM || described.isMiddleware()) {
         needs.of(described).forEach(it -> out.inferred(new Claim.WiringSeen(it.need()), it.at()));
       }

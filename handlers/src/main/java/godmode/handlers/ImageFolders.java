@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 final class ImageFolders {
   private final Set<String> folders = new HashSet<>();
-  private final Set<String> names = new HashSet<>();
+  private final Set<String> imageNames = new HashSet<>();
 
   ImageFolders(ParsedRepository repository, TechnologyLookup catalog) {
     Set<String> images =
@@ -34,7 +34,7 @@ final class ImageFolders {
         String name = RepositoryPath.name(file.folder());
         if (images.contains(name) && copiesFromOwnFolder(file, repository)) {
           folders.add(file.folder());
-          names.add(name);
+          imageNames.add(name);
         }
       }
     }
@@ -44,6 +44,7 @@ final class ImageFolders {
   private static boolean copiesFromOwnFolder(SourceFile dockerfile, ParsedRepository repository) {
     List<String> paths =
         DockerfileReader.read(dockerfile).copied().stream()
+            // Skips here-documents, URLs, wildcards and variables, which cannot be looked up.
             .filter(it -> !it.matches("<<.*|.*(://|[*?\\[$]).*"))
             .map(it -> RepositoryPath.resolve(dockerfile.folder(), "./" + it).orElse(""))
             .filter(it -> !it.equals(dockerfile.folder()))
@@ -66,7 +67,7 @@ final class ImageFolders {
 
   /** Whether the image of a unit is built from one of these folders. */
   boolean hasFolderOf(DeployedUnit unit) {
-    return names.contains(imageName(unit));
+    return imageNames.contains(imageName(unit));
   }
 
   /** The innermost of these folders that holds the code of an application. */

@@ -22,22 +22,27 @@ import java.util.stream.Stream;
 
 /** The routes of all traced components, so that a request can be matched with its handler. */
 final class KnownRoutes {
+
+  /** Matches a segment that is no parameter. A route without one would fit any request. */
   private static final Pattern LITERAL_PART = Pattern.compile("/\\w");
 
-  /** With a method and two parts after its version, a request hardly fits a route by chance. */
+  /**
+   * Matches a request with a method and two segments after its version, such as {@code GET
+   * /api/v1/orders/7}. It hardly fits a route by chance.
+   */
   private static final Pattern DISTINCT_REQUEST =
       Pattern.compile("(?s)[A-Z]+ (?:/api|/v\\d+)*+/\\w[^/]*/.+");
 
-  private final Map<String, Set<String>> byOwner = new HashMap<>();
+  private final Map<String, Set<String>> routesByOwner = new HashMap<>();
 
   /** The handlers of remote procedures, by their folded names. */
   private final Map<String, List<Handler>> procedures = new HashMap<>();
 
   /** The handlers of HTTP routes, by the number of parts in their paths. */
-  private final Map<Integer, List<Handler>> byLength = new HashMap<>();
+  private final Map<Integer, List<Handler>> routesBySegmentCount = new HashMap<>();
 
   /** By caller, target and request. Many handlers make the same request. */
-  private final Map<List<String>, List<Receiver>> known = new HashMap<>();
+  private final Map<List<String>, List<Receiver>> receiverCache = new HashMap<>();
 
   /**
    * What an effect reaches.
@@ -52,13 +57,15 @@ final class KnownRoutes {
       String route = handler.trigger().function();
       boolean isRoute = described.kind() == Handler.TriggerKind.ROUTE;
       if (isRoute) {
-        byOwner.computeIfAbsent(handler.owner(), key -> new LinkedHashSet<>()).add(route);
+        routesByOwner.computeIfAbsent(handler.owner(), unused -> new LinkedHashSet<>()).add(route);
       }
       if (isProcedure(handler.trigger().library())) {
         String name = handler.trigger().options().text(HandlerOption.CHANNEL).orElse(route);
-        procedures.computeIfAbsent(fold(name), key -> new ArrayList<>()).add(handler);
+        procedures.computeIfAbsent(fold(name), unused -> new ArrayList<>()).add(handler);
       } else if (isRoute) {
-        byLength.computeIfAbsent(length(route), key -> new ArrayList<>()).add(handler);
+        routesBySegmentCount
+            .computeIfAbsent(segmentCount(route), unused -> new ArrayList<>())
+            .add(handler);
       }
     }
   }
@@ -72,65 +79,77 @@ final class KnownRoutes {
     return RepositoryPath.name(route).toLowerCase(Locale.ROOT).replaceFirst("async$", "");
   }
 
-  private static int length(String route) {
+  private static int segmentCount(String route) {
     return route.split("/", -1).length;
   }
 
   /** What an effect of a component reaches, given the target that its own arguments show. */
   List<Receiver> receivers(String caller, String target, Handler.Effect effect) {
-    return known.computeIfAbsent(
+    return receiverCache.computeIfAbsent(
         List.of(caller, target, effect.route(), effect.library()),
-        key -> findReceivers(caller, target, effect.route(), isProcedure(effect.library())));
+        unused -> findReceivers(caller, target, effect.route(), isProcedure(effect.library())));
   }
 
   private List<Receiver> findReceivers(
       String caller, String target, String request, boolean isProcedure) {
     boolean isUnknown = target.equals(Wiring.Need.ANY_SERVICE);
-    List<Receiver> serving = isProcedure ? offering(caller, request) : List.of();
+    List<Receiver> procedureServers = isProcedure ? offering(caller, request) : List.of();
     if (isUnknown) {
-      List<Receiver> found = isProcedure ? serving : answering(caller, request);
-      return found.isEmpty() ? List.of(new Receiver(target, find(target, request), false)) : found;
+      List<Receiver> guessedReceivers = isProcedure ? procedureServers : answering(caller, request);
+      return guessedReceivers.isEmpty()
+          ? List.of(new Receiver(target, routeFor(target, request), false))
+          : guessedReceivers;
     }
     // A request through a broker waits for the broker and for the component that replies.
     boolean isBroker = target.startsWith("technology:");
-    List<Receiver> named = serving.stream().filter(it -> it.component().equals(target)).toList();
-    return named.isEmpty()
+    List<Receiver> serversOfTarget =
+        procedureServers.stream().filter(it -> it.component().equals(target)).toList();
+    return serversOfTarget.isEmpty()
         ? Stream.concat(
-                Stream.of(new Receiver(target, isBroker ? "" : find(target, request), true)),
-                serving.stream().filter(it -> isBroker))
+                Stream.of(new Receiver(target, isBroker ? "" : routeFor(target, request), true)),
+                procedureServers.stream().filter(it -> isBroker))
             .toList()
-        : named;
+        : serversOfTarget;
   }
 
-  /** The other components with the only procedure of a name, which can follow its service's. */
+  /**
+   * The other components that implement a procedure, if only one file does. Its name may be
+   * qualified with that of its service.
+   */
   List<Receiver> offering(String caller, String procedure) {
-    List<Handler> named =
+    List<Handler> sameName =
         procedure.isEmpty() ? List.of() : procedures.getOrDefault(fold(procedure), List.of());
-    List<Handler> exact =
-        named.stream().filter(it -> it.trigger().function().equalsIgnoreCase(procedure)).toList();
-    return only(caller, exact.isEmpty() ? named : exact, true);
+    List<Handler> sameQualifiedName =
+        sameName.stream()
+            .filter(it -> it.trigger().function().equalsIgnoreCase(procedure))
+            .toList();
+    return ofSingleFile(caller, sameQualifiedName.isEmpty() ? sameName : sameQualifiedName, true);
   }
 
   /** A path that one other component has is probably meant for it, although its host is unknown. */
   private List<Receiver> answering(String caller, String request) {
-    return only(
+    return ofSingleFile(
         caller,
-        byLength.getOrDefault(length(request), List.of()).stream()
+        routesBySegmentCount.getOrDefault(segmentCount(request), List.of()).stream()
             .filter(it -> matches(it.trigger().function(), request))
             .filter(it -> LITERAL_PART.matcher(it.trigger().function()).find())
             .toList(),
         DISTINCT_REQUEST.matcher(request).matches());
   }
 
-  /** Deployments may give different names to the component that runs the same code. */
-  private static List<Receiver> only(String caller, List<Handler> candidates, boolean isCertain) {
-    Set<String> own =
+  /**
+   * The candidates outside the caller's own code, if they all lie in one file. There can be
+   * several, because deployments may give different names to the component that runs the same code.
+   */
+  private static List<Receiver> ofSingleFile(
+      String caller, List<Handler> candidates, boolean isCertain) {
+    Set<String> callerFiles =
         candidates.stream()
             .filter(it -> it.owner().equals(caller))
             .map(it -> it.trigger().at().file())
             .collect(Collectors.toSet());
     List<Handler> others =
-        candidates.stream().filter(it -> !own.contains(it.trigger().at().file())).toList();
+        candidates.stream().filter(it -> !callerFiles.contains(it.trigger().at().file())).toList();
     return others.stream().map(it -> it.trigger().at().file()).distinct().count() == 1
         ? others.stream()
             .map(it -> new Receiver(it.owner(), it.trigger().function(), isCertain))
@@ -139,8 +158,12 @@ final class KnownRoutes {
         : List.of();
   }
 
-  private String find(String target, String request) {
-    Set<String> routes = byOwner.get(target);
+  /**
+   * The route of a target that answers a request; the request itself if the target's routes are
+   * unknown and it has no computed part.
+   */
+  private String routeFor(String target, String request) {
+    Set<String> routes = routesByOwner.get(target);
     if (routes == null) {
       return request.contains(Texts.GAP) ? "" : request;
     }
@@ -156,6 +179,7 @@ final class KnownRoutes {
   private static boolean matches(String route, String request) {
     String[] routeParts = route.split("/", -1);
     String[] requestParts = request.split("/", -1);
+    // The text before the first slash is the HTTP method, and an empty one stands for any.
     boolean isSameMethod =
         routeParts[0].isEmpty()
             || requestParts[0].isEmpty()

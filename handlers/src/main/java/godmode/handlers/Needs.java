@@ -72,24 +72,25 @@ final class Needs {
     Handler handler = described.handler();
     Trigger trigger = handler.trigger();
     Map<List<String>, Found> needs = new LinkedHashMap<>();
-    List<Found> possible = new ArrayList<>();
+    List<Found> possibleNeeds = new ArrayList<>();
     for (int i = 0; i < handler.effects().size(); i++) {
       Effect effect = handler.effects().get(i);
       String target = described.targets().get(i);
-      Optional<String> results = effect.options().text(HandlerOption.RESULT_STORE);
-      results.ifPresent(it -> possible.add(ofResults(handler, effect, it)));
-      boolean usesOnlyResults = results.isPresent() && effect.kind() == EffectKind.READ;
+      Optional<String> resultStore = effect.options().text(HandlerOption.RESULT_STORE);
+      resultStore.ifPresent(it -> possibleNeeds.add(ofResults(handler, effect, it)));
+      // Reading the result of a task asks the result store, and not the broker.
+      boolean usesOnlyResults = resultStore.isPresent() && effect.kind() == EffectKind.READ;
       if (!target.isEmpty() && effect.kind() != EffectKind.ACKNOWLEDGE && !usesOnlyResults) {
         List<KnownRoutes.Receiver> receivers = routes.receivers(handler.owner(), target, effect);
         receivers.forEach(it -> add(described, effect, it, needs));
       }
     }
-    List<UnfollowedCall> open = new ArrayList<>();
+    List<UnfollowedCall> unresolvedCalls = new ArrayList<>();
     for (UnfollowedCall call : described.unfollowed()) {
       List<KnownRoutes.Receiver> receivers = routes.offering(handler.owner(), call.procedure());
       receivers.forEach(it -> add(described, call.asEffect(), it, needs));
       if (receivers.isEmpty()) {
-        open.add(call);
+        unresolvedCalls.add(call);
       }
     }
     if (trigger.kind() == TriggerKind.MESSAGE) {
@@ -103,11 +104,11 @@ final class Needs {
               handler.name() + " gets its messages from it");
       needs.put(List.of(trigger.broker(), ""), new Found(need, trigger.at()));
     }
-    if (!open.isEmpty() && !described.isMiddleware()) {
-      possible.addAll(ofUnfollowed(described, open));
+    if (!unresolvedCalls.isEmpty() && !described.isMiddleware()) {
+      possibleNeeds.addAll(ofUnfollowed(described, unresolvedCalls));
     }
     if (trigger.kind() != TriggerKind.PROGRAM) {
-      possible.forEach(it -> needs.putIfAbsent(List.of(it.need().target(), "possible"), it));
+      possibleNeeds.forEach(it -> needs.putIfAbsent(List.of(it.need().target(), "possible"), it));
     }
     return List.copyOf(needs.values());
   }
@@ -118,6 +119,7 @@ final class Needs {
       KnownRoutes.Receiver receiver,
       Map<List<String>, Found> needs) {
     Handler handler = described.handler();
+    // Middleware may skip some routes, so its errors do not show that they all fail.
     EdgeType type =
         described.isMiddleware() || !receiver.isCertain()
             ? EdgeType.UNKNOWN
@@ -136,7 +138,8 @@ final class Needs {
             need.conditional(
                 type == EdgeType.WAITS && described.conditional().contains(effect.at())),
             effect.at()),
-        (old, other) -> STRONGEST_FIRST.compare(other.need(), old.need()) < 0 ? other : old);
+        (earlier, later) ->
+            STRONGEST_FIRST.compare(later.need(), earlier.need()) < 0 ? later : earlier);
   }
 
   /** A call on a repository or a service probably leads to a store that other handlers use. */
@@ -181,10 +184,10 @@ final class Needs {
         (handler.trigger().kind() == TriggerKind.ROUTE && !isDatabase(effect.target()))
             || handler.effects().stream()
                 .anyMatch(
-                    it ->
-                        it.onError() == OnError.PASSED
-                            && it.kind() != EffectKind.ACKNOWLEDGE
-                            && it.kind() != EffectKind.WORK);
+                    otherEffect ->
+                        otherEffect.onError() == OnError.PASSED
+                            && otherEffect.kind() != EffectKind.ACKNOWLEDGE
+                            && otherEffect.kind() != EffectKind.WORK);
     // A client that only buffers a message can still block while it has no connection.
     boolean mayBlock = effect.kind() == EffectKind.SEND && !effect.awaited();
     return effect.onError() == OnError.DROPPED && hasOtherPurpose && !mayBlock
@@ -193,13 +196,14 @@ final class Needs {
   }
 
   private boolean isDatabase(String target) {
+    // Removes the prefix of a target such as "technology:postgresql".
     String name = target.substring(target.indexOf(':') + 1);
     return name.equals(ComponentType.DATABASE.word())
         || catalog.byId(name).filter(it -> it.type() == ComponentType.DATABASE).isPresent();
   }
 
   private static String because(Handler handler, Effect effect, EdgeType type) {
-    String user = effect.function().isEmpty() ? handler.name() : effect.function();
+    String callerName = effect.function().isEmpty() ? handler.name() : effect.function();
     String verb =
         switch (effect.kind()) {
           case CALL -> " calls it";
@@ -207,7 +211,7 @@ final class Needs {
           case SEND, FLUSH -> " sends a message to it";
           default -> " writes to it";
         };
-    return user
+    return callerName
         + verb
         + (type == EdgeType.OPTIONAL
             ? ", and the error is ignored"

@@ -25,11 +25,15 @@ import java.util.stream.Collectors;
  * variables of a unit, or else that the image is named after the project.
  */
 final class PublishedImages {
+
+  /** One shared variable can be a coincidence. */
   private static final int MIN_VARIABLES = 2;
+
+  /** Matches the name of an environment variable with an underscore, such as {@code REDIS_URL}. */
   private static final Pattern VARIABLE = Pattern.compile("\\b[A-Z][A-Z0-9]*+(?:_[A-Z0-9]++)++\\b");
 
   /** The units whose program is unknown, by their image. */
-  private final Map<String, List<DeployedUnit>> byImage = new LinkedHashMap<>();
+  private final Map<String, List<DeployedUnit>> unitsByImage = new LinkedHashMap<>();
 
   private final ParsedRepository repository;
   private final ImageFolders folders;
@@ -56,48 +60,53 @@ final class PublishedImages {
         .filter(it -> it.product().technology().isEmpty())
         .filter(it -> !Libraries.words().matches("front-ends", it.image().reference()))
         .filter(
-            it ->
-                ReadinessProbe.moduleOf(it, repository, catalog)
+            unit ->
+                ReadinessProbe.moduleOf(unit, repository, catalog)
                     .filter(
                         id -> !frontEnds.contains(id) && !(isWorkspace && id.equals(Module.id(""))))
                     .isEmpty())
         .forEach(
-            it ->
-                byImage.computeIfAbsent(it.image().reference(), key -> new ArrayList<>()).add(it));
+            unit ->
+                unitsByImage
+                    .computeIfAbsent(unit.image().reference(), unused -> new ArrayList<>())
+                    .add(unit));
   }
 
   /** The units of each application, in their order. An image that fits several belongs to none. */
   List<List<DeployedUnit>> unitsOf(List<Application> applications) {
-    List<List<DeployedUnit>> found = new ArrayList<>();
-    applications.forEach(it -> found.add(new ArrayList<>()));
-    if (byImage.isEmpty()) {
-      return found;
+    List<List<DeployedUnit>> unitsByApplication = new ArrayList<>();
+    applications.forEach(it -> unitsByApplication.add(new ArrayList<>()));
+    if (unitsByImage.isEmpty()) {
+      return unitsByApplication;
     }
-    List<Set<String>> variables =
+    List<Set<String>> variablesByApplication =
         applications.stream()
             .map(it -> folders.around(it).isPresent() ? Set.<String>of() : variablesIn(it))
             .toList();
-    for (List<DeployedUnit> units : byImage.values()) {
+    for (List<DeployedUnit> units : unitsByImage.values()) {
       if (folders.hasFolderOf(units.get(0))) {
         for (int i = 0; i < applications.size(); i++) {
           if (folders.builds(units.get(0), applications.get(i))) {
-            found.get(i).addAll(units);
+            unitsByApplication.get(i).addAll(units);
           }
         }
         continue;
       }
-      List<Integer> counts = variables.stream().map(read -> countRead(units, read)).toList();
-      int most = counts.stream().max(Integer::compare).orElse(0);
-      if (most > 0 && Collections.frequency(counts, most) == 1) {
-        found.get(counts.indexOf(most)).addAll(units);
+      List<Integer> counts =
+          variablesByApplication.stream()
+              .map(readVariables -> countRead(units, readVariables))
+              .toList();
+      int maxCount = counts.stream().max(Integer::compare).orElse(0);
+      if (maxCount > 0 && Collections.frequency(counts, maxCount) == 1) {
+        unitsByApplication.get(counts.indexOf(maxCount)).addAll(units);
       }
     }
-    if (applications.size() == 1 && found.get(0).isEmpty()) {
-      byImage.values().stream()
+    if (applications.size() == 1 && unitsByApplication.get(0).isEmpty()) {
+      unitsByImage.values().stream()
           .filter(units -> !folders.hasFolderOf(units.get(0)) && isNamedAfterProject(units.get(0)))
-          .forEach(found.get(0)::addAll);
+          .forEach(unitsByApplication.get(0)::addAll);
     }
-    return found;
+    return unitsByApplication;
   }
 
   private static Set<String> variablesIn(Application application) {
@@ -108,17 +117,17 @@ final class PublishedImages {
   }
 
   /** How many variables of a unit the code reads; none unless that is half of them or more. */
-  private static int countRead(List<DeployedUnit> units, Set<String> read) {
-    int most = 0;
+  private static int countRead(List<DeployedUnit> units, Set<String> readVariables) {
+    int maxCount = 0;
     for (DeployedUnit unit : units) {
-      List<String> given =
+      List<String> unitVariables =
           unit.variables().values().keySet().stream().filter(VARIABLE.asMatchPredicate()).toList();
-      int count = (int) given.stream().filter(read::contains).count();
-      if (count >= MIN_VARIABLES && 2 * count >= given.size()) {
-        most = Math.max(most, count);
+      int count = (int) unitVariables.stream().filter(readVariables::contains).count();
+      if (count >= MIN_VARIABLES && 2 * count >= unitVariables.size()) {
+        maxCount = Math.max(maxCount, count);
       }
     }
-    return most;
+    return maxCount;
   }
 
   /** The project {@code go-shop} publishes {@code acme/shop} or {@code acme/shop-api}. */
@@ -126,6 +135,7 @@ final class PublishedImages {
     String image = RepositoryPath.name(unit.image().repository());
     return Modules.of(repository).in("").stream()
         .flatMap(it -> it.builds().stream())
+        // Removes the major version of a Go module, and then the name of the language.
         .map(it -> RepositoryPath.name(it.name().replaceFirst("/v\\d+$", "")))
         .map(it -> it.replaceAll("^(go|py|node)-|-(go|py|js)$", ""))
         .anyMatch(it -> !it.isEmpty() && (image + "-").startsWith(it + "-"));

@@ -18,9 +18,10 @@ final class RequestedConsumers {
   /** The library and the pattern of each request. */
   private final Set<List<String>> requested;
 
-  RequestedConsumers(Stream<DescribedHandler> all) {
+  RequestedConsumers(Stream<DescribedHandler> handlers) {
     this.requested =
-        all.flatMap(it -> it.handler().effects().stream())
+        handlers
+            .flatMap(it -> it.handler().effects().stream())
             .filter(it -> it.kind() == Handler.EffectKind.CALL && !it.route().isEmpty())
             .map(it -> List.of(it.library(), RepositoryPath.name(it.route())))
             .collect(Collectors.toSet());
@@ -40,6 +41,7 @@ final class RequestedConsumers {
 
   /** Only replies reach a queue that the broker names and that is bound to no exchange. */
   private static boolean hasPrivateQueue(HandlerOptions options) {
+    // A queue that the broker names has a description in parentheses instead of a name.
     return options.text(HandlerOption.CHANNEL).filter(it -> it.startsWith("(")).isPresent()
         && options.get(HandlerOption.EXCHANGE).isEmpty();
   }

@@ -25,17 +25,23 @@ import java.util.stream.Stream;
  * command fits its trigger.
  */
 final class Roles {
+
+  /** Matches a file such as {@code cmd/api/main.go}; group 1 is the name of the program. */
   private static final Pattern GO_PROGRAM = Pattern.compile("(?:.*/)?cmd/([^/]+)/[^/]+\\.go");
 
-  /** A process in the background, or a script that may start one. */
+  /**
+   * Matches a single {@code &}, which starts a process in the background, or a shell script, which
+   * may start one.
+   */
   private static final Pattern STARTS_MORE = Pattern.compile("(?<![&>])&(?!&)|\\.sh\\b");
 
+  /** Matches {@code celery}, and scripts such as {@code app/worker.py}. */
   private static final Pattern WORKER_PROGRAM =
       Pattern.compile("celery|(?:.*/)?(?:consumer|worker)\\.py");
 
   private final List<Runner> peers;
   private final Set<String> entryFiles;
-  private final StartedCode started;
+  private final StartedCode startedCode;
 
   private enum Role {
     SERVER,
@@ -53,17 +59,20 @@ final class Roles {
   }
 
   /**
-   * @param peers those that have the same code in one deployment
+   * Creates the roles for the containers of one application.
+   *
+   * @param peers the containers that have the same code in one deployment
    * @param entryFiles the files in which any handler of the application starts
    */
-  Roles(List<Runner> peers, Set<String> entryFiles, StartedCode started) {
+  Roles(List<Runner> peers, Set<String> entryFiles, StartedCode startedCode) {
     this.peers = peers;
     this.entryFiles = entryFiles;
-    this.started = started;
+    this.startedCode = startedCode;
   }
 
   Verdict of(Runner runner, DescribedHandler handler) {
     Optional<String> program = goProgram(handler.entryFile());
+    // A container that is named after one of the Go programs runs only that program.
     if (program.isPresent()
         && entryFiles.stream()
             .flatMap(it -> goProgram(it).stream())
@@ -73,12 +82,13 @@ final class Roles {
     if (isTool(runner) || leavesToWorker(runner, handler)) {
       return Verdict.DOES_NOT_RUN;
     }
-    List<Runner> running = peers.size() == 1 ? peers : running(handler);
-    if (running.stream().noneMatch(it -> it.name().equals(runner.name()))) {
+    List<Runner> candidates = peers.size() == 1 ? peers : running(handler);
+    if (candidates.stream().noneMatch(it -> it.name().equals(runner.name()))) {
       return Verdict.DOES_NOT_RUN;
     }
+    // Containers with the same command are replicas, so each of them runs the handler.
     return handler.kind() == Handler.TriggerKind.ROUTE
-            || running.stream().map(it -> command(it).toList()).distinct().count() == 1
+            || candidates.stream().map(it -> command(it).toList()).distinct().count() == 1
         ? Verdict.RUNS
         : Verdict.MAY_RUN;
   }
@@ -110,6 +120,7 @@ final class Roles {
   /** Whether both its name and its command say that it only prepares or watches the others. */
   private static boolean isTool(Runner runner) {
     return role(runner.name(), "") == Role.TOOL
+        // The words of a runner begin with its name, which is cut off here.
         && role("", runner.words().substring(runner.name().length())) == Role.TOOL;
   }
 
@@ -117,48 +128,53 @@ final class Roles {
   private boolean leavesToWorker(Runner runner, DescribedHandler handler) {
     String library = handler.handler().trigger().library();
     return handler.kind() == Handler.TriggerKind.MESSAGE
+        // The made-up command asks whether the library has a worker program at all.
         && isWorker(List.of(library, "worker"), library)
-        && !started.commands(runner).isEmpty()
-        && started.commands(runner).stream().noneMatch(it -> isWorker(it, library))
-        && started.commandsBeside(runner).anyMatch(it -> isWorker(it, library));
+        && !startedCode.commands(runner).isEmpty()
+        && startedCode.commands(runner).stream().noneMatch(it -> isWorker(it, library))
+        && startedCode.commandsBeside(runner).anyMatch(it -> isWorker(it, library));
   }
 
   private List<Runner> running(DescribedHandler handler) {
-    List<Runner> byFolder = namedAfterFolder(handler);
-    if (!byFolder.isEmpty()) {
-      return byFolder;
+    List<Runner> namedAfterPackage = namedAfterFolder(handler);
+    if (!namedAfterPackage.isEmpty()) {
+      return namedAfterPackage;
     }
     String library = handler.handler().trigger().library();
     List<Runner> workers =
         handler.kind() == Handler.TriggerKind.MESSAGE
             ? where(peers, it -> startsWorker(it, library))
             : List.of();
-    List<Runner> possible =
-        workers.isEmpty() ? started.mayLoad(handler.entryFile(), peers, this::commands) : workers;
-    List<Runner> naming = where(possible, it -> names(tokens(it), handler.entryFile()));
+    List<Runner> mayLoadFile =
+        workers.isEmpty()
+            ? startedCode.mayLoad(handler.entryFile(), peers, this::commands)
+            : workers;
+    List<Runner> namingFile = where(mayLoadFile, it -> names(tokens(it), handler.entryFile()));
     if (!workers.isEmpty()) {
-      return naming.isEmpty() ? workers : naming;
+      return namingFile.isEmpty() ? workers : namingFile;
     }
-    Role needed =
+    Role neededRole =
         switch (handler.kind()) {
           case MESSAGE -> Role.WORKER;
           case SCHEDULE -> Role.SCHEDULER;
           case ROUTE, PROGRAM -> Role.SERVER;
         };
-    List<Runner> free =
-        naming.isEmpty()
-            ? where(possible, it -> entryFiles.stream().noneMatch(file -> names(tokens(it), file)))
-            : naming;
-    List<Runner> rest = naming.isEmpty() ? possible : naming;
-    return Stream.of(free, rest)
-        .map(candidates -> where(candidates, it -> role(it) == needed))
+    // A container whose command names another entry file is less likely to run this one.
+    List<Runner> preferred =
+        namingFile.isEmpty()
+            ? where(
+                mayLoadFile, it -> entryFiles.stream().noneMatch(file -> names(tokens(it), file)))
+            : namingFile;
+    List<Runner> fallback = namingFile.isEmpty() ? mayLoadFile : namingFile;
+    return Stream.of(preferred, fallback)
+        .map(candidates -> where(candidates, it -> role(it) == neededRole))
         .filter(it -> !it.isEmpty())
         .findFirst()
-        .orElseGet(() -> where(rest, it -> role(it) != Role.TOOL));
+        .orElseGet(() -> where(fallback, it -> role(it) != Role.TOOL));
   }
 
-  private static List<Runner> where(List<Runner> runners, Predicate<Runner> wanted) {
-    return runners.stream().filter(wanted).toList();
+  private static List<Runner> where(List<Runner> runners, Predicate<Runner> condition) {
+    return runners.stream().filter(condition).toList();
   }
 
   /**
@@ -166,13 +182,16 @@ final class Roles {
    * share chooses by an argument or a variable, so its commands say nothing about one of them.
    */
   private List<List<String>> commands(Runner runner) {
-    List<List<String>> followed = started.commands(runner);
-    boolean chooses =
+    List<List<String>> scriptCommands = startedCode.commands(runner);
+    boolean isScriptShared =
         peers.stream()
             .anyMatch(
-                it -> started.commands(it).equals(followed) && ownRole(it) != ownRole(runner));
+                it ->
+                    startedCode.commands(it).equals(scriptCommands)
+                        && ownRole(it) != ownRole(runner));
     return Stream.concat(
-            Stream.of(command(runner).toList()), chooses ? Stream.empty() : followed.stream())
+            Stream.of(command(runner).toList()),
+            isScriptShared ? Stream.empty() : scriptCommands.stream())
         .toList();
   }
 
@@ -230,13 +249,17 @@ final class Roles {
   static boolean names(List<String> command, String file) {
     String stem = RepositoryPath.name(file).replaceFirst("\\.\\w+$", "");
     String folder = RepositoryPath.name(RepositoryPath.folder(file));
+    // A file with a generic name, such as main.py, is identified by its folder.
     String program =
         stem.matches("main|index|__main__|Program") && !folder.isEmpty()
             ? Pattern.quote(folder) + "(?:[/.]" + stem + ")?|(?<![/.])" + stem
             : Pattern.quote(stem);
-    Pattern word =
+    // Matches "dist/worker.js" and "app.main:app".
+    Pattern wordPattern =
         Pattern.compile("(?:\\S*[/.])?(?:" + program + ")(?:\\.(?:py|[cm]?[jt]s|go)|:\\w+)?");
-    return command.stream().anyMatch(it -> word.matcher(it).matches() && !it.equals("celery"));
+    // The program celery is not the application's file celery.py.
+    return command.stream()
+        .anyMatch(it -> wordPattern.matcher(it).matches() && !it.equals("celery"));
   }
 
   /** One Go program can hold several servers, each in a package with the name of its container. */
@@ -260,18 +283,19 @@ final class Roles {
 
   /** Where its name and its command suggest nothing else, its start script decides. */
   private Role role(Runner runner) {
-    Role own = ownRole(runner);
-    if (own != Role.SERVER) {
-      return own;
+    Role roleByCommand = ownRole(runner);
+    if (roleByCommand != Role.SERVER) {
+      return roleByCommand;
     }
     List<Role> inScript =
         commands(runner).stream()
+            // The first command is the container's own, which was judged above.
             .skip(1)
             .map(it -> role("", " " + String.join(" ", it)))
             .filter(it -> it != Role.TOOL)
             .distinct()
             .toList();
-    return inScript.size() == 1 ? inScript.get(0) : own;
+    return inScript.size() == 1 ? inScript.get(0) : roleByCommand;
   }
 
   private static Role ownRole(Runner runner) {
@@ -281,11 +305,14 @@ final class Roles {
   private static Role role(String name, String command) {
     LibraryNames words = Libraries.words();
     // A command often prepares the database before it starts the server.
-    String last = name + " " + command.replaceFirst("^.*(&&|;)(?=\\s*\\w)", "");
-    if (words.matches("tools", last)) {
+    String nameAndLastCommand = name + " " + command.replaceFirst("^.*(&&|;)(?=\\s*\\w)", "");
+    if (words.matches("tools", nameAndLastCommand)) {
       return Role.TOOL;
     }
+    // In "gunicorn --workers 4" or "-k uvicorn.workers.UvicornWorker", the word does not mean a job
+    // worker.
     String withoutOptions = command.replaceAll("\\s-+(workers?|worker-\\S+|k)[ =]\\S+", " ");
+    // A worker can have an embedded scheduler, as in "celery worker --beat".
     if (words.matches("schedulers", withoutOptions)
         && !withoutOptions.matches(".*\\sworker\\b.*")) {
       return Role.SCHEDULER;

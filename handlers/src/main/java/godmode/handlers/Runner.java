@@ -68,8 +68,10 @@ record Runner(
                       false))
               : deployed);
     }
-    Set<List<Object>> seen = new HashSet<>();
-    return runners.stream().filter(it -> seen.add(List.of(it.name(), it.sources()))).toList();
+    Set<List<Object>> distinctKeys = new HashSet<>();
+    return runners.stream()
+        .filter(it -> distinctKeys.add(List.of(it.name(), it.sources())))
+        .toList();
   }
 
   /** The names under which the application is built, and so can be run in other deployments. */
@@ -96,21 +98,29 @@ record Runner(
                 .isPresent());
   }
 
+  /** The environment variables of the runner, from which texts in the code are resolved. */
   Texts texts() {
     Map<String, Optional<String>> variables = new HashMap<>();
-    Map<String, String> written =
+    Map<String, String> rawValues =
         new HashMap<>(unit.map(it -> it.variables().values()).orElse(Map.of()));
     // The settings also have the variables that come from other objects, such as a ConfigMap.
     unit.stream()
         .flatMap(it -> it.settings().stream())
+        // Only upper-case keys are variables; the others come from options and files.
         .filter(it -> it.key().matches("[A-Z][A-Z0-9_]*"))
         .forEach(
-            it ->
-                written.merge(it.key(), it.value(), (old, other) -> old.equals("$") ? other : old));
-    written.forEach(
+            // A lone dollar sign stands for a value from a reference, which the setting may have
+            // resolved.
+            setting ->
+                rawValues.merge(
+                    setting.key(),
+                    setting.value(),
+                    (earlier, resolved) -> earlier.equals("$") ? resolved : earlier));
+    rawValues.forEach(
         (name, value) ->
             variables.put(
                 Arguments.fold(name),
+                // References such as $HOST, ${HOST} and $(HOST) become unknown parts.
                 Optional.of(value.replaceAll("\\$(\\{[^}]*}|\\([^)]*\\)|\\w*)", Texts.GAP))));
     return new Texts(variables, unit.map(it -> it.variables().isComplete()).orElse(true));
   }

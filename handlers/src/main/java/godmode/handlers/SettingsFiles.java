@@ -21,14 +21,23 @@ import java.util.stream.Stream;
 
 /** Reads the settings that an application loads from its files. */
 final class SettingsFiles {
+
+  /** Larger files hold data rather than settings; in bytes. */
   private static final long SIZE_MAX = 100_000;
+
+  /**
+   * Matches the usual settings files of Go programs, such as {@code config.prod.yaml}, unless the
+   * name contains "test".
+   */
   private static final Pattern GO_FILE =
       Pattern.compile("(?i)(?!.*test)(config|settings|app)([._-][\\w.-]+)?\\.(json|ya?ml)");
+
+  /** Matches a last folder such as {@code config}, whose files belong to the code beside it. */
   private static final Pattern SETTINGS_FOLDER = Pattern.compile("(^|/)(conf|configs?|etc)$");
 
   private static final Set<String> VIPER_FILES = Set.of("app.env", "config.env");
 
-  /** .NET allows comments in JSON. */
+  /** Matches a line comment, which .NET allows in JSON, but not the two slashes of a URL. */
   private static final Pattern COMMENT = Pattern.compile("(?m)(^|(?<=[,{\\[\"]) )\\h*//[^\\n]*");
 
   private SettingsFiles() {}
@@ -49,6 +58,7 @@ final class SettingsFiles {
             .flatMap(
                 it -> texts.variables().getOrDefault(Arguments.fold(it), Optional.empty()).stream())
             .findFirst()
+            // This is the default environment of .NET.
             .orElse("Production");
     Map<String, Optional<String>> settings =
         read(application, repository, "appsettings.json"::equals);
@@ -66,13 +76,15 @@ final class SettingsFiles {
     repository.files().ending("env").stream()
         .filter(
             it -> isDotenv(it, application) && it.size() <= SIZE_MAX && belongsTo(application, it))
+        // The nearest file has the longest path, so it comes last and overwrites the others.
         .sorted(Comparator.comparingInt(it -> it.path().length()))
         .flatMap(it -> EnvFile.read(it, Variables.NONE).entrySet().stream())
         .forEach(
-            it ->
+            variable ->
                 settings.put(
-                    Arguments.fold(it.getKey()),
-                    Optional.of(it.getValue().written()).filter(value -> !value.contains("$"))));
+                    Arguments.fold(variable.getKey()),
+                    Optional.of(variable.getValue().written())
+                        .filter(value -> !value.contains("$"))));
     return settings;
   }
 

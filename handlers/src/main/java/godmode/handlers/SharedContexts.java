@@ -19,6 +19,8 @@ final class SharedContexts {
   /** How well a container is known to run a file, the best first. */
   private enum Support {
     HAS_FILE,
+
+    /** The container copies nothing that is known, so it may get the file in another way. */
     COPIES_NOTHING,
     /** An image can install a second runtime, which explains code that nothing else runs. */
     OTHER_BASE,
@@ -38,8 +40,8 @@ final class SharedContexts {
   }
 
   /** Leaves each owner the files that it runs, and removes the owners that run none. */
-  void divide(Map<Owner, List<SourceFile>> byOwner) {
-    for (Owner owner : byOwner.keySet()) {
+  void divide(Map<Owner, List<SourceFile>> filesByOwner) {
+    for (Owner owner : filesByOwner.keySet()) {
       BuiltContainer.of(owner, repository).ifPresent(it -> containers.put(owner, it));
     }
     if (containers.isEmpty()) {
@@ -51,22 +53,24 @@ final class SharedContexts {
             withOtherBase.add(owner);
           }
         });
-    Map<SourceFile, List<Owner>> byFile = new HashMap<>();
-    byOwner.forEach(
+    Map<SourceFile, List<Owner>> ownersByFile = new HashMap<>();
+    filesByOwner.forEach(
         (owner, files) ->
-            files.forEach(it -> byFile.computeIfAbsent(it, key -> new ArrayList<>()).add(owner)));
-    byFile.forEach((file, owners) -> keepBest(file, owners));
-    byOwner.forEach(
+            files.forEach(
+                it -> ownersByFile.computeIfAbsent(it, unused -> new ArrayList<>()).add(owner)));
+    ownersByFile.forEach((file, owners) -> keepBest(file, owners));
+    filesByOwner.forEach(
         (owner, files) ->
-            files.removeIf(it -> !byFile.getOrDefault(it, List.of()).contains(owner)));
+            files.removeIf(it -> !ownersByFile.getOrDefault(it, List.of()).contains(owner)));
     if (language == Language.GO) {
       divideGo(
-          byOwner,
-          byFile.keySet().stream().sorted(Comparator.comparing(SourceFile::path)).toList());
+          filesByOwner,
+          ownersByFile.keySet().stream().sorted(Comparator.comparing(SourceFile::path)).toList());
     }
-    byOwner.values().removeIf(List::isEmpty);
+    filesByOwner.values().removeIf(List::isEmpty);
   }
 
+  /** Keeps the owners that are best known to run a file, if it has several. */
   private void keepBest(SourceFile file, List<Owner> owners) {
     if (owners.stream().map(Owner::id).distinct().count() > 1) {
       List<BuiltContainer> built =
@@ -75,7 +79,8 @@ final class SharedContexts {
       if (language != Language.GO) {
         built.stream()
             .filter(it -> it.owns(file))
-            .forEach(own -> owners.removeIf(it -> isStranger(it, own, file)));
+            .forEach(
+                owningContainer -> owners.removeIf(it -> isStranger(it, owningContainer, file)));
       }
       Support best =
           owners.stream().map(it -> support(it, file)).min(Comparator.naturalOrder()).orElseThrow();
@@ -84,9 +89,9 @@ final class SharedContexts {
   }
 
   /** Whether an owner has a file of another container only because it takes the whole context. */
-  private boolean isStranger(Owner owner, BuiltContainer own, SourceFile file) {
+  private boolean isStranger(Owner owner, BuiltContainer owningContainer, SourceFile file) {
     BuiltContainer container = containers.get(owner);
-    return container != null && !container.picks(file) && !container.starts(own);
+    return container != null && !container.picks(file) && !container.starts(owningContainer);
   }
 
   private Support support(Owner owner, SourceFile file) {
@@ -104,37 +109,40 @@ final class SharedContexts {
   }
 
   /** A main package is never shared code: it belongs to the containers that pick it. */
-  private void divideGo(Map<Owner, List<SourceFile>> byOwner, List<SourceFile> all) {
-    List<String> mains = GoPrograms.mainFolders(all);
-    List<SourceFile> mainFiles = all.stream().filter(it -> mains.contains(it.folder())).toList();
-    Map<Owner, List<String>> picked = new HashMap<>();
+  private void divideGo(Map<Owner, List<SourceFile>> filesByOwner, List<SourceFile> allFiles) {
+    List<String> mainFolders = GoPrograms.mainFolders(allFiles);
+    List<SourceFile> mainFiles =
+        allFiles.stream().filter(it -> mainFolders.contains(it.folder())).toList();
+    Map<Owner, List<String>> programsByOwner = new HashMap<>();
     containers.forEach(
         (owner, container) -> {
           if (!withOtherBase.contains(owner)) {
-            picked.put(owner, container.goPrograms(mainFiles));
+            programsByOwner.put(owner, container.goPrograms(mainFiles));
           }
         });
-    Set<String> taken = new HashSet<>();
+    Set<String> pickedPrograms = new HashSet<>();
     // A container for migrations starts the same program as the service does.
-    picked.forEach(
+    programsByOwner.forEach(
         (owner, programs) ->
-            taken.addAll(Libraries.words().matches("tools", owner.id()) ? List.of() : programs));
-    byOwner.replaceAll(
+            pickedPrograms.addAll(
+                Libraries.words().matches("tools", owner.id()) ? List.of() : programs));
+    filesByOwner.replaceAll(
         (owner, files) -> {
-          List<String> programs = picked.getOrDefault(owner, List.of());
+          List<String> programs = programsByOwner.getOrDefault(owner, List.of());
           if (programs.isEmpty()) {
-            List<String> own = GoPrograms.mainFolders(files);
+            List<String> ownPrograms = GoPrograms.mainFolders(files);
+            // An owner that is a module, and no container, keeps all its programs.
             boolean isModule = owner.id().equals(owner.source().unit());
-            if (isModule || own.stream().noneMatch(taken::contains)) {
+            if (isModule || ownPrograms.stream().noneMatch(pickedPrograms::contains)) {
               return files;
             }
-            programs = own.stream().filter(it -> !taken.contains(it)).toList();
+            programs = ownPrograms.stream().filter(it -> !pickedPrograms.contains(it)).toList();
             // It runs the one program that is left; among several, nothing says which.
             if (programs.size() > 1) {
               return List.of();
             }
           }
-          return GoPrograms.filesOf(programs, all, repository);
+          return GoPrograms.filesOf(programs, allFiles, repository);
         });
   }
 }

@@ -25,20 +25,23 @@ record SiblingPrograms(List<Application> programs, List<SourceFile> commonFiles)
 
   /** Each application is in one group. The groups are in the order of their first members. */
   static List<SiblingPrograms> group(List<Application> applications) {
-    List<List<SourceFile>> commons =
+    List<List<SourceFile>> commonFilesByApplication =
         applications.stream().map(SiblingPrograms::outsideMain).toList();
-    Map<List<SourceFile>, List<Application>> byCommon = new HashMap<>();
+    Map<List<SourceFile>, List<Application>> applicationsByCommonFiles = new HashMap<>();
     for (int i = 0; i < applications.size(); i++) {
-      byCommon.computeIfAbsent(commons.get(i), key -> new ArrayList<>()).add(applications.get(i));
+      applicationsByCommonFiles
+          .computeIfAbsent(commonFilesByApplication.get(i), unused -> new ArrayList<>())
+          .add(applications.get(i));
     }
     List<SiblingPrograms> groups = new ArrayList<>();
     for (int i = 0; i < applications.size(); i++) {
-      List<SourceFile> common = commons.get(i);
-      List<Application> siblings = byCommon.getOrDefault(common, List.of());
-      if (common.size() < COMMON_FILES_MIN || siblings.size() < PROGRAMS_MIN) {
+      List<SourceFile> sharedFiles = commonFilesByApplication.get(i);
+      List<Application> siblings = applicationsByCommonFiles.getOrDefault(sharedFiles, List.of());
+      if (sharedFiles.size() < COMMON_FILES_MIN || siblings.size() < PROGRAMS_MIN) {
         groups.add(new SiblingPrograms(List.of(applications.get(i)), List.of()));
-      } else if (commons.indexOf(common) == i) {
-        groups.add(new SiblingPrograms(siblings, common));
+      } else if (commonFilesByApplication.indexOf(sharedFiles) == i) {
+        // The group is added once, for its first member.
+        groups.add(new SiblingPrograms(siblings, sharedFiles));
       }
     }
     return groups;
@@ -46,10 +49,10 @@ record SiblingPrograms(List<Application> programs, List<SourceFile> commonFiles)
 
   /** Empty if the application has no main package. */
   private static List<SourceFile> outsideMain(Application application) {
-    List<String> mains = GoPrograms.mainFolders(application.files());
-    return mains.isEmpty()
+    List<String> mainFolders = GoPrograms.mainFolders(application.files());
+    return mainFolders.isEmpty()
         ? List.of()
-        : application.files().stream().filter(it -> !mains.contains(it.folder())).toList();
+        : application.files().stream().filter(it -> !mainFolders.contains(it.folder())).toList();
   }
 
   /** The files of a program that it does not share with its siblings. */
