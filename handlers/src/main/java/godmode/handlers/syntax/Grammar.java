@@ -7,9 +7,14 @@ import java.util.Set;
 import org.treesitter.TSLanguage;
 import org.treesitter.TSSymbolType;
 
-/** A loaded grammar with the names of its node types and fields. Thread-safe. */
+/**
+ * A loaded tree-sitter grammar, with the names of its node types and fields. The arrays are indexed
+ * by the numbers that the native library uses. Thread-safe.
+ */
 final class Grammar {
   private static final Map<String, Grammar> LOADED = new HashMap<>();
+
+  /** The grammars that could not be loaded, so that loading is not tried again for every file. */
   private static final Map<String, UnparsableSourceException> FAILURES = new HashMap<>();
 
   /**
@@ -37,28 +42,28 @@ final class Grammar {
           "tuple");
 
   private final TSLanguage language;
-  private final String[] types;
+  private final String[] typeNames;
   private final boolean[] isNamed;
   private final boolean[] isBracketed;
-  private final String[] fields;
+  private final String[] fieldNames;
 
   private Grammar(String name, TSLanguage language) {
     this.language = language;
-    this.types = new String[language.symbolCount()];
-    this.isNamed = new boolean[types.length];
-    this.isBracketed = new boolean[types.length];
-    for (int symbol = 0; symbol < types.length; symbol++) {
-      types[symbol] = language.symbolName(symbol);
+    this.typeNames = new String[language.symbolCount()];
+    this.isNamed = new boolean[typeNames.length];
+    this.isBracketed = new boolean[typeNames.length];
+    for (int symbol = 0; symbol < typeNames.length; symbol++) {
+      typeNames[symbol] = language.symbolName(symbol);
       isNamed[symbol] = language.symbolType(symbol) == TSSymbolType.TSSymbolTypeRegular;
       isBracketed[symbol] =
           isNamed[symbol]
-              && BRACKETED_TYPES.contains(types[symbol])
-              && !(name.equals("python") && types[symbol].equals("block"));
+              && BRACKETED_TYPES.contains(typeNames[symbol])
+              && !(name.equals("python") && typeNames[symbol].equals("block"));
     }
-    this.fields = new String[language.fieldCount() + 1];
-    fields[0] = "";
-    for (int field = 1; field < fields.length; field++) {
-      fields[field] = language.fieldNameForId(field);
+    this.fieldNames = new String[language.fieldCount() + 1];
+    fieldNames[0] = "";
+    for (int field = 1; field < fieldNames.length; field++) {
+      fieldNames[field] = language.fieldNameForId(field);
     }
   }
 
@@ -85,9 +90,10 @@ final class Grammar {
       Path binding = libraries.find("tree-sitter");
       System.setProperty("tree-sitter-lib", binding.resolve("../..").normalize().toString());
     }
-    String file = libraries.find("tree-sitter-" + name).toString();
+    String libraryPath = libraries.find("tree-sitter-" + name).toString();
     try {
-      return new Grammar(name, TSLanguage.load(file, "tree_sitter_" + name.replace('-', '_')));
+      return new Grammar(
+          name, TSLanguage.load(libraryPath, "tree_sitter_" + name.replace('-', '_')));
     } catch (LinkageError | RuntimeException e) {
       throw new UnparsableSourceException(
           1,
@@ -101,7 +107,7 @@ final class Grammar {
   }
 
   String type(int symbol) {
-    return types[symbol];
+    return typeNames[symbol];
   }
 
   /** Whether a symbol is a rule of the grammar, and not a keyword or a sign. */
@@ -116,6 +122,6 @@ final class Grammar {
 
   /** The name of a field; empty for the number 0, which means no field. */
   String field(int id) {
-    return fields[id];
+    return fieldNames[id];
   }
 }

@@ -18,7 +18,10 @@ import org.treesitter.TSTreeCursor;
 final class NativeTree implements AutoCloseable {
   private final Grammar grammar;
   private final byte[] source;
+
+  /** The offset of each line feed, in ascending order. */
   private final int[] lineEnds;
+
   private final TSTree tree;
   private final TSTreeCursor cursor;
 
@@ -36,6 +39,10 @@ final class NativeTree implements AutoCloseable {
         defersBodies ? DeferredBodies.keepOpen(release, source.length) : Optional.empty();
   }
 
+  /**
+   * Returns the action that frees the native memory. It is static, so that it keeps no reference to
+   * this object.
+   */
   private static Runnable release(TSTreeCursor cursor, TSTree tree) {
     return () -> {
       cursor.close();
@@ -46,15 +53,18 @@ final class NativeTree implements AutoCloseable {
   private static int[] lineEnds(byte[] source) {
     int[] ends = new int[source.length];
     int count = 0;
-    for (int at = 0; at < source.length; at++) {
-      if (source[at] == '\n') {
-        ends[count++] = at;
+    for (int offset = 0; offset < source.length; offset++) {
+      if (source[offset] == '\n') {
+        ends[count++] = offset;
       }
     }
     return Arrays.copyOf(ends, count);
   }
 
-  /** The root of a file without syntax errors. A repaired tree could lack any statement. */
+  /**
+   * Returns the root, or throws if the file has a syntax error, because a tree that the parser has
+   * repaired could lack any statement.
+   */
   Node root() {
     TSNode root = tree.getRootNode();
     if (root.hasError()) {
@@ -64,8 +74,8 @@ final class NativeTree implements AutoCloseable {
   }
 
   /**
-   * Hidden tokens may be missing. The grammars report them in valid code, such as C#'s empty
-   * collection {@code []}, and no text is lost.
+   * Throws at the first visible error. Hidden tokens may be missing: the grammars report them in
+   * valid code, such as C#'s empty collection {@code []}, and no text is lost.
    */
   private void rejectRepairs(TSNode root) {
     cursor.reset(root);
@@ -75,6 +85,7 @@ final class NativeTree implements AutoCloseable {
         throw new UnparsableSourceException(
             line(node.getStartByte()), "the parser finds a syntax error here");
       }
+      // The walk descends only into nodes that contain an error.
       if (!(node.hasError() && cursor.gotoFirstChild())) {
         while (!cursor.gotoNextSibling()) {
           if (!cursor.gotoParent()) {
@@ -120,6 +131,7 @@ final class NativeTree implements AutoCloseable {
    */
   int endOfPlainName(int start) {
     int end = start;
+    // The bytes of characters outside ASCII are negative.
     while (end < source.length
         && source[end] > 0
         && (Character.isLetterOrDigit(source[end]) || source[end] == '_')) {
@@ -149,6 +161,7 @@ final class NativeTree implements AutoCloseable {
 
   int line(int offset) {
     int index = Arrays.binarySearch(lineEnds, offset);
+    // Without a match, the search returns -(number of earlier line ends) - 1.
     return index < 0 ? -index : index + 1;
   }
 

@@ -20,8 +20,13 @@ final class Node {
 
   private final String fieldInParent;
   private final int depth;
+
+  /** The number of its type; -1 until it is first needed. */
   private int symbol = -1;
+
+  /** The offset of its first byte; -1 until it is first needed. */
   private int start = -1;
+
   private @Nullable String text;
   private @Nullable List<Node> allChildren;
   private @Nullable List<Node> namedChildren;
@@ -56,7 +61,7 @@ final class Node {
     return tree.body(this, translation);
   }
 
-  /** The first line is 1. */
+  /** Returns the line on which it starts; the first line is 1. */
   int line() {
     return tree.line(start());
   }

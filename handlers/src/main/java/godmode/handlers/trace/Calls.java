@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
-/** Finds out what a call calls: code of the application, of a library, or unknown code. */
+/**
+ * Evaluates a call while the tracer interprets the application: it finds out whether the call runs
+ * code of the application, of a library, or unknown code, and follows it.
+ */
 final class Calls {
   private static final Set<String> WRAPPERS =
       Set.of("ConfigureAwait", "promise", "toPromise", "AsTask");
@@ -38,32 +41,35 @@ final class Calls {
   }
 
   /** Evaluates a call with further arguments, as a decorator gets them. */
-  Value evaluate(Call call, Frame frame, ResultUse use, List<Binding> more) {
+  Value evaluate(Call call, Frame frame, ResultUse use, List<Binding> extraArguments) {
     if (call.callee() instanceof Member member) {
       if (tracer.language == Language.JAVASCRIPT && PROMISE_METHODS.contains(member.name())) {
         return continuePromise(call, member, frame, use);
       }
       // ConfigureAwait and the like only wrap the call that they follow.
       boolean isWrapper = WRAPPERS.contains(member.name());
+      // Unless its result is discarded, toPromise() uses the observable before it.
       boolean passesUse =
           isWrapper && (use == ResultUse.DISCARDED || !member.name().equals("toPromise"));
       Value receiver =
           tracer.expressions.evaluate(member.object(), frame, passesUse ? use : ResultUse.USED);
       return isWrapper
           ? receiver
-          : onReceiver(receiver, site(call, Parts.lastName(member.object()), frame, use, more));
+          : onReceiver(
+              receiver, site(call, Parts.lastName(member.object()), frame, use, extraArguments));
     }
     if (call.callee().equals(new Name("typeof")) && !call.types().isEmpty()) {
       return tracer.reflection.type(call.types().get(0), frame);
     }
+    // C# calls its own methods without "this".
     if (tracer.language == Language.CSHARP
         && call.callee() instanceof Name name
         && frame.scope.declaring(name.name()) == null
         && isMethodOfThis(name.name(), frame)) {
-      return onReceiver(frame.self, site(call, "", frame, use, more));
+      return onReceiver(frame.self, site(call, "", frame, use, extraArguments));
     }
     Value callee = tracer.expressions.evaluate(call.callee(), frame);
-    return direct(callee, site(call, "", frame, use, more));
+    return direct(callee, site(call, "", frame, use, extraArguments));
   }
 
   private boolean isMethodOfThis(String name, Frame frame) {
@@ -75,12 +81,12 @@ final class Calls {
   }
 
   private CallSite site(
-      Call call, String receiverName, Frame frame, ResultUse use, List<Binding> more) {
+      Call call, String receiverName, Frame frame, ResultUse use, List<Binding> extraArguments) {
     List<Binding> arguments = new ArrayList<>();
     List<Step> steps =
         tracer.recorder.record(
             () -> arguments.addAll(tracer.expressions.bindings(call.arguments(), frame)));
-    arguments.addAll(more);
+    arguments.addAll(extraArguments);
     return new CallSite(
         Parts.lastName(call.callee()),
         receiverName,
@@ -94,21 +100,22 @@ final class Calls {
 
   /** Calls a value that is a function or a class. */
   Value direct(Value callee, CallSite site) {
-    Value whole = tracer.names.wholeExport(callee);
-    if (whole instanceof LibraryObject object) {
+    Value target = tracer.names.wholeExport(callee);
+    if (target instanceof LibraryObject object) {
       return tracer.libraryCalls.direct(object, site);
     }
     site.recordArguments(tracer.recorder);
-    if (whole instanceof Closure function) {
+    if (target instanceof Closure function) {
       return tracer.ownCalls.call(function, site);
     }
-    if (whole instanceof OwnType type) {
+    if (target instanceof OwnType type) {
       return tracer.types.construct(type, site.arguments());
     }
-    if (whole instanceof Value.Either either) {
+    if (target instanceof Value.Either either) {
       return oneOf(either.choices(), it -> direct(it, site));
     }
-    if (whole instanceof Value.Unknown unknown && !unknown.wrapped().isEmpty()) {
+    if (target instanceof Value.Unknown unknown && !unknown.wrapped().isEmpty()) {
+      // An unknown value that was made from functions, such as a wrapper, may call any of them.
       return oneOf(unknown.wrapped(), it -> tracer.ownCalls.call(it, site));
     }
     return tracer.opaqueCalls.call(Value.UNKNOWN, site);
@@ -125,15 +132,18 @@ final class Calls {
     if (receiver instanceof LibraryObject object) {
       // A library's table, such as the arguments of a queue, keeps its entries as options.
       CollectionOperations.entryOf(site).ifPresent(it -> tracer.members.write(object, it));
-      Optional<Value> own = object.field(site.name()).filter(Closure.class::isInstance);
-      return own.isPresent() ? direct(own.get(), site) : tracer.libraryCalls.call(object, site);
+      Optional<Value> assignedFunction =
+          object.field(site.name()).filter(Closure.class::isInstance);
+      return assignedFunction.isPresent()
+          ? direct(assignedFunction.get(), site)
+          : tracer.libraryCalls.call(object, site);
     }
     if (receiver instanceof Value.Module module) {
-      Value whole = tracer.names.wholeExport(module);
+      Value wholeExport = tracer.names.wholeExport(module);
       Value exported = tracer.names.exported(module, site.name());
-      return whole instanceof Value.Module || exported instanceof Closure
+      return wholeExport instanceof Value.Module || exported instanceof Closure
           ? exportedCall(exported, site)
-          : onReceiver(whole, site);
+          : onReceiver(wholeExport, site);
     }
     if (receiver instanceof Value.Either either) {
       site.recordArguments(tracer.recorder);
@@ -182,10 +192,12 @@ final class Calls {
         // Go sets an embedded value like a field that is named after its type.
         Value embedded =
             tracer.language == Language.GO ? tracer.members.read(object, base.type()) : base;
-        return tracer.libraryCalls.call(embedded instanceof LibraryObject set ? set : base, site);
+        return tracer.libraryCalls.call(
+            embedded instanceof LibraryObject embeddedObject ? embeddedObject : base, site);
       }
     }
     site.recordArguments(tracer.recorder);
+    // Django's as_view() gives a handler that stands for the class itself.
     if (site.name().equals("as_view")) {
       return object;
     }
@@ -200,11 +212,11 @@ final class Calls {
       return call.apply(callees.get(0));
     }
     List<Value> results = new ArrayList<>();
-    List<Step> first = tracer.recorder.record(() -> results.add(call.apply(callees.get(0))));
-    List<Step> others =
+    List<Step> firstSteps = tracer.recorder.record(() -> results.add(call.apply(callees.get(0))));
+    List<Step> otherSteps =
         tracer.recorder.record(() -> results.add(oneOf(callees.subList(1, callees.size()), call)));
-    if (!first.isEmpty() || !others.isEmpty()) {
-      tracer.recorder.add(new Choice(Condition.OTHER, first, others));
+    if (!firstSteps.isEmpty() || !otherSteps.isEmpty()) {
+      tracer.recorder.add(new Choice(Condition.OTHER, firstSteps, otherSteps));
     }
     return Values.anyOf(results);
   }
@@ -217,12 +229,12 @@ final class Calls {
     List<Value> results = new ArrayList<>();
     ResultUse earlierUse =
         member.name().equals("then") || use == ResultUse.USED ? ResultUse.USED : ResultUse.AWAITED;
-    List<Step> earlier =
+    List<Step> earlierSteps =
         recorder.record(
             () -> results.add(tracer.expressions.evaluate(member.object(), frame, earlierUse)));
     List<Binding> callbacks = tracer.expressions.bindings(call.arguments(), frame);
     SourceLocation at = frame.at(call.line());
-    IntFunction<Runnable> callback =
+    IntFunction<Runnable> callbackAt =
         position ->
             () ->
                 callbacks.stream()
@@ -230,23 +242,24 @@ final class Calls {
                     .limit(1)
                     .flatMap(it -> Values.functionsIn(it.value()).stream())
                     .forEach(
-                        it ->
+                        function ->
                             results.add(
                                 tracer.ownCalls.invoke(
-                                    it,
+                                    function,
                                     List.of(new Binding("", results.get(0), at)),
                                     ResultUse.USED)));
     boolean isThen = member.name().equals("then");
     List<Step> steps = new ArrayList<>();
     if (member.name().equals("finally")) {
-      steps.add(new Guard(earlier, List.of(), recorder.record(callback.apply(0))));
+      steps.add(new Guard(earlierSteps, List.of(), recorder.record(callbackAt.apply(0))));
     } else if (isThen && callbacks.size() < 2) {
-      steps.addAll(earlier);
-      steps.addAll(recorder.record(callback.apply(0)));
+      steps.addAll(earlierSteps);
+      steps.addAll(recorder.record(callbackAt.apply(0)));
     } else {
-      earlier.addAll(isThen ? recorder.record(callback.apply(0)) : List.of());
+      earlierSteps.addAll(isThen ? recorder.record(callbackAt.apply(0)) : List.of());
+      // then(onSuccess, onError) takes the error handler second, and catch(onError) first.
       int errorPosition = isThen ? 1 : 0;
-      List<Step> handling = recorder.recordClause(callback.apply(errorPosition));
+      List<Step> handling = recorder.recordClause(callbackAt.apply(errorPosition));
       if (call.arguments().stream()
           .skip(errorPosition)
           .anyMatch(it -> Libraries.words().matches("refusals", Parts.lastName(it.value())))) {
@@ -254,13 +267,14 @@ final class Calls {
       } else if (OpaqueCalls.isFailureFlag(results.get(results.size() - 1))) {
         handling.add(new Step.Signal());
       }
-      steps.add(new Guard(earlier, List.of(new Clause(List.of(), handling, at)), List.of()));
+      steps.add(new Guard(earlierSteps, List.of(new Clause(List.of(), handling, at)), List.of()));
     }
     if (use == ResultUse.DISCARDED) {
       recorder.addBackground(steps);
     } else {
       recorder.addAll(steps);
     }
+    // Result 0 is that of the promise, and result 1 that of the callback of then().
     return results.get(isThen && results.size() > 1 ? 1 : 0);
   }
 }

@@ -15,10 +15,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What can be seen in code without following it. */
+/** Collects the names that a piece of code mentions or assigns, without following its calls. */
 final class CodeFacts {
-  private final Set<String> mentioned = new HashSet<>();
-  private final Set<String> assigned = new HashSet<>();
+  private final Set<String> mentionedNames = new HashSet<>();
+  private final Set<String> assignedNames = new HashSet<>();
 
   private CodeFacts() {}
 
@@ -26,20 +26,20 @@ final class CodeFacts {
   static Set<String> mentionedIn(FunctionTree function) {
     CodeFacts facts = new CodeFacts();
     facts.visit(function.body());
-    return facts.mentioned;
+    return facts.mentionedNames;
   }
 
   static Set<String> mentionedIn(Expression expression) {
     CodeFacts facts = new CodeFacts();
     facts.visit(expression);
-    return facts.mentioned;
+    return facts.mentionedNames;
   }
 
   /** The fields and outer variables that a function sets. */
   static Set<String> assignedIn(FunctionTree function) {
     CodeFacts facts = new CodeFacts();
     facts.visit(function.body());
-    return facts.assigned;
+    return facts.assignedNames;
   }
 
   private void visit(List<Statement> statements) {
@@ -49,7 +49,7 @@ final class CodeFacts {
   private void visit(Statement statement) {
     if (statement instanceof Assign assign
         && (assign.target() instanceof Member || !assign.declares())) {
-      assigned.add(Parts.lastName(assign.target()));
+      assignedNames.add(Parts.lastName(assign.target()));
     } else if (statement instanceof Define define) {
       visit(define.function().body());
     }
@@ -59,9 +59,9 @@ final class CodeFacts {
 
   private void visit(Expression expression) {
     if (expression instanceof Name name) {
-      mentioned.add(name.name());
+      mentionedNames.add(name.name());
     } else if (expression instanceof Member member) {
-      mentioned.add(member.name());
+      mentionedNames.add(member.name());
       visit(member.object());
     } else if (expression instanceof Call call) {
       visit(call.callee());

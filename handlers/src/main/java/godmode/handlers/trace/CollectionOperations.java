@@ -14,12 +14,14 @@ final class CollectionOperations {
   static Value call(Value collection, CallSite site) {
     List<Binding> arguments = site.arguments();
     Fields fields =
-        collection instanceof Fields known
-            ? known
+        collection instanceof Fields knownFields
+            ? knownFields
             : new Fields(
                 List.of(
                     new Binding(
                         Argument.SPREAD, Values.unknownFrom(List.of(collection)), site.at())));
+    // The arguments tell the operations apart: %key has none, %append a value, and %put a key and a
+    // value.
     if (arguments.isEmpty()) {
       return Values.anyOf(fields.entries().stream().map(CollectionOperations::key).toList());
     }

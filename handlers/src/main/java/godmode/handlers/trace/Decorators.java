@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Applies decorators and attributes, and registers the methods that a library's class calls. */
 final class Decorators {
   private final Tracer tracer;
-  private final Deque<DeclaredClass> classes = new ArrayDeque<>();
+  private final Deque<DeclaredClass> pendingClasses = new ArrayDeque<>();
 
   private record DeclaredClass(OwnType type, TypeTree tree, Scope scope) {}
 
@@ -32,68 +32,75 @@ final class Decorators {
 
   void noteClass(OwnType type, TypeTree tree, Scope scope) {
     if (!(tree.methods().isEmpty() && tree.decorators().isEmpty())
+        // Go has neither decorators nor overriding.
         && tracer.language != Language.GO) {
-      classes.add(new DeclaredClass(type, tree, scope));
+      pendingClasses.add(new DeclaredClass(type, tree, scope));
     }
   }
 
   /** Handles the classes that were declared so far. */
   void applyToClasses() {
-    while (!classes.isEmpty()) {
-      DeclaredClass next = classes.remove();
+    while (!pendingClasses.isEmpty()) {
+      DeclaredClass next = pendingClasses.remove();
       tracer.program(next.type().name, next.scope().at(next.tree().line()), () -> applyTo(next));
     }
   }
 
   private void applyTo(DeclaredClass declared) {
     SourceLocation at = declared.scope().at(declared.tree().line());
-    List<Binding> inherited =
+    List<Binding> classArguments =
         new ArrayList<>(List.of(new Binding("class", new Value.Text(declared.type().name), at)));
     for (OwnType type : tracer.types.hierarchy(declared.type())) {
       OwnType.Part part = type.parts.get(0);
-      List<Binding> own = argumentsOf(part.tree().decorators(), part.scope());
-      inherited.addAll(
-          own.stream()
-              .filter(it -> inherited.stream().noneMatch(known -> known.name().equals(it.name())))
+      List<Binding> decoratorArguments = argumentsOf(part.tree().decorators(), part.scope());
+      // The argument of a subclass hides that of its base.
+      classArguments.addAll(
+          decoratorArguments.stream()
+              .filter(
+                  it ->
+                      classArguments.stream()
+                          .noneMatch(existing -> existing.name().equals(it.name())))
               .toList());
     }
     for (Closure method : declared.type().methods()) {
-      apply(method, inherited);
+      apply(method, classArguments);
     }
     for (LibraryObject base : tracer.types.libraryBases(declared.type())) {
-      registerOverrides(declared.type(), base, inherited, at);
+      registerOverrides(declared.type(), base, classArguments, at);
     }
   }
 
   private void registerOverrides(
-      OwnType type, LibraryObject base, List<Binding> inherited, SourceLocation classAt) {
+      OwnType type, LibraryObject base, List<Binding> classArguments, SourceLocation classAt) {
     boolean isGeneric =
         Arguments.ofCall(base)
             .find(Types.TYPE_OF_BASE)
             .filter(
-                it ->
-                    it.value() instanceof Value.Text name
+                typeArgument ->
+                    typeArgument.value() instanceof Value.Text name
                         && Reflection.isTypeParameter(name.text()))
             .isPresent();
-    Optional<Expression> message =
+    Optional<Expression> messageType =
         isGeneric ? tracer.reflection.argumentOfBase(type) : Optional.empty();
     // A generic base class handles messages only through the subclasses that name their type.
     FileTree file = type.parts.get(0).scope().file;
     if (isGeneric
-        && message.isEmpty()
+        && messageType.isEmpty()
         && (!tracer.types.subtypes(type).isEmpty()
+            // The pattern finds a use such as AddConsumer<Handler<Order>>, which another
+            // application may have.
             || tracer.sources.isSharedWithout(
                 file, Pattern.compile("[<(]" + Pattern.quote(type.name) + "<")))) {
       return;
     }
     List<OwnType> declaring = isGeneric ? tracer.types.hierarchy(type) : List.of(type);
-    Set<String> hidden = new HashSet<>();
+    Set<String> overriddenNames = new HashSet<>();
     for (OwnType owner : declaring) {
       for (Closure method : owner.methods()) {
         String name = method.function.name();
         Optional<CallRule> rule =
             LibraryCalls.overridden(base, name)
-                .filter(it -> it.does().registers() && !hidden.contains(name))
+                .filter(it -> it.does().registers() && !overriddenNames.contains(name))
                 .filter(it -> isGeneric || isOverloadFor(base, method));
         if (rule.flatMap(CallRule::registeredBy)
             .filter(code -> tracer.sources.isSharedWithout(file, code))
@@ -106,17 +113,17 @@ final class Decorators {
         } else if (rule.isPresent()) {
           SourceLocation at = owner == type ? method.at() : classAt;
           Closure handler = new Closure(method.function, method.scope, type, type.name);
-          List<Binding> arguments = new ArrayList<>(described(handler));
+          List<Binding> arguments = new ArrayList<>(handlerArguments(handler));
           if (isGeneric) {
             arguments.add(
                 new Binding(
                     Types.TYPE_OF_BASE,
-                    message
+                    messageType
                         .<Value>map(it -> new Value.Text(Parts.lastName(it)))
                         .orElse(Value.UNKNOWN),
                     at));
           }
-          arguments.addAll(inherited);
+          arguments.addAll(classArguments);
           arguments.addAll(LibraryCalls.bindings(rule.get().sets(), at));
           tracer.register(
               new Step.Use(
@@ -127,7 +134,7 @@ final class Decorators {
                   at));
         }
       }
-      owner.methods().forEach(it -> hidden.add(it.function.name()));
+      owner.methods().forEach(it -> overriddenNames.add(it.function.name()));
     }
   }
 
@@ -137,10 +144,10 @@ final class Decorators {
         .limit(1)
         .flatMap(it -> it.type().stream())
         .flatMap(
-            it ->
-                it instanceof Expression.Call generic
+            parameterType ->
+                parameterType instanceof Expression.Call generic
                     ? generic.types().stream().limit(1)
-                    : Stream.of(it).filter(plain -> tracer.language == Language.CSHARP))
+                    : Stream.of(parameterType).filter(plain -> tracer.language == Language.CSHARP))
         .map(it -> new Value.Text(Parts.lastName(it)))
         .allMatch(
             type ->
@@ -168,7 +175,7 @@ final class Decorators {
     return arguments;
   }
 
-  private static List<Binding> described(Closure function) {
+  private static List<Binding> handlerArguments(Closure function) {
     return List.of(
         new Binding("handler", function, function.at()),
         new Binding("function", new Value.Text(function.function.name()), function.at()));
@@ -179,50 +186,57 @@ final class Decorators {
    *
    * @return what its name stands for afterwards
    */
-  Value apply(Closure function, List<Binding> inherited) {
+  Value apply(Closure function, List<Binding> classArguments) {
     List<Expression> decorators = function.function.decorators();
     if (decorators.isEmpty()) {
       return function;
     }
-    List<Binding> arguments = new ArrayList<>(described(function));
-    arguments.addAll(inherited);
+    List<Binding> arguments = new ArrayList<>(handlerArguments(function));
+    arguments.addAll(classArguments);
+    // In C# and TypeScript, other attributes of a method configure the one that registers it.
     if (decorators.size() > 1 && tracer.language != Language.PYTHON) {
       arguments.addAll(argumentsOf(decorators, function.scope));
     }
     Frame frame = Frame.outside(function.scope, Value.UNKNOWN);
-    Value named = function;
+    Value boundValue = function;
     for (Expression decorator : decorators) {
       Expression.Call call =
-          decorator instanceof Expression.Call written
-              ? written
+          decorator instanceof Expression.Call decoratorCall
+              ? decoratorCall
               : new Expression.Call(decorator, List.of(), function.function.line());
       Value callee = tracer.expressions.evaluate(call.callee(), frame);
       if (callee instanceof Closure
           && (decorator instanceof Expression.Call || tracer.language == Language.PYTHON)) {
         // The application's own decorator may register the function with a library.
-        Value made =
+        Value decoratorValue =
             decorator instanceof Expression.Call
                 ? tracer.expressions.evaluate(call, frame)
                 : callee;
-        for (Closure own : Values.functionsIn(made)) {
+        for (Closure decoratorFunction : Values.functionsIn(decoratorValue)) {
           Value result =
               tracer.ownCalls.invoke(
-                  own, List.of(new Binding("", function, function.at())), ResultUse.USED);
-          named =
-              Values.choices(result).stream().filter(Decorators::isTask).findFirst().orElse(named);
+                  decoratorFunction,
+                  List.of(new Binding("", function, function.at())),
+                  ResultUse.USED);
+          boundValue =
+              Values.choices(result).stream()
+                  .filter(Decorators::isTask)
+                  .findFirst()
+                  .orElse(boundValue);
         }
-      } else if (callee instanceof LibraryObject known
-          && LibraryCalls.describes(known.parent().orElse(known), known.type())
+      } else if (callee instanceof LibraryObject libraryDecorator
+          && LibraryCalls.describes(
+              libraryDecorator.parent().orElse(libraryDecorator), libraryDecorator.type())
           && tracer.calls.evaluate(call, frame, ResultUse.USED, arguments)
               instanceof LibraryObject result) {
         if (result.rule().does() == Action.TRANSACTION) {
           tracer.ownCalls.wrapInTransaction(function, result);
         } else if (isTask(result)) {
-          named = result;
+          boundValue = result;
         }
       }
     }
-    return named;
+    return boundValue;
   }
 
   /** Whether a library has made it of a function, so that the function can be sent to a worker. */

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Follows a mediator, which gives an object to the methods that take its type. */
+/** Follows a mediator, such as MediatR, which gives an object to the methods that take its type. */
 record Dispatch(Tracer tracer) {
   Value call(CallRule rule, CallSite site) {
-    String method = rule.methods().map(Pattern::pattern).orElse("");
+    String methodName = rule.methods().map(Pattern::pattern).orElse("");
     List<Closure> handlers =
         site.arguments().stream()
             .limit(1)
             .flatMap(it -> Values.choices(it.value()).stream())
             .flatMap(it -> typeNames(it, site))
             .distinct()
-            .flatMap(type -> handlers(method, type))
+            .flatMap(type -> handlers(methodName, type))
             .toList();
     if (handlers.isEmpty()) {
       tracer.recorder.add(
@@ -32,10 +32,11 @@ record Dispatch(Tracer tracer) {
     if (value instanceof Instance instance) {
       return Stream.of(instance.typeName());
     }
-    Scope generic = site.frame().scope.declaring(FunctionTree.TYPE_ARGUMENT);
-    return generic == null || !Values.isFromMessage(value)
+    Scope genericScope = site.frame().scope.declaring(FunctionTree.TYPE_ARGUMENT);
+    return genericScope == null || !Values.isFromMessage(value)
         ? Stream.empty()
-        : Values.choices(generic.variables.getOrDefault(FunctionTree.TYPE_ARGUMENT, Value.UNKNOWN))
+        : Values.choices(
+                genericScope.variables.getOrDefault(FunctionTree.TYPE_ARGUMENT, Value.UNKNOWN))
             .stream()
             .filter(OwnType.class::isInstance)
             .map(it -> ((OwnType) it).name);

@@ -23,7 +23,10 @@ import godmode.handlers.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Evaluates expressions. */
+/**
+ * Evaluates expressions to abstract values while the tracer interprets the application, and records
+ * the effects of the calls in them.
+ */
 final class Expressions {
   private final Tracer tracer;
 
@@ -39,6 +42,7 @@ final class Expressions {
     if (expression instanceof Literal literal) {
       return new Value.Text(literal.text());
     }
+    // The recorder refuses to go on when a limit of the trace is reached.
     if (!tracer.recorder.enter()) {
       return Value.UNKNOWN;
     }
@@ -93,6 +97,7 @@ final class Expressions {
       evaluate(choice.condition(), frame);
       Value then = evaluate(choice.then(), frame);
       Value otherwise = evaluate(choice.otherwise(), frame);
+      // "ok ? 200 : 500" is a decision to refuse the request.
       if (OpaqueCalls.isFailureStatus(then) != OpaqueCalls.isFailureStatus(otherwise)) {
         tracer.recorder.add(
             new Step.Choice(Step.Condition.OTHER, List.of(new Step.Refusal()), List.of()));
@@ -143,14 +148,16 @@ final class Expressions {
       instance.isFromMessage |= Values.isFromMessage(new Fields(fields));
       return instance;
     }
+    // Go can list the values of a struct in the order of its fields.
     if (base instanceof Instance instance && tracer.language == Language.GO) {
-      List<Statement.Assign> declared =
+      List<Statement.Assign> declaredFields =
           instance.type.parts.stream().flatMap(it -> it.tree().fields().stream()).toList();
-      for (int i = 0; i < Math.min(declared.size(), fields.size()); i++) {
-        instance.fields.put(Parts.lastName(declared.get(i).target()), fields.get(i).value());
+      for (int i = 0; i < Math.min(declaredFields.size(), fields.size()); i++) {
+        instance.fields.put(Parts.lastName(declaredFields.get(i).target()), fields.get(i).value());
       }
-      return declared.isEmpty() ? new Fields(fields) : instance;
+      return declaredFields.isEmpty() ? new Fields(fields) : instance;
     }
+    // A function in a command's struct, such as Cobra's Run, is started by the library.
     if (tracer.language == Language.GO) {
       fields.stream()
           .filter(it -> Libraries.words().matches("commands", it.name()))

@@ -8,7 +8,9 @@ import java.util.Optional;
 
 /** A dictionary, an object literal or a list. */
 public final class Fields implements Value {
-  private static final int SIZE_MAX = 300;
+
+  /** Further entries are dropped, to bound the work for large tables. */
+  private static final int MAX_ENTRIES = 300;
 
   private final List<Binding> entries = new ArrayList<>();
 
@@ -33,7 +35,7 @@ public final class Fields implements Value {
     if (!entry.isPositional()) {
       entries.removeIf(it -> it.name().equals(entry.name()) && !isOtherPart(it, entry));
     }
-    if (entries.size() < SIZE_MAX) {
+    if (entries.size() < MAX_ENTRIES) {
       entries.add(entry);
     }
   }

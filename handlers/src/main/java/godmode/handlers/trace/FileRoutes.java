@@ -10,12 +10,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Registers the exports of a file whose place makes it a route. */
+/** Registers the exports of a file whose path makes it a route, as in Next.js. */
 record FileRoutes(Tracer tracer) {
-  /** A folder that only orders the files: {@code (shop)} or {@code @modal}. */
+
+  /** Finds a folder that only organizes the files: {@code (shop)} or {@code @modal}. */
   private static final Pattern GROUP = Pattern.compile("(?<=^|/)(\\([^/]*\\)|@[^/]*)/");
 
-  /** {@code [id]}, {@code [...rest]} or {@code [[...rest]]}. */
+  /** Finds {@code [id]}, {@code [...rest]} or {@code [[...rest]]}; group 1 is the name. */
   private static final Pattern PARAMETER = Pattern.compile("\\[+\\.*([\\w-]+)]+");
 
   /** The path of the route that stands for all pages of a website. */
@@ -23,7 +24,7 @@ record FileRoutes(Tracer tracer) {
 
   void register(List<FileTree> files) {
     for (Library library : tracer.names.usableLibraries()) {
-      boolean lacksPages =
+      boolean needsPagesRoute =
           !Collections.disjoint(tracer.sources.importedModules(), library.pageImports());
       for (FileRule rule : library.files()) {
         for (FileTree file : files) {
@@ -37,9 +38,9 @@ record FileRoutes(Tracer tracer) {
               .filter(rule.export().name().asMatchPredicate())
               .forEach(name -> register(library, rule.export(), path, name, scope));
           // Pages are not followed. Without this route, the others would pass for the whole site.
-          if (lacksPages) {
+          if (needsPagesRoute) {
             register(library, rule.export(), PAGES, "", scope);
-            lacksPages = false;
+            needsPagesRoute = false;
           }
         }
       }
@@ -55,6 +56,7 @@ record FileRoutes(Tracer tracer) {
               export.isEmpty()
                   ? Value.UNKNOWN
                   : tracer.names.read(export, Frame.outside(file, Value.UNKNOWN));
+          // A handler that is imported from another file is cited at its export.
           SourceLocation at =
               handler instanceof Closure function && function.scope.top() == file
                   ? function.at()

@@ -11,7 +11,7 @@ import java.util.Set;
 /** Adds the uses of a library that one call stands for: setups, jobs and acknowledgments. */
 final class ImpliedUses {
   private final Tracer tracer;
-  private final Set<SourceLocation> jobs = new HashSet<>();
+  private final Set<SourceLocation> registeredJobs = new HashSet<>();
 
   ImpliedUses(Tracer tracer) {
     this.tracer = tracer;
@@ -19,11 +19,13 @@ final class ImpliedUses {
 
   /** Notes one setup for each client or server that a call describes. */
   void noteSetups(Use use) {
-    Value given =
+    Value setupArgument =
         Arguments.ofCall(use.call()).find("setup").map(Binding::value).orElse(Value.UNKNOWN);
     boolean isList =
-        given instanceof Fields list && list.entries().stream().allMatch(Binding::isPositional);
-    for (Value setup : Values.choices(isList ? ((Fields) given).element() : given)) {
+        setupArgument instanceof Fields list
+            && list.entries().stream().allMatch(Binding::isPositional);
+    for (Value setup :
+        Values.choices(isList ? ((Fields) setupArgument).element() : setupArgument)) {
       Value options =
           Values.functionsIn(setup).stream()
               .findFirst()
@@ -45,7 +47,7 @@ final class ImpliedUses {
     for (String name : call.rule().handler()) {
       Value job = Arguments.ofCall(call).find(name).map(Binding::value).orElse(Value.UNKNOWN);
       for (Closure function : Values.functionsIn(job)) {
-        if (!tracer.isQuiet() && jobs.add(function.at())) {
+        if (!tracer.isQuiet() && registeredJobs.add(function.at())) {
           LibraryObject worker =
               call.result(
                   call.type(), call.rule(), List.of(new Binding(name, function, function.at())));
@@ -56,24 +58,30 @@ final class ImpliedUses {
     }
   }
 
-  /** Follows a block after which the library settles the message. */
+  /**
+   * Follows a block after which the library acknowledges the message, or rejects it if the block
+   * fails.
+   */
   void settleAfter(Use use, Runnable block) {
     Optional<String> requeue =
         Arguments.ofCall(use.call())
             .find("requeue")
             .map(it -> Texts.WITHOUT_DEPLOYMENT.sketch(it.value()));
     List<Step> body = tracer.recorder.record(block);
-    List<Step> failure =
+    List<Step> failureSteps =
         List.of(
-            as(requeue.orElse("false").equals("false") ? Action.REJECT : Action.REQUEUE, use),
+            withAction(
+                requeue.orElse("false").equals("false") ? Action.REJECT : Action.REQUEUE, use),
             new Step.Exit(Step.Jump.THROW, "", use.at()));
     // The first settlement counts, so this one has no effect after a failure.
-    List<Step> end = tracer.recorder.record(() -> tracer.recorder.add(as(Action.ACKNOWLEDGE, use)));
+    List<Step> finalSteps =
+        tracer.recorder.record(() -> tracer.recorder.add(withAction(Action.ACKNOWLEDGE, use)));
     tracer.recorder.add(
-        new Step.Guard(body, List.of(new Step.Clause(List.of(), failure, use.at())), end));
+        new Step.Guard(
+            body, List.of(new Step.Clause(List.of(), failureSteps, use.at())), finalSteps));
   }
 
-  private static Use as(Action action, Use use) {
+  private static Use withAction(Action action, Use use) {
     return new Use(action, use.name(), use.call(), use.function(), use.at());
   }
 }

@@ -6,32 +6,37 @@ import java.util.List;
 
 /** Puts routes below a prefix that they are given after they were made, as in Django and tRPC. */
 record IncludedRoutes(Tracer tracer, CallSite site) {
-  private static final int NESTING_MAX = 6;
+  private static final int MAX_NESTING = 6;
 
   /** Mounts the routes that a call groups on its result. */
   void include(LibraryObject call) {
     call.arguments().stream()
         .filter(it -> it.name().equals("routes"))
-        .forEach(it -> mount(inModule(it.value(), call.rule()), call, NESTING_MAX));
+        .forEach(it -> mount(inModule(it.value(), call.rule()), call, MAX_NESTING));
   }
 
-  /** A text names a module that holds the routes in a variable. So can the first of a pair. */
+  /**
+   * Resolves routes that are given by the name of their module, as in Django's {@code
+   * include("shop.urls")}. The name can also be the first item of a pair.
+   */
   private Value inModule(Value routes, CallRule rule) {
     String variable = rule.sets().get("variable");
     if (variable == null) {
       return routes;
     }
-    Value first =
+    Value reference =
         routes instanceof Fields pair
                 && !pair.entries().isEmpty()
                 && pair.entries().get(0).isPositional()
             ? pair.entries().get(0).value()
             : routes;
     Value module =
-        first instanceof Value.Text name
+        reference instanceof Value.Text name
             ? tracer.names.module(name.text(), site.frame().scope)
-            : first;
-    return module instanceof Value.Module found ? tracer.names.exported(found, variable) : routes;
+            : reference;
+    return module instanceof Value.Module routesModule
+        ? tracer.names.exported(routesModule, variable)
+        : routes;
   }
 
   /** Whether the handler of a route is a group of routes, which then gets its path as a prefix. */
@@ -59,8 +64,8 @@ record IncludedRoutes(Tracer tracer, CallSite site) {
         Binding key = new Binding("", new Value.Text(entry.name()), entry.at());
         mount(entry.value(), hasKey ? below(parent, key) : parent, nestingLeft - 1);
       }
-    } else if (routes instanceof Value.Joined sum) {
-      sum.parts().forEach(it -> mount(it, parent, nestingLeft - 1));
+    } else if (routes instanceof Value.Joined concatenation) {
+      concatenation.parts().forEach(it -> mount(it, parent, nestingLeft - 1));
     } else if (routes instanceof Value.Either either) {
       either.choices().forEach(it -> mount(it, parent, nestingLeft - 1));
     } else if (routes instanceof LibraryObject object) {
@@ -68,6 +73,7 @@ record IncludedRoutes(Tracer tracer, CallSite site) {
       object.chain().stream()
           .filter(it -> it.origin() == LibraryObject.Origin.CALL)
           .findFirst()
+          // A router must not be mounted below itself.
           .filter(it -> !parent.chain().contains(it))
           .ifPresent(it -> it.mountWith(parent));
     }

@@ -10,6 +10,7 @@ public final class Instance implements Value {
   /** The fields that were set or read so far. */
   final Map<String, Value> fields = new HashMap<>();
 
+  /** Whether its data comes from a received message. */
   boolean isFromMessage;
 
   /** Whether it stands for a value of a declared type, and no code was seen to make it. */

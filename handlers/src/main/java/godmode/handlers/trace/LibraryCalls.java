@@ -26,23 +26,30 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Does what the rules of a library say about a call. */
+/**
+ * Applies the rules that describe a library to a call of it, for example by recording a send or
+ * registering a route. In a rule, {@code returns} is a type name, {@code $name} for the argument of
+ * that name, or {@code $result} for the result of the function that is passed.
+ */
 final class LibraryCalls {
 
   private final Tracer tracer;
   private final RuleMatcher matcher;
   private final ImpliedUses implied;
-  private final Map<String, List<Library>> provenLibraries = new HashMap<>();
+  private final Map<String, List<Library>> librariesByDistinctName = new HashMap<>();
   private final IdentityHashMap<LibraryObject, Use> streams = new IdentityHashMap<>();
 
-  /** The transaction that surrounds the code that is being followed, with its work for later. */
+  /**
+   * The steps that are put off until the surrounding transaction commits; null outside a
+   * transaction.
+   */
   private @Nullable List<Step> afterCommit;
 
   /** Whether the code that is being followed handles the signal to stop. */
   private boolean isStopping;
 
   /** How many calls that end the process were seen. The steps of a function may leave them out. */
-  private int exits;
+  private int exitCount;
 
   LibraryCalls(Tracer tracer) {
     this.tracer = tracer;
@@ -71,6 +78,7 @@ final class LibraryCalls {
 
   private static boolean isOn(CallRule rule, LibraryObject receiver) {
     return rule.on().matcher(receiver.type()).matches()
+        // A default import stands for the module itself.
         || (receiver.isConstant()
             && receiver.type().equals(FileTree.DEFAULT)
             && rule.on().matcher(LibraryObject.MODULE).matches());
@@ -88,9 +96,9 @@ final class LibraryCalls {
   }
 
   Value member(LibraryObject object, String name) {
-    Optional<Value> set = object.field(name);
-    if (set.isPresent()) {
-      return set.get();
+    Optional<Value> assignedValue = object.field(name);
+    if (assignedValue.isPresent()) {
+      return assignedValue.get();
     }
     if (object.rule().does() == Action.SETTING) {
       return new Value.Variable(name, Optional.empty());
@@ -111,6 +119,7 @@ final class LibraryCalls {
   /** An element of a stream is a message that is received here. */
   Value element(LibraryObject source, Frame frame) {
     LibraryObject element = source.member("element");
+    // An element of a message that was already received is no further message.
     Use stream =
         source.isFromMessage && source.rule().does() != Action.STREAM
             ? null
@@ -149,9 +158,10 @@ final class LibraryCalls {
     RuleMatcher.Match match = matcher.match(receiver, name, site, it -> isOn(it, receiver));
     if (!match.rule().isDescribed() && !receiver.isConstant()) {
       site.recordArguments(tracer.recorder);
-      Optional<Value> other = distinct(site).or(() -> tracer.opaqueCalls.extension(receiver, site));
-      if (other.isPresent()) {
-        return other.get();
+      Optional<Value> resultOfOtherRule =
+          distinct(site).or(() -> tracer.opaqueCalls.extension(receiver, site));
+      if (resultOfOtherRule.isPresent()) {
+        return resultOfOtherRule.get();
       }
       // Applications keep their own clients in the objects of a web framework.
       if (receiver.library().target().isEmpty() && receiver.library().startsTracing()) {
@@ -163,7 +173,7 @@ final class LibraryCalls {
 
   /** Applies a rule whose name alone proves the library. */
   Optional<Value> distinct(CallSite site) {
-    for (Library library : provenLibraries.computeIfAbsent(site.name(), this::provenBy)) {
+    for (Library library : librariesByDistinctName.computeIfAbsent(site.name(), this::provenBy)) {
       LibraryObject receiver = LibraryObject.declared(library, "", List.of());
       RuleMatcher.Match match = matcher.match(receiver, site.name(), site, CallRule::isDistinct);
       if (match.rule().isDescribed()) {
@@ -236,18 +246,18 @@ final class LibraryCalls {
         }
       }
       case AFTER_COMMIT -> {
-        List<Step> later = tracer.recorder.record(() -> runFunctions(call, site));
-        Step.flatten(later)
+        List<Step> hookSteps = tracer.recorder.record(() -> runFunctions(call, site));
+        Step.flatten(hookSteps)
             .filter(it -> it.does(Action.SEND))
             .forEach(it -> ((Use) it).call().isInCommitHook = true);
         if (afterCommit == null) {
-          tracer.recorder.addAll(later);
+          tracer.recorder.addAll(hookSteps);
         } else {
-          afterCommit.addAll(later);
+          afterCommit.addAll(hookSteps);
         }
       }
       case EXIT -> {
-        exits++;
+        exitCount++;
         tracer.recorder.add(new Exit(Jump.END_PROCESS, "", site.at()));
       }
       case THROW -> {
@@ -267,19 +277,23 @@ final class LibraryCalls {
     boolean givesData =
         rule.returns().isEmpty()
             && EnumSet.of(Action.CALL, Action.READ, Action.WRITE).contains(rule.does());
+    // Data from a store or service is no object of the library.
     return givesData || rule.returns().equals("data") ? Value.UNKNOWN : result;
   }
 
-  /** A timer that ends the process after the signal to stop limits how long it drains. */
+  /**
+   * Follows work that runs in the background. A timer that ends the process after the signal to
+   * stop is noted, because it limits how long the process drains.
+   */
   private void detach(Use use, CallSite site) {
     boolean wasStopping = isStopping;
-    int exitsBefore = exits;
+    int exitsBefore = exitCount;
     isStopping |=
         site.arguments().stream()
             .anyMatch(it -> Texts.WITHOUT_DEPLOYMENT.all(it.value()).contains("SIGTERM"));
     List<Step> steps = tracer.recorder.record(() -> runFunctions(use.call(), site));
     isStopping = wasStopping;
-    if (isStopping && exits > exitsBefore) {
+    if (isStopping && exitCount > exitsBefore) {
       tracer.noteConfiguring(use);
     }
     tracer.recorder.addBackground(steps);
@@ -314,7 +328,10 @@ final class LibraryCalls {
     return call.rule().returns().equals("$result") ? results.get(0) : call;
   }
 
-  /** Records an effect. A function among its arguments is a callback that gets an error first. */
+  /**
+   * Records an effect. In JavaScript, a function among its arguments is a callback whose first
+   * parameter is the error.
+   */
   private void record(Use use, CallSite site) {
     CallRule rule = use.call().rule();
     boolean hasCallback =
@@ -330,8 +347,9 @@ final class LibraryCalls {
       List<Step> handling = new ArrayList<>();
       Step.flatten(body)
           .filter(
-              it ->
-                  it instanceof Choice choice && choice.condition() == Condition.IS_THERE_AN_ERROR)
+              step ->
+                  step instanceof Choice choice
+                      && choice.condition() == Condition.IS_THERE_AN_ERROR)
           .findFirst()
           .ifPresent(it -> handling.addAll(((Choice) it).then()));
       tracer.recorder.add(
@@ -339,6 +357,8 @@ final class LibraryCalls {
               List.of(
                   new Guard(body, List.of(new Clause(List.of(), handling, site.at())), List.of())),
               false));
+      // Nothing waits for an asynchronous call that is discarded, or that only returns a handle for
+      // its outcome.
     } else if (rule.isAsync()
         && (site.resultUse() == ResultUse.DISCARDED
             || rule.returns().equals("Future")
@@ -357,10 +377,10 @@ final class LibraryCalls {
       site.arguments().stream()
           .filter(it -> Values.functionsIn(it.value()).isEmpty())
           .flatMap(
-              it ->
-                  it.name().equals("args") && it.value() instanceof Fields list
+              argument ->
+                  argument.name().equals("args") && argument.value() instanceof Fields list
                       ? list.entries().stream()
-                      : Stream.of(it))
+                      : Stream.of(argument))
           .filter(Binding::isPositional)
           .forEach(passed::add);
     } else if (passed.isEmpty() && !site.functions().isEmpty()) {
@@ -373,9 +393,9 @@ final class LibraryCalls {
     return Values.anyOf(
         site.functions().stream()
             .map(
-                it ->
+                function ->
                     tracer.ownCalls.invoke(
-                        it,
+                        function,
                         call.rule().returns().equals("$result") ? List.of() : passed,
                         ResultUse.USED))
             .toList());
@@ -387,16 +407,17 @@ final class LibraryCalls {
       implied.settleAfter(new Use(Action.SETTLE, resource.type(), resource, function, at), block);
       return;
     }
+    // A nested transaction joins the outer one.
     if (resource.rule().does() != Action.TRANSACTION || afterCommit != null) {
       block.run();
       return;
     }
-    List<Step> later = new ArrayList<>();
-    afterCommit = later;
+    List<Step> deferredSteps = new ArrayList<>();
+    afterCommit = deferredSteps;
     tracer.recorder.add(new Use(Action.BEGIN, resource.type(), resource, function, at));
     block.run();
     tracer.recorder.add(new Use(Action.COMMIT, resource.type(), resource, function, at));
     afterCommit = null;
-    tracer.recorder.addAll(later);
+    tracer.recorder.addAll(deferredSteps);
   }
 }

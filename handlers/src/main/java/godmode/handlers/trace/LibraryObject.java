@@ -12,8 +12,11 @@ import org.jspecify.annotations.Nullable;
 /** A value that belongs to a library. It remembers the calls that made it. */
 public final class LibraryObject implements Value {
   static final String MODULE = "module";
-  private static final int CHAIN_MAX = 40;
-  private static final int CONFIGURED_MAX = 100;
+
+  /** Longer chains drop their latest link, so that long builder chains stay bounded. */
+  private static final int MAX_CHAIN_LENGTH = 40;
+
+  private static final int MAX_CONFIGURED_FIELDS = 100;
 
   /** How a value came about. */
   public enum Origin {
@@ -33,7 +36,10 @@ public final class LibraryObject implements Value {
   private final List<Binding> arguments;
   private final List<Binding> configured = new ArrayList<>(0);
   private @Nullable LibraryObject mount;
+
+  /** Whether its data comes from a received message. */
   boolean isFromMessage;
+
   boolean isInCommitHook;
 
   private LibraryObject(
@@ -46,7 +52,7 @@ public final class LibraryObject implements Value {
     this.library = library;
     this.type = type;
     this.origin = origin;
-    this.parent = parent == null || parent.depth < CHAIN_MAX ? parent : parent.parent;
+    this.parent = parent == null || parent.depth < MAX_CHAIN_LENGTH ? parent : parent.parent;
     this.depth = this.parent == null ? 0 : this.parent.depth + 1;
     this.rule = rule;
     this.arguments = arguments;
@@ -138,7 +144,7 @@ public final class LibraryObject implements Value {
   void configure(Binding field) {
     if (origin == Origin.MEMBER && parent != null) {
       parent.configure(field.named(type + "." + field.name()));
-    } else if (configured.size() < CONFIGURED_MAX && !configured.contains(field)) {
+    } else if (configured.size() < MAX_CONFIGURED_FIELDS && !configured.contains(field)) {
       configured.add(0, field);
     }
   }

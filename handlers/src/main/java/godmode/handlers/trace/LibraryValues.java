@@ -29,6 +29,7 @@ final class LibraryValues {
     return switch (call.rule().does()) {
       case SETTING -> setting(call);
       case JOIN ->
+          // The arguments are path segments, so a slash goes between them.
           Values.join(
               arguments.stream()
                   .flatMap(it -> Stream.of(new Value.Text("/"), it.value()))
@@ -58,7 +59,10 @@ final class LibraryValues {
         .orElse(Value.UNKNOWN);
   }
 
-  /** A sum of several units is known only if all are written as numbers. */
+  /**
+   * Computes a duration in seconds. A sum of several units is known only if all are written as
+   * numbers.
+   */
   private static Value duration(Arguments arguments) {
     List<Value> parts = new ArrayList<>();
     arguments

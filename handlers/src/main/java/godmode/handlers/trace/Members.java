@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads and sets the members of values. */
+/**
+ * Reads and sets the fields and methods of the abstract values with which the tracer interprets the
+ * application.
+ */
 final class Members {
   private static final NamePattern INDEX = NamePattern.of("\\d+");
 
@@ -31,6 +34,7 @@ final class Members {
   }
 
   Value read(Value object, String name) {
+    // The Name of a type in C# comes from reflection, unless the class has such a field itself.
     if (tracer.language == Language.CSHARP
         && (name.equals("Name") || name.equals("FullName"))
         && (object instanceof Value.Text
@@ -55,23 +59,24 @@ final class Members {
       return tracer.libraryCalls.member(library, name);
     }
     if (object instanceof Fields fields) {
-      boolean isOpen =
+      boolean mayHaveOtherEntries =
           fields.get(Expression.Argument.SPREAD).isPresent() || fields.entries().isEmpty();
       return fields
           .get(name)
           .map(
-              it ->
-                  it instanceof Closure method && method.self instanceof Value.Unknown
+              entry ->
+                  entry instanceof Closure method && method.self instanceof Value.Unknown
                       ? method.on(fields)
-                      : it)
+                      : entry)
           .orElse(
               INDEX.matches(name)
                   ? fields.element()
-                  : isOpen ? Values.unknownFrom(List.of(fields)) : Value.UNKNOWN);
+                  : mayHaveOtherEntries ? Values.unknownFrom(List.of(fields)) : Value.UNKNOWN);
     }
     if (object instanceof Value.Either either) {
       return Values.anyOf(either.choices().stream().map(it -> read(it, name)).toList());
     }
+    // A member of a configuration section in C# is the setting below it.
     if (object instanceof Value.Variable section
         && tracer.language == Language.CSHARP
         && !name.equals("Value")) {
@@ -84,9 +89,11 @@ final class Members {
 
   /** Whether the application's code gives an object a field or a method of this name. */
   boolean isOwnMember(Value object, String name) {
-    Value first = Values.choices(object).get(0);
+    Value firstChoice = Values.choices(object).get(0);
     Instance instance =
-        first instanceof OwnType type ? type.statics : first instanceof Instance it ? it : null;
+        firstChoice instanceof OwnType type
+            ? type.statics
+            : firstChoice instanceof Instance it ? it : null;
     return instance != null
         && (instance.fields.containsKey(name)
             || field(instance.type, name).isPresent()
@@ -106,12 +113,14 @@ final class Members {
       }
     }
     if (stored == null && field.isPresent()) {
+      // The placeholder ends the recursion if the initializer reads its own field.
       instance.fields.put(name, Value.UNKNOWN);
       Value initial = initialValue(field.get(), name, instance.type, self);
       instance.fields.put(
           name,
           tracer.boundSettings.field(instance, field.get().assign(), field.get().scope(), initial));
     }
+    // A field that is still unset may be assigned by a method that has not run yet.
     if (!instance.isFromMessage && isUnset(instance.fields.getOrDefault(name, Value.UNKNOWN))) {
       tracer.ownCalls.runSetters(name, () -> methodsOf(instance.type, self));
     }
@@ -120,6 +129,7 @@ final class Members {
       return inherited(instance, name);
     }
     Value unknown = Values.unknownFrom(List.of(instance));
+    // In a received message, a constant is only the field's default, so the value is unknown.
     return value.equals(Value.NULL) || value.equals(Value.UNKNOWN)
         ? field
             .map(it -> tracer.types.refine(unknown, it.assign().type(), it.scope()))
@@ -154,6 +164,8 @@ final class Members {
                     LibraryCalls.overridden(base, name)
                         .filter(it -> it.does() == Action.SETTING)
                         .isPresent());
+    // A field of a settings class, as in Pydantic, is read from the environment, with its value as
+    // the default.
     if (isSetting && !(value instanceof Instance) && !(value instanceof Value.Joined)) {
       return new Value.Variable(
           name, value instanceof Value.Unknown ? Optional.empty() : Optional.of(value));
@@ -183,10 +195,10 @@ final class Members {
       instance.fields.merge(
           field.name(),
           field.value(),
-          (old, given) ->
-              isUnset(old) && !isUnset(given)
-                  ? given
-                  : isUnset(given) ? old : Values.merge(old, given));
+          (previous, assigned) ->
+              isUnset(previous) && !isUnset(assigned)
+                  ? assigned
+                  : isUnset(assigned) ? previous : Values.merge(previous, assigned));
     } else if (object instanceof OwnType type) {
       write(type.statics, field);
     } else if (object instanceof Fields fields) {
