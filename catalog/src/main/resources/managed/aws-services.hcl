@@ -160,16 +160,16 @@ service "aws_ecs_service" {
 
   # An autoscaler usually owns the count, which is then only the initial one.
   orchestration {
-    managed-service = "Amazon ECS"
-    members         = scheduling_strategy != "DAEMON" ? tasks : null
-    fewest-members  = scaled_minimum > 0 ? scaled_minimum : null
-    controller      = scheduling_strategy == "DAEMON" ? "each-node" : null
-    zones           = task_subnets == null ? null : zones(task_subnets)
-    node-spread     = anytrue([for it in or(placement_constraints, []) : it.type == "distinctInstance"]) ? "one-each" : "preferred"
-    zone-spread     = or(ordered_placement_strategy, placement_strategies) == null ? "preferred" : null
-    update-order    = floor(tasks * maximum_percent / 100) <= tasks ? "stop-first" : stopped >= tasks ? "swap" : "overlap"
-    update-takes    = stopped
-    shutdown-grace  = "${max([for it in definitions : or(it.stopTimeout, it.stop_timeout, 30)]...)}s"
+    managed-service    = "Amazon ECS"
+    members            = scheduling_strategy != "DAEMON" ? tasks : null
+    fewest-members     = scaled_minimum > 0 ? scaled_minimum : null
+    controller         = scheduling_strategy == "DAEMON" ? "each-node" : null
+    zones              = task_subnets == null ? null : zones(task_subnets)
+    node-spread        = anytrue([for it in or(placement_constraints, []) : it.type == "distinctInstance"]) ? "one-each" : "preferred"
+    zone-spread        = or(ordered_placement_strategy, placement_strategies) == null ? "preferred" : null
+    update-order       = floor(tasks * maximum_percent / 100) <= tasks ? "stop-first" : stopped >= tasks ? "swap" : "overlap"
+    stopped-per-update = stopped
+    shutdown-grace     = "${max([for it in definitions : or(it.stopTimeout, it.stop_timeout, 30)]...)}s"
   }
 }
 

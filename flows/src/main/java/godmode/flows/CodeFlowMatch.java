@@ -13,6 +13,7 @@ import godmode.core.evidence.SourceFileKind;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.OnlyUser;
 import godmode.detectors.app.modules.Module;
 import godmode.flows.trace.AstNodeContext;
 import godmode.flows.trace.ModuleTypes;
@@ -108,7 +109,7 @@ public final class CodeFlowMatch {
     Map<List<?>, List<CodeFlowMatch>> alike = new LinkedHashMap<>();
     for (CodeFlowMatch flow : flows) {
       if (flow.type.isEmpty() || flow.mayServe(flow.type.get(), repository)) {
-        Optional<String> user = flow.type.flatMap(UnusedClasses.of(repository)::onlyUser);
+        Optional<OnlyUser> user = flow.type.flatMap(UnusedClasses.of(repository)::onlyUser);
         user.ifPresent(by -> flow.fact(Attributes.ONLY_USED_BY, by, flow.type.orElseThrow().at()));
         flow.likeness
             .filter(any -> user.isEmpty())

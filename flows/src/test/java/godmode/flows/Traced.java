@@ -59,8 +59,8 @@ public final class Traced {
   }
 
   /**
-   * {@code OrderService.place: written=Order, … | Type:line, …}; that nothing calls a small example
-   * is left out.
+   * {@code OrderService.place: written-type=Order, … | Type:line, …}; that nothing calls a small
+   * example is left out.
    */
   public List<String> by(Detector detector) {
     List<Evidence> found = new ArrayList<>();

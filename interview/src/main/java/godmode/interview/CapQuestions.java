@@ -44,7 +44,7 @@ final class CapQuestions {
     List<QuestionField> fields = new ArrayList<>();
     List<Cluster> stores = new ArrayList<>();
     for (String data : context.context().classes()) {
-      String path = path(Attributes.NORMAL_OPERATION_PRIORITY, data);
+      String path = path(Attributes.ELSE, data);
       if (context.isWanted(path)) {
         List<Cluster> holders = context.context().storesOf(data);
         stores.addAll(holders);

@@ -2,6 +2,7 @@ package godmode.interview;
 
 import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.ConflictStrategy;
 import godmode.interview.Question.Proposal;
 import godmode.interview.QuestionField.Role;
 import java.util.ArrayList;
@@ -123,7 +124,7 @@ final class LoadQuestions {
                     context
                         .context()
                         .of(data, Attributes.CONFLICTS)
-                        .filter("last-writer-wins"::equals)
+                        .filter(ConflictStrategy.LAST_WRITER_WINS::equals)
                         .isPresent());
     boolean leases = !context.context().guards(MutualExclusionKind.LEADER).isEmpty();
     if (!context.isMissing(CLOCKS) || (!lastWriter && !leases)) {

@@ -127,7 +127,7 @@ final class LockQuestions {
               .field(
                   checker,
                   guard.id() + " checked by",
-                  Attributes.TOKEN_CHECKED_BY.question().replace("%s", guard.id()))
+                  Attributes.FENCING_CHECKED_BY.question().replace("%s", guard.id()))
               .like("orders-db, or nothing")
               .safe("nothing");
       fields.add(condition == null ? draft.make() : draft.when(condition).make());

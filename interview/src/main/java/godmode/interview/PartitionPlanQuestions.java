@@ -49,15 +49,20 @@ final class PartitionPlanQuestions {
     text(
         context,
         fields,
-        Attributes.PLAN_DETECTION.record(),
+        Attributes.PARTITION_DETECTION.record(),
         "partition detection",
         draft.detection());
-    text(context, fields, Attributes.PLAN_DURING.record(), "during a partition", draft.during());
-    text(context, fields, Attributes.PLAN_HEALING.record(), "healing", draft.healing());
     text(
         context,
         fields,
-        Attributes.PLAN_AFTER.record(),
+        Attributes.PARTITION_DURING.record(),
+        "during a partition",
+        draft.during());
+    text(context, fields, Attributes.PARTITION_HEALING.record(), "healing", draft.healing());
+    text(
+        context,
+        fields,
+        Attributes.PARTITION_AFTER.record(),
         "after a partition",
         draft.after(
             store ->
@@ -112,7 +117,7 @@ final class PartitionPlanQuestions {
     text(
         context,
         fields,
-        Attributes.CONSENSUS_RATIONALE.record(),
+        Attributes.CONSENSUS_BECAUSE.record(),
         "reason for the protocol",
         draft.protocol().map(Proposal::because).orElse("no store runs a consensus protocol"));
   }

@@ -203,7 +203,7 @@ class QuestionnaireTest {
             ids(
                 new DesignFixture()
                     .database(1)
-                    .waits("system.growth", Attributes.CONSENSUS_RATIONALE, "x")))
+                    .waits("system.growth", Attributes.CONSENSUS_BECAUSE, "x")))
         .contains("system.growth");
   }
 

@@ -6,6 +6,7 @@ import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.interview.AllowedAnswers;
+import godmode.interview.AnswerChoice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,27 @@ class DesignRecordSchemaTest {
       }
     }
     assertThat(fields).isGreaterThan(25);
+  }
+
+  @Test
+  void an_enum_attribute_has_a_constant_for_every_legal_value_of_its_field() {
+    int values = 0;
+    for (Attribute<?> attribute : Attributes.all()) {
+      if (attribute.type().isEnum()) {
+        for (String path : paths(attribute)) {
+          for (AnswerChoice choice : DesignRecordSchema.choices(path)) {
+            assertThat(attribute.constant(choice.value()))
+                .as(path + ": " + choice.value())
+                .isPresent();
+            values++;
+          }
+        }
+      }
+    }
+    assertThat(values).isGreaterThan(40);
+    assertThat(DesignRecordSchema.choices("map.db.role"))
+        .isNotEmpty()
+        .allMatch(choice -> Attributes.STORE_ROLE.constant(choice.value()).isPresent());
   }
 
   @Test

@@ -15,6 +15,7 @@ import godmode.core.review.CounterexampleSearchResult;
 import godmode.core.review.Rule;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Rules;
+import godmode.core.vocabulary.ConflictStrategy;
 import godmode.core.vocabulary.FailoverMode;
 import godmode.core.vocabulary.LockPurpose;
 import godmode.core.vocabulary.PartitionChoice;
@@ -163,7 +164,7 @@ class RuleMeetsSimulatorTest {
                 Designs.of("stock-lock")
                     .with(Attributes.PURPOSE, LockPurpose.CORRECTNESS)
                     .with(Attributes.FENCING_TOKEN, token)
-                    .with(Attributes.TOKEN_CHECKED_BY, checkedBy)
+                    .with(Attributes.FENCING_CHECKED_BY, checkedBy)
                     .guard(kind, mechanism));
           }
         }
@@ -176,8 +177,7 @@ class RuleMeetsSimulatorTest {
 
   @Test
   void unresolved_conflicts() {
-    for (String strategy :
-        List.of("none", "tbd", "last-writer-wins", "merge", "crdt", "cannot-happen")) {
+    for (ConflictStrategy strategy : ConflictStrategy.values()) {
       meet(
           "unresolved-conflicts",
           Designs.of("carts-db")
@@ -186,7 +186,7 @@ class RuleMeetsSimulatorTest {
               .with(Attributes.CONFLICTS, strategy)
               .store());
     }
-    agree(2, 4);
+    agree(1, 6);
   }
 
   @Test

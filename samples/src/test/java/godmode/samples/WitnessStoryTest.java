@@ -11,6 +11,7 @@ import godmode.core.fact.Attributes;
 import godmode.core.review.Counterexample;
 import godmode.core.review.CounterexampleFinder.Budget;
 import godmode.core.review.CounterexampleSearchResult;
+import godmode.core.vocabulary.ConflictStrategy;
 import godmode.core.vocabulary.LockPurpose;
 import godmode.core.vocabulary.PartitionChoice;
 import godmode.simulate.check.witness.ScenarioCounterexampleFinder;
@@ -169,7 +170,7 @@ class WitnessStoryTest {
                 "unfenced-leader",
                 Designs.of("scheduler")
                     .with(Attributes.FENCING_TOKEN, "revision")
-                    .with(Attributes.TOKEN_CHECKED_BY, "nothing")
+                    .with(Attributes.FENCING_CHECKED_BY, "nothing")
                     .guard(MutualExclusionKind.LEADER, "etcd")))
         .isEqualTo(
             """
@@ -251,7 +252,7 @@ class WitnessStoryTest {
                 "unresolved-conflicts",
                 Designs.of("carts-db")
                     .with(Attributes.PARTITION, PartitionChoice.SERVE)
-                    .with(Attributes.CONFLICTS, "none")
+                    .with(Attributes.CONFLICTS, ConflictStrategy.NONE)
                     .store()))
         .isEqualTo(
             """

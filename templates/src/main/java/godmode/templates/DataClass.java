@@ -60,11 +60,7 @@ public record DataClass(
   private static Facts declaredFacts(String name, DeclaredValues declared) {
     Facts.Collector facts = Facts.about(name);
     for (Attribute<?> attribute :
-        List.of(
-            Attributes.READS,
-            Attributes.PARTITION,
-            Attributes.NORMAL_OPERATION_PRIORITY,
-            Attributes.CONFLICTS)) {
+        List.of(Attributes.READS, Attributes.PARTITION, Attributes.ELSE, Attributes.CONFLICTS)) {
       declared
           .at(DesignRecordKey.of(attribute.record(), name))
           .ifPresent(given -> add(facts, attribute, given.text(), given.origin()));

@@ -102,8 +102,8 @@ public record ReviewHeadline(
     return word.orElse(tradeOff.usesNetwork() ? UNKNOWN : NONE);
   }
 
-  private static String decided(Fact<String> fact) {
-    return fact.value().orElse(NOT_DECIDED);
+  private static String decided(Fact<?> fact) {
+    return fact.value().map(Object::toString).orElse(NOT_DECIDED);
   }
 
   private static String nodes(Design design) {
@@ -158,6 +158,7 @@ public record ReviewHeadline(
     List<String> strategies =
         data.stream()
             .flatMap(d -> d.fact(Attributes.CONFLICTS).value().stream())
+            .map(Object::toString)
             .distinct()
             .toList();
     if (!strategies.isEmpty()) {

@@ -24,7 +24,7 @@ final class SectionFacts {
           Attributes.MECHANISM,
           Attributes.PURPOSE,
           Attributes.FENCING_TOKEN,
-          Attributes.TOKEN_CHECKED_BY);
+          Attributes.FENCING_CHECKED_BY);
 
   private final Review review;
   private final Design design;
@@ -61,8 +61,7 @@ final class SectionFacts {
           FactRow.of(
               subject,
               data.facts(),
-              List.of(
-                  Attributes.READS, Attributes.PARTITION, Attributes.NORMAL_OPERATION_PRIORITY)));
+              List.of(Attributes.READS, Attributes.PARTITION, Attributes.ELSE)));
       data.pacelc().ifPresent(c -> rows.add(FactRow.derived(subject, "PACELC " + c.word())));
     }
     clusters(Attributes.MEMBERS, Attributes.REPLICATION_FACTOR);
@@ -70,7 +69,7 @@ final class SectionFacts {
   }
 
   private void consensus() {
-    add(design, Attributes.CONSENSUS_PROTOCOL, Attributes.CONSENSUS_RATIONALE);
+    add(design, Attributes.CONSENSUS_PROTOCOL, Attributes.CONSENSUS_BECAUSE);
     for (Cluster cluster : design.clusters()) {
       add(
           cluster,
@@ -126,10 +125,10 @@ final class SectionFacts {
   private void partition() {
     add(
         design,
-        Attributes.PLAN_DETECTION,
-        Attributes.PLAN_DURING,
-        Attributes.PLAN_HEALING,
-        Attributes.PLAN_AFTER,
+        Attributes.PARTITION_DETECTION,
+        Attributes.PARTITION_DURING,
+        Attributes.PARTITION_HEALING,
+        Attributes.PARTITION_AFTER,
         Attributes.EXPERIMENTS);
     for (Cluster cluster : design.clusters()) {
       add(

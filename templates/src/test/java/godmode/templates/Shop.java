@@ -43,8 +43,11 @@ import godmode.core.review.Severity;
 import godmode.core.review.SupportingFact;
 import godmode.core.review.UndecidedRuleResult;
 import godmode.core.review.Verdict;
+import godmode.core.vocabulary.ConsistencyLevel;
+import godmode.core.vocabulary.NormalOperationPriority;
 import godmode.core.vocabulary.PartitionChoice;
 import godmode.core.vocabulary.ReplicationStyle;
+import godmode.core.vocabulary.ShardingStrategy;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -191,7 +194,7 @@ public record Shop(String system, String store) {
             .add(Attributes.REPLICATION_STYLE, ReplicationStyle.SINGLE_LEADER, declaredAt(11))
             .add(Attributes.READS, "latest", declaredAt(4))
             .add(Attributes.PARTITION, PartitionChoice.REFUSE, declaredAt(5))
-            .add(Attributes.NORMAL_OPERATION_PRIORITY, "consistency", declaredAt(6))
+            .add(Attributes.ELSE, NormalOperationPriority.CONSISTENCY, declaredAt(6))
             .facts();
     return new Design(
         system,
@@ -229,12 +232,14 @@ public record Shop(String system, String store) {
                 "reserve-stock",
                 "orders",
                 Facts.about("reserve-stock")
-                    .add(Attributes.CONSISTENCY, "linearizable", declaredAt(9))
+                    .add(Attributes.CONSISTENCY, ConsistencyLevel.LINEARIZABLE, declaredAt(9))
                     .facts())),
         List.of(
             new DependencyLink(
                 "order-service", store, ConnectionKind.DATA, "postgresql", Facts.none(store))),
-        Facts.about(system).add(Attributes.SHARDING_STRATEGY, "none", declaredAt(15)).facts());
+        Facts.about(system)
+            .add(Attributes.SHARDING_STRATEGY, ShardingStrategy.NONE, declaredAt(15))
+            .facts());
   }
 
   private static Service service(String id, ComponentType type, int n, int line) {
@@ -391,7 +396,7 @@ public record Shop(String system, String store) {
             ChecklistItem.LEADER_ELECTION_FENCING),
         decision(
             "partition-plan.detection",
-            Attributes.PLAN_DETECTION,
+            Attributes.PARTITION_DETECTION,
             system,
             system,
             ChecklistItem.PARTITION_HANDLING));

@@ -2,6 +2,7 @@ package godmode.core.consistency;
 
 import godmode.core.design.DesignRecordKey;
 import godmode.core.design.QuantityWithUnitParser;
+import godmode.core.vocabulary.ConsistencyLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -170,7 +171,8 @@ final class ContradictoryDecisionFinder {
    */
   Optional<ConflictingAnswers> operation(SystemConsistency.OperationLevel wanted) {
     String levelPath = "operations." + DesignRecordKey.key(wanted.operation()) + ".consistency";
-    boolean needsLinearizability = wanted.level().equals(ConsistencyLevel.LINEARIZABLE);
+    boolean needsLinearizability =
+        wanted.needed().equals(Optional.of(ConsistencyLevel.LINEARIZABLE));
     // An empty decision about reads is still open, so it contradicts nothing.
     if (needsLinearizability
         && !guarantee.reads().isEmpty()
@@ -191,7 +193,7 @@ final class ContradictoryDecisionFinder {
     }
     // Such a level needs contact between the replicas, and an AP store answers without it.
     return guarantee.cap().filter("AP"::equals).isPresent()
-            && ConsistencyLevel.needsContact(wanted.level())
+            && wanted.needed().filter(ConsistencyLevel::needsContact).isPresent()
         ? Optional.of(
             new ConflictingAnswers(
                 guarantee.data(),

@@ -8,6 +8,7 @@ import godmode.core.design.DesignRecordKey;
 import godmode.core.design.Pacelc;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.ConsistencyLevel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,7 +34,12 @@ public final class SystemConsistency {
    * @param data the class of data it touches; empty if not declared
    * @param level empty while undecided
    */
-  public record OperationLevel(String operation, String data, String level) {}
+  public record OperationLevel(String operation, String data, String level) {
+    /** The level as a constant; empty while undecided. */
+    Optional<ConsistencyLevel> needed() {
+      return Attributes.CONSISTENCY.constant(level);
+    }
+  }
 
   private SystemConsistency(
       List<DataClassGuarantee> data,
@@ -89,7 +95,7 @@ public final class SystemConsistency {
           new OperationLevel(
               operation.id(),
               operation.dataClass(),
-              operation.fact(Attributes.CONSISTENCY).value().orElse("")));
+              operation.fact(Attributes.CONSISTENCY).value().map(Object::toString).orElse("")));
     }
     return new SystemConsistency(guarantees, operationsById, rpoByDataClass);
   }
@@ -106,7 +112,7 @@ public final class SystemConsistency {
         stores.stream().map(store -> StoreReplicationSummary.of(designs, store)).toList(),
         decisionText(declared, designs, stores, name, Attributes.READS),
         decisionText(declared, designs, stores, name, Attributes.PARTITION),
-        decisionText(declared, designs, stores, name, Attributes.NORMAL_OPERATION_PRIORITY),
+        decisionText(declared, designs, stores, name, Attributes.ELSE),
         decisionText(declared, designs, stores, name, Attributes.CONFLICTS));
   }
 

@@ -8,6 +8,7 @@ import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
+import godmode.core.vocabulary.NormalOperationPriority;
 import godmode.core.vocabulary.PartitionChoice;
 import godmode.core.vocabulary.ReplicationStyle;
 import java.util.Optional;
@@ -32,7 +33,7 @@ final class CoordinatorDecisions {
               !consistentStance.get().provenance().unverified());
       facts.add(Attributes.READS, "latest", origin);
       facts.add(Attributes.PARTITION, PartitionChoice.REFUSE, origin);
-      facts.add(Attributes.NORMAL_OPERATION_PRIORITY, "consistency", origin);
+      facts.add(Attributes.ELSE, NormalOperationPriority.CONSISTENCY, origin);
       if (technology.consensus().isPresent()) {
         facts.add(Attributes.REPLICATION_STYLE, ReplicationStyle.QUORUM, origin);
       }

@@ -26,10 +26,10 @@ public record DeclaredFunction(
   public static final String BECAUSE = "functions.*.because";
 
   public static final Attribute<String> FIRST_COVERED = part("covers", String.class, COVERS + ".0");
-  public static final Attribute<String> ON_FAILURE =
-      part("on-failure", String.class, FunctionPromise.ON_FAILURE);
-  public static final Attribute<String> UNREACHABLE =
-      part("unreachable", String.class, FunctionPromise.UNREACHABLE);
+  public static final Attribute<FunctionPromise.OnFailure> ON_FAILURE =
+      part("on-failure", FunctionPromise.OnFailure.class, FunctionPromise.ON_FAILURE);
+  public static final Attribute<FunctionPromise.WhenUnreachable> UNREACHABLE =
+      part("unreachable", FunctionPromise.WhenUnreachable.class, FunctionPromise.UNREACHABLE);
   public static final Attribute<Boolean> MAY_LOSE =
       part("may-lose", Boolean.class, FunctionPromise.MAY_LOSE);
   public static final Attribute<Boolean> MAY_REPEAT =

@@ -15,6 +15,7 @@ import godmode.core.fact.Attributes;
 import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
 import godmode.core.fact.InferenceLevel;
+import godmode.core.vocabulary.Orchestrator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -204,7 +205,7 @@ public final class DesignBuilder {
       component.detectionSites().stream()
           .findFirst()
           .map(site -> new FactOrigin.Detected(site.at(), site.detector(), InferenceLevel.INFERRED))
-          .ifPresent(origin -> facts.add(Attributes.PLATFORM, "compose", origin));
+          .ifPresent(origin -> facts.add(Attributes.PLATFORM, Orchestrator.COMPOSE, origin));
     }
     return facts.facts();
   }

@@ -34,7 +34,12 @@ public record FunctionPromise(
   public enum OnFailure {
     KEEPS_WORKING,
     MAY_BE_LATE,
-    MAY_STOP
+    MAY_STOP;
+
+    @Override
+    public String toString() {
+      return EnumSpelling.of(this);
+    }
   }
 
   /** The CAP choice of a function. */
@@ -42,7 +47,12 @@ public record FunctionPromise(
     /** It returns an error (CP). */
     REFUSE,
     /** It accepts the work, and catches up later or does without (AP). */
-    CONTINUE
+    CONTINUE;
+
+    @Override
+    public String toString() {
+      return EnumSpelling.of(this);
+    }
   }
 
   /** What a design record says about the function with this name. */

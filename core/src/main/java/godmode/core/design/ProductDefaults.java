@@ -38,8 +38,8 @@ public final class ProductDefaults {
   private static final List<Attribute<?>> COPIED_INTO_DESIGN =
       List.of(
           Attributes.MIN_INSYNC_REPLICAS,
-          Attributes.OFFSETS_REPLICATION_FACTOR,
-          Attributes.TRANSACTIONS_REPLICATION_FACTOR,
+          Attributes.OFFSETS_TOPIC_REPLICATION_FACTOR,
+          Attributes.TRANSACTION_LOG_REPLICATION_FACTOR,
           Attributes.UNCLEAN_LEADER_ELECTION);
 
   /**

@@ -112,6 +112,14 @@ public record Attribute<T>(String name, Class<T> type, Kind kind, String record,
     return setting("limit", key);
   }
 
+  /**
+   * The name that JSON reports use. It differs from {@link #name} only for an attribute that was
+   * renamed after a release: {@code row} for {@code call-chain}.
+   */
+  public String releasedName() {
+    return ReleasedAttributeNames.of(name);
+  }
+
   /** Whether it is a setting of a product, and not of our vocabulary. */
   public boolean isSetting() {
     return name.contains(SETTING_SEPARATOR);

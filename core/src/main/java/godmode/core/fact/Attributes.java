@@ -1,20 +1,34 @@
 package godmode.core.fact;
 
+import godmode.core.vocabulary.BackupAbsence;
+import godmode.core.vocabulary.ConflictStrategy;
+import godmode.core.vocabulary.ConsensusChoice;
+import godmode.core.vocabulary.ConsistencyLevel;
 import godmode.core.vocabulary.Controller;
 import godmode.core.vocabulary.DataAtStart;
+import godmode.core.vocabulary.DeclaredStoreRole;
+import godmode.core.vocabulary.DuplicateHandling;
 import godmode.core.vocabulary.FailoverMode;
 import godmode.core.vocabulary.FailureDomain;
 import godmode.core.vocabulary.FlushPolicy;
+import godmode.core.vocabulary.LeadershipLossReaction;
+import godmode.core.vocabulary.LockExpiry;
 import godmode.core.vocabulary.LockPurpose;
 import godmode.core.vocabulary.LockRelease;
 import godmode.core.vocabulary.MessageAckTiming;
+import godmode.core.vocabulary.NormalOperationPriority;
+import godmode.core.vocabulary.OnlyUser;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.PartitionChoice;
 import godmode.core.vocabulary.ReadinessDependency;
 import godmode.core.vocabulary.ReplicationFamily;
 import godmode.core.vocabulary.ReplicationMode;
 import godmode.core.vocabulary.ReplicationStyle;
+import godmode.core.vocabulary.ShardKeyCardinality;
+import godmode.core.vocabulary.ShardKeyOrder;
+import godmode.core.vocabulary.ShardingStrategy;
 import godmode.core.vocabulary.SpreadConstraint;
+import godmode.core.vocabulary.StaleHolderCheck;
 import godmode.core.vocabulary.StartOrder;
 import godmode.core.vocabulary.Storage;
 import godmode.core.vocabulary.UpdateOrder;
@@ -24,17 +38,18 @@ import godmode.core.vocabulary.WriteRouting;
 import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The vocabulary of all attributes.
  *
  * <p>Check for an existing attribute before adding one: this file exists to prevent two names for
- * one concept.
+ * one concept. A constant spells the name of its attribute. After renaming a released attribute,
+ * add it to {@link ReleasedAttributeNames}.
  */
 public final class Attributes {
   // ---- a cluster: a store, broker or coordinator, replicated or not
@@ -47,8 +62,11 @@ public final class Attributes {
   public static final Attribute<String> TECHNOLOGY =
       Attribute.declarable("technology", String.class, "stores.*.technology");
 
-  /** {@code compose} where only Compose files deploy it, so that all of it runs on one host. */
-  public static final Attribute<String> PLATFORM = Attribute.observable("platform", String.class);
+  /**
+   * {@link Orchestrator#COMPOSE} where only Compose files deploy it, so that it runs on one host.
+   */
+  public static final Attribute<Orchestrator> PLATFORM =
+      Attribute.observable("platform", Orchestrator.class);
 
   /** How many nodes vote on leaders or commits, where that is not simply the members. */
   public static final Attribute<Integer> VOTERS =
@@ -76,11 +94,11 @@ public final class Attributes {
       Attribute.observable("unclean-leader-election", Boolean.class);
 
   /** The replication factor of the consumer offsets topic. */
-  public static final Attribute<Integer> OFFSETS_REPLICATION_FACTOR =
+  public static final Attribute<Integer> OFFSETS_TOPIC_REPLICATION_FACTOR =
       Attribute.observable("offsets-topic-replication-factor", Integer.class);
 
   /** The replication factor of the transaction state topic. */
-  public static final Attribute<Integer> TRANSACTIONS_REPLICATION_FACTOR =
+  public static final Attribute<Integer> TRANSACTION_LOG_REPLICATION_FACTOR =
       Attribute.observable("transaction-log-replication-factor", Integer.class);
 
   /** How many nodes answer a read before it returns. */
@@ -188,7 +206,7 @@ public final class Attributes {
 
   /** Settings for replication, durability or failover that no rule covers, by their names. */
   public static final Attribute<String> UNCHECKED_SETTINGS =
-      Attribute.observable("unjudged-settings", String.class);
+      Attribute.observable("unchecked-settings", String.class);
 
   // ---- what the failure analysis reads, besides the above
 
@@ -237,13 +255,13 @@ public final class Attributes {
   public static final Attribute<String> NAMED_BACKUP =
       Attribute.declarable("named-backup", String.class, "data.*.backup");
 
-  /** That the design record knows of no backup: one is {@code missing}, or {@code not-needed}. */
-  public static final Attribute<String> NO_BACKUP =
-      Attribute.declarable("no-backup", String.class, "data.*.no-backup");
+  /** Stated if the design record knows of no backup. */
+  public static final Attribute<BackupAbsence> NO_BACKUP =
+      Attribute.declarable("no-backup", BackupAbsence.class, "data.*.no-backup");
 
-  /** The role that a correction of the map gives a store: record, queue or cache. */
-  public static final Attribute<String> STORE_ROLE =
-      Attribute.observable("store-role", String.class);
+  /** The role that a correction of the map gives a store. */
+  public static final Attribute<DeclaredStoreRole> STORE_ROLE =
+      Attribute.observable("store-role", DeclaredStoreRole.class);
 
   /** Whether evidence shows that it holds only data that can be computed or fetched again. */
   public static final Attribute<Boolean> CACHE_ONLY =
@@ -301,7 +319,7 @@ public final class Attributes {
 
   /** How many members an update stops at once; 0 if the new one is ready before the old stops. */
   public static final Attribute<Integer> STOPPED_PER_UPDATE =
-      Attribute.observable("update-takes", Integer.class);
+      Attribute.observable("stopped-per-update", Integer.class);
 
   /** Whether it serves again after a full stop without a person who bootstraps or unseals it. */
   public static final Attribute<Boolean> RESTARTS_UNAIDED =
@@ -315,7 +333,7 @@ public final class Attributes {
       Attribute.observable("data-at-start", DataAtStart.class);
 
   /** Whether an application embeds a database, and no server is known to take its place. */
-  public static final Attribute<Boolean> EMBEDDED_DATABASE =
+  public static final Attribute<Boolean> HOLDS_DATABASE =
       Attribute.observable("holds-database", Boolean.class);
 
   /** Over how many regions the members are spread. */
@@ -344,19 +362,19 @@ public final class Attributes {
           "data.*.partition",
           "If the network splits between the copies of %s, what must happen?");
 
-  /** {@code latency} or {@code consistency}: the PACELC choice for normal operation. */
-  public static final Attribute<String> NORMAL_OPERATION_PRIORITY =
+  /** The PACELC choice for normal operation, named after its key in the design record. */
+  public static final Attribute<NormalOperationPriority> ELSE =
       Attribute.decision(
           "else",
-          String.class,
+          NormalOperationPriority.class,
           "data.*.else",
           "When nothing is broken, what matters more for %s: latency or consistency?");
 
   /** How two writes made on both sides of a partition become one. */
-  public static final Attribute<String> CONFLICTS =
+  public static final Attribute<ConflictStrategy> CONFLICTS =
       Attribute.decision(
           "conflicts",
-          String.class,
+          ConflictStrategy.class,
           "data.*.conflicts.strategy",
           "Two users change the same item of %s on both sides of a partition: which change wins?");
 
@@ -400,7 +418,7 @@ public final class Attributes {
    * Whether it runs an image of which no source code is here, so that it cannot be changed here.
    */
   public static final Attribute<Boolean> THIRD_PARTY_IMAGE =
-      Attribute.observable("pulled", Boolean.class);
+      Attribute.observable("third-party-image", Boolean.class);
 
   /** Whether an instance must pass a readiness probe before it receives traffic. */
   public static final Attribute<Boolean> READINESS_PROBE =
@@ -416,11 +434,11 @@ public final class Attributes {
 
   /** The HTTP methods that it retries when it gets no response: {@code GET,POST}. */
   public static final Attribute<String> RETRIED_METHODS =
-      Attribute.observable("repeated-methods", String.class);
+      Attribute.observable("retried-methods", String.class);
 
   /** The mismatched name by which an autoscaler refers to it. */
   public static final Attribute<String> MISMATCHED_AUTOSCALER_TARGET =
-      Attribute.observable("autoscaled-as", String.class);
+      Attribute.observable("mismatched-autoscaler-target", String.class);
 
   /** A host and port that it calls, but that the Service there does not expose. */
   public static final Attribute<String> UNSERVED_ADDRESS =
@@ -442,7 +460,7 @@ public final class Attributes {
    * The replication factor of its internal state topics; for Kafka Connect, the lowest of the
    * three.
    */
-  public static final Attribute<Integer> INTERNAL_TOPIC_REPLICAS =
+  public static final Attribute<Integer> INTERNAL_TOPICS_REPLICATION_FACTOR =
       Attribute.observable("internal-topics-replication-factor", Integer.class);
 
   /** The health check by which a proxy selects the target of writes. */
@@ -484,8 +502,7 @@ public final class Attributes {
       Attribute.observable("shutdown-grace", Duration.class);
 
   /** The folder of a node that holds its data, where nothing keeps it on that node. */
-  public static final Attribute<String> HOST_PATH =
-      Attribute.observable("node-folder", String.class);
+  public static final Attribute<String> HOST_PATH = Attribute.observable("host-path", String.class);
 
   /** Where its image stores data; {@code $HOSTNAME} stands for the name of the container. */
   public static final Attribute<String> DATA_DIRECTORY =
@@ -533,30 +550,30 @@ public final class Attributes {
 
   /** The non-headless Service through which its members address each other. */
   public static final Attribute<String> NON_HEADLESS_SERVICE =
-      Attribute.observable("unnamed-by", String.class);
+      Attribute.observable("non-headless-service", String.class);
 
   /** When Kubernetes deletes its volume claims: {@code whenDeleted} or {@code whenScaled}. */
   public static final Attribute<String> CLAIM_DELETION_POLICY =
-      Attribute.observable("deleted-claims", String.class);
+      Attribute.observable("claim-deletion-policy", String.class);
 
   /** The command of a liveness probe with a timeout of one second. */
   public static final Attribute<String> SHORT_TIMEOUT_PROBE =
-      Attribute.observable("hasty-probe", String.class);
+      Attribute.observable("short-timeout-probe", String.class);
 
   /** The disruption budget that is meant for it and selects other pods, or none. */
   public static final Attribute<String> MISMATCHED_BUDGET =
-      Attribute.observable("idle-budget", String.class);
+      Attribute.observable("mismatched-budget", String.class);
 
   /**
    * What the installer of a published chart decides: {@code members}, {@code placement}, or both
    * separated by a comma.
    */
   public static final Attribute<String> CHOSEN_BY_INSTALLER =
-      Attribute.observable("left-to-users", String.class);
+      Attribute.observable("chosen-by-installer", String.class);
 
   /** What starts scheduled work in each instance: {@code celery worker -B}. */
   public static final Attribute<String> EMBEDDED_SCHEDULER =
-      Attribute.observable("own-scheduler", String.class);
+      Attribute.observable("embedded-scheduler", String.class);
 
   /** How many processes with the same program each instance runs; a large number for all cores. */
   public static final Attribute<Integer> PROCESSES =
@@ -644,7 +661,7 @@ public final class Attributes {
           "Which number that grows with each grant of %s travels with every write?");
 
   /** The store that refuses a write with an old token, or {@code nothing}. */
-  public static final Attribute<String> TOKEN_CHECKED_BY =
+  public static final Attribute<String> FENCING_CHECKED_BY =
       Attribute.decision(
           "fencing-checked-by",
           String.class,
@@ -653,19 +670,17 @@ public final class Attributes {
 
   // ---- an operation
 
-  /**
-   * {@code linearizable}, {@code sequential}, {@code causal}, {@code session}, {@code eventual} …
-   */
-  public static final Attribute<String> CONSISTENCY =
+  /** The consistency that the operation needs. */
+  public static final Attribute<ConsistencyLevel> CONSISTENCY =
       Attribute.decision(
           "consistency",
-          String.class,
+          ConsistencyLevel.class,
           "operations.*.consistency",
           "Which consistency does the operation %s need?");
 
   /** How an operation deals with a request that arrives twice. */
-  public static final Attribute<String> DUPLICATES =
-      Attribute.declarable("duplicates", String.class, "operations.*.duplicates");
+  public static final Attribute<DuplicateHandling> DUPLICATES =
+      Attribute.declarable("duplicates", DuplicateHandling.class, "operations.*.duplicates");
 
   // ---- the design as a whole
 
@@ -689,27 +704,24 @@ public final class Attributes {
           "operations",
           "Which operations cost money or risk safety if they run twice or at once?");
 
-  /** {@code raft}, {@code paxos}, {@code zab} or {@code none}. */
-  public static final Attribute<String> CONSENSUS_PROTOCOL =
+  /** The consensus protocol that the design rests on. */
+  public static final Attribute<ConsensusChoice> CONSENSUS_PROTOCOL =
       Attribute.decision(
           "consensus-protocol",
-          String.class,
+          ConsensusChoice.class,
           "consensus.protocol",
           "Which consensus protocol does the design rest on?");
 
   /** Why that protocol. */
-  public static final Attribute<String> CONSENSUS_RATIONALE =
+  public static final Attribute<String> CONSENSUS_BECAUSE =
       Attribute.decision(
           "consensus-because", String.class, "consensus.because", "Why that consensus protocol?");
 
-  /**
-   * {@code none}, {@code hash}, {@code range}, {@code consistent-hashing}, {@code geographic},
-   * {@code directory}.
-   */
-  public static final Attribute<String> SHARDING_STRATEGY =
+  /** How the data is sharded, if at all. */
+  public static final Attribute<ShardingStrategy> SHARDING_STRATEGY =
       Attribute.decision(
           "sharding-strategy",
-          String.class,
+          ShardingStrategy.class,
           "sharding.strategy",
           "How is the data sharded, if at all?");
 
@@ -718,16 +730,16 @@ public final class Attributes {
       Attribute.decision(
           "sharding-key", String.class, "sharding.key", "Which attribute decides the shard?");
 
-  /** The distribution of new key values: {@code random} or {@code monotonic}. */
-  public static final Attribute<String> SHARDING_KEY_ORDER =
-      Attribute.declarable("sharding-key-order", String.class, "sharding.key-order");
+  /** The distribution of new key values. */
+  public static final Attribute<ShardKeyOrder> SHARDING_KEY_ORDER =
+      Attribute.declarable("sharding-key-order", ShardKeyOrder.class, "sharding.key-order");
 
-  /** How many values the key has: {@code many} of similar weight, or {@code few}. */
-  public static final Attribute<String> SHARDING_KEY_VALUES =
-      Attribute.declarable("sharding-key-values", String.class, "sharding.key-values");
+  /** How many values the key has. */
+  public static final Attribute<ShardKeyCardinality> SHARDING_KEY_VALUES =
+      Attribute.declarable("sharding-key-values", ShardKeyCardinality.class, "sharding.key-values");
 
   /** How a partition is noticed, and after how long. */
-  public static final Attribute<String> PLAN_DETECTION =
+  public static final Attribute<String> PARTITION_DETECTION =
       Attribute.decision(
           "partition-detection",
           String.class,
@@ -735,7 +747,7 @@ public final class Attributes {
           "How is a network partition noticed, and after how long?");
 
   /** What each side does while it lasts. */
-  public static final Attribute<String> PLAN_DURING =
+  public static final Attribute<String> PARTITION_DURING =
       Attribute.decision(
           "partition-during",
           String.class,
@@ -743,7 +755,7 @@ public final class Attributes {
           "What does each side do during a partition?");
 
   /** How the partition heals. */
-  public static final Attribute<String> PLAN_HEALING =
+  public static final Attribute<String> PARTITION_HEALING =
       Attribute.decision(
           "partition-healing",
           String.class,
@@ -751,7 +763,7 @@ public final class Attributes {
           "What brings the sides together when the network heals?");
 
   /** How differences are reconciled afterwards. */
-  public static final Attribute<String> PLAN_AFTER =
+  public static final Attribute<String> PARTITION_AFTER =
       Attribute.decision(
           "partition-after",
           String.class,
@@ -778,11 +790,11 @@ public final class Attributes {
 
   /** What a unit of work changes in a database: the type that is written. */
   public static final Attribute<String> WRITTEN_TYPE =
-      Attribute.observable("written", String.class);
+      Attribute.observable("written-type", String.class);
 
   /** The client that sends the messages of a unit of work. */
   public static final Attribute<String> MESSAGE_CLIENT =
-      Attribute.observable("sent-with", String.class);
+      Attribute.observable("message-client", String.class);
 
   /** Whether a message is first written to the database, in the same transaction as the change. */
   public static final Attribute<Boolean> OUTBOX = Attribute.observable("outbox", Boolean.class);
@@ -792,7 +804,7 @@ public final class Attributes {
 
   /** Whether one of the calls may modify state in the called service. */
   public static final Attribute<Boolean> MODIFIES_STATE =
-      Attribute.observable("changing", Boolean.class);
+      Attribute.observable("modifies-state", Boolean.class);
 
   /** The coordinator of a distributed transaction, or {@code nothing}. */
   public static final Attribute<String> COORDINATED_BY =
@@ -813,15 +825,15 @@ public final class Attributes {
 
   /** A client's response timeout; {@code none} if it waits indefinitely. */
   public static final Attribute<String> RESPONSE_TIMEOUT =
-      Attribute.observable("answer-timeout", String.class);
+      Attribute.observable("response-timeout", String.class);
 
-  /** The only user of the class in which a flow starts: {@code tests} or {@code nothing}. */
-  public static final Attribute<String> ONLY_USED_BY =
-      Attribute.observable("only-used-by", String.class);
+  /** The only user of the class in which a flow starts; absent if the application may use it. */
+  public static final Attribute<OnlyUser> ONLY_USED_BY =
+      Attribute.observable("only-used-by", OnlyUser.class);
 
   /** The mechanism that retries a failed call. */
   public static final Attribute<String> RETRIED_BY =
-      Attribute.observable("repeated-by", String.class);
+      Attribute.observable("retried-by", String.class);
 
   /** The mechanism that makes a repetition harmless, or {@code nothing}. */
   public static final Attribute<String> IDEMPOTENT_BY =
@@ -840,7 +852,7 @@ public final class Attributes {
 
   /** The mechanism that detects a concurrent write, or {@code nothing}. */
   public static final Attribute<String> CONFLICT_CHECK =
-      Attribute.observable("checked-by", String.class);
+      Attribute.observable("conflict-check", String.class);
 
   /** The value that is computed or decided on. */
   public static final Attribute<String> VALUE = Attribute.observable("value", String.class);
@@ -856,36 +868,37 @@ public final class Attributes {
 
   /** The location of state that other instances of the service cannot see. */
   public static final Attribute<String> LOCAL_STATE_HOLDER =
-      Attribute.observable("held-in", String.class);
+      Attribute.observable("local-state-holder", String.class);
 
   /** The group that a subscription belongs to; {@code none} if it has none. */
-  public static final Attribute<String> GROUP =
+  public static final Attribute<String> CONSUMER_GROUP =
       Attribute.observable("consumer-group", String.class);
 
   /** The lock that is acquired. */
   public static final Attribute<String> LOCK = Attribute.observable("lock", String.class);
 
-  /** How the lock expires, as a phrase: {@code after a fixed time}. */
-  public static final Attribute<String> LEASE = Attribute.observable("lease", String.class);
+  /** When the lock expires. */
+  public static final Attribute<LockExpiry> LEASE = Attribute.observable("lease", LockExpiry.class);
 
-  /** The fencing token that identifies a stale holder, or {@code none}. */
-  public static final Attribute<String> TOKEN = Attribute.observable("token", String.class);
+  /** What identifies a stale holder of the lock. */
+  public static final Attribute<StaleHolderCheck> TOKEN =
+      Attribute.observable("token", StaleHolderCheck.class);
 
   /** How code releases a lock. */
   public static final Attribute<LockRelease> LOCK_RELEASE =
-      Attribute.observable("released", LockRelease.class);
+      Attribute.observable("lock-release", LockRelease.class);
 
-  /** What happens when leadership may be lost; {@code nothing} if nothing does. */
-  public static final Attribute<String> ON_LEADERSHIP_LOSS =
-      Attribute.observable("on-loss", String.class);
+  /** What happens when leadership may be lost. */
+  public static final Attribute<LeadershipLossReaction> ON_LEADERSHIP_LOSS =
+      Attribute.observable("on-leadership-loss", LeadershipLossReaction.class);
 
   /** The capacity of a queue; {@code none} if it is unbounded. */
   public static final Attribute<String> QUEUE_CAPACITY =
-      Attribute.observable("bound", String.class);
+      Attribute.observable("queue-capacity", String.class);
 
   /** What fills a queue or a pool. */
   public static final Attribute<String> QUEUE_PRODUCER =
-      Attribute.observable("fed-by", String.class);
+      Attribute.observable("queue-producer", String.class);
 
   /** The time after which a lock expires. */
   public static final Attribute<Duration> LEASE_TIME =
@@ -893,11 +906,11 @@ public final class Attributes {
 
   /** The longest time that one call to another process may take. */
   public static final Attribute<Duration> LONGEST_CALL =
-      Attribute.observable("longest-wait", Duration.class);
+      Attribute.observable("longest-call", Duration.class);
 
   /** The caller's timeout. */
   public static final Attribute<Duration> CALLER_TIMEOUT =
-      Attribute.observable("outer-wait", Duration.class);
+      Attribute.observable("caller-timeout", Duration.class);
 
   /** The destination of a message that cannot be processed. */
   public static final Attribute<String> ON_FAILURE =
@@ -908,15 +921,15 @@ public final class Attributes {
 
   /** The maximum number of attempts, including the first. */
   public static final Attribute<Integer> MAX_ATTEMPTS =
-      Attribute.observable("tries", Integer.class);
+      Attribute.observable("max-attempts", Integer.class);
 
   /** Whether attempts end after some number or time. */
   public static final Attribute<Boolean> ATTEMPTS_LIMITED =
-      Attribute.observable("limited", Boolean.class);
+      Attribute.observable("attempts-limited", Boolean.class);
 
   /** Whether there is a delay between attempts. */
   public static final Attribute<Boolean> HAS_BACKOFF =
-      Attribute.observable("pausing", Boolean.class);
+      Attribute.observable("has-backoff", Boolean.class);
 
   /** Whether the caller waits for the response. */
   public static final Attribute<Boolean> SYNCHRONOUS =
@@ -935,7 +948,7 @@ public final class Attributes {
 
   /** How many clients of a module are made in the same way, the one that is named included. */
   public static final Attribute<Integer> SIMILAR_CLIENTS =
-      Attribute.observable("made-alike", Integer.class);
+      Attribute.observable("similar-clients", Integer.class);
 
   /** Whether a client is handed to other code, and no call that waits for it was traced. */
   public static final Attribute<Boolean> CALLS_UNTRACED =
@@ -943,18 +956,19 @@ public final class Attributes {
 
   /** The mechanism that runs a fallback when a call fails, or {@code nothing}. */
   public static final Attribute<String> FALLBACK_RUN_BY =
-      Attribute.observable("run-by", String.class);
+      Attribute.observable("fallback-run-by", String.class);
 
   /** The setting that enables it. */
   public static final Attribute<String> ENABLED_BY =
-      Attribute.observable("switched-on-by", String.class);
+      Attribute.observable("enabled-by", String.class);
 
   /** The mechanism that stops waiting for an unresponsive service, or {@code nothing}. */
   public static final Attribute<String> CIRCUIT_BREAKER =
-      Attribute.observable("cut-off-by", String.class);
+      Attribute.observable("circuit-breaker", String.class);
 
   /** The synchronous call chain of a request, in call order: {@code prices, taxes}. */
-  public static final Attribute<String> CALL_CHAIN = Attribute.observable("row", String.class);
+  public static final Attribute<String> CALL_CHAIN =
+      Attribute.observable("call-chain", String.class);
 
   /** How often one request calls: {@code once for each of orders}, {@code 3 times}. */
   public static final Attribute<String> CALLS_MADE =
@@ -971,8 +985,8 @@ public final class Attributes {
   }
 
   /**
-   * The attribute of that name, which may be one {@linkplain Attribute#ofVoters() of voters}, or an
-   * {@linkplain Attribute#unmodelled() unmodelled setting}.
+   * The attribute with that current or released name, which may be one {@linkplain
+   * Attribute#ofVoters() of voters}, or an {@linkplain Attribute#unmodelled() unmodelled setting}.
    */
   public static Optional<Attribute<?>> named(String name) {
     if (name.startsWith(Attribute.UNMODELLED)) {
@@ -991,8 +1005,16 @@ public final class Attributes {
             .sorted(Comparator.comparing(Attribute::name))
             .toList();
 
-    static final Map<String, Attribute<?>> BY_NAME =
-        ALL.stream().collect(Collectors.toUnmodifiableMap(Attribute::name, it -> it));
+    static final Map<String, Attribute<?>> BY_NAME = byName();
+
+    private static Map<String, Attribute<?>> byName() {
+      Map<String, Attribute<?>> byName = new HashMap<>();
+      for (Attribute<?> attribute : ALL) {
+        byName.put(attribute.name(), attribute);
+        byName.put(attribute.releasedName(), attribute);
+      }
+      return byName;
+    }
 
     private static Attribute<?> read(Field constant) {
       try {

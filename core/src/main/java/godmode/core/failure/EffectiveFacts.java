@@ -85,10 +85,10 @@ final class EffectiveFacts {
 
   DerivedValue<Orchestrator> orchestrator() {
     Fact<Orchestrator> stated = store.fact(Attributes.ORCHESTRATOR);
-    Fact<String> platform = store.fact(Attributes.PLATFORM);
+    Fact<Orchestrator> platform = store.fact(Attributes.PLATFORM);
     // A component that only Compose deploys has a platform, even if no detector named its
     // orchestrator.
-    return stated.isAbsent() && platform.value().filter("compose"::equals).isPresent()
+    return stated.isAbsent() && platform.value().equals(Optional.of(Orchestrator.COMPOSE))
         ? DerivedValue.constant(Orchestrator.COMPOSE)
         : DerivedValue.of(stated);
   }

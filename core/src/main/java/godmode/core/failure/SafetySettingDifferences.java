@@ -189,8 +189,8 @@ final class SafetySettingDifferences {
                     "fails over in " + now.toSeconds() + " s; it took " + was.toSeconds() + " s")
             // A faster failover also reacts to more false alarms, so neither direction is better.
             .map(it -> it.as(ChangeDirection.NEUTRAL)),
-        copiesOf("consumer offsets", Attributes.OFFSETS_REPLICATION_FACTOR),
-        copiesOf("transaction state", Attributes.TRANSACTIONS_REPLICATION_FACTOR));
+        copiesOf("consumer offsets", Attributes.OFFSETS_TOPIC_REPLICATION_FACTOR),
+        copiesOf("transaction state", Attributes.TRANSACTION_LOG_REPLICATION_FACTOR));
   }
 
   private Optional<StoreDifference> copiesOf(String dataName, Attribute<Integer> factor) {

@@ -52,6 +52,8 @@ record StoreBeforeAndAfter(StoreAnalysis before, StoreAnalysis after) {
           EffectiveFacts.productOf(subject).map(Technology::id).orElse(""),
           facts.stream()
               .filter(fact -> fact.attribute().type() != String.class)
+              // A store stays the same one when it moves from Compose to another platform.
+              .filter(fact -> !fact.attribute().equals(Attributes.PLATFORM))
               .map(fact -> fact.attribute() + "=" + fact.value())
               .sorted()
               .collect(Collectors.joining(" ")),

@@ -11,7 +11,7 @@ public final class EmbeddedDatabase {
 
   /** Whether a service has one. */
   public static boolean isIn(RuleSubject service) {
-    return service.fact(Attributes.EMBEDDED_DATABASE).value().orElse(false)
+    return service.fact(Attributes.HOLDS_DATABASE).value().orElse(false)
         || service
             .fact(Attributes.DATA_AT_START)
             .value()

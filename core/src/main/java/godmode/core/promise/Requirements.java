@@ -11,6 +11,7 @@ import godmode.core.review.Fix;
 import godmode.core.review.FunctionEnvironments;
 import godmode.core.review.RequirementEnvironments;
 import godmode.core.review.Review;
+import godmode.core.vocabulary.DuplicateHandling;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,8 +54,8 @@ public final class Requirements {
    * mention duplicates or calls them harmless.
    */
   public static Optional<Requirement> duplicates(Design design, BusinessOperation operation) {
-    Fact<String> handling = operation.fact(Attributes.DUPLICATES);
-    if (handling.isAbsent() || handling.value().equals(Optional.of("harmless"))) {
+    Fact<DuplicateHandling> handling = operation.fact(Attributes.DUPLICATES);
+    if (handling.isAbsent() || handling.value().equals(Optional.of(DuplicateHandling.HARMLESS))) {
       return Optional.empty();
     }
     // A declared mechanism is not verified in the code, so it never counts as met.
@@ -63,7 +64,7 @@ public final class Requirements {
             .value()
             .map(
                 mechanism ->
-                    mechanism.equals("not-handled")
+                    mechanism == DuplicateHandling.NOT_HANDLED
                         ? Requirement.Status.BROKEN
                         : Requirement.Status.NOT_CHECKED)
             .orElse(Requirement.Status.UNKNOWN);
@@ -89,14 +90,15 @@ public final class Requirements {
             List.of(handling)));
   }
 
-  private static String describeHandling(String mechanism) {
+  private static String describeHandling(DuplicateHandling mechanism) {
     String unverified = " godmode does not verify this in the code.";
     return "According to the design record, "
         + switch (mechanism) {
-          case "idempotency-key" -> "the caller sends an idempotency key." + unverified;
-          case "unique-key" -> "a unique key rejects the duplicate." + unverified;
-          case "deduplicated" -> "the receiver remembers what it has processed." + unverified;
-          default -> "nothing detects a duplicate, and it causes damage.";
+          case IDEMPOTENCY_KEY -> "the caller sends an idempotency key." + unverified;
+          case UNIQUE_KEY -> "a unique key rejects the duplicate." + unverified;
+          case DEDUPLICATED -> "the receiver remembers what it has processed." + unverified;
+          case HARMLESS -> "a duplicate does no harm.";
+          case NOT_HANDLED -> "nothing detects a duplicate, and it causes damage.";
         };
   }
 }

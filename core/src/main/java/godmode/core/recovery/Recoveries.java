@@ -13,6 +13,7 @@ import godmode.core.resource.Deletion.Outcome;
 import godmode.core.resource.Precaution;
 import godmode.core.resource.Precaution.Mode;
 import godmode.core.resource.Resource;
+import godmode.core.vocabulary.BackupAbsence;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class Recoveries {
     for (Cluster store : design.clusters()) {
       List<Precaution.Backup> backups = backupsOf(design, store);
       // The design record says that this store needs no backup, and none is made.
-      if (store.fact(Attributes.NO_BACKUP).value().equals(Optional.of("not-needed"))
+      if (store.fact(Attributes.NO_BACKUP).value().equals(Optional.of(BackupAbsence.NOT_NEEDED))
           && backups.stream().noneMatch(Precaution.Backup::isMade)) {
         continue;
       }
@@ -128,7 +129,7 @@ public final class Recoveries {
                                 "the design record names a backup",
                                 location)))
         .ifPresent(backups::add);
-    Fact<String> noBackupAnswer = store.fact(Attributes.NO_BACKUP);
+    Fact<BackupAbsence> noBackupAnswer = store.fact(Attributes.NO_BACKUP);
     if (noBackupAnswer.value().isPresent()
         && backups.stream().noneMatch(it -> it.isMade() || it.mode() == Mode.OFF)) {
       // The answer settles whether a script that nothing is known to run makes a backup.

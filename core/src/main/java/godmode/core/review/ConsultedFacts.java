@@ -33,7 +33,7 @@ public final class ConsultedFacts {
           Attributes.PARTITION,
           Attributes.PURPOSE,
           Attributes.FENCING_TOKEN,
-          Attributes.TOKEN_CHECKED_BY,
+          Attributes.FENCING_CHECKED_BY,
           Attributes.ZONES,
           Attributes.SENTINELS,
           Attributes.VOLATILE_MEMBERS,

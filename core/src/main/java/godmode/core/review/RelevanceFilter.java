@@ -93,8 +93,7 @@ record RelevanceFilter(ChartValueOrigins choices, boolean remarks) {
    * may be used later.
    */
   private static boolean isUsed(RuleSubject subject) {
-    return subject instanceof CodeFlow flow
-        && flow.fact(Attributes.ONLY_USED_BY).value().filter(user -> !user.isEmpty()).isEmpty();
+    return subject instanceof CodeFlow flow && flow.fact(Attributes.ONLY_USED_BY).value().isEmpty();
   }
 
   private boolean isInChartOfOthers(RuleOutcome.Violated violation) {

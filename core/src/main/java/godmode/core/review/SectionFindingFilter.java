@@ -12,7 +12,7 @@ public final class SectionFindingFilter {
       List.of(
           Attributes.READS,
           Attributes.PARTITION,
-          Attributes.NORMAL_OPERATION_PRIORITY,
+          Attributes.ELSE,
           Attributes.CONFLICTS,
           Attributes.RPO,
           Attributes.RTO);

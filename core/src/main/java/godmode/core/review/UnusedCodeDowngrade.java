@@ -2,6 +2,8 @@ package godmode.core.review;
 
 import godmode.core.design.CodeFlow;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.OnlyUser;
+import java.util.Optional;
 
 /** Turns a finding about unused code into a remark that says so. */
 final class UnusedCodeDowngrade {
@@ -9,15 +11,16 @@ final class UnusedCodeDowngrade {
 
   /** Lowers a violation to a remark if its code is unused or only used by tests. */
   static RuleOutcome tell(RuleOutcome outcome, CodeFlow flow) {
-    String onlyUsedBy = flow.fact(Attributes.ONLY_USED_BY).value().orElse("");
-    return onlyUsedBy.isEmpty() || !(outcome instanceof RuleOutcome.Violated violation)
-        ? outcome
-        : violation.restated(Severity.INFO, violation.what() + "; " + describeUse(onlyUsedBy));
+    Optional<OnlyUser> onlyUser = flow.fact(Attributes.ONLY_USED_BY).value();
+    return onlyUser.isPresent() && outcome instanceof RuleOutcome.Violated violation
+        ? violation.restated(Severity.INFO, violation.what() + "; " + clause(onlyUser.get()))
+        : outcome;
   }
 
-  private static String describeUse(String onlyUsedBy) {
-    return onlyUsedBy.equals("tests")
-        ? "only tests use its class"
-        : "nothing here uses its class yet";
+  private static String clause(OnlyUser user) {
+    return switch (user) {
+      case TESTS -> "only tests use its class";
+      case NOTHING -> "nothing here uses its class yet";
+    };
   }
 }

@@ -10,11 +10,11 @@ import godmode.core.fact.FactOrigin;
 import godmode.core.fact.InferenceLevel;
 import godmode.core.failure.FailureModel;
 import godmode.core.failure.StoreAnalysis;
+import godmode.core.vocabulary.DeclaredStoreRole;
 import godmode.core.vocabulary.EnumSpelling;
 import godmode.core.vocabulary.Storage;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What the data of a store is to the application. The design record can correct it. */
 public enum StoreRole {
@@ -27,14 +27,17 @@ public enum StoreRole {
   /** It is addresses, locks and leases, which running services keep up. */
   COORDINATION;
 
-  /** The word for a search index, which is a cache in that it is derived from other data. */
-  public static final String INDEX = "index";
-
-  /** The role for which a word of the design record stands. */
-  public static Optional<StoreRole> named(String word) {
-    return word.equals(INDEX)
-        ? Optional.of(CACHE)
-        : Stream.of(values()).filter(it -> it.toString().equals(word)).findFirst();
+  /**
+   * The role that the design record states. A search index is a cache in that it is derived from
+   * other data.
+   */
+  public static StoreRole from(DeclaredStoreRole declared) {
+    return switch (declared) {
+      case RECORD -> RECORD;
+      case QUEUE -> QUEUE;
+      case CACHE, INDEX -> CACHE;
+      case COORDINATION -> COORDINATION;
+    };
   }
 
   /** Empty for a store that holds no application data, such as a broker's ZooKeeper. */
@@ -55,7 +58,7 @@ public enum StoreRole {
 
   /** The role that the design record gives it under {@code map}. */
   public static Optional<StoreRole> corrected(Cluster store) {
-    return store.fact(Attributes.STORE_ROLE).value().flatMap(StoreRole::named);
+    return store.fact(Attributes.STORE_ROLE).value().map(StoreRole::from);
   }
 
   /** Returns the role that the files show; empty if they only suggest one. */

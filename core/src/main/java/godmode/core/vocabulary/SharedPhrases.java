@@ -6,6 +6,9 @@ import java.util.Locale;
 
 /** Small pieces of English that all texts share. */
 public final class SharedPhrases {
+  /** The name of a lock that is a plain key in Redis, and has no class that could name it. */
+  public static final String REDIS_KEY_LOCK = "a key in Redis";
+
   private SharedPhrases() {}
 
   /** {@code a, b and c}. */

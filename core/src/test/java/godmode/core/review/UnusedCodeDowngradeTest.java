@@ -10,6 +10,7 @@ import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
 import godmode.core.fact.InferenceLevel;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.OnlyUser;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,8 @@ class UnusedCodeDowngradeTest {
   @Test
   void a_hazard_in_code_that_nothing_uses_is_a_remark_that_says_so() {
     FactOrigin seen = new FactOrigin.Detected(AT, "java", InferenceLevel.INFERRED);
-    Facts facts = Facts.about("Bank.pay").add(Attributes.ONLY_USED_BY, "tests", seen).facts();
+    Facts facts =
+        Facts.about("Bank.pay").add(Attributes.ONLY_USED_BY, OnlyUser.TESTS, seen).facts();
 
     RuleOutcome.Violated told = (RuleOutcome.Violated) told(facts);
 

@@ -19,6 +19,7 @@ import godmode.core.fact.Facts;
 import godmode.core.fact.InferenceLevel;
 import godmode.core.fact.SourceLocation;
 import godmode.core.role.StoreRole;
+import godmode.core.vocabulary.DeclaredStoreRole;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.Storage;
 import godmode.engine.files.DotGodmodeFolder;
@@ -221,11 +222,10 @@ public final class TopologyCorrections {
         .at(path(name, "role"))
         .ifPresent(
             given -> {
-              corrected.add(Attributes.STORE_ROLE, given.text(), given.origin());
+              DeclaredStoreRole role = Attributes.STORE_ROLE.parse(given.text()).orElseThrow();
+              corrected.add(Attributes.STORE_ROLE, role, given.origin());
               corrected.add(
-                  Attributes.CACHE_ONLY,
-                  StoreRole.named(given.text()).equals(Optional.of(StoreRole.CACHE)),
-                  given.origin());
+                  Attributes.CACHE_ONLY, StoreRole.from(role) == StoreRole.CACHE, given.origin());
             });
     // Nobody but its provider runs a product such as DynamoDB.
     declared

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs the model of one rule on one part of a design, with the requested limits. */
 public final class RuleSimulator {
@@ -249,9 +250,23 @@ public final class RuleSimulator {
       add(collector, attribute, Boolean.valueOf(text), origin);
     } else if (attribute.type() == String.class) {
       add(collector, attribute, text, origin);
+    } else if (attribute.type().isEnum()) {
+      add(collector, attribute, constant(attribute, name, text), origin);
     } else {
       throw new UserError("--with " + name + ": no model uses it");
     }
+  }
+
+  private static Object constant(Attribute<?> attribute, String name, String text) {
+    Optional<?> constant = attribute.constant(text);
+    if (constant.isEmpty()) {
+      String allowed =
+          Stream.of(attribute.type().getEnumConstants())
+              .map(Object::toString)
+              .collect(Collectors.joining(", "));
+      throw new UserError("--with " + name + "=" + text + ": use one of " + allowed);
+    }
+    return constant.get();
   }
 
   private static int number(String name, String text) {

@@ -80,7 +80,7 @@ class ComparisonWithGapsTest {
         "db kafka members=3 replication-factor=3 min-insync-replicas=2 storage=claim PODS; api acme members=1; api -> db acknowledged-by=leader",
         "db kafka members=3 replication-factor=1 min-insync-replicas=3 unclean-leader-election=true voters=1 storage=pod PODS",
         "db redis members=3 sentinels=3 sentinel-quorum=3 eviction=allkeys-lru flush=never storage=claim PODS; api acme members=1; api -> db follows-primary=false",
-        "db etcd members=3 storage=claim node-spread=none zones=1 max-unavailable=3 update-takes=3 volatile-members=1 PODS",
+        "db etcd members=3 storage=claim node-spread=none zones=1 max-unavailable=3 stopped-per-update=3 volatile-members=1 PODS",
         "db elasticsearch members=3 bootstrap-setting=nodes start-order=one-by-one readiness-needs=majority unready-addresses=false PODS",
         "db postgresql members=2 failover=automatic replication-mode=synchronous synchronous-copies=1 local-commits=true backups=false PODS",
         "db mysql members=1 shared-claim=data update-order=overlap storage=claim PODS"

@@ -132,7 +132,7 @@ class FailureModelTest {
           restart     | continue all     | kafka members=3 storage=claim volatile-members=1
           maintenance | continue none    | etcd members=3 node-spread=none max-unavailable=1 storage=claim
           maintenance | stop none?       | etcd members=3 node-spread=none max-unavailable=3 storage=claim
-          maintenance | stop none        | etcd members=3 node-spread=one-each update-takes=2 storage=claim
+          maintenance | stop none        | etcd members=3 node-spread=one-each stopped-per-update=2 storage=claim
           maintenance | stop all         | redis members=3 node-spread=one-each storage=pod
           member      | stop none        | acme members=1 storage=pod
           member      | unknown unknown  | acme members=3 storage=claim

@@ -75,7 +75,7 @@ class UnmodelledSettingsTest {
               Map.entry("members-per-node", "3"),
               Map.entry("members-per-zone", "3"),
               Map.entry("max-unavailable", "3"),
-              Map.entry("update-takes", "3")));
+              Map.entry("stopped-per-update", "3")));
 
   @Test
   void no_outcome_is_safe_that_a_value_of_the_setting_could_make_unsafe() {

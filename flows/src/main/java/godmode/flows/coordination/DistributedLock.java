@@ -4,6 +4,8 @@ import godmode.code.libraries.LibraryNames;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
+import godmode.core.vocabulary.LockExpiry;
+import godmode.core.vocabulary.SharedPhrases;
 import godmode.flows.ConfiguredValues;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
@@ -16,13 +18,11 @@ import java.util.stream.Stream;
  * A distributed lock at the point where a method acquires it.
  *
  * @param name its name in reports
- * @param lease its expiry time; empty if it is renewed as long as its holder lives
+ * @param expiry when it expires; empty if it is renewed as long as its holder lives
  */
-record DistributedLock(TracedMethod in, CallSite taken, String name, String lease) {
+record DistributedLock(TracedMethod in, CallSite taken, String name, Optional<LockExpiry> expiry) {
   static final LibraryNames WORDS = LibraryNames.of("locks.yaml");
-  static final String FIXED = "after a fixed time";
-  static final String SESSION = "when its session ends";
-  static final String KEY = "a key in Redis";
+  static final String KEY = SharedPhrases.REDIS_KEY_LOCK;
   private static final String INTEGRATION = "org.springframework.integration.";
 
   /** The locks that a method acquires, in order. */
@@ -36,14 +36,21 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, String leas
     if (RedisLockKeys.takes(method, callSite)) {
       return Optional.of(
           new DistributedLock(
-              method, callSite, KEY, RedisLockKeys.isEndless(method, callSite) ? "never" : FIXED));
+              method,
+              callSite,
+              KEY,
+              Optional.of(
+                  RedisLockKeys.isEndless(method, callSite)
+                      ? LockExpiry.NEVER
+                      : LockExpiry.FIXED_TIME)));
     }
     // A method that creates a lock for others does not acquire it.
     if (call.is(Kind.NEW)
         && call.type().equals("RedissonRedLock")
         && !callSite.statement().is(Kind.RETURN)) {
       return Optional.of(
-          new DistributedLock(method, callSite, call.type(), "according to its servers' clocks"));
+          new DistributedLock(
+              method, callSite, call.type(), Optional.of(LockExpiry.SERVER_CLOCKS)));
     }
     if (!call.calls(WORDS.all("taking")) || callSite.receiver().isEmpty()) {
       return Optional.empty();
@@ -58,7 +65,8 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, String leas
         && method.dependsOnValue(
             call.receiver(), code -> code.calls("obtain") || code.isOwnCall())) {
       return Optional.of(
-          new DistributedLock(method, callSite, "a LockRegistry lock", ofRegistry(method)));
+          new DistributedLock(
+              method, callSite, "a LockRegistry lock", Optional.of(ofRegistry(method))));
     }
     String name =
         receiverType.simple().equals("LockProvider") ? "a ShedLock lock" : receiverType.simple();
@@ -66,28 +74,28 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, String leas
         .flatMap(full -> Stream.ofNullable(WORDS.table("types").get(full)))
         .findFirst()
         .or(() -> Optional.ofNullable(WORDS.table("named").get(receiverType.simple())))
-        .map(ends -> new DistributedLock(method, callSite, name, lease(method, call, ends)));
+        .map(ends -> new DistributedLock(method, callSite, name, expiry(method, call, ends)));
   }
 
-  private static String ofRegistry(TracedMethod method) {
+  private static LockExpiry ofRegistry(TracedMethod method) {
     if (method.type().imports(INTEGRATION + "zookeeper")) {
-      return SESSION;
+      return LockExpiry.SESSION_END;
     }
     // A subclass of the lock repository exists to renew the locks.
     return method.program().types().stream()
             .anyMatch(type -> type.supertypes().contains("DefaultLockRepository"))
-        ? "unless it is renewed"
-        : FIXED;
+        ? LockExpiry.UNLESS_RENEWED
+        : LockExpiry.FIXED_TIME;
   }
 
-  private static String lease(TracedMethod method, AstNode call, String ends) {
+  private static Optional<LockExpiry> expiry(TracedMethod method, AstNode call, String ends) {
     if (!ends.equals("given")) {
-      return ends.equals("time") ? FIXED : SESSION;
+      return Optional.of(ends.equals("time") ? LockExpiry.FIXED_TIME : LockExpiry.SESSION_END);
     }
     // lock(10, SECONDS), tryLock(1, 10, SECONDS); a negative time asks for renewal.
     int count = call.arguments().size();
     if (count != (call.text().startsWith("try") ? 3 : 2)) {
-      return "";
+      return Optional.empty();
     }
     AstNode time = call.arguments().get(count - 2);
     String written =
@@ -95,7 +103,11 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, String leas
             .of(method.type(), time)
             .map(ConfiguredValues.Value::text)
             .orElse(time.text());
-    return written.startsWith("-") ? "" : FIXED;
+    return written.startsWith("-") ? Optional.empty() : Optional.of(LockExpiry.FIXED_TIME);
+  }
+
+  boolean expires(LockExpiry when) {
+    return expiry.equals(Optional.of(when));
   }
 
   /** How long it lasts, if that is fixed and known. */
@@ -104,7 +116,7 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, String leas
     AstNode call = taken.call();
     List<AstNode> given = call.arguments();
     int count = given.size();
-    if (!lease.equals(FIXED) || count < 2 || !taken.targets().isEmpty()) {
+    if (!expires(LockExpiry.FIXED_TIME) || count < 2 || !taken.targets().isEmpty()) {
       return Optional.empty();
     }
     Optional<AstNode> option = call.first(code -> code.calls("px", 1) || code.calls("ex", 1));
@@ -147,7 +159,7 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, String leas
   boolean isMarker() {
     AstNode call = taken.call();
     boolean atOnce =
-        (name.equals(KEY) && lease.equals(FIXED))
+        (name.equals(KEY) && expires(LockExpiry.FIXED_TIME))
             || (call.calls("tryLock", 3) && call.part(1).text().startsWith("0"));
     if (!atOnce || mayRelease(in.type())) {
       return false;

@@ -50,13 +50,13 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
           .map(
               delete ->
                   new LockAttempt(
-                      new DistributedLock(method, callSite, DistributedLock.KEY, ""),
+                      new DistributedLock(method, callSite, DistributedLock.KEY, Optional.empty()),
                       Optional.of(delete)));
     }
     if (callSite.call().is(Kind.CALL)
         && RedisLockKeys.isLock(callSite.call().text())
         && tries(method, callSite, CALLS_MAX)) {
-      DistributedLock own = new DistributedLock(method, callSite, "its lock", "");
+      DistributedLock own = new DistributedLock(method, callSite, "its lock", Optional.empty());
       return own.released().map(released -> new LockAttempt(own, Optional.of(released)));
     }
     return DistributedLock.of(method, callSite)

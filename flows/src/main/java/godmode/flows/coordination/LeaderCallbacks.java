@@ -6,6 +6,7 @@ import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
 import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.LeadershipLossReaction;
 import godmode.flows.CodeFlowMatch;
 import godmode.flows.SwallowedExceptions;
 import godmode.flows.trace.AstNodeContext;
@@ -66,7 +67,9 @@ record LeaderCallbacks(JavaType type, String name) {
     boolean resigns = changed.body().any(code -> code.is(Kind.THROW) || code.calls(RESIGNING));
     return new CodeFlowMatch(type, name, CodeFlowKind.LEADERSHIP_LOSS)
         .step("{} is notified of a connection change", changed.at())
-        .fact(Attributes.ON_LEADERSHIP_LOSS, resigns ? "it releases leadership" : "nothing");
+        .fact(
+            Attributes.ON_LEADERSHIP_LOSS,
+            resigns ? LeadershipLossReaction.RESIGNS : LeadershipLossReaction.NOTHING);
   }
 
   /** An anonymous listener, or the two functions that the elector of Kubernetes is given. */
@@ -129,6 +132,6 @@ record LeaderCallbacks(JavaType type, String name) {
     return new CodeFlowMatch(type, name, CodeFlowKind.LEADERSHIP_LOSS)
         .step("{} starts leader tasks", begun)
         .step("{} does not stop them when leadership is lost", passed)
-        .fact(Attributes.ON_LEADERSHIP_LOSS, "its work continues");
+        .fact(Attributes.ON_LEADERSHIP_LOSS, LeadershipLossReaction.KEEPS_WORKING);
   }
 }

@@ -5,6 +5,7 @@ import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode.Kind;
 import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.StaleHolderCheck;
 import godmode.detectors.Detector;
 import godmode.flows.CodeFlowMatch;
 import godmode.flows.JavaCodeDetector;
@@ -60,6 +61,10 @@ public final class LeaderElectionDetector extends JavaCodeDetector {
         work.flatMap(CriticalSection::event).stream()
             .anyMatch(write -> OptimisticLocking.isVersioned(method.program(), write.callSite()));
     return work.map(
-        one -> one.addTo(flow).fact(Attributes.TOKEN, versioned ? "a version" : "none"));
+        one ->
+            one.addTo(flow)
+                .fact(
+                    Attributes.TOKEN,
+                    versioned ? StaleHolderCheck.VERSION : StaleHolderCheck.NONE));
   }
 }

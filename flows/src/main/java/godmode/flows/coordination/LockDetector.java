@@ -6,7 +6,9 @@ import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
 import godmode.core.evidence.CodeFlowKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.LockExpiry;
 import godmode.core.vocabulary.LockRelease;
+import godmode.core.vocabulary.StaleHolderCheck;
 import godmode.detectors.Detector;
 import godmode.flows.CodeFlowMatch;
 import godmode.flows.JavaCodeDetector;
@@ -31,7 +33,7 @@ public final class LockDetector extends JavaCodeDetector {
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
     Stream<CodeFlowMatch> taken =
         DistributedLock.in(method)
-            .filter(lock -> !lock.lease().isEmpty() && protects(lock) && !lock.isMarker())
+            .filter(lock -> lock.expiry().isPresent() && protects(lock) && !lock.isMarker())
             .limit(1)
             .map(LockDetector::section);
     return Stream.concat(
@@ -72,13 +74,15 @@ public final class LockDetector extends JavaCodeDetector {
             || type.any(
                 code -> code.calls("getToken") && RedisLockKeys.isLock(code.receiver().text()));
     boolean watched =
-        lock.lease().equals(DistributedLock.SESSION)
-            && type.imports("org.apache.curator.framework.state.");
-    String token = fenced ? "a fencing token" : watched ? "its connection state" : "none";
+        lock.expires(LockExpiry.SESSION_END) && type.imports("org.apache.curator.framework.state.");
+    StaleHolderCheck token =
+        fenced
+            ? StaleHolderCheck.FENCING_TOKEN
+            : watched ? StaleHolderCheck.CONNECTION_STATE : StaleHolderCheck.NONE;
     return lock.in()
         .flow(CodeFlowKind.LOCKED_SECTION, "{} takes " + lock.name(), lock.taken().call())
         .fact(Attributes.LOCK, lock.name())
-        .fact(Attributes.LEASE, lock.lease())
+        .fact(Attributes.LEASE, lock.expiry().orElseThrow())
         .fact(Attributes.TOKEN, token);
   }
 

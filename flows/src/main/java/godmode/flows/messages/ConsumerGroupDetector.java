@@ -56,7 +56,9 @@ public final class ConsumerGroupDetector extends JavaCodeDetector {
           CodeFlowMatch flow = new CodeFlowMatch(folder, binding, CodeFlowKind.SUBSCRIPTION);
           flow.step(
               new CodeFlowStep(binding + " subscribes to " + destination, property.keyPlace()));
-          found.add(flow.fact(ObservedValue.stated(Attributes.GROUP, group, property.keyPlace())));
+          found.add(
+              flow.fact(
+                  ObservedValue.stated(Attributes.CONSUMER_GROUP, group, property.keyPlace())));
         }
       }
     }

@@ -7,6 +7,7 @@ import godmode.code.libraries.LibraryNames;
 import godmode.code.program.AnnotationUse;
 import godmode.code.program.JavaType;
 import godmode.core.evidence.SourceFile;
+import godmode.core.vocabulary.OnlyUser;
 import godmode.detectors.app.modules.Modules;
 import godmode.formats.ParsedRepository;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class UnusedClasses {
   private final Program program;
   private final Modules modules;
   private final ReferringFileFinder files;
-  private final Map<String, Optional<String>> byFile = new ConcurrentHashMap<>();
+  private final Map<String, Optional<OnlyUser>> byFile = new ConcurrentHashMap<>();
 
   private UnusedClasses(ParsedRepository repository) {
     this.program = Program.of(repository);
@@ -42,14 +43,12 @@ public final class UnusedClasses {
     return repository.shared(UnusedClasses.class, UnusedClasses::new);
   }
 
-  /**
-   * The only user of a class, {@code tests} or {@code nothing}; empty if anything else may use it.
-   */
-  public Optional<String> onlyUser(JavaType type) {
+  /** The only user of a class; empty if anything else may use it. */
+  public Optional<OnlyUser> onlyUser(JavaType type) {
     return byFile.computeIfAbsent(type.at().file(), unused -> find(type));
   }
 
-  private Optional<String> find(JavaType type) {
+  private Optional<OnlyUser> find(JavaType type) {
     // Without a build it is unknown what belongs together.
     if (modules.in(type.folder()).isEmpty() || files.isPublished(type.folder())) {
       return Optional.empty();
@@ -104,7 +103,7 @@ public final class UnusedClasses {
                 .anyMatch(file -> EXTENDING_NOTHING.matcher(text(file)).find()));
   }
 
-  private Optional<String> naming(JavaType type) {
+  private Optional<OnlyUser> naming(JavaType type) {
     List<JavaType> types =
         program.in(type.at().file()).stream().filter(one -> one.outer().isEmpty()).toList();
     boolean tested = false;
@@ -117,7 +116,7 @@ public final class UnusedClasses {
         tested = true;
       }
     }
-    return Optional.of(tested ? "tests" : "nothing");
+    return Optional.of(tested ? OnlyUser.TESTS : OnlyUser.NOTHING);
   }
 
   /** Whether a file means a type by its name: a source of another package has to import it. */

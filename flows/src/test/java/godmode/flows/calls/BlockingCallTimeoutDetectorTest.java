@@ -43,7 +43,7 @@ class BlockingCallTimeoutDetectorTest {
   void follows_a_request_to_a_client_that_nothing_cuts_off() {
     assertThat(of("", "return stock.of(item);"))
         .containsExactly(
-            "Stock: called=stock-service, row=stock-service, cut-off-by=nothing | Shop:4, Shop:4,"
+            "Stock: called=stock-service, call-chain=stock-service, circuit-breaker=nothing | Shop:4, Shop:4,"
                 + " Prices:6");
   }
 
@@ -69,22 +69,22 @@ class BlockingCallTimeoutDetectorTest {
 
     assertThat(ring.by(new SynchronousCallChainDetector()))
         .hasSize(services)
-        .anyMatch(flow -> flow.contains("row=s1, s2, s3"));
+        .anyMatch(flow -> flow.contains("call-chain=s1, s2, s3"));
   }
 
   @Test
   void sees_breakers_and_handlers_that_go_on_without() {
     assertThat(of("@CircuitBreaker(name = \"stock\")", "return stock.of(item);"))
         .containsExactly(
-            "Stock: called=stock-service, row=stock-service, cut-off-by=a circuit breaker | Shop:4,"
+            "Stock: called=stock-service, call-chain=stock-service, circuit-breaker=a circuit breaker | Shop:4,"
                 + " Shop:4, Prices:6");
     assertThat(of("", "try { return stock.of(item); } catch (Exception e) { return 0; }"))
         .containsExactly(
-            "Stock: called=stock-service, row=stock-service, cut-off-by=a fallback | Shop:4,"
+            "Stock: called=stock-service, call-chain=stock-service, circuit-breaker=a fallback | Shop:4,"
                 + " Shop:4, Prices:6");
     assertThat(of("", "try { return stock.of(item); } catch (Exception e) { throw new Gone(e); }"))
         .containsExactly(
-            "Stock: called=stock-service, row=stock-service, cut-off-by=nothing | Shop:4, Shop:4,"
+            "Stock: called=stock-service, call-chain=stock-service, circuit-breaker=nothing | Shop:4, Shop:4,"
                 + " Prices:6");
     assertThat(
             shop("", "return stock.of(item);")
@@ -93,7 +93,7 @@ class BlockingCallTimeoutDetectorTest {
                     "spring.cloud.openfeign.circuitbreaker.enabled: true\n")
                 .by(new SynchronousCallChainDetector()))
         .containsExactly(
-            "Stock: called=stock-service, row=stock-service, cut-off-by=Feign's circuit breakers |"
+            "Stock: called=stock-service, call-chain=stock-service, circuit-breaker=Feign's circuit breakers |"
                 + " Shop:4, Shop:4, Prices:6");
     assertThat(
             shop("", "return stock.of(item);")
@@ -102,7 +102,7 @@ class BlockingCallTimeoutDetectorTest {
                     "kind: DestinationRule\nspec: {trafficPolicy: {outlierDetection: {}}}\n")
                 .by(new SynchronousCallChainDetector()))
         .containsExactly(
-            "Stock: called=stock-service, row=stock-service, cut-off-by=the mesh | Shop:4, Shop:4,"
+            "Stock: called=stock-service, call-chain=stock-service, circuit-breaker=the mesh | Shop:4, Shop:4,"
                 + " Prices:6");
   }
 
@@ -118,7 +118,7 @@ class BlockingCallTimeoutDetectorTest {
                     """)
                 .by(new SynchronousCallChainDetector()))
         .containsExactly(
-            "Stock: called=stock-service, row=stock-service | Shop:4, Shop:4, Prices:6");
+            "Stock: called=stock-service, call-chain=stock-service | Shop:4, Shop:4, Prices:6");
   }
 
   @Test
@@ -142,7 +142,7 @@ class BlockingCallTimeoutDetectorTest {
                 .file("orders/src/main/resources/application.yml", "taxes.url: http://taxes:8080\n")
                 .by(new SynchronousCallChainDetector()))
         .containsExactly(
-            "Shop: called=taxes, stock, row=taxes, cut-off-by=nothing | Shop:6, Shop:8");
+            "Shop: called=taxes, stock, call-chain=taxes, circuit-breaker=nothing | Shop:6, Shop:8");
   }
 
   @Test
@@ -186,7 +186,8 @@ class BlockingCallTimeoutDetectorTest {
                     "stock/src/main/java/stock/Stocks.java",
                     "package stock;\n@Service class Stocks extends StockGrpc.StockImplBase {}\n")
                 .by(new SynchronousCallChainDetector()))
-        .containsExactly("Shop: called=stock, row=stock, cut-off-by=nothing | Shop:4, Shop:4");
+        .containsExactly(
+            "Shop: called=stock, call-chain=stock, circuit-breaker=nothing | Shop:4, Shop:4");
   }
 
   @Test
@@ -224,7 +225,7 @@ class BlockingCallTimeoutDetectorTest {
 
     assertThat(shop.by(new SynchronousCallChainDetector()))
         .contains(
-            "Shop: called=stock, row=stock, taxes, cut-off-by=nothing"
+            "Shop: called=stock, call-chain=stock, taxes, circuit-breaker=nothing"
                 + " | Shop:5, Shop:6, Items:4, Items:4");
     assertThat(
             shop.with(
@@ -239,6 +240,6 @@ class BlockingCallTimeoutDetectorTest {
                     }
                     """)
                 .by(new SynchronousCallChainDetector()))
-        .contains("Shop: called=stock, row=stock, cut-off-by=nothing | Shop:5, Shop:6");
+        .contains("Shop: called=stock, call-chain=stock, circuit-breaker=nothing | Shop:5, Shop:6");
   }
 }

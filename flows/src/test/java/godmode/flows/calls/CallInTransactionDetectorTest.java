@@ -35,7 +35,7 @@ class CallInTransactionDetectorTest {
                     "  public void place(long order) {\n    payments.pay(order);\n  }\n")
                 .by(new CallInTransactionDetector()))
         .containsExactly(
-            "OrderService.place: called=Payments.pay, changing=true, coordinated-by=nothing"
+            "OrderService.place: called=Payments.pay, modifies-state=true, coordinated-by=nothing"
                 + " | OrderService:5, OrderService:6");
   }
 
@@ -91,7 +91,7 @@ class CallInTransactionDetectorTest {
                     """)
                 .by(new CallInTransactionDetector()))
         .containsExactly(
-            "OrderService.place: called=Payments.pay, changing=true, coordinated-by=nothing"
+            "OrderService.place: called=Payments.pay, modifies-state=true, coordinated-by=nothing"
                 + " | OrderService:5, OrderService:5, OrderService:6");
   }
 
@@ -117,7 +117,7 @@ class CallInTransactionDetectorTest {
                     """)
                 .by(new CallInTransactionDetector()))
         .containsExactly(
-            "OrderService.place: called=NotificationClient.sendEmail, changing=true,"
+            "OrderService.place: called=NotificationClient.sendEmail, modifies-state=true,"
                 + " coordinated-by=nothing | OrderService:6, OrderService:6, Letters:5");
   }
 
@@ -133,7 +133,7 @@ class CallInTransactionDetectorTest {
                     """)
                 .by(new CallInTransactionDetector()))
         .containsExactly(
-            "OrderService.place: called=JavaMailSender.send, changing=true, coordinated-by=nothing"
+            "OrderService.place: called=JavaMailSender.send, modifies-state=true, coordinated-by=nothing"
                 + " | OrderService:6, OrderService:6");
   }
 
@@ -146,7 +146,7 @@ class CallInTransactionDetectorTest {
                         + " }\n")
                 .by(new CallInTransactionDetector()))
         .containsExactly(
-            "OrderService.place: called=Payments.pay, changing=true, coordinated-by=@GlobalTransactional"
+            "OrderService.place: called=Payments.pay, modifies-state=true, coordinated-by=@GlobalTransactional"
                 + " | OrderService:5, OrderService:5");
   }
 
@@ -202,7 +202,7 @@ class CallInTransactionDetectorTest {
         import org.springframework.transaction.annotation.Transactional;
         @Service class Shop { @Transactional public void buy(%s on, Object a) { on.%s(a); } }
         """;
-    String told = "Shop.buy: called=%s, changing=%s, coordinated-by=nothing | Shop:4, Shop:4";
+    String told = "Shop.buy: called=%s, modifies-state=%s, coordinated-by=nothing | Shop:4, Shop:4";
 
     for (String call :
         new String[] {
@@ -247,9 +247,9 @@ class CallInTransactionDetectorTest {
         """;
     assertThat(new Traced().with("Shop", shop).by(new CallInTransactionDetector()))
         .containsExactly(
-            "Shop.label: called=WxMaQrcodeService.createWxaCode, changing=false,"
+            "Shop.label: called=WxMaQrcodeService.createWxaCode, modifies-state=false,"
                 + " coordinated-by=nothing | Shop:7, Shop:7",
-            "Shop.tell: called=HttpUtil.createPost, changing=true, coordinated-by=nothing"
+            "Shop.tell: called=HttpUtil.createPost, modifies-state=true, coordinated-by=nothing"
                 + " | Shop:9, Shop:9");
   }
 
@@ -294,7 +294,7 @@ class CallInTransactionDetectorTest {
     assertThat(all.by(new CallInTransactionDetector())).isEmpty();
     assertThat(all.with("Beans", beans).by(new CallInTransactionDetector()))
         .singleElement(org.assertj.core.api.InstanceOfAssertFactories.STRING)
-        .startsWith("Shop.sell: called=OSSClient.putObject, changing=true");
+        .startsWith("Shop.sell: called=OSSClient.putObject, modifies-state=true");
   }
 
   @Test
@@ -375,7 +375,7 @@ class CallInTransactionDetectorTest {
                 .with("Shop", shop)
                 .by(new CallInTransactionDetector()))
         .containsExactly(
-            "Shop.buy: called=RestTemplate.postForObject, changing=true, coordinated-by=nothing"
+            "Shop.buy: called=RestTemplate.postForObject, modifies-state=true, coordinated-by=nothing"
                 + " | Shop:5, Shop:5, Desk:4, Bank:5, Rest:6, Rest:9, Rest:12");
   }
 
@@ -404,7 +404,7 @@ class CallInTransactionDetectorTest {
                       client.formatted("io.micronaut.http.client.annotation.Client", verb))
                   .by(new CallInTransactionDetector()))
           .containsExactly(
-              "Shop.buy: called=Prices.of, changing=%s, coordinated-by=nothing | Shop:5, Shop:5"
+              "Shop.buy: called=Prices.of, modifies-state=%s, coordinated-by=nothing | Shop:5, Shop:5"
                   .formatted(verb.equals("Post")));
     }
     assertThat(
@@ -430,14 +430,14 @@ class CallInTransactionDetectorTest {
                 .by(new CallInTransactionDetector()))
         .singleElement()
         .asString()
-        .contains("written=Order");
+        .contains("written-type=Order");
     assertThat(
             new Traced()
                 .with("Shop", shop.formatted("bank.charge(o); orders.save(o);"))
                 .by(new CallInTransactionDetector()))
         .singleElement()
         .asString()
-        .doesNotContain("written=");
+        .doesNotContain("written-type=");
     assertThat(
             new Traced()
                 .with(
@@ -446,7 +446,7 @@ class CallInTransactionDetectorTest {
                 .by(new CallInTransactionDetector()))
         .singleElement()
         .asString()
-        .doesNotContain("written=");
+        .doesNotContain("written-type=");
   }
 
   @Test

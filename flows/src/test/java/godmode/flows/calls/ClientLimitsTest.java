@@ -82,7 +82,7 @@ class ClientLimitsTest {
         """;
 
     assertThat(new Traced().with("Probe", probe).by(new RemoteClientDetector()))
-        .containsExactly("Probe.make: client=HttpClient, longest-wait=PT3S | Probe:5");
+        .containsExactly("Probe.make: client=HttpClient, longest-call=PT3S | Probe:5");
   }
 
   @Test

@@ -44,8 +44,8 @@ class ClientUsesTest {
   void names_the_calls_of_the_object_that_a_client_is_given_to() {
     assertThat(shop("").by(new RemoteClientDetector()))
         .containsExactly(
-            "Clients.stock: client=WebClient, answer-timeout=none | Clients:5, Stock:7",
-            "Clients.bank: client=WebClient, answer-timeout=none | Clients:8, Bank:7");
+            "Clients.stock: client=WebClient, response-timeout=none | Clients:5, Stock:7",
+            "Clients.bank: client=WebClient, response-timeout=none | Clients:8, Bank:7");
   }
 
   @Test
@@ -98,8 +98,8 @@ class ClientUsesTest {
                     """)
                 .by(new RemoteClientDetector()))
         .containsExactly(
-            "Clients.stockRest: client=RestTemplate, answer-timeout=none | Clients:4, Stock:5",
-            "Clients.bankRest: client=RestTemplate, answer-timeout=none | Clients:5, Bank:5");
+            "Clients.stockRest: client=RestTemplate, response-timeout=none | Clients:4, Stock:5",
+            "Clients.bankRest: client=RestTemplate, response-timeout=none | Clients:5, Bank:5");
   }
 
   @Test
@@ -127,6 +127,6 @@ class ClientUsesTest {
                 .with("Stock", stock.formatted(""))
                 .by(new RemoteClientDetector()))
         .containsExactly(
-            "Clients.make: client=ClientBuilder, answer-timeout=none | Clients:4, Stock:6");
+            "Clients.make: client=ClientBuilder, response-timeout=none | Clients:4, Stock:6");
   }
 }

@@ -42,7 +42,7 @@ class DubboRetryDetectorTest {
   void sees_stock_that_is_taken_once_for_each_try_of_dubbo() {
     assertThat(of("@DubboReference", STOCKS))
         .containsExactly(
-            "Orders.place: repeated-by=Dubbo, effect=writes StockMapper, idempotent-by=nothing"
+            "Orders.place: retried-by=Dubbo, effect=writes StockMapper, idempotent-by=nothing"
                 + " | Orders:4, Orders:6, Stocks:5");
   }
 

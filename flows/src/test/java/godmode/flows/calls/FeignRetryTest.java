@@ -33,7 +33,7 @@ class FeignRetryTest {
   void sees_a_post_that_feign_repeats() {
     assertThat(of("new Retryer.Default(100, 1000, 3)", "@PostMapping(\"/payments\")"))
         .containsExactly(
-            "Clients.retryer: repeated-by=a Retryer, effect=sends a POST, idempotent-by=nothing"
+            "Clients.retryer: retried-by=a Retryer, effect=sends a POST, idempotent-by=nothing"
                 + " | Clients:4, Bank:3");
   }
 

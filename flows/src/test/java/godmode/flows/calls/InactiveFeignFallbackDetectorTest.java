@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class InactiveFeignFallbackDetectorTest {
   private static final String FOUND =
-      "Stock: run-by=nothing, switched-on-by=%s | Stock:2, Orders:2";
+      "Stock: fallback-run-by=nothing, enabled-by=%s | Stock:2, Orders:2";
 
   private static Traced shop(String release, String settings, String dependency) {
     return new Traced()

@@ -36,11 +36,11 @@ class MailClientDetectorTest {
           Transport.send(message);
         }
         """;
-    String found = "Post.send: client=JavaMail, answer-timeout=%s | Post:9, Post:10";
+    String found = "Post.send: client=JavaMail, response-timeout=%s | Post:9, Post:10";
 
     assertThat(of(send.formatted(""))).containsExactly(found.formatted("none"));
     assertThat(of(send.formatted("properties.put(\"mail.smtp.timeout\", 5000);")))
-        .containsExactly("Post.send: client=JavaMail, answer-timeout=set | Post:9");
+        .containsExactly("Post.send: client=JavaMail, response-timeout=set | Post:9");
     assertThat(of(send.formatted("properties.putAll(settings);"))).isEmpty();
   }
 
@@ -54,7 +54,7 @@ class MailClientDetectorTest {
                 Properties properties() { Properties made = new Properties(); return made; }
                 void send(Message message) { Transport.send(message); }
                 """))
-        .containsExactly("Post.start: client=JavaMail, answer-timeout=none | Post:6, Post:8");
+        .containsExactly("Post.start: client=JavaMail, response-timeout=none | Post:6, Post:8");
   }
 
   @Test
@@ -88,7 +88,7 @@ class MailClientDetectorTest {
 
     assertThat(sending(send).with("Senders", sender).by(new RemoteClientDetector()))
         .containsExactly(
-            "Senders.sender: client=JavaMail, answer-timeout=none | Senders:4, Post:6");
+            "Senders.sender: client=JavaMail, response-timeout=none | Senders:4, Post:6");
     assertThat(sending("").with("Senders", sender).by(new RemoteClientDetector())).isEmpty();
   }
 
@@ -101,9 +101,9 @@ class MailClientDetectorTest {
     String limit = "spring.mail.properties.mail.smtp.timeout: 5000\n";
 
     assertThat(sending(send).file(file, host).by(new MailClientDetector()))
-        .containsExactly(found.formatted("answer-timeout=none"));
+        .containsExactly(found.formatted("response-timeout=none"));
     assertThat(sending(send).file(file, host + limit).by(new MailClientDetector()))
-        .containsExactly(found.formatted("longest-wait=PT5S"));
+        .containsExactly(found.formatted("longest-call=PT5S"));
     assertThat(sending(send).file(file, "a: 1\n").by(new MailClientDetector())).isEmpty();
   }
 }

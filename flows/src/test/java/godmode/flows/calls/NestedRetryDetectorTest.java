@@ -31,7 +31,7 @@ class NestedRetryDetectorTest {
   void multiplies_the_tries_of_layers() {
     assertThat(shop("@Retryable(maxAttempts = 5)").by(new NestedRetryDetector()))
         .containsExactly(
-            "Checkout.place: tries=15, repeated-by=@Retry in Checkout.place and @Retryable in"
+            "Checkout.place: max-attempts=15, retried-by=@Retry in Checkout.place and @Retryable in"
                 + " Payments.limit | Checkout:4, Checkout:4, Payments:3, Payments:3");
   }
 
@@ -40,7 +40,7 @@ class NestedRetryDetectorTest {
     assertThat(shop("@Retryable(maxRetries = 2)").by(new NestedRetryDetector()))
         .singleElement()
         .asString()
-        .startsWith("Checkout.place: tries=9,");
+        .startsWith("Checkout.place: max-attempts=9,");
     assertThat(
             new Traced()
                 .with(
@@ -67,7 +67,7 @@ class NestedRetryDetectorTest {
                 .by(new NestedRetryDetector()))
         .singleElement()
         .asString()
-        .startsWith("Checkout.place: tries=16,");
+        .startsWith("Checkout.place: max-attempts=16,");
   }
 
   @Test
@@ -79,7 +79,7 @@ class NestedRetryDetectorTest {
                     "resilience4j.retry.instances.bank.max-attempts: 2\n")
                 .by(new NestedRetryDetector()))
         .containsExactly(
-            "Checkout.place: tries=6, repeated-by=@Retry in Checkout.place and @Retry in"
+            "Checkout.place: max-attempts=6, retried-by=@Retry in Checkout.place and @Retry in"
                 + " Payments.limit | Checkout:4, Checkout:4, Payments:3, Payments:3");
   }
 

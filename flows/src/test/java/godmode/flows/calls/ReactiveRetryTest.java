@@ -32,7 +32,7 @@ class ReactiveRetryTest {
   void sees_a_post_that_a_stream_repeats() {
     assertThat(of("pay", POST, ALL))
         .containsExactly(
-            "Payments.pay: repeated-by=retryWhen, effect=sends a POST, idempotent-by=nothing"
+            "Payments.pay: retried-by=retryWhen, effect=sends a POST, idempotent-by=nothing"
                 + " | Payments:7, Payments:6");
   }
 

@@ -41,8 +41,8 @@ class RemoteClientDetectorTest {
                 Object ask(HttpRequest request) { return b.send(request, null); }
                 """))
         .containsExactly(
-            "Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:5",
-            "Clients.b: client=HttpClient, answer-timeout=none | Clients:6, Clients:7");
+            "Clients.a: client=RestTemplate, response-timeout=none, calls-untraced=true | Clients:5",
+            "Clients.b: client=HttpClient, response-timeout=none | Clients:6, Clients:7");
     assertThat(
             of(
                 "RestTemplate a() { var t = new RestTemplate(); t.setRequestFactory(f); return t;"
@@ -53,9 +53,10 @@ class RemoteClientDetectorTest {
   @Test
   void knows_the_limit_of_feign_where_no_other_library_can_have_one() {
     assertThat(feign("name = \"bank\", url = \"https://bank\"", "a: 1\n"))
-        .containsExactly("Bank: client=Feign, answer-timeout=60 s | Bank:2");
+        .containsExactly("Bank: client=Feign, response-timeout=60 s | Bank:2");
     assertThat(feign("\"bank\"", "a: 1\n"))
-        .containsExactly("Bank: client=Feign, answer-timeout=until its library's timeout | Bank:2");
+        .containsExactly(
+            "Bank: client=Feign, response-timeout=until its library's timeout | Bank:2");
   }
 
   private static List<String> in(String release, String settings) {
@@ -78,7 +79,7 @@ class RemoteClientDetectorTest {
 
   @Test
   void tells_the_limit_of_feign_by_the_release_of_spring_cloud() {
-    String limit = "Bank: client=Feign, answer-timeout=%s | Bank:2";
+    String limit = "Bank: client=Feign, response-timeout=%s | Bank:2";
     String ribbon = limit.formatted("until Ribbon's timeout");
 
     assertThat(in("2021.0.3", "a: 1\n")).containsExactly(limit.formatted("60 s"));
@@ -130,7 +131,7 @@ class RemoteClientDetectorTest {
                   .with("Orders", PAYING)
                   .by(new RemoteClientDetector()))
           .containsExactly(
-              "Bank: client=Feign, answer-timeout="
+              "Bank: client=Feign, response-timeout="
                   + (group.equals("shop") ? "60 s" : "until its library's timeout")
                   + " | Bank:2");
     }
@@ -148,7 +149,8 @@ class RemoteClientDetectorTest {
                     "@FeignClient(name = \"post\", url = \"https://post\") interface Post {}\n")
                 .with("Shop", "@Service class Shop { Bank bank; Post post; }\n")
                 .by(new RemoteClientDetector()))
-        .containsExactly("Bank: client=Feign, answer-timeout=60 s, made-alike=2 | Bank:2, Post:2");
+        .containsExactly(
+            "Bank: client=Feign, response-timeout=60 s, similar-clients=2 | Bank:2, Post:2");
   }
 
   @Test
@@ -172,7 +174,7 @@ class RemoteClientDetectorTest {
             shop.file(
                     "orders/pom.xml", pom.formatted("io.openliberty.tools", "liberty-maven-plugin"))
                 .by(new RemoteClientDetector()))
-        .containsExactly("Clients.a: client=ClientBuilder, answer-timeout=set | Clients:3");
+        .containsExactly("Clients.a: client=ClientBuilder, response-timeout=set | Clients:3");
     assertThat(
             shop.file(
                     "orders/pom.xml", pom.formatted("org.wildfly.plugins", "wildfly-maven-plugin"))
@@ -183,9 +185,9 @@ class RemoteClientDetectorTest {
   @Test
   void reads_the_limits_of_feign_from_the_configuration() {
     assertThat(feign("\"bank\"", "spring.cloud.openfeign.client.config.bank.readTimeout: 2000\n"))
-        .containsExactly("Bank: client=Feign, longest-wait=PT2S | Bank:2");
+        .containsExactly("Bank: client=Feign, longest-call=PT2S | Bank:2");
     assertThat(feign("name = \"bank\"", "feign.hystrix.enabled: true\n"))
-        .containsExactly("Bank: client=Feign, answer-timeout=set | Bank:2");
+        .containsExactly("Bank: client=Feign, response-timeout=set | Bank:2");
   }
 
   private static List<String> sharedFeign(String inOrders, String inCarts) {
@@ -215,10 +217,10 @@ class RemoteClientDetectorTest {
   @Test
   void reads_the_limits_of_a_shared_interface_where_it_is_called() {
     String set = "feign.client.config.default.readTimeout: 2000\n";
-    String found = "Bank: client=Feign, answer-timeout=%s | Bank:2";
+    String found = "Bank: client=Feign, response-timeout=%s | Bank:2";
 
     assertThat(sharedFeign(set, set))
-        .containsExactly("Bank: client=Feign, longest-wait=PT2S | Bank:2");
+        .containsExactly("Bank: client=Feign, longest-call=PT2S | Bank:2");
     assertThat(sharedFeign("a: 1\n", "a: 1\n")).containsExactly(found.formatted("60 s"));
     assertThat(sharedFeign(set, "a: 1\n")).containsExactly(found.formatted("60 s"));
   }
@@ -257,23 +259,23 @@ class RemoteClientDetectorTest {
         """;
     assertThat(of(beans + "@Autowired RestTemplate http;\n"))
         .containsExactly(
-            "Clients.http: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:5");
+            "Clients.http: client=RestTemplate, response-timeout=none, calls-untraced=true | Clients:5");
     assertThat(of(beans + "@Autowired @Qualifier(\"spare\") RestTemplate http;\n"))
         .containsExactly(
-            "Clients.spare: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
+            "Clients.spare: client=RestTemplate, response-timeout=none, calls-untraced=true | Clients:6");
     assertThat(
             of(
                 beans.replace("spare()", "spare() ").replaceFirst("@Bean", "@Primary @Bean")
                     + "@Autowired RestTemplate spare;\n"))
         .containsExactly(
-            "Clients.http: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:5");
+            "Clients.http: client=RestTemplate, response-timeout=none, calls-untraced=true | Clients:5");
     assertThat(
             of(
                 beans
                     + "RestTemplate http;\n"
                     + "Clients(@Qualifier(\"spare\") RestTemplate http) { this.http = http; }\n"))
         .containsExactly(
-            "Clients.spare: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
+            "Clients.spare: client=RestTemplate, response-timeout=none, calls-untraced=true | Clients:6");
   }
 
   @Test
@@ -297,7 +299,7 @@ class RemoteClientDetectorTest {
                 .by(new RemoteClientDetector()))
         .singleElement()
         .asString()
-        .contains("answer-timeout=set");
+        .contains("response-timeout=set");
   }
 
   @Test
@@ -489,9 +491,9 @@ class RemoteClientDetectorTest {
         """;
     assertThat(of(client.formatted("")))
         .containsExactly(
-            "Clients.new: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
+            "Clients.new: client=RestTemplate, response-timeout=none, calls-untraced=true | Clients:6");
     assertThat(of(client.formatted(".setReadTimeout(LIMIT)")))
-        .containsExactly("Clients.new: client=RestTemplate, answer-timeout=set | Clients:6");
+        .containsExactly("Clients.new: client=RestTemplate, response-timeout=set | Clients:6");
     assertThat(
             new Traced()
                 .with(
@@ -519,9 +521,9 @@ class RemoteClientDetectorTest {
         """;
     assertThat(of(ask.formatted("")))
         .containsExactly(
-            "Clients.ask: client=HttpURLConnection, answer-timeout=none | Clients:6, Clients:8");
+            "Clients.ask: client=HttpURLConnection, response-timeout=none | Clients:6, Clients:8");
     assertThat(of(ask.formatted("one.setReadTimeout(5000);")))
-        .containsExactly("Clients.ask: client=HttpURLConnection, longest-wait=PT5S | Clients:6");
+        .containsExactly("Clients.ask: client=HttpURLConnection, longest-call=PT5S | Clients:6");
     assertThat(of(ask.formatted("settings.apply(one);"))).isEmpty();
     assertThat(of("void read(URL url) { load(url.openConnection().getInputStream()); }\n"))
         .isEmpty();
@@ -536,12 +538,12 @@ class RemoteClientDetectorTest {
         """;
     assertThat(of(stubs))
         .containsExactly(
-            "Clients.flights: client=gRPC, answer-timeout=none, calls-untraced=true | Clients:6",
-            "Clients.seats: client=gRPC, answer-timeout=none | Clients:5");
+            "Clients.flights: client=gRPC, response-timeout=none, calls-untraced=true | Clients:6",
+            "Clients.seats: client=gRPC, response-timeout=none | Clients:5");
     assertThat(of(stubs + "Object a() { return seats.withDeadlineAfter(1, SECONDS).free(ALL); }\n"))
         .containsExactly(
-            "Clients.flights: client=gRPC, answer-timeout=set | Clients:6",
-            "Clients.seats: client=gRPC, answer-timeout=set | Clients:5");
+            "Clients.flights: client=gRPC, response-timeout=set | Clients:6",
+            "Clients.seats: client=gRPC, response-timeout=set | Clients:5");
   }
 
   @Test
@@ -553,7 +555,7 @@ class RemoteClientDetectorTest {
                 Clients(Channel channel) { seats = SeatsGrpc.newBlockingStub(channel); }
                 void book(SeatServiceConfig order) { seats.book(order); }
                 """))
-        .containsExactly("Clients.new: client=gRPC, answer-timeout=none | Clients:6, Clients:7");
+        .containsExactly("Clients.new: client=gRPC, response-timeout=none | Clients:6, Clients:7");
   }
 
   private static List<String> withApache(String code) {
@@ -601,13 +603,13 @@ class RemoteClientDetectorTest {
                       @Component class Clients { RestClient a = RestClient.create(); }
                       """)
                   .by(new RemoteClientDetector()))
-          .containsExactly("Clients.a: client=RestClient, answer-timeout=set | Clients:3");
+          .containsExactly("Clients.a: client=RestClient, response-timeout=set | Clients:3");
     }
   }
 
   @Test
   void knows_that_the_fifth_client_of_apache_waits_three_minutes() {
-    String own = "Clients.%s, answer-timeout=3 min, calls-untraced=true | Clients:7";
+    String own = "Clients.%s, response-timeout=3 min, calls-untraced=true | Clients:7";
 
     assertThat(withApache("Object a = HttpClients.createDefault();\n"))
         .containsExactly(own.formatted("a: client=HttpClients"));
@@ -621,7 +623,7 @@ class RemoteClientDetectorTest {
         .containsExactly(own.formatted("a: client=RestTemplate"));
     assertThat(withApache("RestTemplate a = new RestTemplate();\n"))
         .containsExactly(
-            "Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:7");
+            "Clients.a: client=RestTemplate, response-timeout=none, calls-untraced=true | Clients:7");
     assertThat(of("Object a = HttpClients.createDefault();\n")).isEmpty();
   }
 
@@ -693,8 +695,8 @@ class RemoteClientDetectorTest {
                     """)
                 .by(new RemoteClientDetector()))
         .containsExactly(
-            "Clients.rest: client=ClientBuilder, answer-timeout=none, calls-untraced=true | Clients:5",
-            "Clients.http: client=HttpClients, answer-timeout=none, calls-untraced=true | Clients:6");
+            "Clients.rest: client=ClientBuilder, response-timeout=none, calls-untraced=true | Clients:5",
+            "Clients.http: client=HttpClients, response-timeout=none, calls-untraced=true | Clients:6");
   }
 
   @Test
@@ -712,14 +714,14 @@ class RemoteClientDetectorTest {
         """;
     assertThat(new Traced().with("Clients", clients.formatted("")).by(new RemoteClientDetector()))
         .containsExactly(
-            "Clients.http: client=WebClient, answer-timeout=none | Clients:5, Clients:8",
-            "Clients.old: client=RestTemplate, answer-timeout=none | Clients:6, Clients:7");
+            "Clients.http: client=WebClient, response-timeout=none | Clients:5, Clients:8",
+            "Clients.old: client=RestTemplate, response-timeout=none | Clients:6, Clients:7");
     assertThat(
             new Traced()
                 .with("Clients", clients.formatted(".timeout(LIMIT)"))
                 .by(new RemoteClientDetector()))
         .containsExactly(
-            "Clients.old: client=RestTemplate, answer-timeout=none | Clients:6, Clients:7");
+            "Clients.old: client=RestTemplate, response-timeout=none | Clients:6, Clients:7");
   }
 
   @Test
@@ -736,14 +738,15 @@ class RemoteClientDetectorTest {
         """;
     assertThat(of(open))
         .containsExactly(
-            "Clients.open: client=HttpURLConnection, answer-timeout=none | Clients:6, Clients:11");
+            "Clients.open: client=HttpURLConnection, response-timeout=none | Clients:6, Clients:11");
     assertThat(of(open + "void ask(URL url) { open(url).setReadTimeout(1000); }\n"))
-        .containsExactly("Clients.open: client=HttpURLConnection, answer-timeout=set | Clients:6");
+        .containsExactly(
+            "Clients.open: client=HttpURLConnection, response-timeout=set | Clients:6");
   }
 
   @Test
   void sees_templates_that_are_given_no_limit_with_what_else_they_are_given() {
-    String none = ": client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:%d";
+    String none = ": client=RestTemplate, response-timeout=none, calls-untraced=true | Clients:%d";
     assertThat(
             of(
                 """
@@ -779,7 +782,7 @@ class RemoteClientDetectorTest {
                   return new RestTemplate(f);
                 }
                 """))
-        .containsExactly("Clients.c: client=RestTemplate, longest-wait=PT1S | Clients:8");
+        .containsExactly("Clients.c: client=RestTemplate, longest-call=PT1S | Clients:8");
     assertThat(
             of(
                 """
@@ -788,7 +791,7 @@ class RemoteClientDetectorTest {
                   return builder.build();
                 }
                 """))
-        .containsExactly("Clients.c: client=RestTemplate, answer-timeout=set | Clients:7");
+        .containsExactly("Clients.c: client=RestTemplate, response-timeout=set | Clients:7");
   }
 
   @Test
@@ -816,7 +819,7 @@ class RemoteClientDetectorTest {
                     """)
                 .by(new RemoteClientDetector()))
         .containsExactly(
-            "Config.http: client=RestTemplate, answer-timeout=none | Config:5, Stock:5");
+            "Config.http: client=RestTemplate, response-timeout=none | Config:5, Stock:5");
   }
 
   @Test
@@ -831,7 +834,7 @@ class RemoteClientDetectorTest {
         """;
     assertThat(of(set.formatted("new SimpleClientHttpRequestFactory()")))
         .containsExactly(
-            "Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:6");
+            "Clients.a: client=RestTemplate, response-timeout=none, calls-untraced=true | Clients:6");
     assertThat(of(set.formatted("factory"))).isEmpty();
     assertThat(of("List<?> all = new RestTemplate().getMessageConverters();\n")).isEmpty();
   }
@@ -856,14 +859,15 @@ class RemoteClientDetectorTest {
 
     assertThat(old(http, ask.formatted("")))
         .containsExactly(
-            "Clients.ask: client=DefaultHttpClient, answer-timeout=none | Clients:4, Clients:4");
+            "Clients.ask: client=DefaultHttpClient, response-timeout=none | Clients:4, Clients:4");
     for (String limit :
         List.of(
             "HttpConnectionParams.setSoTimeout(c.getParams(), 500);",
             "c.getParams().setParameter(CoreConnectionPNames.SO_TIMEOUT, 500);",
             "c.getParams().setIntParameter(\"http.socket.timeout\", 500);")) {
       assertThat(old(http, ask.formatted(limit)))
-          .containsExactly("Clients.ask: client=DefaultHttpClient, answer-timeout=set | Clients:4");
+          .containsExactly(
+              "Clients.ask: client=DefaultHttpClient, response-timeout=set | Clients:4");
     }
     assertThat(old(http, ask.formatted("limits.on(c);"))).isEmpty();
     assertThat(old(http, "HttpClient of(HttpParams p) { return new DefaultHttpClient(p); }"))
@@ -884,7 +888,7 @@ class RemoteClientDetectorTest {
           }
         }
         """;
-    String told = "Clients.ask: client=Commons HttpClient, answer-timeout=%s | Clients:5%s";
+    String told = "Clients.ask: client=Commons HttpClient, response-timeout=%s | Clients:5%s";
 
     assertThat(
             new Traced()
@@ -892,7 +896,7 @@ class RemoteClientDetectorTest {
                 .by(new RemoteClientDetector()))
         .containsExactly(told.formatted("none", ", Clients:7"));
     assertThat(new Traced().with("Clients", ask.formatted("So")).by(new RemoteClientDetector()))
-        .containsExactly("Clients.ask: client=Commons HttpClient, longest-wait=PT0.5S | Clients:5");
+        .containsExactly("Clients.ask: client=Commons HttpClient, longest-call=PT0.5S | Clients:5");
   }
 
   @Test
@@ -916,7 +920,7 @@ class RemoteClientDetectorTest {
 
     assertThat(
             new Traced().with("Hooks", copied.formatted("baseUrl")).by(new RemoteClientDetector()))
-        .containsExactly("Hooks.of: client=WebClient, answer-timeout=none | Hooks:8, Hooks:13");
+        .containsExactly("Hooks.of: client=WebClient, response-timeout=none | Hooks:8, Hooks:13");
     assertThat(
             new Traced()
                 .with("Hooks", copied.formatted("clientConnector"))
@@ -946,7 +950,7 @@ class RemoteClientDetectorTest {
                 .with("Clients", clients.formatted("@Service", "WebClient.Builder builder"))
                 .by(new RemoteClientDetector()))
         .containsExactly(
-            "Clients.new: client=WebClient, answer-timeout=none | Clients:5, Clients:11");
+            "Clients.new: client=WebClient, response-timeout=none | Clients:5, Clients:11");
     assertThat(
             new Traced()
                 .with("Clients", clients.formatted("", "WebClient.Builder builder"))
@@ -972,16 +976,16 @@ class RemoteClientDetectorTest {
         """;
     assertThat(new Traced().with("Clients", clients.formatted("")).by(new RemoteClientDetector()))
         .containsExactly(
-            "Clients.other: client=ClientBuilder, answer-timeout=none, calls-untraced=true | Clients:11",
-            "Clients.make: client=ClientBuilder, answer-timeout=none, calls-untraced=true | Clients:6");
+            "Clients.other: client=ClientBuilder, response-timeout=none, calls-untraced=true | Clients:11",
+            "Clients.make: client=ClientBuilder, response-timeout=none, calls-untraced=true | Clients:6");
     assertThat(
             new Traced()
                 .with("Clients", clients.formatted("builder.readTimeout(1, SECONDS);"))
                 .by(new RemoteClientDetector()))
         .hasSize(2)
         .containsExactly(
-            "Clients.other: client=ClientBuilder, answer-timeout=set | Clients:11",
-            "Clients.make: client=ClientBuilder, longest-wait=PT1S | Clients:6");
+            "Clients.other: client=ClientBuilder, response-timeout=set | Clients:11",
+            "Clients.make: client=ClientBuilder, longest-call=PT1S | Clients:6");
   }
 
   @Test
@@ -1014,13 +1018,13 @@ class RemoteClientDetectorTest {
         """;
     assertThat(new Traced().with("Clients", clients).by(new RemoteClientDetector()))
         .containsExactly(
-            "Clients.a: client=RestTemplate, answer-timeout=none, calls-untraced=true | Clients:3");
+            "Clients.a: client=RestTemplate, response-timeout=none, calls-untraced=true | Clients:3");
     assertThat(
             new Traced()
                 .file("orders/pom.xml", pom)
                 .with("Clients", clients)
                 .by(new RemoteClientDetector()))
-        .containsExactly("Clients.a: client=RestTemplate, answer-timeout=set | Clients:3");
+        .containsExactly("Clients.a: client=RestTemplate, response-timeout=set | Clients:3");
     Traced unbuilt =
         new Traced()
             .file("other/Dockerfile", "FROM scratch\n")

@@ -25,7 +25,7 @@ class RetriedCallDetectorTest {
   void sees_a_payment_that_is_made_again() {
     assertThat(of("@Retry(name = \"b\")\nvoid pay(String o) { bank.charge(o); }\n"))
         .containsExactly(
-            "Payments.pay: repeated-by=@Retry, effect=sends a state-changing HTTP request,"
+            "Payments.pay: retried-by=@Retry, effect=sends a state-changing HTTP request,"
                 + " idempotent-by=nothing | Payments:4, Payments:5");
   }
 
@@ -33,7 +33,7 @@ class RetriedCallDetectorTest {
   void sees_the_key_of_a_request() {
     assertThat(of("@Retryable void pay(String idempotencyKey) { bank.charge(idempotencyKey); }\n"))
         .containsExactly(
-            "Payments.pay: repeated-by=@Retryable, effect=sends a state-changing HTTP request,"
+            "Payments.pay: retried-by=@Retryable, effect=sends a state-changing HTTP request,"
                 + " idempotent-by=a key | Payments:4, Payments:4");
   }
 
@@ -112,7 +112,7 @@ class RetriedCallDetectorTest {
   void sees_what_is_handed_to_a_template() {
     String buy = "Bill buy(Order o) { return again.execute(c -> %s); }\n";
     String told =
-        "Shop.buy: repeated-by=a RetryTemplate, effect=sends a state-changing HTTP request,"
+        "Shop.buy: retried-by=a RetryTemplate, effect=sends a state-changing HTTP request,"
             + " idempotent-by=%s | Shop:9, Shop:9";
 
     assertThat(template(buy.formatted("http.postForObject(\"http://bank\", o, Bill.class)")))
@@ -144,7 +144,7 @@ class RetriedCallDetectorTest {
                 private <T> T safely(Supplier<T> what) { return again.execute(c -> what.get()); }
                 """))
         .containsExactly(
-            "Shop.buy: repeated-by=a RetryTemplate, effect=sends a state-changing HTTP request,"
+            "Shop.buy: retried-by=a RetryTemplate, effect=sends a state-changing HTTP request,"
                 + " idempotent-by=nothing | Shop:12, Shop:10, Shop:11");
   }
 
@@ -174,7 +174,7 @@ class RetriedCallDetectorTest {
 
     assertThat(retried(shop.formatted("convertAndSend(\"prices\", price)")))
         .containsExactly(
-            "Shop.tell: repeated-by=@Retryable, effect=sends to redis, idempotent-by=nothing"
+            "Shop.tell: retried-by=@Retryable, effect=sends to redis, idempotent-by=nothing"
                 + " | Shop:5, Shop:5");
     assertThat(retried(shop.formatted("opsForValue().set(\"price\", price)"))).isEmpty();
   }
@@ -235,11 +235,11 @@ class RetriedCallDetectorTest {
         """;
     assertThat(of(refund.formatted("Ids.nextIdStr()")))
         .containsExactly(
-            "Payments.refund: repeated-by=@Retryable, effect=sends a state-changing HTTP request,"
+            "Payments.refund: retried-by=@Retryable, effect=sends a state-changing HTTP request,"
                 + " idempotent-by=nothing | Payments:5, Payments:8");
     assertThat(of(refund.formatted("order")))
         .containsExactly(
-            "Payments.refund: repeated-by=@Retryable, effect=sends a state-changing HTTP request,"
+            "Payments.refund: retried-by=@Retryable, effect=sends a state-changing HTTP request,"
                 + " idempotent-by=a key | Payments:5, Payments:8");
   }
 

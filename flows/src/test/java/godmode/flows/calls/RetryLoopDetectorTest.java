@@ -38,9 +38,9 @@ class RetryLoopDetectorTest {
                     """)
                 .by(new RetryLoopDetector()))
         .containsExactly(
-            "Payments.pay: limited=false, pausing=true, synchronous=true, effect=sends a"
+            "Payments.pay: attempts-limited=false, has-backoff=true, synchronous=true, effect=sends a"
                 + " state-changing HTTP request | Payments:6, Payments:7",
-            "Payments.start: limited=true, pausing=false, synchronous=false | Payments:11,"
+            "Payments.start: attempts-limited=true, has-backoff=false, synchronous=false | Payments:11,"
                 + " Payments:12");
   }
 }

@@ -32,9 +32,9 @@ class StaticCallTest {
                 String price(Map<String, Object> of) { return HttpUtil.get(URL, of); }
                 String pay(String order) { return HttpUtil.post(URL, order); }
                 """))
-        .containsExactly("Shop.price: client=HttpUtil, answer-timeout=none | Shop:5, Shop:6");
+        .containsExactly("Shop.price: client=HttpUtil, response-timeout=none | Shop:5, Shop:6");
     assertThat(of("String pay() { return HttpRequest.post(URL).execute().body(); }\n"))
-        .containsExactly("Shop.pay: client=HttpRequest, answer-timeout=none | Shop:5");
+        .containsExactly("Shop.pay: client=HttpRequest, response-timeout=none | Shop:5");
   }
 
   @Test

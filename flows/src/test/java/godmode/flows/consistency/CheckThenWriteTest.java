@@ -75,7 +75,8 @@ class CheckThenWriteTest {
   @Test
   void finds_a_row_that_is_written_because_of_the_state_it_was_in() {
     assertThat(bills("id = #{id,jdbcType=BIGINT}", PAY, CANCEL))
-        .containsExactly("Bills.pay: value=Bill.status, checked-by=nothing | Bills:6, Bills:10");
+        .containsExactly(
+            "Bills.pay: value=Bill.status, conflict-check=nothing | Bills:6, Bills:10");
   }
 
   @Test
@@ -121,7 +122,8 @@ class CheckThenWriteTest {
                   }
                 }
                 """))
-        .containsExactly("Bills.price: value=Bill.status, checked-by=nothing | Bills:11, Bills:13");
+        .containsExactly(
+            "Bills.price: value=Bill.status, conflict-check=nothing | Bills:11, Bills:13");
   }
 
   @Test
@@ -140,7 +142,7 @@ class CheckThenWriteTest {
     assertThat(bills("id = #{id}", CANCEL, fresh.formatted("setTotal(1)"))).isEmpty();
     assertThat(bills("id = #{id}", CANCEL, fresh.formatted("setStatus(Status.PAID)")))
         .containsExactly(
-            "Bills.change: value=Bill.status, checked-by=nothing | Bills:11, Bills:15");
+            "Bills.change: value=Bill.status, conflict-check=nothing | Bills:11, Bills:15");
   }
 
   private static List<String> jpa(String version) {
@@ -170,11 +172,11 @@ class CheckThenWriteTest {
   @Test
   void sees_what_the_end_of_a_transaction_writes_and_a_version() {
     assertThat(jpa(""))
-        .containsExactly("Bills.pay: value=Bill.status, checked-by=nothing | Bills:6, Bills:7");
+        .containsExactly("Bills.pay: value=Bill.status, conflict-check=nothing | Bills:6, Bills:7");
     assertThat(jpa("@Version long version;"))
         .containsExactly(
-            "Bill: value=version, checked-by=the framework | Bill:3",
-            "Bills.pay: value=Bill.status, checked-by=a version | Bills:6, Bills:7");
+            "Bill: value=version, conflict-check=the framework | Bill:3",
+            "Bills.pay: value=Bill.status, conflict-check=a version | Bills:6, Bills:7");
   }
 
   @Test
@@ -211,7 +213,7 @@ class CheckThenWriteTest {
                     }
                     """)
                 .by(new LostUpdateDetector()))
-        .containsExactly("Bills.pay: value=Bill.status, checked-by=nothing | Bills:6, Bills:7");
+        .containsExactly("Bills.pay: value=Bill.status, conflict-check=nothing | Bills:6, Bills:7");
   }
 
   @Test
@@ -253,7 +255,7 @@ class CheckThenWriteTest {
                     }
                     """)
                 .by(new LostUpdateDetector()))
-        .containsExactly("Bills.pay: value=Bill.status, checked-by=nothing | Bills:6, Bills:7");
+        .containsExactly("Bills.pay: value=Bill.status, conflict-check=nothing | Bills:6, Bills:7");
   }
 
   @Test
@@ -291,8 +293,8 @@ class CheckThenWriteTest {
                     + "void other(Long id) {\n  Bill bill = open(id);\n"
                     + write))
         .containsExactly(
-            "Bills.one: value=Bill.status, checked-by=nothing | Bills:19, Bills:20",
-            "Bills.other: value=Bill.status, checked-by=nothing | Bills:23, Bills:24");
+            "Bills.one: value=Bill.status, conflict-check=nothing | Bills:19, Bills:20",
+            "Bills.other: value=Bill.status, conflict-check=nothing | Bills:23, Bills:24");
   }
 
   private static List<String> stated(String read, String write) {
@@ -327,9 +329,9 @@ class CheckThenWriteTest {
     String read = "select * from bill where id = #{id}";
     String write = "update bill set status = #{status} where id = #{id}";
     assertThat(stated(read, write))
-        .containsExactly("Bills.pay: value=Bill.status, checked-by=nothing | Bills:6, Bills:6");
+        .containsExactly("Bills.pay: value=Bill.status, conflict-check=nothing | Bills:6, Bills:6");
     assertThat(stated(read, write + " and status = 1")).isEmpty();
     assertThat(stated(read + " for update", write))
-        .containsExactly("Bills.pay: value=Bill.status, checked-by=find | Bills:6, Bills:6");
+        .containsExactly("Bills.pay: value=Bill.status, conflict-check=find | Bills:6, Bills:6");
   }
 }

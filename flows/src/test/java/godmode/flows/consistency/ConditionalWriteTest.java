@@ -25,13 +25,13 @@ class ConditionalWriteTest {
   @Test
   void finds_an_amount_that_may_not_be_there_and_a_count_that_nobody_reads() {
     assertThat(stock(TAKE, IGNORING))
-        .containsExactly("Stock.take: called=change, checked-by=nothing | Stock:4");
+        .containsExactly("Stock.take: called=change, conflict-check=nothing | Stock:4");
   }
 
   @Test
   void sees_that_the_count_is_read() {
     assertThat(stock(TAKE, "boolean take() { return stocks.change(1, 2) == 1; }\n"))
-        .containsExactly("Stock.take: called=change, checked-by=its result | Stock:4");
+        .containsExactly("Stock.take: called=change, conflict-check=its result | Stock:4");
   }
 
   @Test
@@ -73,8 +73,8 @@ class ConditionalWriteTest {
                     """)
                 .by(new LostUpdateDetector()))
         .containsExactly(
-            "Stock.take: called=updateAll, checked-by=the first result | Stock:4",
-            "Stock.sell: called=take, checked-by=its result | Stock:5");
+            "Stock.take: called=updateAll, conflict-check=the first result | Stock:4",
+            "Stock.sell: called=take, conflict-check=its result | Stock:5");
   }
 
   @Test

@@ -28,7 +28,7 @@ class KeyValueReadModifyWriteTest {
   }
 
   private static String told(String method, String store, int read, int written) {
-    return "Shared.%s: value=a value of %s, checked-by=nothing, store=%s | Shared:%d, Shared:%d"
+    return "Shared.%s: value=a value of %s, conflict-check=nothing, store=%s | Shared:%d, Shared:%d"
         .formatted(method, store, store, read, written);
   }
 
@@ -178,7 +178,7 @@ class KeyValueReadModifyWriteTest {
                 }
                 """))
         .containsExactly(
-            "Shared.locked: value=a value of Hazelcast, checked-by=lock, store=Hazelcast"
+            "Shared.locked: value=a value of Hazelcast, conflict-check=lock, store=Hazelcast"
                 + " | Shared:26, Shared:28");
   }
 
@@ -199,7 +199,7 @@ class KeyValueReadModifyWriteTest {
                 .with("Failures", counter.formatted("base.redis.cache.FastRedis", "FastRedis"))
                 .by(new LostUpdateDetector()))
         .containsExactly(
-            "Failures.add: value=a value of Redis, checked-by=nothing, store=Redis"
+            "Failures.add: value=a value of Redis, conflict-check=nothing, store=Redis"
                 + " | Failures:5, Failures:6");
     assertThat(
             new Traced()

@@ -44,7 +44,7 @@ class LostUpdateDetectorTest {
   void a_conditional_update_whose_count_nobody_reads_is_traced() {
     assertThat(stock("stocks.updateWithVersion(stock);").by(new LostUpdateDetector()))
         .containsExactly(
-            "StockService.take: called=updateWithVersion, checked-by=nothing | StockService:7");
+            "StockService.take: called=updateWithVersion, conflict-check=nothing | StockService:7");
   }
 
   @Test
@@ -53,7 +53,7 @@ class LostUpdateDetectorTest {
             stock("if (stocks.updateWithVersion(stock) == 0) throw new IllegalStateException();")
                 .by(new LostUpdateDetector()))
         .containsExactly(
-            "StockService.take: called=updateWithVersion, checked-by=its result | StockService:7");
+            "StockService.take: called=updateWithVersion, conflict-check=its result | StockService:7");
   }
 
   @Test
@@ -97,7 +97,7 @@ class LostUpdateDetectorTest {
                   items.save(item);
                 }
                 """))
-        .containsExactly("Stock.take: value=Item.count, checked-by=nothing | Stock:6, Stock:7");
+        .containsExactly("Stock.take: value=Item.count, conflict-check=nothing | Stock:6, Stock:7");
   }
 
   @Test
@@ -117,8 +117,8 @@ class LostUpdateDetectorTest {
                 }
                 """))
         .containsExactly(
-            "Stock.take: value=Item.count, checked-by=nothing | Stock:6, Stock:7",
-            "Stock.managed: value=Item.count, checked-by=nothing | Stock:11, Stock:11");
+            "Stock.take: value=Item.count, conflict-check=nothing | Stock:6, Stock:7",
+            "Stock.managed: value=Item.count, conflict-check=nothing | Stock:11, Stock:11");
   }
 
   private static List<String> records(String body) {
@@ -160,8 +160,8 @@ class LostUpdateDetectorTest {
                 }
                 """))
         .containsExactly(
-            "Pages.read: value=Page.clicks, checked-by=nothing | Pages:8, Pages:9",
-            "Pages.count: value=Page.clicks, checked-by=nothing | Pages:15, Pages:16");
+            "Pages.read: value=Page.clicks, conflict-check=nothing | Pages:8, Pages:9",
+            "Pages.count: value=Page.clicks, conflict-check=nothing | Pages:15, Pages:16");
   }
 
   @Test
@@ -204,8 +204,8 @@ class LostUpdateDetectorTest {
                 }
                 """))
         .containsExactly(
-            "Stock.take: value=Item.count, checked-by=nothing | Stock:6, Stock:6",
-            "Stock.give: value=Item.count, checked-by=nothing | Stock:10, Stock:11");
+            "Stock.take: value=Item.count, conflict-check=nothing | Stock:6, Stock:6",
+            "Stock.give: value=Item.count, conflict-check=nothing | Stock:10, Stock:11");
   }
 
   private static List<String> accounts(String fields, String update) {
@@ -241,7 +241,7 @@ class LostUpdateDetectorTest {
   @Test
   void leaves_a_row_with_a_version_one_that_is_new_and_one_that_was_read() {
     assertThat(accounts("@Version int version;", UPDATE))
-        .containsExactly("Account: value=version, checked-by=the framework | Account:3");
+        .containsExactly("Account: value=version, conflict-check=the framework | Account:3");
     assertThat(accounts("", UPDATE.replaceAll("(?m)^  if .*$", ""))).isEmpty();
     assertThat(
             accounts(
@@ -283,8 +283,8 @@ class LostUpdateDetectorTest {
                 }
                 """))
         .containsExactly(
-            "Stock.add: value=Item.count, checked-by=nothing | Stock:6, Stock:6",
-            "Stock.sum: value=Item.count, checked-by=nothing | Stock:11, Stock:12");
+            "Stock.add: value=Item.count, conflict-check=nothing | Stock:6, Stock:6",
+            "Stock.sum: value=Item.count, conflict-check=nothing | Stock:11, Stock:12");
   }
 
   @Test
@@ -315,14 +315,16 @@ class LostUpdateDetectorTest {
     assertThat(
             items(
                 ITEM.replace("int count;", "int count; @Version int v;"), body.formatted("getOne")))
-        .containsExactly("Stock.take: value=Item.count, checked-by=a version | Stock:6, Stock:7");
+        .containsExactly(
+            "Stock.take: value=Item.count, conflict-check=a version | Stock:6, Stock:7");
     assertThat(items(ITEM, body.formatted("findHeld")))
-        .containsExactly("Stock.take: value=Item.count, checked-by=findHeld | Stock:6, Stock:7");
+        .containsExactly(
+            "Stock.take: value=Item.count, conflict-check=findHeld | Stock:6, Stock:7");
     assertThat(
             items(
                 ITEM,
                 body.formatted("getOne") + "void locked() { lock.tryLock(); take(1L, 2); }\n"))
-        .containsExactly("Stock.take: value=Item.count, checked-by=tryLock | Stock:6, Stock:7");
+        .containsExactly("Stock.take: value=Item.count, conflict-check=tryLock | Stock:6, Stock:7");
   }
 
   @Test
@@ -339,7 +341,7 @@ class LostUpdateDetectorTest {
         }
         """;
     assertThat(items(item, body))
-        .containsExactly("Item: value=version, checked-by=nothing | Stock:7, Stock:8");
+        .containsExactly("Item: value=version, conflict-check=nothing | Stock:7, Stock:8");
     String edition = body.replace("item.setId(old.getId());", "");
     assertThat(items(item, edition)).as("each version is a row of its own").isEmpty();
     assertThat(items(item.replace("Integer version", "@Version Integer version"), body)).isEmpty();
@@ -381,7 +383,8 @@ class LostUpdateDetectorTest {
                   items.saveAll(found);
                 }
                 """))
-        .containsExactly("Stock.take: value=Item.count, checked-by=nothing | Stock:8, Stock:10");
+        .containsExactly(
+            "Stock.take: value=Item.count, conflict-check=nothing | Stock:8, Stock:10");
   }
 
   @Test
@@ -400,7 +403,7 @@ class LostUpdateDetectorTest {
                 private void keep(Item item) { items.save(item); }
                 """))
         .containsExactly(
-            "Stock.take: value=Item.count, checked-by=nothing | Stock:6, Stock:7, Stock:11");
+            "Stock.take: value=Item.count, conflict-check=nothing | Stock:6, Stock:7, Stock:11");
   }
 
   @Test
@@ -426,7 +429,8 @@ class LostUpdateDetectorTest {
         """;
     assertThat(copies(copy.formatted("more ? 0 : row.getSize()"))).isEmpty();
     assertThat(copies(copy.formatted("row.getSize() + 1")))
-        .containsExactly("Copies.copy: value=Row.size, checked-by=nothing | Copies:13, Copies:14");
+        .containsExactly(
+            "Copies.copy: value=Row.size, conflict-check=nothing | Copies:13, Copies:14");
   }
 
   private static java.util.List<String> copies(String code) {
@@ -461,9 +465,9 @@ class LostUpdateDetectorTest {
                     """)
                 .by(new LostUpdateDetector()))
         .containsExactly(
-            "Stock.take: value=Item.count, checked-by=a condition of the statement"
+            "Stock.take: value=Item.count, conflict-check=a condition of the statement"
                 + " | Stock:6, Stock:7",
-            "Stock.take: called=update, checked-by=its result | Stock:7");
+            "Stock.take: called=update, conflict-check=its result | Stock:7");
   }
 
   @Test
@@ -485,7 +489,7 @@ class LostUpdateDetectorTest {
                     """)
                 .by(new LostUpdateDetector()))
         .containsExactly(
-            "Tries.fail: value=a value of Redis, checked-by=nothing, store=Redis"
+            "Tries.fail: value=a value of Redis, conflict-check=nothing, store=Redis"
                 + " | Tries:6, Tries:8");
   }
 
@@ -533,8 +537,9 @@ class LostUpdateDetectorTest {
   @Test
   void follows_an_interface_to_the_class_that_has_the_statements_of_all_entities() {
     assertThat(overAll("SELECT * FROM item WHERE id = #{id}"))
-        .containsExactly("Stock.take: value=Item.count, checked-by=nothing | Stock:6, Stock:7");
-    String locked = "Stock.take: value=Item.count, checked-by=a lock on the row | Stock:6, Stock:7";
+        .containsExactly("Stock.take: value=Item.count, conflict-check=nothing | Stock:6, Stock:7");
+    String locked =
+        "Stock.take: value=Item.count, conflict-check=a lock on the row | Stock:6, Stock:7";
     assertThat(overAll("SELECT * FROM item WHERE id = #{id} <if test=\"a\"> for update</if>"))
         .containsExactly(locked);
     assertThat(
@@ -557,9 +562,9 @@ class LostUpdateDetectorTest {
     String document = "import org.springframework.data.mongodb.core.mapping.Document;\n";
     assertThat(items(document + ITEM.replace("@Entity", "@Document"), take))
         .containsExactly(
-            "Stock.take: value=Item.count, checked-by=a MongoDB transaction, which aborts on a"
+            "Stock.take: value=Item.count, conflict-check=a MongoDB transaction, which aborts on a"
                 + " write conflict | Stock:6, Stock:7");
-    assertThat(items(ITEM, take)).singleElement().asString().contains("checked-by=nothing");
+    assertThat(items(ITEM, take)).singleElement().asString().contains("conflict-check=nothing");
   }
 
   @Test
@@ -589,8 +594,8 @@ class LostUpdateDetectorTest {
                 }
                 """))
         .containsExactly(
-            "Stock.take: value=Item.count, checked-by=nothing | Stock:8, Stock:9",
-            "Stock.add: value=Item.count, checked-by=nothing | Stock:14, Stock:15");
+            "Stock.take: value=Item.count, conflict-check=nothing | Stock:8, Stock:9",
+            "Stock.add: value=Item.count, conflict-check=nothing | Stock:14, Stock:15");
   }
 
   @Test
@@ -606,7 +611,7 @@ class LostUpdateDetectorTest {
         }
         """;
     assertThat(items(ITEM, body.formatted("wish.getItem()")))
-        .containsExactly("Stock.add: value=Item.count, checked-by=nothing | Stock:8, Stock:9");
+        .containsExactly("Stock.add: value=Item.count, conflict-check=nothing | Stock:8, Stock:9");
     assertThat(items(ITEM, body.formatted("wish.getNext()"))).isEmpty();
   }
 
@@ -625,7 +630,8 @@ class LostUpdateDetectorTest {
         }
         """;
     assertThat(items(ITEM, body.formatted("item")))
-        .containsExactly("Stock.add: value=Item.count, checked-by=nothing | Stock:10, Stock:11");
+        .containsExactly(
+            "Stock.add: value=Item.count, conflict-check=nothing | Stock:10, Stock:11");
     assertThat(items(ITEM, body.formatted("given"))).isEmpty();
   }
 
@@ -659,7 +665,7 @@ class LostUpdateDetectorTest {
                 .with("Wallets", service)
                 .by(new LostUpdateDetector()))
         .containsExactly(
-            "Wallets.pay: value=Wallet.money, checked-by=nothing | Wallets:6, Wallets:7");
+            "Wallets.pay: value=Wallet.money, conflict-check=nothing | Wallets:6, Wallets:7");
   }
 
   @Test
@@ -706,7 +712,7 @@ class LostUpdateDetectorTest {
                 """);
 
     String found =
-        "Payments.pay: value=Credit.left, checked-by=nothing | Payments:6, Payments:7, %s:5";
+        "Payments.pay: value=Credit.left, conflict-check=nothing | Payments:6, Payments:7, %s:5";
     assertThat(shop.by(new LostUpdateDetector())).containsExactly(found.formatted("CreditTable"));
 
     String other =
@@ -743,14 +749,14 @@ class LostUpdateDetectorTest {
           private void store(Charge charge) { accounts.save(charge.account); }
         }
         """;
-    String found = "Payments.pay: value=Charge.open, checked-by=%s | Payments:14, Payments:15";
+    String found = "Payments.pay: value=Charge.open, conflict-check=%s | Payments:14, Payments:15";
 
     assertThat(
             new Traced()
                 .with("Payments", account.formatted("@Version"))
                 .by(new LostUpdateDetector()))
         .containsExactly(
-            "Account: value=version, checked-by=the framework | Payments:4",
+            "Account: value=version, conflict-check=the framework | Payments:4",
             found.formatted("the version of its parent"));
     assertThat(new Traced().with("Payments", account.formatted("")).by(new LostUpdateDetector()))
         .containsExactly(found.formatted("nothing"));
@@ -777,7 +783,7 @@ class LostUpdateDetectorTest {
           .as(body)
           .singleElement()
           .asString()
-          .startsWith("Stock.take: value=Item.stock, checked-by=nothing");
+          .startsWith("Stock.take: value=Item.stock, conflict-check=nothing");
     }
   }
 
@@ -803,6 +809,6 @@ class LostUpdateDetectorTest {
     assertThat(new Traced().with("Items", items).with("Shop", shop).by(new LostUpdateDetector()))
         .singleElement()
         .asString()
-        .startsWith("Shop.take: value=Item.stock, checked-by=nothing");
+        .startsWith("Shop.take: value=Item.stock, conflict-check=nothing");
   }
 }

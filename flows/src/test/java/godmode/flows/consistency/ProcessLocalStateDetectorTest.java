@@ -117,13 +117,13 @@ class ProcessLocalStateDetectorTest {
   @Test
   void follows_a_request_to_a_map_that_is_all_that_remembers_it() {
     assertThat(of("Map<String, String> carts = new HashMap<>();", "carts.put(id, item);"))
-        .containsExactly("Carts.carts: held-in=Map<String,String> | Carts:6, Carts:4");
+        .containsExactly("Carts.carts: local-state-holder=Map<String,String> | Carts:6, Carts:4");
   }
 
   @Test
   void names_what_keeps_tokens_in_memory() {
     assertThat(of("Object tokens = new InMemoryTokenStore();", ""))
-        .containsExactly("Carts.tokens: held-in=InMemoryTokenStore | Carts:4");
+        .containsExactly("Carts.tokens: local-state-holder=InMemoryTokenStore | Carts:4");
     assertThat(of("Object tokens = signed ? new JwtTokenStore() : new InMemoryTokenStore();", ""))
         .isEmpty();
   }
@@ -132,7 +132,7 @@ class ProcessLocalStateDetectorTest {
   void names_what_forgets_how_far_a_connector_has_read() {
     String name = "org.apache.kafka.connect.storage.MemoryOffsetBackingStore";
     assertThat(of("Object at = settings.with(\"offset.storage\", \"" + name + "\");", ""))
-        .containsExactly("Carts.at: held-in=MemoryOffsetBackingStore | Carts:4");
+        .containsExactly("Carts.at: local-state-holder=MemoryOffsetBackingStore | Carts:4");
     assertThat(of("Object at = settings.with(\"offset.storage\", \"FileOffsetBackingStore\");", ""))
         .isEmpty();
   }
@@ -141,7 +141,8 @@ class ProcessLocalStateDetectorTest {
   void follows_a_request_to_a_queue_that_holds_what_was_accepted() {
     assertThat(
             of("BlockingQueue<String> carts = new LinkedBlockingQueue<>();", "carts.offer(item);"))
-        .containsExactly("Carts.carts: held-in=BlockingQueue<String> | Carts:6, Carts:4");
+        .containsExactly(
+            "Carts.carts: local-state-holder=BlockingQueue<String> | Carts:6, Carts:4");
     assertThat(
             of(
                 "BlockingQueue<Runnable> carts = new LinkedBlockingQueue<>();",
@@ -167,7 +168,8 @@ class ProcessLocalStateDetectorTest {
   @Test
   void knows_state_whose_name_only_contains_the_word_for_something_of_the_process() {
     assertThat(of("Map<String, String> adoptions = new HashMap<>();", "adoptions.put(id, item);"))
-        .containsExactly("Carts.adoptions: held-in=Map<String,String> | Carts:6, Carts:4");
+        .containsExactly(
+            "Carts.adoptions: local-state-holder=Map<String,String> | Carts:6, Carts:4");
     assertThat(
             of(
                 "Map<String, String> USER_OPTIONS = new HashMap<>();",
@@ -178,7 +180,7 @@ class ProcessLocalStateDetectorTest {
   @Test
   void follows_a_request_to_a_list_of_the_controller() {
     assertThat(of("static List<String> carts = new ArrayList<>();", "carts.add(item);"))
-        .containsExactly("Carts.carts: held-in=List<String> | Carts:6, Carts:4");
+        .containsExactly("Carts.carts: local-state-holder=List<String> | Carts:6, Carts:4");
     assertThat(of("List<String> carts;", "List<String> found = new ArrayList<>();\nfound.add(id);"))
         .isEmpty();
   }
@@ -207,7 +209,7 @@ class ProcessLocalStateDetectorTest {
                     }
                     """)
                 .by(new ProcessLocalStateDetector()))
-        .containsExactly("Carts.carts: held-in=Map<String,String> | Carts:6, Carts:4");
+        .containsExactly("Carts.carts: local-state-holder=Map<String,String> | Carts:6, Carts:4");
   }
 
   @Test
@@ -230,7 +232,7 @@ class ProcessLocalStateDetectorTest {
                 .with("Tickets", store.formatted("return tickets.remove(id);"))
                 .by(new ProcessLocalStateDetector()))
         .containsExactly(
-            "Tickets.tickets: held-in=Map<String,String> | Tickets:10, Tickets:5, Tickets:4");
+            "Tickets.tickets: local-state-holder=Map<String,String> | Tickets:10, Tickets:5, Tickets:4");
     assertThat(
             new Traced()
                 .with(
@@ -273,7 +275,8 @@ class ProcessLocalStateDetectorTest {
             filled(
                 "Map<String, List<String>> items = new HashMap<>();",
                 "items.computeIfAbsent(id, unused -> new ArrayList<>()).add(item);"))
-        .containsExactly("Carts.items: held-in=Map<String,List<String>> | Carts:7, Carts:5");
+        .containsExactly(
+            "Carts.items: local-state-holder=Map<String,List<String>> | Carts:7, Carts:5");
   }
 
   @Test
@@ -281,7 +284,7 @@ class ProcessLocalStateDetectorTest {
     assertThat(of("Map<String, Runnable> undo = new HashMap<>();", "undo.put(id, () -> {});"))
         .isEmpty();
     assertThat(of("Map<String, Import> runs = new HashMap<>();", "runs.put(id, new Import());"))
-        .containsExactly("Carts.runs: held-in=Map<String,Import> | Carts:6, Carts:4");
+        .containsExactly("Carts.runs: local-state-holder=Map<String,Import> | Carts:6, Carts:4");
     assertThat(
             of(
                 "static class Import { CompletableFuture<Void> end; }\n"
@@ -312,7 +315,8 @@ class ProcessLocalStateDetectorTest {
     String made =
         "@PostMapping(\"/a\") void a(String id) { Clicks clicks = new Clicks(); clicks.add(id); }";
     assertThat(clicks(counted.formatted("@Component", injected)))
-        .containsExactly("Clicks.seen: held-in=Map<String,Boolean> | Clicks:8, Clicks:5, Clicks:4");
+        .containsExactly(
+            "Clicks.seen: local-state-holder=Map<String,Boolean> | Clicks:8, Clicks:5, Clicks:4");
     assertThat(clicks(counted.formatted("@Component @SessionScope", injected))).isEmpty();
     assertThat(clicks(counted.formatted("", made))).isEmpty();
   }
@@ -340,7 +344,8 @@ class ProcessLocalStateDetectorTest {
         """;
     assertThat(clicks(code.formatted("Order"))).isEmpty();
     assertThat(clicks(code.formatted("Bill")))
-        .containsExactly("Bills.bills: held-in=Map<String,Bill> | Clicks:12, Clicks:8, Clicks:7");
+        .containsExactly(
+            "Bills.bills: local-state-holder=Map<String,Bill> | Clicks:12, Clicks:8, Clicks:7");
   }
 
   @Test
@@ -356,7 +361,7 @@ class ProcessLocalStateDetectorTest {
         """;
     assertThat(of(codes.formatted("captchaCache", "captchaCache"), body))
         .containsExactly(
-            "Codes.captchaCache: held-in=Map<String,String> | Carts:12, Carts:6, Carts:5");
+            "Codes.captchaCache: local-state-holder=Map<String,String> | Carts:12, Carts:6, Carts:5");
     assertThat(of(codes.formatted("pageCache", "pageCache"), body)).isEmpty();
   }
 
@@ -365,7 +370,7 @@ class ProcessLocalStateDetectorTest {
     String fields = "Map<String, Integer> stock = new HashMap<>();\nRestTemplate http;";
     String body = "http.put(\"http://carts\", item);\nint left = stock.get(id);\n";
     assertThat(of(fields, body + "stock.put(id, left - item.length());"))
-        .containsExactly("Carts.stock: held-in=Map<String,Integer> | Carts:9, Carts:4");
+        .containsExactly("Carts.stock: local-state-holder=Map<String,Integer> | Carts:9, Carts:4");
     assertThat(of(fields, body + "stock.put(id, left + 1);")).isEmpty();
   }
 
@@ -375,7 +380,7 @@ class ProcessLocalStateDetectorTest {
             of(
                 "final Map<String, String> carts;\nCarts() { this.carts = new HashMap<>(); }",
                 "carts.put(id, item);"))
-        .containsExactly("Carts.carts: held-in=Map<String,String> | Carts:7, Carts:4");
+        .containsExactly("Carts.carts: local-state-holder=Map<String,String> | Carts:7, Carts:4");
     assertThat(
             of(
                 "final Map<String, String> carts;\n"
@@ -513,7 +518,8 @@ class ProcessLocalStateDetectorTest {
     String body = "http.put(\"http://sms\", item);\nPENDING.put(id, item);";
 
     assertThat(of(fields.formatted("OTPRequest"), body))
-        .containsExactly("Carts.PENDING: held-in=Map<Long,OTPRequest> | Carts:8, Carts:4");
+        .containsExactly(
+            "Carts.PENDING: local-state-holder=Map<Long,OTPRequest> | Carts:8, Carts:4");
     assertThat(of(fields.formatted("Page"), body)).isEmpty();
   }
 
@@ -592,7 +598,7 @@ class ProcessLocalStateDetectorTest {
                 .with("Taxis", rides.formatted("DelayQueue", ""))
                 .by(new ProcessLocalStateDetector()))
         .containsExactly(
-            "Taxis.waiting: held-in=DelayQueue<Reminder> | Taxis:8, Taxis:10, Taxis:5");
+            "Taxis.waiting: local-state-holder=DelayQueue<Reminder> | Taxis:8, Taxis:10, Taxis:5");
     assertThat(
             new Traced()
                 .with("Taxis", rides.formatted("LinkedBlockingQueue", ""))
@@ -633,18 +639,19 @@ class ProcessLocalStateDetectorTest {
             new Traced()
                 .with("Labels", labels.formatted("given.forEach(labels::put)"))
                 .by(new ProcessLocalStateDetector()))
-        .containsExactly("Labels.all: held-in=Map<String,String> | Labels:11, Labels:6, Labels:4");
+        .containsExactly(
+            "Labels.all: local-state-holder=Map<String,String> | Labels:11, Labels:6, Labels:4");
   }
 
   @Test
   void finds_what_one_process_remembers_so_that_it_is_not_done_again() {
     assertThat(paid("if (!seen.add(payment.getEventId())) return; payments.save(payment);"))
-        .containsExactly("Payments.seen: held-in=Set<String> | Payments:7, Payments:4");
+        .containsExactly("Payments.seen: local-state-holder=Set<String> | Payments:7, Payments:4");
     assertThat(
             paid(
                 "if (seen.contains(payment.getEventId())) return; payments.save(payment);"
                     + " seen.add(payment.getEventId());"))
-        .containsExactly("Payments.seen: held-in=Set<String> | Payments:7, Payments:4");
+        .containsExactly("Payments.seen: local-state-holder=Set<String> | Payments:7, Payments:4");
   }
 
   @Test
@@ -717,6 +724,6 @@ class ProcessLocalStateDetectorTest {
     assertThat(detected(ledger))
         .singleElement()
         .asString()
-        .startsWith("Ledger.cache: held-in=Cache<String,Long>");
+        .startsWith("Ledger.cache: local-state-holder=Cache<String,Long>");
   }
 }

@@ -29,16 +29,16 @@ class ReplicaReadDetectorTest {
   @Test
   void follows_what_a_secondary_says_into_a_write() {
     assertThat(of(READ + "items.updateOne(eq(id), set(\"stock\", item.get(\"stock\")));\n"))
-        .containsExactly("Stock.take: value=item, checked-by=nothing | Stock:7, Stock:8");
+        .containsExactly("Stock.take: value=item, conflict-check=nothing | Stock:7, Stock:8");
     assertThat(of(READ + "if (item.getBoolean(\"free\")) {\nitems.deleteOne(eq(id));\n}\n"))
-        .containsExactly("Stock.take: value=item, checked-by=nothing | Stock:7, Stock:9");
+        .containsExactly("Stock.take: value=item, conflict-check=nothing | Stock:7, Stock:9");
   }
 
   @Test
   void sees_that_the_write_names_a_version() {
     assertThat(
             of(READ + "items.updateOne(and(eq(id), eq(\"version\", item.get(\"version\"))), x);\n"))
-        .containsExactly("Stock.take: value=item, checked-by=a version | Stock:7, Stock:8");
+        .containsExactly("Stock.take: value=item, conflict-check=a version | Stock:7, Stock:8");
   }
 
   @Test

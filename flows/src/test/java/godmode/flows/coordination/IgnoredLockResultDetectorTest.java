@@ -61,15 +61,15 @@ class IgnoredLockResultDetectorTest {
                 }
                 """))
         .containsExactly(
-            "Stock.thrownAway: lock=RLock, effect=writes Order, checked-by=nothing"
+            "Stock.thrownAway: lock=RLock, effect=writes Order, conflict-check=nothing"
                 + " | Stock:11, Stock:12",
-            "Stock.logged: lock=InterProcessMutex, effect=writes Order, checked-by=nothing"
+            "Stock.logged: lock=InterProcessMutex, effect=writes Order, conflict-check=nothing"
                 + " | Stock:15, Stock:16",
-            "Stock.givenBackOnly: lock=RLock, effect=writes Order, checked-by=nothing"
+            "Stock.givenBackOnly: lock=RLock, effect=writes Order, conflict-check=nothing"
                 + " | Stock:21, Stock:22",
-            "Stock.optional: lock=a ShedLock lock, effect=writes Order, checked-by=nothing |"
+            "Stock.optional: lock=a ShedLock lock, effect=writes Order, conflict-check=nothing |"
                 + " Stock:28, Stock:29",
-            "Stock.nothingElse: lock=RLock, effect=releases it, checked-by=nothing | Stock:33,"
+            "Stock.nothingElse: lock=RLock, effect=releases it, conflict-check=nothing | Stock:33,"
                 + " Stock:34");
   }
 
@@ -96,9 +96,9 @@ class IgnoredLockResultDetectorTest {
                 void unlock(String key) { redis.delete(key); }
                 """))
         .containsExactly(
-            "Stock.key: lock=a key in Redis, effect=writes Order, checked-by=nothing"
+            "Stock.key: lock=a key in Redis, effect=writes Order, conflict-check=nothing"
                 + " | Stock:11, Stock:12",
-            "Stock.own: lock=its lock, effect=writes Order, checked-by=nothing"
+            "Stock.own: lock=its lock, effect=writes Order, conflict-check=nothing"
                 + " | Stock:16, Stock:17");
   }
 

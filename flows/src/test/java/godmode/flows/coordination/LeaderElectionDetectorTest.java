@@ -41,7 +41,7 @@ class LeaderElectionDetectorTest {
                   public void stateChanged(Object client, Object state) { log(state); }
                 }
                 """))
-        .containsExactly("Leader: on-loss=nothing | Leader:5");
+        .containsExactly("Leader: on-leadership-loss=nothing | Leader:5");
     assertThat(
             of(
                 """
@@ -51,7 +51,7 @@ class LeaderElectionDetectorTest {
                   }
                 }
                 """))
-        .containsExactly("Leader: on-loss=it releases leadership | Leader:4");
+        .containsExactly("Leader: on-leadership-loss=it releases leadership | Leader:4");
   }
 
   @Test
@@ -97,7 +97,7 @@ class LeaderElectionDetectorTest {
         }
         """;
     assertThat(of(leader.formatted("gate.await(); jobs.stop();")))
-        .containsExactly("Leader: on-loss=its work continues | Leader:5, Leader:6");
+        .containsExactly("Leader: on-leadership-loss=its work continues | Leader:5, Leader:6");
     assertThat(of(leader.formatted("try { gate.await(); } finally { jobs.stop(); }"))).isEmpty();
     assertThat(of(leader.formatted(""))).isEmpty();
   }
@@ -118,8 +118,8 @@ class LeaderElectionDetectorTest {
         """;
     assertThat(of(leader.formatted("log.info(\"lost\")", "")))
         .containsExactly(
-            "Leader.lead: on-loss=its work continues | Leader:5, Leader:5",
-            "Leader.lead: on-loss=its work continues | Leader:7, Leader:8");
+            "Leader.lead: on-leadership-loss=its work continues | Leader:5, Leader:5",
+            "Leader.lead: on-leadership-loss=its work continues | Leader:7, Leader:8");
     assertThat(of(leader.formatted("System.exit(1)", "jobs.stop();"))).isEmpty();
   }
 }

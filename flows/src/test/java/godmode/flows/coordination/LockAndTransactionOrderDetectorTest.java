@@ -53,7 +53,7 @@ class LockAndTransactionOrderDetectorTest {
                 }
                 """))
         .containsExactly(
-            "Stock.take: lock=RLock, released=before commit"
+            "Stock.take: lock=RLock, lock-release=before commit"
                 + " | Stock:6, Stock:8, Stock:10, Stock:12");
   }
 
@@ -70,7 +70,7 @@ class LockAndTransactionOrderDetectorTest {
                 }
                 """))
         .containsExactly(
-            "Stock.take: lock=RLock, released=after commit | Stock:8, Stock:9, Writer:4, Stock:10");
+            "Stock.take: lock=RLock, lock-release=after commit | Stock:8, Stock:9, Writer:4, Stock:10");
   }
 
   @Test

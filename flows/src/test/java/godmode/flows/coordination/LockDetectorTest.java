@@ -45,7 +45,7 @@ class LockDetectorTest {
             "StockLock.take: lock=RLock, lease=after a fixed time, token=none | StockLock:10",
             "StockLock.tryLock: lock=a key in Redis, lease=after a fixed time, token=none"
                 + " | StockLock:13",
-            "StockLock.tryLock: released=by anybody | StockLock:13, StockLock:16");
+            "StockLock.tryLock: lock-release=by anybody | StockLock:13, StockLock:16");
   }
 
   @Test
@@ -99,7 +99,7 @@ class LockDetectorTest {
         .containsExactly(
             "StockLock.tryLock: lock=a key in Redis, lease=after a fixed time, token=none"
                 + " | StockLock:6",
-            "StockLock.tryLock: released=by anybody | StockLock:6, StockLock:8");
+            "StockLock.tryLock: lock-release=by anybody | StockLock:6, StockLock:8");
   }
 
   @Test
@@ -329,7 +329,7 @@ class LockDetectorTest {
     assertThat(of(unlock.formatted("")))
         .containsExactly(
             "StockLock.tryLock: lock=a key in Redis, lease=never, token=none | StockLock:8",
-            "StockLock.unlock: released=by anybody | StockLock:8, StockLock:9");
+            "StockLock.unlock: lock-release=by anybody | StockLock:8, StockLock:9");
     assertThat(of(unlock.formatted("if (!me.equals(redis.opsForValue().get(key))) return;")))
         .hasSize(1);
   }
@@ -363,7 +363,7 @@ class LockDetectorTest {
                     }
                     """)
                 .by(new LockDetector()))
-        .containsExactly("Numbers.end: released=by anybody | Numbers:6, Numbers:8");
+        .containsExactly("Numbers.end: lock-release=by anybody | Numbers:6, Numbers:8");
   }
 
   @Test
@@ -390,6 +390,6 @@ class LockDetectorTest {
     String undone =
         round.formatted("try { more(); } catch (Exception e) { redis.delete(lockKey); }");
     assertThat(new Traced().with("Rounds", undone).by(new LockDetector()))
-        .noneMatch(found -> found.contains("released=by anybody"));
+        .noneMatch(found -> found.contains("lock-release=by anybody"));
   }
 }

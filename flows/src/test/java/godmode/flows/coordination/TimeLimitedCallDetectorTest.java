@@ -41,13 +41,13 @@ class TimeLimitedCallDetectorTest {
   void compares_a_lock_with_the_default_of_the_client_under_it() {
     assertThat(shop(LEASED).by(new TimeLimitedCallDetector()))
         .containsExactly(
-            "Billing.charge: lease-time=PT5S, longest-wait=PT1M | Billing:9, Billing:10");
+            "Billing.charge: lease-time=PT5S, longest-call=PT1M | Billing:9, Billing:10");
   }
 
   @Test
   void knows_times_that_constants_and_the_configuration_give() {
     String settings = "orders/src/main/resources/application.properties";
-    String shown = "Billing.charge: lease-time=PT%dS, longest-wait=PT1M | ";
+    String shown = "Billing.charge: lease-time=PT%dS, longest-call=PT1M | ";
 
     assertThat(
             shop("static final long LEASE = 5 * 2;\n" + LEASED.replace("(5,", "(LEASE,"))
@@ -74,7 +74,7 @@ class TimeLimitedCallDetectorTest {
                 .file(settings, "most=PT9S\n")
                 .by(new TimeLimitedCallDetector()))
         .containsExactly(
-            "Billing.f: lease-time=PT9S, longest-wait=PT1M"
+            "Billing.f: lease-time=PT9S, longest-call=PT1M"
                 + " | Billing:7, application.properties:1, Billing:7");
   }
 
@@ -103,7 +103,7 @@ class TimeLimitedCallDetectorTest {
                     """)
                 .by(new TimeLimitedCallDetector()))
         .containsExactly(
-            "Billing.charge: outer-wait=PT2S, longest-wait=PT1.5S | Billing:7, Billing:7");
+            "Billing.charge: caller-timeout=PT2S, longest-call=PT1.5S | Billing:7, Billing:7");
   }
 
   @Test
@@ -158,7 +158,7 @@ class TimeLimitedCallDetectorTest {
                     POST)
                 .by(new TimeLimitedCallDetector()))
         .containsExactly(
-            "Billing.charge: lease-time=PT5S, longest-wait=PT20S | Billing:12, Billing:13, Rest:4");
+            "Billing.charge: lease-time=PT5S, longest-call=PT20S | Billing:12, Billing:13, Rest:4");
     assertThat(
             clients(
                     "@Bean RestTemplate rest() {\n return new org.springframework.web.client.RestTemplate(factory()); }\n"
@@ -168,7 +168,7 @@ class TimeLimitedCallDetectorTest {
                     POST)
                 .by(new TimeLimitedCallDetector()))
         .containsExactly(
-            "Billing.charge: lease-time=PT5S, longest-wait=PT30S | Billing:12, Billing:13, Rest:4");
+            "Billing.charge: lease-time=PT5S, longest-call=PT30S | Billing:12, Billing:13, Rest:4");
   }
 
   @Test
@@ -180,7 +180,7 @@ class TimeLimitedCallDetectorTest {
                     "http.newCall(request).execute();")
                 .by(new TimeLimitedCallDetector()))
         .containsExactly(
-            "Billing.charge: lease-time=PT5S, longest-wait=PT10S"
+            "Billing.charge: lease-time=PT5S, longest-call=PT10S"
                 + " | Billing:12, Billing:13, Billing:9");
     assertThat(
             clients(
@@ -190,7 +190,7 @@ class TimeLimitedCallDetectorTest {
                         + ".block(Duration.ofSeconds(7));")
                 .by(new TimeLimitedCallDetector()))
         .containsExactly(
-            "Billing.charge: lease-time=PT5S, longest-wait=PT7S | Billing:12, Billing:13");
+            "Billing.charge: lease-time=PT5S, longest-call=PT7S | Billing:12, Billing:13");
   }
 
   @Test
@@ -221,7 +221,7 @@ class TimeLimitedCallDetectorTest {
                 .with("Limits", "class Limits { static final int LEASE_SECONDS = 3 * 10; }\n")
                 .by(new TimeLimitedCallDetector()))
         .containsExactly(
-            "Billing.charge: lease-time=PT30S, longest-wait=PT1M | Billing:9, Billing:10");
+            "Billing.charge: lease-time=PT30S, longest-call=PT1M | Billing:9, Billing:10");
   }
 
   @Test
@@ -234,7 +234,7 @@ class TimeLimitedCallDetectorTest {
 
     assertThat(shop(http.formatted("") + ask).by(new TimeLimitedCallDetector()))
         .containsExactly(
-            "Billing.charge: lease-time=PT5S, answer-timeout=none | Billing:10, Billing:11");
+            "Billing.charge: lease-time=PT5S, response-timeout=none | Billing:10, Billing:11");
     assertThat(shop(http.formatted("factory") + ask).by(new TimeLimitedCallDetector())).isEmpty();
   }
 }

@@ -34,7 +34,7 @@ class HandlerClaimsTest {
           @KafkaListener(topics = "a") ~ orders.delete(order); ~ effect=writes Order, on-failure=dropped after 10 attempts
           @RabbitListener(queues = "a") ~ orders.delete(order); ~ effect=writes Order, on-failure=redelivered immediately and indefinitely
           @KafkaListener(topics = "a") ~ try { orders.delete(order); } catch (Exception e) { log.error("no", e); } ~ acknowledged=always
-          @PostMapping("/orders") ~ orders.save(order); kafka.send("a", order); ~ written=Order, sent-with=spring-kafka, outbox=false
+          @PostMapping("/orders") ~ orders.save(order); kafka.send("a", order); ~ written-type=Order, message-client=spring-kafka, outbox=false
           """)
   void aHazardIsReportedWithItsFactsAndItsChange(String annotation, String body, String facts) {
     Traced code =

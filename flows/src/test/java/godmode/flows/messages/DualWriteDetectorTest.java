@@ -58,7 +58,7 @@ class DualWriteDetectorTest {
                     + "  }\n")
                 .by(new DualWriteDetector()))
         .containsExactly(
-            "OrderService.place: written=Order, sent-with=KafkaTemplate, outbox=false"
+            "OrderService.place: written-type=Order, message-client=KafkaTemplate, outbox=false"
                 + " | OrderService:6, OrderService:7, OrderService:8, KafkaEvents:7");
   }
 
@@ -74,7 +74,7 @@ class DualWriteDetectorTest {
                         + "interface OutboxRepository extends CrudRepository<Row, Long> {}\n")
                 .by(new DualWriteDetector()))
         .containsExactly(
-            "OrderService.place: written=Row, sent-with=KafkaTemplate, outbox=true"
+            "OrderService.place: written-type=Row, message-client=KafkaTemplate, outbox=true"
                 + " | OrderService:7, OrderService:9, OrderService:10, KafkaEvents:7");
   }
 
@@ -183,7 +183,7 @@ class DualWriteDetectorTest {
                         + "}\n")
                 .by(new DualWriteDetector()))
         .containsExactly(
-            "OrderService.place: written=Order, sent-with=KafkaTemplate, outbox=false"
+            "OrderService.place: written-type=Order, message-client=KafkaTemplate, outbox=false"
                 + " | OrderService:7, OrderService:8, OrderService:9, Listener:5, KafkaEvents:7");
   }
 
@@ -250,7 +250,7 @@ class DualWriteDetectorTest {
                     """)
                 .by(new DualWriteDetector()))
         .containsExactly(
-            "Modern.on: written=Order, sent-with=KafkaTemplate, outbox=false"
+            "Modern.on: written-type=Order, message-client=KafkaTemplate, outbox=false"
                 + " | Modern:10, Modern:13, Modern:14, KafkaEvents:7");
   }
 
@@ -312,7 +312,7 @@ class DualWriteDetectorTest {
           }
         }
         """;
-    String found = "Relay.one: written=Order, sent-with=KafkaTemplate, outbox=";
+    String found = "Relay.one: written-type=Order, message-client=KafkaTemplate, outbox=";
 
     assertThat(shop("").with("Relay", relay.formatted("this::all")).by(new DualWriteDetector()))
         .containsExactly(found + "true | Relay:7, Relay:9, Relay:8, KafkaEvents:7");
@@ -323,7 +323,7 @@ class DualWriteDetectorTest {
   @Test
   void knows_statements_that_are_inherited_from_generic_types() {
     String both = "void place(Order order) { %s.%s(order); events.placed(order); }\n";
-    String found = "%s: written=%s, sent-with=KafkaTemplate, outbox=false";
+    String found = "%s: written-type=%s, message-client=KafkaTemplate, outbox=false";
     String mapper =
         """
         import com.baomidou.mybatisplus.core.mapper.BaseMapper;
@@ -426,7 +426,7 @@ class DualWriteDetectorTest {
                 .by(new DualWriteDetector()))
         .map(line -> line.replaceAll(" \\|.*", ""))
         .containsExactly(
-            "Stored.place: written=RowMapper, sent-with=RocketMQTemplate, outbox=false");
+            "Stored.place: written-type=RowMapper, message-client=RocketMQTemplate, outbox=false");
   }
 
   @Test
@@ -507,7 +507,7 @@ class DualWriteDetectorTest {
     assertThat(after.by(new DualWriteDetector()))
         .filteredOn(flow -> flow.contains("outbox=false"))
         .containsExactly(
-            "Jobs.place: written=Letter, sent-with=AmqpTemplate, outbox=false | Jobs:4, Jobs:4, Jobs:4");
+            "Jobs.place: written-type=Letter, message-client=AmqpTemplate, outbox=false | Jobs:4, Jobs:4, Jobs:4");
   }
 
   @Test
@@ -536,7 +536,7 @@ class DualWriteDetectorTest {
                     """)
                 .by(new DualWriteDetector()))
         .containsExactly(
-            "Desk.pay: written=Bill, sent-with=Events, outbox=false | Desk:4, Desk:4, Desk:4");
+            "Desk.pay: written-type=Bill, message-client=Events, outbox=false | Desk:4, Desk:4, Desk:4");
   }
 
   @Test
@@ -554,7 +554,7 @@ class DualWriteDetectorTest {
           }
         }
         """;
-    String found = "Relay.send: written=Order, sent-with=KafkaTemplate, outbox=%s | ";
+    String found = "Relay.send: written-type=Order, message-client=KafkaTemplate, outbox=%s | ";
 
     assertThat(shop("").with("Relay", relay.formatted("SENDING")).by(new DualWriteDetector()))
         .singleElement()
@@ -601,7 +601,7 @@ class DualWriteDetectorTest {
                         desk.formatted(store[0], broker[0], kept, told, store[1], broker[1]))
                     .by(new DualWriteDetector()))
             .containsExactly(
-                "Desk.pay: written=%s, sent-with=%s, outbox=false | Desk:6, Desk:6, Desk:6"
+                "Desk.pay: written-type=%s, message-client=%s, outbox=false | Desk:6, Desk:6, Desk:6"
                     .formatted(kept, told));
       }
     }
@@ -631,7 +631,7 @@ class DualWriteDetectorTest {
                     """)
                 .by(new DualWriteDetector()))
         .containsExactly(
-            "Desk.pay: written=Bills, sent-with=KafkaTemplate, outbox=false"
+            "Desk.pay: written-type=Bills, message-client=KafkaTemplate, outbox=false"
                 + " | Desk:4, Desk:4, Desk:4, KafkaEvents:7");
   }
 
@@ -663,7 +663,7 @@ class DualWriteDetectorTest {
 
     assertThat(shop.with("Stock", stock.formatted(sum)).by(new DualWriteDetector()))
         .containsExactly(
-            "Stock.take: written=Item, sent-with=KafkaTemplate, outbox=false"
+            "Stock.take: written-type=Item, message-client=KafkaTemplate, outbox=false"
                 + " | Stock:5, Stock:8, Stock:9, KafkaEvents:7");
     assertThat(shop.with("Stock", stock.formatted("setTaken(true)")).by(new DualWriteDetector()))
         .isEmpty();
@@ -676,7 +676,7 @@ class DualWriteDetectorTest {
     assertThat(shop(three).by(new DualWriteDetector())).hasSize(3);
     assertThat(shop(three + method.formatted("d")).by(new DualWriteDetector()))
         .containsExactly(
-            "OrderService.a: written=Order, sent-with=KafkaTemplate, outbox=false, made-alike=4"
+            "OrderService.a: written-type=Order, message-client=KafkaTemplate, outbox=false, similar-clients=4"
                 + " | OrderService:6, OrderService:6, OrderService:6, KafkaEvents:7,"
                 + " OrderService:7, OrderService:8, OrderService:9");
   }

@@ -23,22 +23,25 @@ class InMemoryQueueDetectorTest {
   void finds_pools_and_queues_without_a_limit_that_requests_fill() {
     assertThat(
             of("ExecutorService pool = Executors.newFixedThreadPool(4);", "pool.submit(() -> 1);"))
-        .containsExactly("Mails.pool: bound=none, fed-by=requests | Mails:4, Mails:5, Mails:6");
+        .containsExactly(
+            "Mails.pool: queue-capacity=none, queue-producer=requests | Mails:4, Mails:5, Mails:6");
     assertThat(of("BlockingQueue<String> queue = new LinkedBlockingQueue<>();", "queue.offer(to);"))
-        .containsExactly("Mails.queue: bound=none, fed-by=requests | Mails:4, Mails:5, Mails:6");
+        .containsExactly(
+            "Mails.queue: queue-capacity=none, queue-producer=requests | Mails:4, Mails:5, Mails:6");
     assertThat(
             of(
                 "Executor pool = Executors.newCachedThreadPool();",
                 "CompletableFuture.runAsync(() -> send(to), pool);"))
         .containsExactly(
-            "Mails.pool: bound=a thread for each, fed-by=requests | Mails:4, Mails:5, Mails:6");
+            "Mails.pool: queue-capacity=a thread for each, queue-producer=requests | Mails:4, Mails:5, Mails:6");
   }
 
   @Test
   void says_what_the_limit_is() {
     assertThat(
             of("BlockingQueue<String> queue = new LinkedBlockingQueue<>(100);", "queue.put(to);"))
-        .containsExactly("Mails.queue: bound=100, fed-by=requests | Mails:4, Mails:5, Mails:6");
+        .containsExactly(
+            "Mails.queue: queue-capacity=100, queue-producer=requests | Mails:4, Mails:5, Mails:6");
   }
 
   @Test

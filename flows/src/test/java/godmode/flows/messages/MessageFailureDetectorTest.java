@@ -154,6 +154,6 @@ class MessageFailureDetectorTest {
         .singleElement()
         .asString()
         .startsWith("Inbox.a:")
-        .contains("made-alike=4");
+        .contains("similar-clients=4");
   }
 }

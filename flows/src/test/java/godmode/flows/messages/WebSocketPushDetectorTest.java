@@ -35,7 +35,8 @@ class WebSocketPushDetectorTest {
   @Test
   void follows_a_request_to_the_connections_of_one_process() {
     assertThat(asked("@PostMapping(\"/pay\")", "").by(new WebSocketPushDetector()))
-        .containsExactly("Orders.tell: held-in=Set<Orders> | Shop:5, Shop:5, Orders:8, Orders:4");
+        .containsExactly(
+            "Orders.tell: local-state-holder=Set<Orders> | Shop:5, Shop:5, Orders:8, Orders:4");
   }
 
   @Test
@@ -63,7 +64,7 @@ class WebSocketPushDetectorTest {
         """;
     assertThat(new Traced().with("Chat", chat).by(new WebSocketPushDetector()))
         .containsExactly(
-            "Chat.handleTextMessage: held-in=Map<String,WebSocketSession> | Chat:5, Chat:6,"
+            "Chat.handleTextMessage: local-state-holder=Map<String,WebSocketSession> | Chat:5, Chat:6,"
                 + " Chat:4");
     assertThat(
             new Traced()
@@ -90,7 +91,8 @@ class WebSocketPushDetectorTest {
         """;
     assertThat(
             new Traced().with("Sockets", broker).with("Shop", shop).by(new WebSocketPushDetector()))
-        .containsExactly("Shop.pay: held-in=Spring's simple broker | Shop:5, Shop:5, Sockets:3");
+        .containsExactly(
+            "Shop.pay: local-state-holder=Spring's simple broker | Shop:5, Shop:5, Sockets:3");
     assertThat(
             new Traced()
                 .with("Sockets", broker.replace("SimpleBroker", "StompBrokerRelay"))
@@ -110,7 +112,7 @@ class WebSocketPushDetectorTest {
           @OnOpen void came() { all.%s("somebody came"); }
         }
         """;
-    String found = "Chat.said: held-in=the framework | Chat:5, Chat:5, Chat:3";
+    String found = "Chat.said: local-state-holder=the framework | Chat:5, Chat:5, Chat:3";
     String micronaut = "io.micronaut.websocket.WebSocketBroadcaster";
 
     assertThat(
@@ -148,7 +150,7 @@ class WebSocketPushDetectorTest {
         "@Configuration class Sockets { void set(Configuration c) { c.setStoreFactory(redis); }"
             + " }\n";
     assertThat(new Traced().with("Chat", chat).by(new WebSocketPushDetector()))
-        .containsExactly("Chat.say: held-in=the framework | Chat:6, Chat:7, Chat:4");
+        .containsExactly("Chat.say: local-state-holder=the framework | Chat:6, Chat:7, Chat:4");
     assertThat(
             new Traced().with("Chat", chat).with("Sockets", store).by(new WebSocketPushDetector()))
         .isEmpty();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** What names of types mean, however they are written. */
 class TypeNameResolverTest {
   private static final String CALLED =
-      "OrderService.place: called=RestTemplate.postForObject, changing=true, coordinated-by=nothing | ";
+      "OrderService.place: called=RestTemplate.postForObject, modifies-state=true, coordinated-by=nothing | ";
 
   private static List<String> calls(Traced files) {
     return files.by(new CallInTransactionDetector());
@@ -104,7 +104,7 @@ class TypeNameResolverTest {
 
     assertThat(calls(files.with("OrderService", user.formatted("Bank"))))
         .containsExactly(
-            "OrderService.place: called=Client.pay, changing=true, coordinated-by=nothing"
+            "OrderService.place: called=Client.pay, modifies-state=true, coordinated-by=nothing"
                 + " | OrderService:4, OrderService:4");
     assertThat(calls(files.with("OrderService", user.formatted("Fake")))).isEmpty();
   }

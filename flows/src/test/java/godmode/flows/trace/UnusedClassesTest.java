@@ -32,7 +32,8 @@ class UnusedClassesTest {
     return Program.of(repository).types().stream()
         .filter(type -> type.name().equals("Bank"))
         .findFirst()
-        .flatMap(UnusedClasses.of(repository)::onlyUser);
+        .flatMap(UnusedClasses.of(repository)::onlyUser)
+        .map(Object::toString);
   }
 
   @Test

@@ -77,19 +77,19 @@ class WrittenFactsTest {
     String nest =
         "import {Cron} from '@nestjs/schedule'\nclass Jobs { @Cron('* * * * *') run() {} }";
 
-    assertThat(facts("jobs.ts", nest)).containsExactly("own-scheduler=@nestjs/schedule 2:15");
+    assertThat(facts("jobs.ts", nest)).containsExactly("embedded-scheduler=@nestjs/schedule 2:15");
     assertThat(facts("jobs.ts", nest + "\nredlock.acquire()")).isEmpty();
     assertThat(
             facts("jobs.js", "const cron = require('node-cron')\ncron.schedule('* * * * *', run)"))
-        .containsExactly("own-scheduler=node-cron 2:6");
+        .containsExactly("embedded-scheduler=node-cron 2:6");
     assertThat(
             facts("jobs.py", "from apscheduler import BackgroundScheduler\nBackgroundScheduler()"))
-        .containsExactly("own-scheduler=apscheduler 2:1");
+        .containsExactly("embedded-scheduler=apscheduler 2:1");
     assertThat(
             facts(
                 "jobs.go",
                 "package a\nimport \"github.com/robfig/cron\"\nfunc f() { c.AddFunc(\"@daily\", g) }"))
-        .containsExactly("own-scheduler=robfig/cron 3:14");
+        .containsExactly("embedded-scheduler=robfig/cron 3:14");
   }
 
   @Test

@@ -15,6 +15,7 @@ import godmode.core.fact.Attributes;
 import godmode.core.failure.FailureModel;
 import godmode.core.failure.StoreAnalysis;
 import godmode.core.review.Review;
+import godmode.core.vocabulary.ConflictStrategy;
 import godmode.core.vocabulary.FailoverMode;
 import godmode.core.vocabulary.Orchestrator;
 import godmode.core.vocabulary.PartitionChoice;
@@ -103,7 +104,7 @@ public final class ChaosPlan {
     return decisions.text("clocks.synchronised").isPresent()
         || decisions.classes().stream()
             .flatMap(data -> decisions.of(data, Attributes.CONFLICTS).stream())
-            .anyMatch("last-writer-wins"::equals);
+            .anyMatch(ConflictStrategy.LAST_WRITER_WINS::equals);
   }
 
   private Optional<String> holder() {

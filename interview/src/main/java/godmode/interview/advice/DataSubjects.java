@@ -7,11 +7,14 @@ import godmode.core.design.QuantityWithUnitParser;
 import godmode.core.evidence.ComponentType;
 import godmode.core.evidence.MutualExclusionKind;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.ConflictStrategy;
+import godmode.core.vocabulary.ConsistencyLevel;
 import godmode.core.vocabulary.FailoverMode;
 import godmode.core.vocabulary.PartitionChoice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,7 +22,8 @@ import java.util.stream.Stream;
 /** The facts about stores and classes of data that the table of advice reads. */
 final class DataSubjects {
   private static final String STALE = "stale-at-most ";
-  private static final List<String> NEED_CURRENT_DATA = List.of("linearizable", "sequential");
+  private static final Set<ConsistencyLevel> NEED_CURRENT_DATA =
+      Set.of(ConsistencyLevel.LINEARIZABLE, ConsistencyLevel.SEQUENTIAL);
 
   /** An election timeout should last this many round trips. */
   private static final int ROUND_TRIPS = 10;
@@ -84,7 +88,7 @@ final class DataSubjects {
         !context.guards(MutualExclusionKind.LEADER).isEmpty()
             || contested.stream()
                 .flatMap(data -> context.of(data, Attributes.CONFLICTS).stream())
-                .anyMatch("last-writer-wins"::equals);
+                .anyMatch(ConflictStrategy.LAST_WRITER_WINS::equals);
     return Stream.concat(
         contested.stream()
             .map(

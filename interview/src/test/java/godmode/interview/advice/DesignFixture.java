@@ -188,11 +188,7 @@ public final class DesignFixture {
         .value()
         .ifPresent(n -> facts.add(Attributes.MEMBERS, n, SEEN));
     for (Attribute<?> attribute :
-        List.of(
-            Attributes.READS,
-            Attributes.PARTITION,
-            Attributes.NORMAL_OPERATION_PRIORITY,
-            Attributes.CONFLICTS)) {
+        List.of(Attributes.READS, Attributes.PARTITION, Attributes.ELSE, Attributes.CONFLICTS)) {
       add(facts, attribute, DesignRecordKey.of(attribute.record(), cluster.dataClass()));
     }
     add(facts, Attributes.FAILOVER, DesignRecordKey.of(Attributes.FAILOVER.record(), cluster.id()));

@@ -9,7 +9,6 @@ import godmode.core.design.Cluster;
 import godmode.core.design.Design;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
-import godmode.core.fact.PlaceholderAnswers;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.ConsultedFacts;
 import godmode.core.review.Fix;
@@ -17,6 +16,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.ConflictStrategy;
 import godmode.core.vocabulary.PartitionChoice;
 import godmode.rules.FactOriginChecks;
 
@@ -60,21 +60,21 @@ public final class UnresolvedConflictsRule implements Rule.OfCluster {
             "%s does not accept writes on both sides of a partition: %s", store.id(), partition);
   }
 
-  private static RuleOutcome byStrategy(Cluster store, String strategy) {
-    if (PlaceholderAnswers.isPlaceholder(strategy)) {
-      return unresolved(store, strategy);
-    }
-    if (strategy.equals("last-writer-wins")) {
-      return holds(
-          "the latest write to %s wins, and the design accepts that the other one is lost",
-          store.id());
-    }
-    return strategy.equals("cannot-happen")
-        ? holds("according to the design, no item of %s is written on two sides", store.id())
-        : holds("conflicts in %s are resolved by %s", store.id(), strategy);
+  private static RuleOutcome byStrategy(Cluster store, ConflictStrategy strategy) {
+    return switch (strategy) {
+      case NONE -> unresolved(store, strategy);
+      case LAST_WRITER_WINS ->
+          holds(
+              "the latest write to %s wins, and the design accepts that the other one is lost",
+              store.id());
+      case CANNOT_HAPPEN ->
+          holds("according to the design, no item of %s is written on two sides", store.id());
+      case MERGE, VERSION_VECTORS, CRDT, HOME_REGION ->
+          holds("conflicts in %s are resolved by %s", store.id(), strategy);
+    };
   }
 
-  private static RuleOutcome unresolved(Cluster store, String strategy) {
+  private static RuleOutcome unresolved(Cluster store, ConflictStrategy strategy) {
     return violated(
             Severity.ERROR,
             "%s accepts writes on both sides of a partition, but its conflict strategy is '%s'",

@@ -17,6 +17,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.ConsensusChoice;
 import godmode.core.vocabulary.PartitionChoice;
 import godmode.rules.FactOriginChecks;
 import java.util.List;
@@ -45,21 +46,21 @@ public final class UnjustifiedConsensusRule implements Rule.OfDesign {
     List<Cluster> stores =
         design.clusters().stream().filter(DistributionApplicability::mayHaveTwoSides).toList();
     Optional<Cluster> deciding = stores.stream().filter(store -> decides(store, facts)).findFirst();
-    Fact<String> protocol = design.fact(Attributes.CONSENSUS_PROTOCOL);
-    Fact<String> reason = design.fact(Attributes.CONSENSUS_RATIONALE);
+    Fact<ConsensusChoice> protocol = design.fact(Attributes.CONSENSUS_PROTOCOL);
+    Fact<String> reason = design.fact(Attributes.CONSENSUS_BECAUSE);
     if (deciding.isEmpty()
         || (protocol.isAbsent()
             && stores.stream().noneMatch(DistributionApplicability::hasProtocol))) {
       return notApplicable("no store of %s runs a consensus protocol", design.id());
     }
     facts.requireAll(protocol, reason);
-    String name = facts.require(protocol);
-    if (PlaceholderAnswers.isPlaceholder(name)) {
+    ConsensusChoice choice = facts.require(protocol);
+    if (choice == ConsensusChoice.NONE) {
       return none(deciding.get(), facts);
     }
     return PlaceholderAnswers.isPlaceholder(facts.require(reason))
-        ? unjustified(deciding.get(), name)
-        : holds("%s: %s", name, facts.require(reason));
+        ? unjustified(deciding.get(), choice)
+        : holds("%s: %s", choice, facts.require(reason));
   }
 
   /** Whether a cluster runs consensus, has voters, or must stop on the minority side. */
@@ -93,7 +94,7 @@ public final class UnjustifiedConsensusRule implements Rule.OfDesign {
                     + " 'consensus.because'."));
   }
 
-  private static RuleOutcome unjustified(Cluster cluster, String protocol) {
+  private static RuleOutcome unjustified(Cluster cluster, ConsensusChoice protocol) {
     return violated(
             Severity.INFO,
             "the design record does not say why %2$s uses %1$s",

@@ -44,7 +44,7 @@ public final class UnreconciledDivergenceRule implements Rule.OfDesign {
         design.clusters().stream().filter(DistributionApplicability::mayHaveTwoSides).toList();
     for (Cluster store : stores) {
       if (DistributionApplicability.chooses(store, PartitionChoice.SERVE, facts)) {
-        return byPlan(store, facts.require(design.fact(Attributes.PLAN_AFTER)));
+        return byPlan(store, facts.require(design.fact(Attributes.PARTITION_AFTER)));
       }
     }
     stores.stream()

@@ -16,6 +16,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.ConsistencyLevel;
 import godmode.core.vocabulary.PartitionChoice;
 import godmode.rules.DeclaredGuarantees;
 import java.util.List;
@@ -35,9 +36,6 @@ import java.util.Optional;
     })
 public final class UnstatedConsistencyRule implements Rule.OfOperation {
 
-  private static final List<String> NEEDS_THE_LATEST =
-      List.of("linearizable", "strict-serializable", "strong");
-
   @Override
   public RuleOutcome judge(BusinessOperation operation, Design design) {
     return DistributionApplicability.outside(design)
@@ -47,8 +45,8 @@ public final class UnstatedConsistencyRule implements Rule.OfOperation {
 
   private static RuleOutcome judge(
       BusinessOperation operation, Design design, ConsultedFacts facts) {
-    String level = facts.require(operation.fact(Attributes.CONSISTENCY));
-    if (NEEDS_THE_LATEST.contains(level) && !operation.dataClass().isEmpty()) {
+    ConsistencyLevel level = facts.require(operation.fact(Attributes.CONSISTENCY));
+    if (level == ConsistencyLevel.LINEARIZABLE && !operation.dataClass().isEmpty()) {
       for (Cluster store : design.clusters()) {
         if (store.dataClass().equals(operation.dataClass())) {
           Fact<String> reads = store.fact(Attributes.READS);
@@ -67,7 +65,7 @@ public final class UnstatedConsistencyRule implements Rule.OfOperation {
   }
 
   private static RuleOutcome cannot(
-      BusinessOperation operation, String level, String why, Fact<?> ground) {
+      BusinessOperation operation, ConsistencyLevel level, String why, Fact<?> ground) {
     return violated(
             Severity.ERROR,
             "%s cannot be %s on %s: %s",

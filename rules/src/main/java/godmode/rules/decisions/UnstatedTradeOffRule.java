@@ -78,7 +78,7 @@ public final class UnstatedTradeOffRule implements Rule.OfCluster {
     }
     String otherwise =
         several && !reads.equals("latest")
-            ? ", otherwise " + facts.require(store.fact(Attributes.NORMAL_OPERATION_PRIORITY))
+            ? ", otherwise " + facts.require(store.fact(Attributes.ELSE))
             : "";
     return holds("%s: reads %s, during a partition %s%s", store.id(), reads, partition, otherwise);
   }

@@ -20,21 +20,23 @@ final class ConsensusClusters {
 
   /** Those of them that use a named protocol, such as Raft. */
   static List<Cluster> named(Design design) {
-    String nameless = ConsensusProtocol.MAJORITY_VOTING.word();
+
     return of(design).stream()
-        .filter(cluster -> protocol(cluster).filter(nameless::equals).isEmpty())
+        .filter(
+            cluster ->
+                protocol(cluster).filter(ConsensusProtocol.MAJORITY_VOTING::equals).isEmpty())
         .toList();
   }
 
   /** The protocol by which the members of a cluster agree, as the catalog has it. */
-  static Optional<String> protocol(Cluster cluster) {
+  static Optional<ConsensusProtocol> protocol(Cluster cluster) {
     return cluster
         .technology()
         .filter(known -> cluster.type() != ComponentType.BROKER)
         .filter(known -> known.quorum("members").isPresent())
         .flatMap(Technology::consensus)
         .filter(ConsensusClusters::agrees)
-        .map(known -> known.protocol().word());
+        .map(ConsensusProfile::protocol);
   }
 
   private static boolean agrees(ConsensusProfile consensus) {

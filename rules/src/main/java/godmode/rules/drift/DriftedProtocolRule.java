@@ -5,17 +5,18 @@ import static godmode.core.review.RuleOutcome.notApplicable;
 import static godmode.core.review.RuleOutcome.violated;
 
 import com.google.auto.service.AutoService;
+import godmode.core.catalog.ConsensusProtocol;
 import godmode.core.design.Cluster;
 import godmode.core.design.Design;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
-import godmode.core.fact.PlaceholderAnswers;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.ConsultedFacts;
 import godmode.core.review.Fix;
 import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
+import godmode.core.vocabulary.ConsensusChoice;
 import java.util.List;
 
 /** Flags design records that name another consensus protocol than the repository deploys. */
@@ -37,9 +38,9 @@ public final class DriftedProtocolRule implements Rule.OfDesign {
   }
 
   private static RuleOutcome judge(Design design, ConsultedFacts facts) {
-    Fact<String> declared = design.fact(Attributes.CONSENSUS_PROTOCOL);
-    String recorded = declared.isAbsent() ? "none" : facts.require(declared);
-    if (PlaceholderAnswers.isPlaceholder(recorded)) {
+    Fact<ConsensusChoice> declared = design.fact(Attributes.CONSENSUS_PROTOCOL);
+    ConsensusChoice recorded = declared.isAbsent() ? ConsensusChoice.NONE : facts.require(declared);
+    if (recorded == ConsensusChoice.NONE) {
       return notApplicable("the design record of %s names no protocol", design.id());
     }
     List<Cluster> voting = ConsensusClusters.named(design);
@@ -53,12 +54,12 @@ public final class DriftedProtocolRule implements Rule.OfDesign {
     Cluster first = voting.get(0);
     facts.require(first.detected().get(Attributes.TECHNOLOGY));
     for (Cluster cluster : voting) {
-      String runs = ConsensusClusters.protocol(cluster).orElseThrow();
-      if (recorded.endsWith(runs)) {
-        return holds("%s runs %s, as in the design record", cluster.id(), runs);
+      ConsensusProtocol runs = ConsensusClusters.protocol(cluster).orElseThrow();
+      if (familyOf(recorded) == runs) {
+        return holds("%s runs %s, as in the design record", cluster.id(), runs.word());
       }
     }
-    String runs = ConsensusClusters.protocol(first).orElseThrow();
+    String runs = ConsensusClusters.protocol(first).orElseThrow().word();
     return violated(
             DriftComparison.outdated(first, design),
             "%s runs %s, but the design record names %s",
@@ -74,5 +75,15 @@ public final class DriftedProtocolRule implements Rule.OfDesign {
                         + runs
                         + "' under 'consensus' in the design record and update the reasons.")
                 .or("Or migrate to a product that uses " + recorded + "."));
+  }
+
+  /** The catalog does not tell the variants of Paxos apart. */
+  private static ConsensusProtocol familyOf(ConsensusChoice choice) {
+    return switch (choice) {
+      case RAFT -> ConsensusProtocol.RAFT;
+      case PAXOS, MULTI_PAXOS, FAST_PAXOS, FLEXIBLE_PAXOS, EPAXOS -> ConsensusProtocol.PAXOS;
+      case ZAB -> ConsensusProtocol.ZAB;
+      case NONE -> ConsensusProtocol.NONE;
+    };
   }
 }

@@ -17,6 +17,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.SharedPhrases;
 import java.util.List;
 import java.util.Set;
 
@@ -33,7 +34,7 @@ import java.util.Set;
     },
     answers = false)
 public final class EvictableLockRule implements Rule.OfFlow {
-  private static final Set<String> IN_REDIS = Set.of("RLock", "a key in Redis");
+  private static final Set<String> IN_REDIS = Set.of("RLock", SharedPhrases.REDIS_KEY_LOCK);
 
   @Override
   public CodeFlowKind kind() {

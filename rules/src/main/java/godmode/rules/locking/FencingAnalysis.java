@@ -27,7 +27,7 @@ final class FencingAnalysis {
   static RuleOutcome judge(
       MutualExclusionGuard guard, String role, Severity severity, ConsultedFacts facts) {
     Fact<String> token = guard.fact(Attributes.FENCING_TOKEN);
-    Fact<String> checkedBy = guard.fact(Attributes.TOKEN_CHECKED_BY);
+    Fact<String> checkedBy = guard.fact(Attributes.FENCING_CHECKED_BY);
     if (facts.optional(token).filter(PlaceholderAnswers::isPlaceholder).isPresent()) {
       return unfenced(guard, role, severity, "no fencing token", token);
     }

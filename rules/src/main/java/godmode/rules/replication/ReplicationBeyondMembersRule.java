@@ -41,8 +41,8 @@ public final class ReplicationBeyondMembersRule implements Rule.OfCluster {
   private static final List<Attribute<Integer>> FACTORS =
       List.of(
           Attributes.REPLICATION_FACTOR,
-          Attributes.OFFSETS_REPLICATION_FACTOR,
-          Attributes.TRANSACTIONS_REPLICATION_FACTOR);
+          Attributes.OFFSETS_TOPIC_REPLICATION_FACTOR,
+          Attributes.TRANSACTION_LOG_REPLICATION_FACTOR);
 
   @Override
   public RuleOutcome judge(Cluster cluster, Design design) {

@@ -44,7 +44,7 @@ public final class ThinConnectorStateRule implements Rule.OfService {
   }
 
   private static RuleOutcome judge(Service service, Design design, ConsultedFacts facts) {
-    Fact<Integer> factor = service.fact(Attributes.INTERNAL_TOPIC_REPLICAS);
+    Fact<Integer> factor = service.fact(Attributes.INTERNAL_TOPICS_REPLICATION_FACTOR);
     List<Cluster> clusters =
         design.linksFrom(service.id()).stream()
             .map(DependencyLink::target)

@@ -46,7 +46,9 @@ public final class ThinInternalTopicsRule implements Rule.OfCluster {
   private static RuleOutcome judge(Cluster kafka, Design design, ConsultedFacts facts) {
     // Only written values count: images ship configuration files that differ from the default.
     List<Fact<Integer>> factors =
-        Stream.of(Attributes.OFFSETS_REPLICATION_FACTOR, Attributes.TRANSACTIONS_REPLICATION_FACTOR)
+        Stream.of(
+                Attributes.OFFSETS_TOPIC_REPLICATION_FACTOR,
+                Attributes.TRANSACTION_LOG_REPLICATION_FACTOR)
             .map(kafka::fact)
             .filter(FactOriginChecks::isSet)
             .toList();

@@ -93,7 +93,7 @@ final class DesignJson {
 
   private static void facts(JsonWriter json, Facts facts) throws IOException {
     List<Fact<?>> sorted = new ArrayList<>(facts.all());
-    sorted.sort(Comparator.comparing(fact -> fact.attribute().name()));
+    sorted.sort(Comparator.comparing(fact -> fact.attribute().releasedName()));
     json.list(
         "facts",
         () -> {
@@ -104,7 +104,7 @@ final class DesignJson {
   }
 
   private static void fact(JsonWriter json, Fact<?> fact) throws IOException {
-    json.text("attribute", fact.attribute().name());
+    json.text("attribute", fact.attribute().releasedName());
     Optional<?> value = fact.value();
     if (value.isPresent()) {
       json.value("value", value.get());

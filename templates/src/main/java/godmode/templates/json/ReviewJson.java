@@ -277,7 +277,7 @@ public final class ReviewJson {
             json.item(
                 () -> {
                   json.text("owner", missing.owner());
-                  json.text("attribute", missing.attribute().name());
+                  json.text("attribute", missing.attribute().releasedName());
                   json.flag("decision", missing.attribute().isDecision());
                   json.text("why", missing.why());
                 });

@@ -43,7 +43,7 @@ public final class RulesJson {
           for (Attribute<?> attribute : evidence) {
             json.item(
                 () -> {
-                  json.text("name", attribute.name());
+                  json.text("name", attribute.releasedName());
                   json.text("kind", attribute.kind().name().toLowerCase(Locale.ROOT));
                 });
           }

@@ -134,7 +134,9 @@ public final class TopologyJson {
     facts
         .all()
         .forEach(
-            fact -> fact.value().ifPresent(value -> values.put(fact.attribute().name(), value)));
+            fact ->
+                fact.value()
+                    .ifPresent(value -> values.put(fact.attribute().releasedName(), value)));
     return values;
   }
 
@@ -164,14 +166,14 @@ public final class TopologyJson {
 
   private static void attributes(JsonWriter json, Facts facts) throws IOException {
     List<Fact<?>> sorted = new ArrayList<>(facts.all());
-    sorted.sort(Comparator.comparing(fact -> fact.attribute().name()));
+    sorted.sort(Comparator.comparing(fact -> fact.attribute().releasedName()));
     json.object(
         "attributes",
         () -> {
           for (Fact<?> fact : sorted) {
             Optional<?> value = fact.value();
             if (value.isPresent() && !fact.attribute().equals(Attributes.MEMBERS)) {
-              json.value(fact.attribute().name(), value.get());
+              json.value(fact.attribute().releasedName(), value.get());
             }
           }
         });

@@ -9,6 +9,7 @@ import godmode.core.report.ReportRequest;
 import godmode.core.requirement.ReviewedStore;
 import godmode.core.review.Review;
 import godmode.core.role.StoreRole;
+import godmode.core.vocabulary.DeclaredStoreRole;
 import godmode.core.vocabulary.SharedPhrases;
 import godmode.templates.StoreProductAndUsers;
 import godmode.templates.ValueFormat;
@@ -109,7 +110,7 @@ public final class StoreOverviewText {
   private static String role(ReviewedStore store) {
     StoreRole role = StoreRole.of(store.design(), store.cluster()).orElseThrow();
     boolean isIndex = role == StoreRole.CACHE && store.cluster().type() == ComponentType.SEARCH;
-    return (isIndex ? StoreRole.INDEX : role.toString())
+    return (isIndex ? DeclaredStoreRole.INDEX.toString() : role.toString())
         + (StoreRole.isCertain(store.design(), store.cluster()) ? "" : "?");
   }
 

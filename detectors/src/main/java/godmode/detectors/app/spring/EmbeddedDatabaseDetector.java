@@ -48,7 +48,7 @@ public final class EmbeddedDatabaseDetector implements Detector {
           .sink(id(), sink)
           .inferred(
               new Claim.AttributeSeen(
-                  module, ObservedValue.inferred(Attributes.EMBEDDED_DATABASE, isEmbedded, at)),
+                  module, ObservedValue.inferred(Attributes.HOLDS_DATABASE, isEmbedded, at)),
               at);
     }
   }

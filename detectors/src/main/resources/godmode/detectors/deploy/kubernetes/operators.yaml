@@ -200,7 +200,7 @@ k8s.mariadb.com/MariaDB:
     replication.primary.autoFailoverDelay: [failover-time]
     galera.providerOptions.pc.ignore_sb: [fenced]
     galera.providerOptions.pc.ignore_quorum: [fenced]
-    updateStrategy.rollingUpdate.maxUnavailable & !updateStrategy.rollingUpdate.maxUnavailable=1: [update-takes]
+    updateStrategy.rollingUpdate.maxUnavailable & !updateStrategy.rollingUpdate.maxUnavailable=1: [stopped-per-update]
   services: {primary: '{name}-primary', any-member: ['{name}', '{name}-internal'], other: '{name}-secondary'}
   claims:
     deleted: {storage.pvcRetentionPolicy.whenDeleted=Delete: true, else: false}
@@ -310,7 +310,7 @@ mongodbcommunity.mongodb.com/MongoDBCommunity:
     automationConfig.replicaSet.settings.electionTimeoutMillis: [failover-time]
     automationConfig.processes[].disabled: [members]
     statefulSet.spec.template.spec.volumes[].name=data-volume: [storage]
-    statefulSet.spec.updateStrategy.rollingUpdate.maxUnavailable & !statefulSet.spec.updateStrategy.rollingUpdate.maxUnavailable=1: [update-takes]
+    statefulSet.spec.updateStrategy.rollingUpdate.maxUnavailable & !statefulSet.spec.updateStrategy.rollingUpdate.maxUnavailable=1: [stopped-per-update]
   services: {any-member: '{name}-svc'}
 psmdb.percona.com/PerconaServerMongoDB:
   source: repo:percona/percona-server-mongodb-operator@b15af50030bf:pkg/apis/psmdb/v1/psmdb_defaults.go
@@ -387,7 +387,7 @@ redis.redis.opstreelabs.in/Redis: &opstree
     version: $kubernetesConfig.image
     flush: &append-only {storage.volumeClaimTemplate: each-second}
   unmodelled:
-    kubernetesConfig.updateStrategy.rollingUpdate.maxUnavailable & !kubernetesConfig.updateStrategy.rollingUpdate.maxUnavailable=1: [update-takes]
+    kubernetesConfig.updateStrategy.rollingUpdate.maxUnavailable & !kubernetesConfig.updateStrategy.rollingUpdate.maxUnavailable=1: [stopped-per-update]
   services: {other: ['{name}-headless', '{name}-additional']}
   claims: {deleted: {storage.keepAfterDelete: false, else: true}}
 redis.redis.opstreelabs.in/RedisReplication:
@@ -547,7 +547,7 @@ rabbitmq.com/RabbitmqCluster:
     override.statefulSet.spec.template.spec.volumes[].name=persistence: [storage]
     override.statefulSet.spec.podManagementPolicy=OrderedReady: [restarts-unaided]
     override.statefulSet.spec.updateStrategy.rollingUpdate.maxUnavailable & !override.statefulSet.spec.updateStrategy.rollingUpdate.maxUnavailable=1:
-      [update-takes]
+      [stopped-per-update]
     rabbitmq.advancedConfig=(?s).*cluster_partition_handling.*: [partition-handling, fenced]
   services: {other: ['{name}', '{name}-nodes']}
   secrets: {names: '{name}-default-user', addresses: {host: '{name}', connection_string: 'amqp://{name}:5672'}}
@@ -614,7 +614,7 @@ elasticsearch.k8s.elastic.co/Elasticsearch:
       nodeSets[].config.cluster.routing.allocation.awareness.attributes=.*zone.*: true
       nodeSets[].config.cluster.routing.allocation.awareness.attributes[]=.*zone.*: true
   unmodelled:
-    updateStrategy.changeBudget.maxUnavailable & !updateStrategy.changeBudget.maxUnavailable=1: [update-takes]
+    updateStrategy.changeBudget.maxUnavailable & !updateStrategy.changeBudget.maxUnavailable=1: [stopped-per-update]
     'nodeSets[].zoneAwareness.topologyKey & !nodeSets[].zoneAwareness.topologyKey={zone}': [zone-aware, zone-spread]
     nodeSets[].zoneAwareness & nodeSets[].podTemplate.spec.topologySpreadConstraints & !nodeSets[].podTemplate.spec.topologySpreadConstraints[].labelSelector:
       [zone-spread]
@@ -664,7 +664,7 @@ solr.apache.org/SolrCloud:
     storage: {dataStorage.persistent: claim, dataStorage.ephemeral.hostPath: node, else: pod}
     node-spread: none
   unmodelled:
-    updateStrategy.managed.maxShardReplicasUnavailable & !updateStrategy.managed.maxShardReplicasUnavailable=1: [update-takes]
+    updateStrategy.managed.maxShardReplicasUnavailable & !updateStrategy.managed.maxShardReplicasUnavailable=1: [stopped-per-update]
   services: {other: ['{name}-solrcloud-common', '{name}-solrcloud-headless']}
   coordinator: zookeeperRef.connectionInfo.internalConnectionString
   claims: {deleted: {dataStorage.persistent.reclaimPolicy=Delete: true, else: false}}
@@ -748,7 +748,7 @@ cassandra.datastax.com/CassandraDatacenter:
     storage: claim
     node-spread: {allowMultipleNodesPerWorker: none, else: one-each}
   unmodelled:
-    maxUnavailable & !maxUnavailable=1: [update-takes]
+    maxUnavailable & !maxUnavailable=1: [stopped-per-update]
   claims:
     deleted: true
     grows-only: storageConfig.cassandraDataVolumeClaimSpec.resources.requests.storage

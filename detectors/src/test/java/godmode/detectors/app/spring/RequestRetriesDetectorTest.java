@@ -24,7 +24,7 @@ class RequestRetriesDetectorTest {
             .with("gateway/src/main/java/App.java", code)
             .with("gateway/src/main/resources/application.yml", settings);
     return EvidenceLines.by(new RequestRetriesDetector(), snapshot).stream()
-        .map(line -> line.replaceAll(".*(application.yml:\\d+) .* repeated-methods=", "$1 "))
+        .map(line -> line.replaceAll(".*(application.yml:\\d+) .* retried-methods=", "$1 "))
         .toList();
   }
 

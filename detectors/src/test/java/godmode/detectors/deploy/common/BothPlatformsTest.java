@@ -425,7 +425,7 @@ final class BothPlatformsTest {
         new Unit("jobs", "acme/jobs:1").command("sh, -c, \"celery -A shop \\\\\\n beat\"");
 
     assertThat(facts(new SchedulerAndListenerDetector(), worker))
-        .containsExactly("jobs job-library=celery", "jobs own-scheduler=celery beat");
+        .containsExactly("jobs embedded-scheduler=celery beat", "jobs job-library=celery");
   }
 
   @Test

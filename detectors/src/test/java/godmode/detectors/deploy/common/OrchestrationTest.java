@@ -90,7 +90,7 @@ final class OrchestrationTest {
             "zone-spread=even",
             "max-unavailable=4",
             "update-order=overlap",
-            "update-takes=1",
+            "stopped-per-update=1",
             "shutdown-grace=PT30S",
             "/up restarts after PT30S");
   }
@@ -112,13 +112,16 @@ final class OrchestrationTest {
             "members=4",
             "node-spread=preferred",
             "update-order=stop-first",
-            "update-takes=2",
+            "stopped-per-update=2",
             "shutdown-grace=PT1M30S",
             "check restarts after PT1M15S");
     DeployedUnit onOneHost = unit("compose.yaml", compose.formatted(""));
     assertThat(describe(onOneHost))
         .containsExactly(
-            "members=4", "update-order=stop-first", "update-takes=4", "shutdown-grace=PT1M30S");
+            "members=4",
+            "update-order=stop-first",
+            "stopped-per-update=4",
+            "shutdown-grace=PT1M30S");
     assertThat(onOneHost.orchestration().probes().readiness()).isPresent();
   }
 
@@ -175,7 +178,7 @@ final class OrchestrationTest {
             "node-spread=one-each",
             "zone-spread=preferred",
             "update-order=stop-first",
-            "update-takes=2",
+            "stopped-per-update=2",
             "shutdown-grace=PT1M",
             "check restarts after PT1M");
     assertThat(mounts(web)).containsExactly("/files network", "/scratch pod", "/other UNREADABLE");

@@ -151,7 +151,7 @@ class LifecycleDetectorsTest {
                 probes.formatted("{exec: {command: [pg_isready]}, initialDelaySeconds: 20}")))
         .containsExactly(
             "a.yaml:11 db liveness-deadline=PT50S STATED",
-            "a.yaml:11 db hasty-probe=pg_isready STATED",
+            "a.yaml:11 db short-timeout-probe=pg_isready STATED",
             "a.yaml:3 db shutdown-grace=PT30S DEFAULT");
     assertThat(
             said(
@@ -198,7 +198,7 @@ class LifecycleDetectorsTest {
                 CombinedDetector.of(new DisruptionBudgetDetector(), new PlacementDetector()),
                 SERVICE.formatted("katalog")))
         .containsExactly(
-            "a.yaml:15 catalog idle-budget=catalog STATED",
+            "a.yaml:15 catalog mismatched-budget=catalog STATED",
             "a.yaml:3 catalog node-spread=none DEFAULT",
             "a.yaml:3 catalog zone-spread=none DEFAULT");
   }
@@ -210,7 +210,7 @@ class LifecycleDetectorsTest {
             .replace("persistentVolumeClaim: {claimName: db-data}", "hostPath: {path: /srv/db}");
     assertThat(
             said(CombinedDetector.of(new PlacementDetector()).only(Attributes.HOST_PATH), folder))
-        .containsExactly("a.yaml:12 db node-folder=/srv/db STATED");
+        .containsExactly("a.yaml:12 db host-path=/srv/db STATED");
     assertThat(
             said(
                 CombinedDetector.of(new PlacementDetector()).only(Attributes.HOST_PATH),

@@ -34,7 +34,8 @@ class MistargetedAutoscalerDetectorTest {
   @Test
   void a_target_that_is_none_of_the_workloads_was_meant_for_the_nearest() {
     assertThat(detect("cart", "carts", "carts-db", "orders"))
-        .containsExactly("a.yaml:5 AttributeSeen[component=carts, said=autoscaled-as=cart STATED]");
+        .containsExactly(
+            "a.yaml:5 AttributeSeen[component=carts, said=mismatched-autoscaler-target=cart STATED]");
   }
 
   @Test

@@ -34,7 +34,7 @@ class PodProbesTest {
                 + probes.indent(10)
                 + further)
         .stream()
-        .filter(said -> !said.contains("update-takes"))
+        .filter(said -> !said.contains("stopped-per-update"))
         .toList();
   }
 

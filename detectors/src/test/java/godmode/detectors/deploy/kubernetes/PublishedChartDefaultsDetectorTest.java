@@ -31,10 +31,11 @@ final class PublishedChartDefaultsDetectorTest {
   @Test
   void users_of_a_chart_choose_what_it_takes_from_values() {
     assertThat(Detections.in(new PublishedChartDefaultsDetector(), chart(VALUE)))
-        .anyMatch(one -> one.contains("component=db") && one.contains("left-to-users=members"))
+        .anyMatch(
+            one -> one.contains("component=db") && one.contains("chosen-by-installer=members"))
         .contains("charts/shop/templates/db.yaml:1 PublishedTemplate[]");
     assertThat(Detections.in(new PublishedChartDefaultsDetector(), chart("1")))
-        .noneMatch(one -> one.contains("left-to-users"));
+        .noneMatch(one -> one.contains("chosen-by-installer"));
   }
 
   @Test

@@ -45,7 +45,7 @@ final class StaleHolderScenarios {
   /** Empty where the design does not say. */
   private static Optional<Fence> fence(MutualExclusionGuard guard) {
     Optional<String> token = guard.fact(Attributes.FENCING_TOKEN).value();
-    Optional<String> checkedBy = guard.fact(Attributes.TOKEN_CHECKED_BY).value();
+    Optional<String> checkedBy = guard.fact(Attributes.FENCING_CHECKED_BY).value();
     if (token.filter(PlaceholderAnswers::isPlaceholder).isPresent()) {
       return Optional.of(new Fence(false, false));
     }
@@ -84,7 +84,7 @@ final class StaleHolderScenarios {
 
     private String store() {
       return guard
-          .fact(Attributes.TOKEN_CHECKED_BY)
+          .fact(Attributes.FENCING_CHECKED_BY)
           .value()
           .filter(given -> !PlaceholderAnswers.isPlaceholder(given))
           .orElse("the protected store");

@@ -5,8 +5,8 @@ import godmode.core.design.Cluster;
 import godmode.core.design.Design;
 import godmode.core.design.RuleSubject;
 import godmode.core.fact.Attributes;
-import godmode.core.fact.PlaceholderAnswers;
 import godmode.core.review.Counterexample;
+import godmode.core.vocabulary.ConflictStrategy;
 import godmode.core.vocabulary.PartitionChoice;
 import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.explore.ScenarioNarrator;
@@ -45,7 +45,7 @@ public final class UnresolvedConflictsCounterexample implements CounterexampleSc
             strategy -> {
               ConflictingWrites model =
                   new ConflictingWrites(
-                      resolution(strategy), strategy.equals("cannot-happen") ? 1 : 2);
+                      resolution(strategy), strategy == ConflictStrategy.CANNOT_HAPPEN ? 1 : 2);
               return new Scenario<>(
                   model,
                   model.settles(),
@@ -54,14 +54,16 @@ public final class UnresolvedConflictsCounterexample implements CounterexampleSc
             });
   }
 
-  private static Resolution resolution(String strategy) {
-    if (PlaceholderAnswers.isPlaceholder(strategy) || strategy.equals("cannot-happen")) {
-      return Resolution.UNSAID;
-    }
-    return strategy.equals("last-writer-wins") ? Resolution.LATER_WINS : Resolution.MERGE;
+  private static Resolution resolution(ConflictStrategy strategy) {
+    return switch (strategy) {
+      case NONE, CANNOT_HAPPEN -> Resolution.UNSAID;
+      case LAST_WRITER_WINS -> Resolution.LATER_WINS;
+      case MERGE, VERSION_VECTORS, CRDT, HOME_REGION -> Resolution.MERGE;
+    };
   }
 
-  private record Story(ConflictingWrites model, Cluster store, Design design, String strategy)
+  private record Story(
+      ConflictingWrites model, Cluster store, Design design, ConflictStrategy strategy)
       implements ScenarioNarrator<State, Action> {
     @Override
     public String claim() {
