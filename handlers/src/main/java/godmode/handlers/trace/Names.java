@@ -17,41 +17,44 @@ import org.jspecify.annotations.Nullable;
 /** Resolves variables and imports. A file is loaded when one of its names is first needed. */
 final class Names {
   /** How many files an export may pass, as with {@code export * from}. */
-  private static final int EXPORT_HOPS_MAX = 4;
+  private static final int MAX_EXPORT_HOPS = 4;
 
   private final Tracer tracer;
   private final Sources sources;
   private final Libraries libraries;
-  private final List<Library> usable;
-  private final Map<String, Scope> files = new LinkedHashMap<>();
-  private final Map<String, Optional<LibraryObject>> libraryModules = new HashMap<>();
-  private final Map<Library, LibraryObject> modules = new HashMap<>();
+  private final List<Library> usableLibraries;
+  private final Map<String, Scope> scopesByFile = new LinkedHashMap<>();
+  private final Map<String, Optional<LibraryObject>> libraryModulesByName = new HashMap<>();
+  private final Map<Library, LibraryObject> modulesByLibrary = new HashMap<>();
 
   /**
-   * For a file and a variable, how many variables the file had when its setters were last sought.
+   * For a file and a variable, how many variables the file had when the functions that set the
+   * variable were last searched.
    */
-  private final Map<Map.Entry<String, String>, Integer> searchedSetters = new HashMap<>();
+  private final Map<Map.Entry<String, String>, Integer> variableCountsAtLastSearch =
+      new HashMap<>();
 
   Names(Tracer tracer, Sources sources) {
     this.tracer = tracer;
     this.sources = sources;
     this.libraries = Libraries.of(sources.language());
-    this.usable = libraries.usableWith(sources.importedModules());
+    this.usableLibraries = libraries.usableWith(sources.importedModules());
   }
 
   /** The libraries that some file of the application imports, or that need no import. */
   List<Library> usableLibraries() {
-    return usable;
+    return usableLibraries;
   }
 
   /** The top level of a file, which is followed once. */
   Scope load(FileTree file) {
-    Scope loaded = files.get(file.path());
+    Scope loaded = scopesByFile.get(file.path());
     if (loaded != null) {
       return loaded;
     }
     Scope scope = new Scope(file, null);
-    files.put(file.path(), scope);
+    // The scope is stored before the file is followed, so that circular imports end.
+    scopesByFile.put(file.path(), scope);
     tracer.recorder.allowForFile();
     Frame frame = Frame.outside(scope, Value.UNKNOWN);
     tracer.program("", scope.at(1), () -> tracer.statements.runBody(file.statements(), frame));
@@ -70,7 +73,7 @@ final class Names {
 
   List<Binding> constants() {
     List<Binding> constants = new ArrayList<>();
-    for (Scope file : files.values()) {
+    for (Scope file : scopesByFile.values()) {
       file.lines.forEach(
           (name, line) ->
               constants.add(
@@ -88,6 +91,8 @@ final class Names {
       return frame.self;
     }
     Scope declaring = frame.scope.declaring(name);
+    // A local variable comes first, then in C# a member of the object, then the top level of a
+    // file.
     if (declaring != null && declaring.parent != null) {
       return variable(declaring, name);
     }
@@ -98,19 +103,22 @@ final class Names {
     return file == null ? global(name) : variable(file, name);
   }
 
-  void write(String name, Value value, boolean declares, Frame frame, int line) {
-    Scope declaring = declares ? frame.scope : frame.scope.declaring(name);
+  void write(String name, Value value, boolean isDeclaration, Frame frame, int line) {
+    Scope declaring = isDeclaration ? frame.scope : frame.scope.declaring(name);
+    // In C#, a name that is no variable is a member of the current object.
     if (declaring == null
         && tracer.language == Language.CSHARP
         && !(frame.self instanceof Value.Unknown)) {
       tracer.members.write(frame.self, new Binding(name, value, frame.at(line)));
       return;
     }
-    Scope found = declaring == null ? fileDeclaring(frame.scope.top(), name) : declaring;
-    Scope scope = found == null ? frame.scope.top() : found;
+    Scope declaringFile = declaring == null ? fileDeclaring(frame.scope.top(), name) : declaring;
+    Scope scope = declaringFile == null ? frame.scope.top() : declaringFile;
     // Nothing says when another function sets a variable, so its earlier value can still hold.
     scope.variables.merge(
-        name, value, (old, given) -> scope == frame.scope ? given : Values.merge(old, given));
+        name,
+        value,
+        (earlier, assigned) -> scope == frame.scope ? assigned : Values.merge(earlier, assigned));
     if (scope.parent == null) {
       scope.lines.put(name, line);
       if (scope == frame.scope) {
@@ -122,19 +130,23 @@ final class Names {
   private Value variable(Scope scope, String name) {
     Value value = scope.variables.getOrDefault(name, Value.UNKNOWN);
     if (value instanceof Value.Imported imported) {
+      // An import is resolved on first use. It is unknown meanwhile, so that a cycle ends.
       scope.variables.put(name, Value.UNKNOWN);
       scope.variables.put(
           name,
           tracer.expressions.evaluate(imported.expression(), Frame.outside(scope, Value.UNKNOWN)));
     } else if (scope.parent == null && Members.isUnset(value) && mayHaveNewSetters(scope, name)) {
+      // A global without a value may be set by a function, such as an init() that nothing has
+      // called yet.
       tracer.ownCalls.runSetters(name, () -> functionsOf(scope));
     }
     return scope.variables.getOrDefault(name, Value.UNKNOWN);
   }
 
+  /** Whether the file has gained variables, and so perhaps functions, since the last search. */
   private boolean mayHaveNewSetters(Scope file, String name) {
     Integer earlierSize =
-        searchedSetters.put(Map.entry(file.file.path(), name), file.variables.size());
+        variableCountsAtLastSearch.put(Map.entry(file.file.path(), name), file.variables.size());
     return earlierSize == null || earlierSize != file.variables.size();
   }
 
@@ -146,15 +158,17 @@ final class Names {
         return scope;
       }
     }
-    return tracer.language == Language.CSHARP ? null : openlyImported(from, name, EXPORT_HOPS_MAX);
+    return tracer.language == Language.CSHARP ? null : openlyImported(from, name, MAX_EXPORT_HOPS);
   }
 
-  private @Nullable Scope openlyImported(Scope from, String name, int hops) {
-    for (String module : hops == 0 ? List.<String>of() : from.file.openImports()) {
+  private @Nullable Scope openlyImported(Scope from, String name, int remainingHops) {
+    for (String module : remainingHops == 0 ? List.<String>of() : from.file.openImports()) {
       for (FileTree file : sources.openlyImported(from.file, module, name)) {
         Scope scope = load(file);
         Scope declaring =
-            scope.variables.containsKey(name) ? scope : openlyImported(scope, name, hops - 1);
+            scope.variables.containsKey(name)
+                ? scope
+                : openlyImported(scope, name, remainingHops - 1);
         if (declaring != null) {
           return declaring;
         }
@@ -164,7 +178,7 @@ final class Names {
   }
 
   private Value global(String name) {
-    for (Library library : usable) {
+    for (Library library : usableLibraries) {
       if (library.globals().contains(name)) {
         return tracer.libraryCalls.member(moduleOf(library), name);
       }
@@ -175,14 +189,14 @@ final class Names {
   Value module(String name, Scope importer) {
     return sources.isOwn(importer.file, name)
         ? new Value.Module(name, importer.top())
-        : libraryModules
+        : libraryModulesByName
             .computeIfAbsent(name, key -> libraries.containing(key).map(this::moduleOf))
             .<Value>map(it -> it)
             .orElseGet(() -> new Value.Module(name, importer.top()));
   }
 
   private LibraryObject moduleOf(Library library) {
-    return modules.computeIfAbsent(library, LibraryObject::module);
+    return modulesByLibrary.computeIfAbsent(library, LibraryObject::module);
   }
 
   /** What a module exports under a name. */
@@ -191,32 +205,35 @@ final class Names {
       Scope scope = load(file);
       boolean hasDefault =
           tracer.language == Language.JAVASCRIPT && scope.variables.containsKey(FileTree.DEFAULT);
-      Value ofDefault =
+      Value memberOfDefault =
           hasDefault && !name.equals(FileTree.DEFAULT)
               ? tracer.members.read(variable(scope, FileTree.DEFAULT), name)
               : Value.UNKNOWN;
       // With module.exports = router, the library's own members must not hide the file's names.
-      if (!(ofDefault instanceof Value.Unknown)
-          && !(ofDefault instanceof LibraryObject && scope.variables.containsKey(name))) {
-        return ofDefault;
+      if (!(memberOfDefault instanceof Value.Unknown)
+          && !(memberOfDefault instanceof LibraryObject && scope.variables.containsKey(name))) {
+        return memberOfDefault;
       }
       Scope declaring =
-          scope.variables.containsKey(name) ? scope : openlyImported(scope, name, EXPORT_HOPS_MAX);
+          scope.variables.containsKey(name) ? scope : openlyImported(scope, name, MAX_EXPORT_HOPS);
       Value value = declaring == null ? Value.UNKNOWN : variable(declaring, name);
+      // In Python, a name without a value may still be a submodule of the package.
       if (!(value instanceof Value.Unknown)
           || (declaring != null && tracer.language != Language.PYTHON)) {
         return value;
       }
     }
     if (tracer.language == Language.PYTHON) {
-      String inner = module.name() + (module.name().endsWith(".") ? "" : ".") + name;
-      Value submodule = module(inner, module.importer());
+      String submoduleName = module.name() + (module.name().endsWith(".") ? "" : ".") + name;
+      Value submodule = module(submoduleName, module.importer());
       boolean exists =
           submodule instanceof LibraryObject
-              || sources.isOwn(module.importer().file, inner)
+              || sources.isOwn(module.importer().file, submoduleName)
               || !sources.isOwn(module.importer().file, module.name());
-      return exists && inner.length() < 100 ? submodule : Value.UNKNOWN;
+      // The limit on the length ends endless chains of attributes on an unknown module.
+      return exists && submoduleName.length() < 100 ? submodule : Value.UNKNOWN;
     }
+    // A module without a default export stands for itself, as with require().
     return name.equals(FileTree.DEFAULT) ? module : Value.UNKNOWN;
   }
 

@@ -20,11 +20,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows a call on a value of unknown origin, as far as the call's name allows. */
 final class OpaqueCalls {
-  private static final NamePattern WAITS = NamePattern.of("(?i)sleep|delay|.*timeout");
-  private static final NamePattern DECODES = NamePattern.of("Unmarshal\\w*|Decode");
-  private static final int IMPLEMENTATIONS_MAX = 3;
-  private static final int SUBTYPES_MAX = 12;
-  private static final int WRAPPED_MAX = 4;
+
+  /** Matches calls such as {@code sleep(500)}, whose number is a duration and no HTTP status. */
+  private static final NamePattern WAITING_METHOD = NamePattern.of("(?i)sleep|delay|.*timeout");
+
+  private static final NamePattern DECODING_METHOD = NamePattern.of("Unmarshal\\w*|Decode");
+
+  /** A call that could mean more classes than this is too ambiguous to follow. */
+  private static final int MAX_IMPLEMENTATIONS = 3;
+
+  /** Bounds the pairwise comparison of subtypes. */
+  private static final int MAX_SUBTYPES_TO_COMPARE = 12;
+
+  /** How many of its function arguments an unknown result is assumed to wrap. */
+  private static final int MAX_WRAPPED_FUNCTIONS = 4;
 
   /** A name with a second word, not counting a final {@code Async}. */
   private static final NamePattern SEVERAL_WORDS =
@@ -34,7 +43,7 @@ final class OpaqueCalls {
   private final Map<String, List<OwnType>> typesByMethod = new HashMap<>();
 
   /** The latest call on a value of unknown origin. */
-  private @Nullable CallSite latest;
+  private @Nullable CallSite latestUnknownCall;
 
   OpaqueCalls(Tracer tracer) {
     this.tracer = tracer;
@@ -45,7 +54,7 @@ final class OpaqueCalls {
         receiver instanceof Instance || receiver instanceof Value.Unknown
             ? implementations(receiver, site)
             : List.of();
-    if (!implementations.isEmpty() && implementations.size() <= IMPLEMENTATIONS_MAX) {
+    if (!implementations.isEmpty() && implementations.size() <= MAX_IMPLEMENTATIONS) {
       return tracer.calls.oneOf(
           implementations, type -> tracer.calls.onReceiver(tracer.types.anyInstance(type), site));
     }
@@ -67,16 +76,17 @@ final class OpaqueCalls {
 
   /** A method of an interface in Go, or an asynchronous one in C#, can do anything. */
   private Value ofUnknownOrigin(Value receiver, CallSite site) {
-    Value result = unknown(receiver, site);
+    Value result = recordUnknownCall(receiver, site);
+    // A collaborator, such as a repository or a client, has left a step already.
     if (isCollaborator(site) || staysInProcess(site)) {
       return result;
     }
     noteUnknown(site);
-    boolean mayLeave =
+    boolean mayLeaveProcess =
         tracer.language == Language.GO
             ? receiver instanceof Instance instance && instance.isAssumed && !instance.isFromMessage
             : site.name().endsWith("Async") && site.functions().isEmpty();
-    if (getsClient(site) || (mayLeave && !isHarmless(site))) {
+    if (getsClient(site) || (mayLeaveProcess && !isHarmless(site))) {
       tracer.recorder.unfollowed = site.at();
     }
     return result;
@@ -86,8 +96,8 @@ final class OpaqueCalls {
   private static boolean getsClient(CallSite site) {
     return site.arguments().stream()
         .anyMatch(
-            it ->
-                it.value() instanceof LibraryObject client
+            argument ->
+                argument.value() instanceof LibraryObject client
                     && !client.library().target().isEmpty()
                     && Libraries.words().matches("collaborators", client.type()));
   }
@@ -109,17 +119,17 @@ final class OpaqueCalls {
   /** Notes a call that matters only if it is awaited. */
   void noteUndescribed(CallSite site) {
     if (!staysInProcess(site)) {
-      latest = site;
+      latestUnknownCall = site;
     }
   }
 
   /** Code that is awaited does input or output, so it matters if that code was not followed. */
   void noteAwaited(Expression.Call call, Frame frame) {
-    if (latest != null
-        && latest.frame() == frame
-        && latest.name().equals(Parts.lastName(call.callee()))
-        && latest.functions().isEmpty()) {
-      tracer.recorder.unfollowed = latest.at();
+    if (latestUnknownCall != null
+        && latestUnknownCall.frame() == frame
+        && latestUnknownCall.name().equals(Parts.lastName(call.callee()))
+        && latestUnknownCall.functions().isEmpty()) {
+      tracer.recorder.unfollowed = latestUnknownCall.at();
     }
   }
 
@@ -136,10 +146,11 @@ final class OpaqueCalls {
         .distinct(site)
         .orElseGet(
             () -> {
+              // Building a struct does no work, even if its package is named like a collaborator.
               if (isStruct && isCollaborator(site)) {
                 return Values.unknownFrom(Values.of(site.arguments()));
               }
-              Value result = unknown(Value.UNKNOWN, site);
+              Value result = recordUnknownCall(Value.UNKNOWN, site);
               noteUnknown(site);
               return result;
             });
@@ -151,45 +162,47 @@ final class OpaqueCalls {
       return List.of();
     }
     if (tracer.language == Language.CSHARP && receiver instanceof Instance instance) {
-      List<OwnType> below =
+      List<OwnType> implementingSubtypes =
           tracer.types.subtypes(instance.type).stream()
               .filter(
                   type ->
                       tracer
                           .types
                           .method(type, site.name(), site.arguments().size())
-                          .filter(it -> !tracer.ownCalls.isRunning(it))
+                          .filter(method -> !tracer.ownCalls.isRunning(method))
                           .isPresent())
               .toList();
       // Among several, a base class only lends its methods to the classes below it.
-      List<OwnType> lowest =
-          below.size() > SUBTYPES_MAX
-              ? below
-              : below.stream()
+      List<OwnType> leafTypes =
+          implementingSubtypes.size() > MAX_SUBTYPES_TO_COMPARE
+              ? implementingSubtypes
+              : implementingSubtypes.stream()
                   .filter(
                       type ->
-                          below.stream()
+                          implementingSubtypes.stream()
                               .noneMatch(
-                                  it -> it != type && tracer.types.hierarchy(it).contains(type)))
+                                  other ->
+                                      other != type
+                                          && tracer.types.hierarchy(other).contains(type)))
                   .toList();
-      if (!lowest.isEmpty()) {
-        return lowest;
+      if (!leafTypes.isEmpty()) {
+        return leafTypes;
       }
     }
-    List<OwnType> declaring = declaring(site.name());
-    if (declaring.isEmpty()) {
-      return declaring;
+    List<OwnType> declaringTypes = typesWithMethod(site.name());
+    if (declaringTypes.isEmpty()) {
+      return declaringTypes;
     }
     List<OwnType> candidates =
-        declaring.stream()
+        declaringTypes.stream()
             .filter(
                 type ->
                     type.methods(site.name()).stream()
                         .anyMatch(
-                            it ->
-                                !isExtension(it)
-                                    && !tracer.ownCalls.isRunning(it)
-                                    && accepts(it, site)))
+                            method ->
+                                !isExtension(method)
+                                    && !tracer.ownCalls.isRunning(method)
+                                    && accepts(method, site)))
             .toList();
     if (receiver instanceof Instance instance) {
       List<OwnType> subtypes =
@@ -202,23 +215,27 @@ final class OpaqueCalls {
       }
     }
     String hint = receiver instanceof Instance instance ? instance.type.name : site.receiverName();
-    List<OwnType> similar =
+    // A variable named orders probably holds an OrdersService. One letter says nothing.
+    List<OwnType> similarlyNamed =
         candidates.stream()
             .filter(
-                it -> Arguments.fold(it.name).contains(Arguments.fold(hint)) && hint.length() > 1)
+                type ->
+                    Arguments.fold(type.name).contains(Arguments.fold(hint)) && hint.length() > 1)
             .toList();
+    // A name of several words, such as placeOrder, is unlikely to belong to unrelated code.
     boolean isNameRare = SEVERAL_WORDS.matches(site.name()) || receiver instanceof Instance;
-    return similar.isEmpty() && isNameRare ? candidates : similar;
+    return similarlyNamed.isEmpty() && isNameRare ? candidates : similarlyNamed;
   }
 
   private boolean accepts(Closure method, CallSite site) {
     int parameters = method.function.parameters().size();
+    // Other languages have optional parameters, but Go has none.
     return tracer.language == Language.GO
         ? parameters == site.arguments().size()
         : parameters >= site.arguments().size();
   }
 
-  private List<OwnType> declaring(String method) {
+  private List<OwnType> typesWithMethod(String method) {
     List<OwnType> types = typesByMethod.get(method);
     if (types == null) {
       types =
@@ -242,13 +259,13 @@ final class OpaqueCalls {
     }
     List<Binding> arguments = new ArrayList<>(site.arguments());
     arguments.add(0, new Binding("", receiver, site.at()));
-    return declaring(site.name()).stream()
+    return typesWithMethod(site.name()).stream()
         .flatMap(type -> type.methods(site.name()).stream())
         .filter(OpaqueCalls::isExtension)
         .filter(
-            it ->
-                it.function.parameters().size() >= arguments.size()
-                    && !tracer.ownCalls.isRunning(it))
+            method ->
+                method.function.parameters().size() >= arguments.size()
+                    && !tracer.ownCalls.isRunning(method))
         .min(Comparator.comparingInt(it -> it.function.parameters().size()))
         .map(it -> tracer.ownCalls.call(it, site.withArguments(arguments)));
   }
@@ -267,7 +284,11 @@ final class OpaqueCalls {
         && !Libraries.words().matches("local-objects", site.receiverName());
   }
 
-  private Value unknown(Value receiver, CallSite site) {
+  /**
+   * Records what a call of unknown code may do, follows the functions that it is given, and returns
+   * its unknown result.
+   */
+  private Value recordUnknownCall(Value receiver, CallSite site) {
     List<Closure> functions = site.functions();
     boolean getsMessage = site.getsMessage();
     if (isCollaborator(site) && !(receiver instanceof Fields)) {
@@ -286,11 +307,12 @@ final class OpaqueCalls {
     // Nobody waits for the function of forEach, even if it is asynchronous.
     ResultUse use = site.name().equals("forEach") ? ResultUse.DISCARDED : ResultUse.USED;
     functions.forEach(
-        it -> tracer.ownCalls.invoke(it, List.of(new Binding("", element, site.at())), use));
+        function ->
+            tracer.ownCalls.invoke(function, List.of(new Binding("", element, site.at())), use));
     Value result =
         new Value.Unknown(
             getsMessage || Values.isFromMessage(receiver),
-            functions.stream().limit(WRAPPED_MAX).toList());
+            functions.stream().limit(MAX_WRAPPED_FUNCTIONS).toList());
     return tracer.types.refine(result, site.type(), site.frame().scope);
   }
 
@@ -303,7 +325,8 @@ final class OpaqueCalls {
               site.frame().function,
               site.at());
       tracer.recorder.add(step);
-      if (tracer.language == Language.GO && DECODES.matches(site.name())) {
+      // Go decodes into an argument, as in json.Unmarshal(body, &order).
+      if (tracer.language == Language.GO && DECODING_METHOD.matches(site.name())) {
         site.arguments().stream()
             .map(Binding::value)
             .filter(Instance.class::isInstance)
@@ -314,10 +337,10 @@ final class OpaqueCalls {
         Libraries.words().matches("refusals", site.name())
             && !site.arguments().isEmpty()
             && !Values.isEmpty(site.arguments().get(0).value());
-    boolean hasStatus =
-        !WAITS.matches(site.name())
+    boolean hasFailureStatus =
+        !WAITING_METHOD.matches(site.name())
             && site.arguments().stream().anyMatch(it -> isFailureStatus(it.value()));
-    if (passesError || hasStatus) {
+    if (passesError || hasFailureStatus) {
       tracer.recorder.add(new Refusal());
     }
   }
@@ -327,10 +350,10 @@ final class OpaqueCalls {
     return value instanceof Fields fields
         && fields.entries().stream()
             .anyMatch(
-                it ->
-                    isFailureStatus(it.value())
-                        || (Libraries.words().matches("failure-fields", it.name())
-                            && !Values.isEmpty(it.value())));
+                entry ->
+                    isFailureStatus(entry.value())
+                        || (Libraries.words().matches("failure-fields", entry.name())
+                            && !Values.isEmpty(entry.value())));
   }
 
   /** Whether a value says that something has failed, such as false or "down". */
@@ -344,6 +367,7 @@ final class OpaqueCalls {
         value instanceof Value.Text text
             ? text.text()
             : value instanceof LibraryObject object && object.isConstant() ? object.type() : "";
+    // A long text is a message and no status, so it is not matched.
     return !name.isEmpty()
         && name.length() < 40
         && Libraries.words().matches("failure-statuses", name);

@@ -24,15 +24,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows calls into the application's own functions. */
 final class OwnCalls {
-  private static final int CALL_DEPTH_MAX = 16;
+  private static final int MAX_CALL_DEPTH = 16;
 
-  /** A function that has done nothing of interest so often, at such a cost, is skipped. */
-  private static final int IDLE_RUNS_MAX = 3;
+  /** A function is skipped after this many costly runs in which it did nothing of interest. */
+  private static final int MAX_IDLE_RUNS = 3;
 
-  private static final int IDLE_EFFORT_MIN = 150;
+  /** A run counts as costly if it evaluates more expressions than this. */
+  private static final int MIN_IDLE_EFFORT = 150;
 
   private final Tracer tracer;
-  private final IdentityHashMap<List<Statement>, History> histories = new IdentityHashMap<>();
+  private final IdentityHashMap<List<Statement>, History> historiesByBody = new IdentityHashMap<>();
   private int depth;
   private String currentFunction = "";
 
@@ -41,10 +42,13 @@ final class OwnCalls {
     boolean isRunning;
     boolean wasReached;
     boolean wasRunAsSetter;
+
+    /** Whether any call has left a step, or has returned more than a text. */
     boolean hasMattered;
+
     int idleRuns;
-    @Nullable SourceLocation unfollowed;
-    @Nullable Set<String> assigned;
+    @Nullable SourceLocation unfollowedCall;
+    @Nullable Set<String> assignedNames;
     @Nullable LibraryObject transaction;
   }
 
@@ -53,7 +57,7 @@ final class OwnCalls {
   }
 
   private History history(Closure function) {
-    return histories.computeIfAbsent(function.function.body(), body -> new History());
+    return historiesByBody.computeIfAbsent(function.function.body(), body -> new History());
   }
 
   boolean isRunning(Closure function) {
@@ -72,6 +76,7 @@ final class OwnCalls {
   /** A lambda with the name of the variable that holds it. */
   Closure named(Closure lambda, String name) {
     FunctionTree tree = lambda.function;
+    // The default export and temporary variables have no name that a reader would know.
     return name.equals(FileTree.DEFAULT) || name.startsWith("%")
         ? lambda
         : new Closure(
@@ -92,10 +97,10 @@ final class OwnCalls {
   void runSetters(String name, Supplier<List<Closure>> candidates) {
     for (Closure function : candidates.get()) {
       History history = history(function);
-      if (history.assigned == null) {
-        history.assigned = CodeFacts.assignedIn(function.function);
+      if (history.assignedNames == null) {
+        history.assignedNames = CodeFacts.assignedIn(function.function);
       }
-      if (!history.wasReached && !history.wasRunAsSetter && history.assigned.contains(name)) {
+      if (!history.wasReached && !history.wasRunAsSetter && history.assignedNames.contains(name)) {
         history.wasRunAsSetter = true;
         tracer.quietly(function.at(), () -> invoke(function, List.of(), ResultUse.AWAITED));
       }
@@ -117,45 +122,49 @@ final class OwnCalls {
 
   /** In Go, the last parameter takes all further arguments. */
   private List<Binding> withVariadicList(Closure function, CallSite site) {
-    List<Binding> given = site.arguments();
-    int last = function.function.parameters().size() - 1;
-    if (tracer.language != Language.GO || last < 0 || given.size() <= last + 1) {
-      return given;
+    List<Binding> passed = site.arguments();
+    int lastIndex = function.function.parameters().size() - 1;
+    if (tracer.language != Language.GO || lastIndex < 0 || passed.size() <= lastIndex + 1) {
+      return passed;
     }
-    List<Binding> arguments = new ArrayList<>(given.subList(0, last));
-    arguments.add(new Binding("", new Fields(given.subList(last, given.size())), site.at()));
+    List<Binding> arguments = new ArrayList<>(passed.subList(0, lastIndex));
+    arguments.add(new Binding("", new Fields(passed.subList(lastIndex, passed.size())), site.at()));
     return arguments;
   }
 
   Value invoke(Closure function, List<Binding> arguments, ResultUse use) {
     History history = history(function);
     Recorder recorder = tracer.recorder;
+    // Functions and library objects among the arguments could make this call differ from the idle
+    // ones.
     boolean isIdle =
         !history.hasMattered
-            && history.idleRuns >= IDLE_RUNS_MAX
+            && history.idleRuns >= MAX_IDLE_RUNS
             && arguments.stream()
                 .allMatch(
-                    it ->
-                        it.value() instanceof Value.Unknown
-                            || it.value() instanceof Value.Text
-                            || it.value() instanceof Instance);
+                    argument ->
+                        argument.value() instanceof Value.Unknown
+                            || argument.value() instanceof Value.Text
+                            || argument.value() instanceof Instance);
+    // Recursion is not followed.
     if (history.isRunning || isIdle) {
       if (isIdle) {
         recorder.unknownCall = function.at();
-        recorder.unfollowed = history.unfollowed == null ? recorder.unfollowed : history.unfollowed;
+        recorder.unfollowed =
+            history.unfollowedCall == null ? recorder.unfollowed : history.unfollowedCall;
       }
       return tracer.types.refine(
           Values.unknownFrom(Values.of(arguments)), function.function.result(), function.scope);
     }
     // What a catch clause does about an error must be seen, even if the normal path does it too.
-    Optional<Value> repeated =
+    Optional<Value> earlierResult =
         recorder.isInClause()
             ? Optional.empty()
             : recorder.repeatedCalls().resultOf(function, arguments);
-    if (repeated.isPresent()) {
-      return tracer.types.refine(repeated.get(), function.function.result(), function.scope);
+    if (earlierResult.isPresent()) {
+      return tracer.types.refine(earlierResult.get(), function.function.result(), function.scope);
     }
-    if (depth >= CALL_DEPTH_MAX || !recorder.enter()) {
+    if (depth >= MAX_CALL_DEPTH || !recorder.enter()) {
       recorder.add(new Opaque(Doubt.MAY_USE_ANYTHING, currentFunction, function.at()));
       return Value.UNKNOWN;
     }
@@ -166,6 +175,7 @@ final class OwnCalls {
             new Scope(function.scope.file, function.scope),
             function.self,
             currentFunction,
+            // An asynchronous function runs to its end even if its caller discards the result.
             function.function.isAsync() && use == ResultUse.DISCARDED ? ResultUse.AWAITED : use);
     history.isRunning = true;
     history.wasReached |= !tracer.isQuiet();
@@ -175,7 +185,7 @@ final class OwnCalls {
     SourceLocation unfollowedBefore = recorder.unfollowed;
     recorder.unfollowed = null;
     List<Step> steps = recorder.record(() -> runBody(function, arguments, frame));
-    history.unfollowed = recorder.unfollowed;
+    history.unfollowedCall = recorder.unfollowed;
     if (unfollowedBefore != null) {
       recorder.unfollowed = unfollowedBefore;
     }
@@ -191,7 +201,7 @@ final class OwnCalls {
     if (!recorder.isInClause()) {
       recorder.repeatedCalls().note(function, arguments, recorder.effort() - effortBefore, result);
     }
-    history.idleRuns += recorder.effort() - effortBefore > IDLE_EFFORT_MIN ? 1 : 0;
+    history.idleRuns += recorder.effort() - effortBefore > MIN_IDLE_EFFORT ? 1 : 0;
     if (hasSteps && use == ResultUse.DISCARDED && function.function.isAsync()) {
       recorder.addBackground(List.of(new Invocation(steps, false)));
     } else if (hasSteps) {
@@ -213,38 +223,40 @@ final class OwnCalls {
 
   private void bind(List<FunctionTree.Parameter> parameters, List<Binding> arguments, Frame frame) {
     List<Value> positional = new ArrayList<>();
-    Map<String, Value> named = new HashMap<>();
+    Map<String, Value> valuesByName = new HashMap<>();
     for (Binding argument : arguments) {
       if (argument.isPositional()) {
         positional.add(argument.value());
       } else {
-        named.putIfAbsent(argument.name(), argument.value());
+        valuesByName.putIfAbsent(argument.name(), argument.value());
       }
     }
     Iterator<Value> remaining = positional.iterator();
     for (FunctionTree.Parameter parameter : parameters) {
-      Value given = named.get(parameter.name());
-      if (given == null && remaining.hasNext()) {
-        given = remaining.next();
-      } else if (given == null) {
-        given =
-            parameter.fallback().isEmpty() || named.containsKey(Expression.Argument.SPREAD)
+      Value value = valuesByName.get(parameter.name());
+      if (value == null && remaining.hasNext()) {
+        value = remaining.next();
+      } else if (value == null) {
+        // Spread arguments may set any parameter, so its default cannot be assumed.
+        value =
+            parameter.fallback().isEmpty() || valuesByName.containsKey(Expression.Argument.SPREAD)
                 ? Value.UNKNOWN
                 : tracer.expressions.evaluate(parameter.fallback().get(), frame);
       }
       frame.scope.variables.put(
-          parameter.name(), tracer.types.refine(given, parameter.type(), frame.scope));
-      if (given instanceof Instance instance
+          parameter.name(), tracer.types.refine(value, parameter.type(), frame.scope));
+      // C# infers the type argument from the object that is passed for a parameter of type T.
+      if (value instanceof Instance instance
           && !instance.isAssumed
           && parameter
               .type()
               .map(Parts::lastName)
               .filter(Reflection::isTypeParameter)
               .isPresent()) {
-        named.putIfAbsent(FunctionTree.TYPE_ARGUMENT, instance.type);
+        valuesByName.putIfAbsent(FunctionTree.TYPE_ARGUMENT, instance.type);
       }
     }
-    Value type = named.get(FunctionTree.TYPE_ARGUMENT);
+    Value type = valuesByName.get(FunctionTree.TYPE_ARGUMENT);
     if (type != null) {
       frame.scope.variables.put(FunctionTree.TYPE_ARGUMENT, type);
     }

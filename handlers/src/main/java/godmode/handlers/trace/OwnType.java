@@ -25,7 +25,9 @@ public final class OwnType implements Value {
   @Nullable List<Value> bases;
 
   private final Map<String, List<Method>> methodsByName = new HashMap<>();
-  private int indexedParts;
+
+  /** How many parts are in {@code methodsByName}. Parts can be added after a look-up. */
+  private int indexedPartCount;
 
   private record Method(FunctionTree tree, Scope scope) {}
 
@@ -44,28 +46,28 @@ public final class OwnType implements Value {
 
   /** Its own methods, not yet bound to an object. */
   List<Closure> methods() {
-    List<Closure> all = new ArrayList<>();
+    List<Closure> methods = new ArrayList<>();
     for (Part part : parts) {
       for (FunctionTree method : part.tree().methods()) {
-        all.add(new Closure(method, part.scope(), this, name));
+        methods.add(new Closure(method, part.scope(), this, name));
       }
     }
-    return all;
+    return methods;
   }
 
   List<Closure> methods(String methodName) {
-    for (; indexedParts < parts.size(); indexedParts++) {
-      Part part = parts.get(indexedParts);
+    for (; indexedPartCount < parts.size(); indexedPartCount++) {
+      Part part = parts.get(indexedPartCount);
       for (FunctionTree method : part.tree().methods()) {
         methodsByName
             .computeIfAbsent(method.name(), key -> new ArrayList<>(1))
             .add(new Method(method, part.scope()));
       }
     }
-    List<Closure> found = new ArrayList<>(1);
+    List<Closure> methods = new ArrayList<>(1);
     for (Method method : methodsByName.getOrDefault(methodName, List.of())) {
-      found.add(new Closure(method.tree(), method.scope(), this, name));
+      methods.add(new Closure(method.tree(), method.scope(), this, name));
     }
-    return found;
+    return methods;
   }
 }

@@ -14,9 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the steps of the code that is being followed, and limits the effort. */
+/**
+ * Collects the steps of the code that is being followed, and limits the effort. A run is one
+ * handler or program, and effort is the number of evaluated expressions.
+ */
 final class Recorder {
-  /** Limits in evaluated expressions. A run that exceeds its limit may use anything. */
+
+  /** A run that exceeds this effort is cut short, and then counts as using anything. */
   private static final int RUN_EFFORT_MAX = 150_000;
 
   private static final long TOTAL_EFFORT_MAX = 12_000_000;
@@ -40,14 +44,14 @@ final class Recorder {
   private RepeatedCalls repeatedCalls = new RepeatedCalls();
   private long totalEffort;
   private long allowance = ALLOWANCE_MIN;
-  private boolean hasRationed;
+  private boolean hasCutRunShort;
   private int depth;
 
   /** How many steps were added that make the function around them worth keeping. */
-  private long significant;
+  private long significantStepCount;
 
   /** How many catch clauses surround the code that is being followed. */
-  private int clauses;
+  private int catchClauseDepth;
 
   /** The latest call of the current run that was not followed, and left no step. */
   @Nullable SourceLocation unfollowed;
@@ -57,12 +61,13 @@ final class Recorder {
 
   void add(Step step) {
     steps.add(step);
+    // A catch clause that throws again decides the handler's outcome, so its function is kept.
     boolean failsAgain =
-        clauses > 0
+        catchClauseDepth > 0
             && step instanceof Exit exit
             && (exit.jump() == Jump.THROW || exit.jump() == Jump.END_PROCESS);
     if (step instanceof Use || step instanceof Opaque || step instanceof Refusal || failsAgain) {
-      significant++;
+      significantStepCount++;
       runSteps++;
     }
   }
@@ -82,9 +87,9 @@ final class Recorder {
   }
 
   List<Step> recordClause(Runnable code) {
-    clauses++;
+    catchClauseDepth++;
     List<Step> recorded = record(code);
-    clauses--;
+    catchClauseDepth--;
     return recorded;
   }
 
@@ -92,8 +97,8 @@ final class Recorder {
   List<Step> recordRun(Runnable code, SourceLocation at) {
     int outerEffort = runEffort;
     int outerSteps = runSteps;
-    int outerClauses = clauses;
-    long outerSignificant = significant;
+    int outerClauseDepth = catchClauseDepth;
+    long outerSignificant = significantStepCount;
     RepeatedCalls outerCalls = repeatedCalls;
     SourceLocation outerUnfollowed = unfollowed;
     SourceLocation outerUnknownCall = unknownCall;
@@ -102,9 +107,9 @@ final class Recorder {
     repeatedCalls = new RepeatedCalls();
     runEffort = 0;
     runSteps = 0;
-    clauses = 0;
+    catchClauseDepth = 0;
     List<Step> recorded = record(code);
-    hasRationed |= exceedsRation();
+    hasCutRunShort |= exceedsRation();
     if (isSpent()) {
       recorded.add(new Opaque(Doubt.MAY_USE_ANYTHING, "", at));
     }
@@ -113,8 +118,8 @@ final class Recorder {
     runEffort = outerEffort;
     runSteps = outerSteps;
     repeatedCalls = outerCalls;
-    clauses = outerClauses;
-    significant = outerSignificant;
+    catchClauseDepth = outerClauseDepth;
+    significantStepCount = outerSignificant;
     return recorded;
   }
 
@@ -128,9 +133,9 @@ final class Recorder {
     } else if (unknownCall != null
         && Step.flatten(steps)
             .noneMatch(
-                it ->
-                    (it instanceof Opaque call && call.doubt() == Doubt.MAY_USE_ANYTHING)
-                        || (it instanceof Use use && use.action().needsTarget()))) {
+                step ->
+                    (step instanceof Opaque call && call.doubt() == Doubt.MAY_USE_ANYTHING)
+                        || (step instanceof Use use && use.action().needsTarget()))) {
       add(new Step.Unfollowed(unknownCall));
     }
   }
@@ -181,7 +186,7 @@ final class Recorder {
 
   /** Whether code was left out because the application as a whole took too much effort. */
   boolean isExhausted() {
-    return hasRationed || totalEffort > TOTAL_EFFORT_MAX;
+    return hasCutRunShort || totalEffort > TOTAL_EFFORT_MAX;
   }
 
   RepeatedCalls repeatedCalls() {
@@ -189,11 +194,11 @@ final class Recorder {
   }
 
   boolean isInClause() {
-    return clauses > 0;
+    return catchClauseDepth > 0;
   }
 
   long significantSteps() {
-    return significant;
+    return significantStepCount;
   }
 
   long effort() {

@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
  * name if the application does not declare it.
  */
 record Reflection(Tracer tracer) {
+
+  /** Matches {@code T}, {@code T1} or {@code TEvent}. */
   private static final Pattern TYPE_PARAMETER = Pattern.compile("T([A-Z][a-z]\\w*|[A-Z\\d])?");
 
   /** Whether a name follows the convention for type parameters, such as {@code TEvent}. */
@@ -20,47 +22,53 @@ record Reflection(Tracer tracer) {
   }
 
   /** The type that a name stands for in a call. */
-  Value type(Expression written, Frame frame) {
-    String name = Parts.lastName(written);
+  Value type(Expression typeExpression, Frame frame) {
+    String name = Parts.lastName(typeExpression);
     Scope declaring = frame.scope.declaring(name);
     if (declaring != null && declaring.parent != null) {
       return declaring.variables.getOrDefault(name, Value.UNKNOWN);
     }
-    Frame outside = Frame.outside(frame.scope.top(), Value.UNKNOWN);
+    Frame topLevelFrame = Frame.outside(frame.scope.top(), Value.UNKNOWN);
     if (isTypeParameter(name)) {
       return frame.self instanceof Instance instance
-          ? argumentOfBase(instance.type).map(it -> type(it, outside)).orElse(Value.UNKNOWN)
+          ? argumentOfBase(instance.type).map(it -> type(it, topLevelFrame)).orElse(Value.UNKNOWN)
           : Value.UNKNOWN;
     }
     if (name.isEmpty()) {
       return Value.UNKNOWN;
     }
-    return tracer.names.read(name, outside) instanceof OwnType own ? own : new Value.Text(name);
+    return tracer.names.read(name, topLevelFrame) instanceof OwnType ownType
+        ? ownType
+        : new Value.Text(name);
   }
 
   /** The type that a class passes to a base with one type parameter. */
   Optional<Expression> argumentOfBase(OwnType type) {
     return tracer.types.hierarchy(type).stream()
-        .flatMap(it -> it.parts.stream())
-        .flatMap(it -> it.tree().bases().stream())
+        .flatMap(ancestor -> ancestor.parts.stream())
+        .flatMap(part -> part.tree().bases().stream())
+        // A generic base, such as Consumer<Order>, is translated as a call with type arguments.
         .filter(Expression.Call.class::isInstance)
-        .map(it -> ((Expression.Call) it).types())
-        .filter(it -> it.size() == 1 && !isTypeParameter(Parts.lastName(it.get(0))))
-        .map(it -> it.get(0))
+        .map(base -> ((Expression.Call) base).types())
+        .filter(
+            typeArguments ->
+                typeArguments.size() == 1 && !isTypeParameter(Parts.lastName(typeArguments.get(0))))
+        .map(typeArguments -> typeArguments.get(0))
         .findFirst();
   }
 
   static Value nameOf(Value type) {
     return Values.anyOf(
         Values.choices(type).stream()
-            .map(it -> it instanceof OwnType own ? new Value.Text(own.name) : it)
+            .map(
+                choice -> choice instanceof OwnType ownType ? new Value.Text(ownType.name) : choice)
             .toList());
   }
 
-  /** Empty if the call is none of reflection. */
+  /** Evaluates a call of the reflection API; empty if the call is no such call. */
   Optional<Value> call(Value receiver, CallSite site) {
     List<Value> arguments = Values.of(site.arguments());
-    Value first = arguments.isEmpty() ? Value.UNKNOWN : arguments.get(0);
+    Value firstArgument = arguments.isEmpty() ? Value.UNKNOWN : arguments.get(0);
     if (site.name().equals("GetType") && receiver instanceof Instance instance) {
       // An object that only stands for a declared type may be of a subclass.
       return Optional.of(
@@ -68,7 +76,7 @@ record Reflection(Tracer tracer) {
     }
     if (site.name().equals("GetMethod")
         && receiver instanceof OwnType type
-        && first instanceof Value.Text name) {
+        && firstArgument instanceof Value.Text name) {
       // The method of an interface is that of any class which implements it.
       List<OwnType> types =
           tracer.types.method(type, name.text(), 0).isPresent()
@@ -78,11 +86,11 @@ record Reflection(Tracer tracer) {
           Values.anyOf(
               types.stream()
                   .flatMap(
-                      it ->
+                      implementation ->
                           tracer
                               .types
-                              .method(it, name.text(), 0)
-                              .map(method -> method.on(it))
+                              .method(implementation, name.text(), 0)
+                              .map(method -> method.on(implementation))
                               .stream())
                   .<Value>map(tracer.types::bind)
                   .toList()));
@@ -90,6 +98,8 @@ record Reflection(Tracer tracer) {
     if (site.name().equals("MakeGenericType") && receiver instanceof OwnType) {
       return Optional.of(receiver);
     }
+    // MethodInfo.Invoke(target, arguments) differs from invoking a delegate; the variable's name
+    // tells which it is.
     if (site.name().equals("Invoke")
         && receiver instanceof Closure method
         && arguments.size() == 2
@@ -101,7 +111,7 @@ record Reflection(Tracer tracer) {
     }
     if (site.name().equals("MakeGenericMethod") && receiver instanceof Closure method) {
       Scope scope = new Scope(method.scope.file, method.scope);
-      scope.variables.put(FunctionTree.TYPE_ARGUMENT, first);
+      scope.variables.put(FunctionTree.TYPE_ARGUMENT, firstArgument);
       return Optional.of(new Closure(method.function, scope, method.self, method.typeName));
     }
     return Optional.empty();

@@ -20,7 +20,11 @@ import java.util.stream.Stream;
 
 /** Finds the functions that a call registers with a library, and follows them. */
 final class RegisteredFunctions {
-  /** In a rule's handler, it stands for the middleware that earlier calls of the chain have got. */
+
+  /**
+   * A name in a rule's list of handlers that stands for the middleware given to earlier calls of
+   * the chain.
+   */
   private static final String EARLIER_HANDLERS = "earlierHandlers";
 
   private final Tracer tracer;
@@ -32,6 +36,7 @@ final class RegisteredFunctions {
   List<Run> follow(Use registration, String entryFile) {
     List<Value> candidates = candidates(registration.call());
     List<Run> runs = new ArrayList<>();
+    // A router may make several routes for one class, as Django REST framework does for a view set.
     if (!registration.call().rule().resources().isEmpty()) {
       ResourceRoutes resources = new ResourceRoutes(tracer, registration);
       for (Value candidate : candidates) {
@@ -46,6 +51,8 @@ final class RegisteredFunctions {
         }
       }
     }
+    // A rule with a pattern of methods registers each matching method of an object, as a gRPC
+    // service does.
     registration
         .call()
         .rule()
@@ -57,10 +64,16 @@ final class RegisteredFunctions {
                     .forEach(
                         (name, method) -> {
                           if (pattern.matcher(name).matches() && canServe(method, registration)) {
-                            List<Binding> groups =
+                            List<Binding> argumentsFromName =
                                 LibraryCalls.bindings(
                                     CallRule.groups(pattern, name), registration.at());
-                            runs.add(run(registration, groups, List.of(method), false, entryFile));
+                            runs.add(
+                                run(
+                                    registration,
+                                    argumentsFromName,
+                                    List.of(method),
+                                    false,
+                                    entryFile));
                           }
                         });
               }
@@ -70,12 +83,13 @@ final class RegisteredFunctions {
           candidates.stream().flatMap(it -> functions(it).stream()).distinct().toList();
       boolean hasUnknownFunction = candidates.stream().anyMatch(Value.Unknown.class::isInstance);
       // A known middleware says nothing about the handler behind it.
-      boolean isUnknown =
+      boolean runsUnknownCode =
           functions.isEmpty()
               || (registration.call().rule().handler().contains(EARLIER_HANDLERS)
                   && candidates.stream().anyMatch(it -> functions(it).isEmpty()));
+      // Mounting an unknown value adds routes of another router, and is no handler itself.
       if (!functions.isEmpty() || (hasUnknownFunction && registration.action() != Action.MOUNT)) {
-        runs.add(run(registration, List.of(), functions, isUnknown, entryFile));
+        runs.add(run(registration, List.of(), functions, runsUnknownCode, entryFile));
       } else if (registration.action() == Action.ROUTE
           && candidates.stream().anyMatch(RegisteredFunctions::answersByItself)) {
         runs.add(
@@ -87,8 +101,8 @@ final class RegisteredFunctions {
   }
 
   /**
-   * In Go, a method takes a request with its context, or a stream. Others start or stop the server.
-   * In C#, a method that does takes what the library passes.
+   * Whether a method can serve requests. In Go, such a method takes a request with its context, or
+   * a stream; the others start or stop the server. In C#, it takes what the library passes.
    */
   private boolean canServe(Closure method, Use registration) {
     if (tracer.language == Language.CSHARP && registration.action() == Action.ROUTE) {
@@ -113,13 +127,13 @@ final class RegisteredFunctions {
 
   /** The arguments that may hold a function. */
   private static List<Value> candidates(LibraryObject call) {
-    List<String> named = call.rule().handler();
-    return named.isEmpty()
+    List<String> handlerNames = call.rule().handler();
+    return handlerNames.isEmpty()
         ? Values.of(
             call.arguments().stream()
                 .filter(it -> !Arguments.isOptions(it) && !it.name().equals("path"))
                 .toList())
-        : named.stream()
+        : handlerNames.stream()
             .flatMap(
                 name ->
                     name.equals(EARLIER_HANDLERS)
@@ -156,9 +170,9 @@ final class RegisteredFunctions {
         fields
             .entries()
             .forEach(
-                it ->
-                    Values.functionsIn(it.value())
-                        .forEach(method -> methods.putIfAbsent(it.name(), method)));
+                entry ->
+                    Values.functionsIn(entry.value())
+                        .forEach(method -> methods.putIfAbsent(entry.name(), method)));
       } else if (choice instanceof OwnType || choice instanceof Instance) {
         OwnType type = choice instanceof Instance instance ? instance.type : (OwnType) choice;
         tracer.types.hierarchy(type).stream()
@@ -171,7 +185,7 @@ final class RegisteredFunctions {
 
   private Run run(
       Use registration,
-      List<Binding> groups,
+      List<Binding> argumentsFromName,
       List<Closure> functions,
       boolean runsUnknownCode,
       String entryFile) {
@@ -189,8 +203,10 @@ final class RegisteredFunctions {
               }
             },
             registration.at());
+    // Middleware comes first, so the last function is the handler and names the run.
     String name = functions.isEmpty() ? "" : functions.get(functions.size() - 1).name();
-    return new Run(Optional.of(registration), groups, name, steps, entryFile, registration.at());
+    return new Run(
+        Optional.of(registration), argumentsFromName, name, steps, entryFile, registration.at());
   }
 
   private static List<Binding> arguments(Use registration, Closure function) {
@@ -200,6 +216,7 @@ final class RegisteredFunctions {
     boolean isConsumer = registration.action() == Action.SUBSCRIBE;
     List<Binding> arguments =
         new ArrayList<>(LibraryCalls.passed(registration.call(), isConsumer, registration.at()));
+    // Any further parameter of a consumer is assumed to come from the message.
     while (isConsumer && arguments.size() < function.function.parameters().size()) {
       arguments.add(new Binding("", Value.MESSAGE, registration.at()));
     }

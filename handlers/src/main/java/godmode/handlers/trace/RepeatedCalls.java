@@ -13,21 +13,23 @@ import java.util.Optional;
  * objects would only show the same effects again.
  */
 final class RepeatedCalls {
-  private static final int EFFORT_MIN = 120;
 
-  private final IdentityHashMap<List<Statement>, Map<List<Object>, Value>> results =
+  /** Cheaper calls, in evaluated expressions, are simply followed again. */
+  private static final int MIN_EFFORT = 120;
+
+  private final IdentityHashMap<List<Statement>, Map<List<Object>, Value>> resultsByBody =
       new IdentityHashMap<>();
 
   Optional<Value> resultOf(Closure function, List<Binding> arguments) {
-    Map<List<Object>, Value> earlier = results.get(function.function.body());
-    return earlier == null
+    Map<List<Object>, Value> resultsByKey = resultsByBody.get(function.function.body());
+    return resultsByKey == null
         ? Optional.empty()
-        : Optional.ofNullable(earlier.get(key(function, arguments)));
+        : Optional.ofNullable(resultsByKey.get(key(function, arguments)));
   }
 
   void note(Closure function, List<Binding> arguments, long effort, Value result) {
-    if (effort >= EFFORT_MIN) {
-      results
+    if (effort >= MIN_EFFORT) {
+      resultsByBody
           .computeIfAbsent(function.function.body(), body -> new HashMap<>())
           .put(key(function, arguments), result);
     }
@@ -37,16 +39,19 @@ final class RepeatedCalls {
     List<Object> key = new ArrayList<>(List.of(function.scope, function.self));
     for (Binding argument : arguments) {
       if (argument.value() instanceof Fields fields) {
-        fields.entries().forEach(it -> key.add(essence(it.value())));
+        fields.entries().forEach(it -> key.add(keyPart(it.value())));
       } else {
-        key.add(essence(argument.value()));
+        key.add(keyPart(argument.value()));
       }
     }
     return key;
   }
 
-  /** An object without methods is only data, and its class may name a channel. */
-  private static Object essence(Value value) {
+  /**
+   * An object without methods or texts is only data, so it is represented by its class, which may
+   * name a channel.
+   */
+  private static Object keyPart(Value value) {
     boolean isData =
         value instanceof Instance instance
             && instance.type.hasNoMethods()

@@ -33,23 +33,26 @@ record ResourceRoutes(Tracer tracer, Step.Use registration) {
         .forEach(it -> standard(it, type, methods).ifPresent(routes::add));
     for (Closure method : methods.values()) {
       if (!method.function.decorators().isEmpty()) {
-        List<Binding> given =
+        List<Binding> decoratorArguments =
             tracer.decorators.argumentsOf(method.function.decorators(), method.scope);
-        rules.forEach(it -> decorated(it, method, Arguments.of(given)).ifPresent(routes::add));
+        rules.forEach(
+            it -> decorated(it, method, Arguments.of(decoratorArguments)).ifPresent(routes::add));
       }
     }
     return routes;
   }
 
   private Optional<Route> standard(ResourceRule rule, OwnType type, Map<String, Closure> methods) {
-    boolean isOwn = methods.containsKey(rule.runs().get(0));
+    // The first name is the method that serves the route; the others are hooks that the library's
+    // version calls.
+    boolean isOverridden = methods.containsKey(rule.runs().get(0));
     boolean isInBase =
         rule.inheritedFrom().stream()
             .anyMatch(
-                name ->
+                basePattern ->
                     tracer.types.libraryBases(type).stream()
-                        .anyMatch(it -> name.matcher(it.type()).matches()));
-    if (!isOwn && !isInBase) {
+                        .anyMatch(it -> basePattern.matcher(it.type()).matches()));
+    if (!isOverridden && !isInBase) {
       return Optional.empty();
     }
     List<Closure> functions =
@@ -62,29 +65,37 @@ record ResourceRoutes(Tracer tracer, Step.Use registration) {
     Collections.reverse(functions);
     return Optional.of(
         new Route(
-            List.of(text("method", rule.method()), text(SUBPATH, rule.path())), functions, !isOwn));
+            List.of(text("method", rule.method()), text(SUBPATH, rule.path())),
+            functions,
+            !isOverridden));
   }
 
-  private Optional<Route> decorated(ResourceRule rule, Closure method, Arguments given) {
-    boolean fits =
+  private Optional<Route> decorated(
+      ResourceRule rule, Closure method, Arguments decoratorArguments) {
+    boolean matchesDecorator =
         !rule.decorated().isEmpty()
             && rule.decorated().entrySet().stream()
                 .allMatch(
-                    it ->
-                        given
-                            .find(it.getKey())
-                            .filter(found -> found.value().equals(new Value.Text(it.getValue())))
+                    expected ->
+                        decoratorArguments
+                            .find(expected.getKey())
+                            .filter(
+                                argument ->
+                                    argument.value().equals(new Value.Text(expected.getValue())))
                             .isPresent());
-    if (!fits) {
+    if (!matchesDecorator) {
       return Optional.empty();
     }
     Value name =
-        given.find(SUBPATH).map(Binding::value).orElse(new Value.Text(method.simpleName()));
+        decoratorArguments
+            .find(SUBPATH)
+            .map(Binding::value)
+            .orElse(new Value.Text(method.simpleName()));
     Value path = Values.join(List.of(new Value.Text(rule.path() + "/"), name));
     return Optional.of(
         new Route(
             List.of(
-                given.find("methods").orElse(text("method", rule.method())),
+                decoratorArguments.find("methods").orElse(text("method", rule.method())),
                 new Binding(SUBPATH, path, method.at())),
             List.of(method),
             false));

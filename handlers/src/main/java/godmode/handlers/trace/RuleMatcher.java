@@ -12,7 +12,11 @@ import java.util.function.Predicate;
 
 /** Finds the rule for a call of a library, and names the call's arguments by it. */
 final class RuleMatcher {
-  /** The handler of a rule whose type argument is the class with the methods to run. */
+
+  /**
+   * A name in a rule's list of handlers which says that the call's type argument is the class with
+   * the methods to run.
+   */
   static final String TYPE_ITSELF = "typeItself";
 
   private final Map<Library, Map<String, List<CallRule>>> rulesByName = new HashMap<>();
@@ -54,17 +58,23 @@ final class RuleMatcher {
     Arguments arguments = Arguments.ofCall(call);
     return rule.when().entrySet().stream()
         .allMatch(
-            it ->
-                it.getValue()
+            condition ->
+                condition
+                    .getValue()
                     .matcher(
                         arguments
-                            .find(it.getKey())
-                            .map(found -> Texts.WITHOUT_DEPLOYMENT.sketch(found.value()))
-                            .orElse(it.getKey().equals("calledOn") ? site.receiverName() : ""))
+                            .find(condition.getKey())
+                            .map(argument -> Texts.WITHOUT_DEPLOYMENT.sketch(argument.value()))
+                            // The pseudo-argument calledOn tests the name of the receiver.
+                            .orElse(
+                                condition.getKey().equals("calledOn") ? site.receiverName() : ""))
                     .matches());
   }
 
-  /** A parameter {@code queue=name} is called {@code name} by the library. */
+  /**
+   * Finds the rule's parameter for a keyword argument. A rule writes {@code queue=name} for its
+   * parameter {@code queue}, which the library calls {@code name}.
+   */
   private static String keyword(CallRule rule, Binding argument) {
     return rule.parameters().stream()
         .filter(it -> it.endsWith("=" + argument.name()))
@@ -73,50 +83,53 @@ final class RuleMatcher {
   }
 
   private static String ownName(String parameter) {
-    int sign = parameter.indexOf('=');
-    return sign < 0 ? parameter : parameter.substring(0, sign);
+    int equalsIndex = parameter.indexOf('=');
+    return equalsIndex < 0 ? parameter : parameter.substring(0, equalsIndex);
   }
 
   private List<Binding> name(CallRule rule, String name, CallSite site) {
-    List<Binding> named =
+    List<Binding> namedArguments =
         new ArrayList<>(LibraryCalls.bindings(CallRule.groups(rule.name(), name), site.at()));
-    List<Binding> given = site.arguments();
+    List<Binding> passed = site.arguments();
     int position = 0;
-    for (int i = 0; i < given.size(); i++) {
-      Binding argument = given.get(i);
+    for (int i = 0; i < passed.size(); i++) {
+      Binding argument = passed.get(i);
       String parameter = position < rule.parameters().size() ? rule.parameters().get(position) : "";
+      // A parameter that ends in "..." collects the remaining arguments; a payload takes named
+      // ones, too.
       if (parameter.endsWith("...")
           && (argument.isPositional()
               || Libraries.words().matches("payloads", parameter.replace("...", "")))) {
         boolean isPayload = Libraries.words().matches("payloads", parameter.replace("...", ""));
-        List<Binding> rest =
-            given.subList(i, given.size()).stream()
+        List<Binding> collected =
+            passed.subList(i, passed.size()).stream()
                 .filter(it -> isPayload || it.isPositional())
                 .toList();
-        named.add(new Binding(parameter.replace("...", ""), new Fields(rest), argument.at()));
-        given.subList(i, given.size()).stream()
-            .filter(it -> !rest.contains(it))
-            .forEach(named::add);
+        namedArguments.add(
+            new Binding(parameter.replace("...", ""), new Fields(collected), argument.at()));
+        passed.subList(i, passed.size()).stream()
+            .filter(it -> !collected.contains(it))
+            .forEach(namedArguments::add);
         break;
       }
-      named.add(
+      namedArguments.add(
           argument.named(ownName(argument.isPositional() ? parameter : keyword(rule, argument))));
       position += argument.isPositional() ? 1 : 0;
     }
     site.type()
         .map(it -> Reflection.nameOf(tracer.reflection.type(it, site.frame())))
         .filter(it -> !(it instanceof Value.Unknown))
-        .ifPresent(it -> named.add(new Binding("type", it, site.at())));
+        .ifPresent(it -> namedArguments.add(new Binding("type", it, site.at())));
     if (rule.handler().contains(TYPE_ITSELF)) {
       site.type()
           .map(it -> tracer.reflection.type(it, site.frame()))
-          .ifPresent(it -> named.add(new Binding(TYPE_ITSELF, it, site.at())));
+          .ifPresent(it -> namedArguments.add(new Binding(TYPE_ITSELF, it, site.at())));
     }
     if (rule.does() == Action.WRITE
-        && given.stream().anyMatch(it -> hasKeyFromMessage(it.value()))) {
-      named.add(new Binding("keyFromMessage", new Value.Text("true"), site.at()));
+        && passed.stream().anyMatch(it -> hasKeyFromMessage(it.value()))) {
+      namedArguments.add(new Binding("keyFromMessage", new Value.Text("true"), site.at()));
     }
-    return named;
+    return namedArguments;
   }
 
   /**

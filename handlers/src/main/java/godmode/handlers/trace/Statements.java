@@ -37,7 +37,7 @@ import java.util.Set;
 
 /** Follows statements, and records their structure as steps. */
 final class Statements {
-  private static final List<Value> TRUE = List.of(new Value.Text("true"));
+  private static final List<Value> ONLY_TRUE = List.of(new Value.Text("true"));
 
   private final Tracer tracer;
   private final IdentityHashMap<If, Condition> conditions = new IdentityHashMap<>();
@@ -59,6 +59,7 @@ final class Statements {
         && object.fields.get(field.name()) instanceof Value.Text) {
       object.fields.put(field.name(), Value.NULL);
     }
+    // Functions and classes are declared first, so that code above them can use them.
     for (Statement statement : body) {
       if (statement instanceof Define define) {
         define(define, frame);
@@ -103,14 +104,15 @@ final class Statements {
       use(using, frame);
     } else if (statement instanceof Detach detach) {
       tracer.recorder.addBackground(record(detach.body(), frame));
-    } else if (statement instanceof Return returned) {
-      leave(returned, frame);
+    } else if (statement instanceof Return returnStatement) {
+      runReturn(returnStatement, frame);
     } else if (statement instanceof Throw error) {
       tracer.expressions.evaluate(error.error(), frame);
+      // Only a new error, as in throw new NotFound(), shows its type.
       String type = error.error() instanceof Expression.Call ? Parts.lastName(error.error()) : "";
       tracer.recorder.add(new Exit(Jump.THROW, type, frame.at(error.line())));
-    } else if (statement instanceof Continue next) {
-      tracer.recorder.add(new Exit(Jump.CONTINUE, "", frame.at(next.line())));
+    } else if (statement instanceof Continue continuation) {
+      tracer.recorder.add(new Exit(Jump.CONTINUE, "", frame.at(continuation.line())));
     } else if (statement instanceof Define define) {
       frame.scope.variables.put(
           define.function().name(), tracer.decorators.apply(define(define, frame), List.of()));
@@ -127,6 +129,7 @@ final class Statements {
   }
 
   private void assign(Assign assign, Frame frame) {
+    // An import is evaluated on first use, so that unused files are never loaded.
     if (assign.target() instanceof Expression.Name name && isImport(assign.value())) {
       frame.scope.variables.put(name.name(), new Value.Imported(assign.value()));
       return;
@@ -145,6 +148,7 @@ final class Statements {
     } else if (assign.target() instanceof Expression.Name name) {
       Value typed =
           tracer.types.refine(
+              // A typed variable that starts as null gets a value of that type elsewhere.
               value.equals(Value.NULL) && assign.type().isPresent() ? Value.UNKNOWN : value,
               assign.type(),
               frame.scope);
@@ -153,11 +157,11 @@ final class Statements {
           tracer.language == Language.GO
               && assign.value().equals(Expression.UNKNOWN)
               && frame.scope.parent != null;
-      Value given =
+      Value assigned =
           isNewStruct && Values.choices(typed).get(0) instanceof Instance instance
               ? Types.blank(instance.type, false)
               : typed;
-      tracer.names.write(name.name(), given, assign.declares(), frame, assign.line());
+      tracer.names.write(name.name(), assigned, assign.declares(), frame, assign.line());
     }
   }
 
@@ -169,51 +173,59 @@ final class Statements {
 
   /** Follows both branches from the same variables, and merges what they leave. */
   private void decide(If decision, Frame frame) {
-    List<Value> tested = new ArrayList<>();
-    test(decision.condition(), frame, tested);
+    List<Value> conditionValues = new ArrayList<>();
+    test(decision.condition(), frame, conditionValues);
     Map<String, Value> variables = frame.scope.variables;
-    Map<String, Value> before = new HashMap<>(variables);
-    List<Step> then = new ArrayList<>(0);
-    Branches.Branch first =
-        tracer.branches.follow(() -> then.addAll(record(decision.then(), frame)));
+    Map<String, Value> variablesBefore = new HashMap<>(variables);
+    List<Step> thenSteps = new ArrayList<>(0);
+    Branches.Branch thenBranch =
+        tracer.branches.follow(() -> thenSteps.addAll(record(decision.then(), frame)));
     Map<String, Value> afterThen = new HashMap<>(variables);
-    before.forEach(
+    // The else branch starts from the old variables, but keeps imports that were resolved
+    // meanwhile.
+    variablesBefore.forEach(
         (name, value) ->
             variables.put(
                 name,
                 value instanceof Value.Imported ? afterThen.getOrDefault(name, value) : value));
-    List<Step> otherwise = new ArrayList<>(0);
-    Branches.Branch second =
-        tracer.branches.follow(() -> otherwise.addAll(record(decision.otherwise(), frame)));
-    boolean holds =
-        (tested.equals(TRUE) && !(decision.condition() instanceof Expression.Opaque))
+    List<Step> elseSteps = new ArrayList<>(0);
+    Branches.Branch elseBranch =
+        tracer.branches.follow(() -> elseSteps.addAll(record(decision.otherwise(), frame)));
+    // A guard such as if __name__ == "__main__" holds whenever the file is run.
+    boolean isAlwaysTrue =
+        (conditionValues.equals(ONLY_TRUE) && !(decision.condition() instanceof Expression.Opaque))
             || (frame.scope.parent == null && isMainGuard(decision));
-    tracer.branches.end(first, second, holds || leaves(decision.otherwise()), tested);
-    tracer.branches.end(second, first, leaves(decision.then()), tested);
-    if (!leaves(decision.then())) {
-      boolean otherwiseLeaves = leaves(decision.otherwise());
+    tracer.branches.end(
+        thenBranch,
+        elseBranch,
+        isAlwaysTrue || endsFunction(decision.otherwise()),
+        conditionValues);
+    tracer.branches.end(elseBranch, thenBranch, endsFunction(decision.then()), conditionValues);
+    if (!endsFunction(decision.then())) {
+      boolean otherwiseLeaves = endsFunction(decision.otherwise());
       afterThen.forEach(
           (name, value) ->
               variables.merge(
                   name,
                   value,
-                  (other, own) ->
-                      otherwiseLeaves || own instanceof Value.Imported
-                          ? own
-                          : Values.merge(other, own)));
+                  (elseValue, thenValue) ->
+                      otherwiseLeaves || thenValue instanceof Value.Imported
+                          ? thenValue
+                          : Values.merge(elseValue, thenValue)));
     }
-    if (!then.isEmpty() || !otherwise.isEmpty()) {
+    if (!thenSteps.isEmpty() || !elseSteps.isEmpty()) {
       tracer.recorder.add(
-          new Choice(conditions.computeIfAbsent(decision, Statements::condition), then, otherwise));
+          new Choice(
+              conditions.computeIfAbsent(decision, Statements::condition), thenSteps, elseSteps));
     }
   }
 
   /** Evaluates a condition, and collects the values that it compares, except for literals. */
-  private void test(Expression condition, Frame frame, List<Value> tested) {
+  private void test(Expression condition, Frame frame, List<Value> conditionValues) {
     if (condition instanceof Expression.Opaque comparison) {
-      comparison.parts().forEach(it -> test(it, frame, tested));
+      comparison.parts().forEach(it -> test(it, frame, conditionValues));
     } else if (!(condition instanceof Expression.Literal)) {
-      tested.add(tracer.expressions.evaluate(condition, frame));
+      conditionValues.add(tracer.expressions.evaluate(condition, frame));
     }
   }
 
@@ -222,7 +234,7 @@ final class Statements {
         .anyMatch(it -> Libraries.words().has("main-guards", it));
   }
 
-  private static boolean leaves(List<Statement> block) {
+  private static boolean endsFunction(List<Statement> block) {
     for (Statement statement : block) {
       if (statement instanceof Return || statement instanceof Throw) {
         return true;
@@ -233,6 +245,7 @@ final class Statements {
 
   private static Condition condition(If decision) {
     Set<String> names = CodeFacts.mentionedIn(decision.condition());
+    // A test of one error variable, as in Go's if err != nil. The negated test is the success path.
     if (names.size() == 1
         && !(decision.condition() instanceof Expression.Not)
         && Libraries.words().matches("errors", names.iterator().next())) {
@@ -246,7 +259,7 @@ final class Statements {
   private void attempt(Try attempt, Frame frame) {
     List<Step> body = record(attempt.body(), frame);
     List<Clause> clauses = new ArrayList<>();
-    Value result = frame.result;
+    Value resultAfterBody = frame.result;
     Map<String, Value> afterBody =
         attempt.catches().isEmpty() ? Map.of() : new HashMap<>(frame.scope.variables);
     for (Catch clause : attempt.catches()) {
@@ -260,8 +273,11 @@ final class Statements {
     afterBody.forEach(
         (name, value) ->
             frame.scope.variables.merge(
-                name, value, (now, old) -> old instanceof Value.Imported ? now : old));
-    frame.result = result;
+                name,
+                value,
+                (afterCatch, afterSuccess) ->
+                    afterSuccess instanceof Value.Imported ? afterCatch : afterSuccess));
+    frame.result = resultAfterBody;
     List<Step> cleanup = record(attempt.cleanup(), frame);
     if (!body.isEmpty() || !cleanup.isEmpty()) {
       tracer.recorder.add(new Guard(body, clauses, cleanup));
@@ -282,9 +298,9 @@ final class Statements {
     }
   }
 
-  private void leave(Return returned, Frame frame) {
+  private void runReturn(Return returnStatement, Frame frame) {
     Value value =
-        returned
+        returnStatement
             .value()
             .map(it -> tracer.expressions.evaluate(it, frame, frame.resultUse))
             .orElse(Value.NULL);
@@ -302,6 +318,6 @@ final class Statements {
         new Exit(
             isNothing || describesError ? Jump.RETURN_NOTHING : Jump.RETURN_VALUE,
             "",
-            frame.at(returned.line())));
+            frame.at(returnStatement.line())));
   }
 }

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a program does, without all that matters to no handler. */
+/**
+ * One step of a traced program: a call that matters to a handler, or the control flow around such
+ * calls. Everything else is left out.
+ */
 public sealed interface Step {
   /** The steps inside it that run when nothing fails. */
   default List<List<Step>> blocks() {
@@ -15,21 +18,21 @@ public sealed interface Step {
 
   /** The steps that run when nothing fails, at any depth. */
   static Stream<Step> flatten(List<Step> steps) {
-    List<Step> all = new ArrayList<>();
-    addFlattened(steps, all);
-    return all.stream();
+    List<Step> flattened = new ArrayList<>();
+    addFlattened(steps, flattened);
+    return flattened.stream();
   }
 
-  private static void addFlattened(List<Step> steps, List<Step> all) {
+  private static void addFlattened(List<Step> steps, List<Step> flattened) {
     for (Step step : steps) {
-      all.add(step);
+      flattened.add(step);
       for (List<Step> block : step.blocks()) {
-        addFlattened(block, all);
+        addFlattened(block, flattened);
       }
     }
   }
 
-  /** The same, with the steps that run only after an error. */
+  /** Like {@link #flatten}, with the steps that run only after an error. */
   static Stream<Step> flattenWithClauses(List<Step> steps) {
     return flatten(steps)
         .flatMap(
@@ -48,9 +51,9 @@ public sealed interface Step {
   /**
    * A call of a library.
    *
-   * @param name of the library's function
-   * @param call the result, which has the arguments
-   * @param function the application's function that holds the call
+   * @param name the name of the library's function
+   * @param call the result of the call, which has the arguments
+   * @param function the application's function that contains the call
    */
   record Use(Action action, String name, LibraryObject call, String function, SourceLocation at)
       implements Step {}
@@ -58,7 +61,8 @@ public sealed interface Step {
   /**
    * A call whose code is not known.
    *
-   * @param name of the method that is called on a collaborator; else empty
+   * @param name the name of the method, if it is called on a collaborator such as a repository;
+   *     else empty
    */
   record Opaque(Doubt doubt, String name, String function, SourceLocation at) implements Step {
     Opaque(Doubt doubt, String function, SourceLocation at) {
@@ -66,7 +70,10 @@ public sealed interface Step {
     }
   }
 
-  /** Ends a handler that waits for unknown code, although no name says that this uses anything. */
+  /**
+   * Ends a handler that waits for unknown code whose name does not show that it uses a store or a
+   * service.
+   */
   record Unfollowed(SourceLocation at) implements Step {}
 
   /** Why an opaque call matters. */

@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Evaluates values as text in one deployment.
+ * Evaluates traced values as text in one deployment. Unknown parts of a text become a {@link #GAP}.
  *
  * @param variables the environment variables by their {@linkplain Arguments#fold folded} names;
  *     empty for one whose value is unknown
  * @param isComplete whether no other variables are set
- * @param files the same for the settings in files, which variables override
- * @param onRead is told the folded name of each variable that is read
+ * @param files the settings in files, in the same form; variables override them
+ * @param onRead receives the folded name of each variable that is read
  */
 public record Texts(
     Map<String, Optional<String>> variables,
@@ -25,8 +25,11 @@ public record Texts(
   public static final String GAP = "\uFFFD";
 
   public static final Texts WITHOUT_DEPLOYMENT = new Texts(Map.of(), true);
-  private static final int CHOICES_MAX = 12;
-  private static final int NESTING_MAX = 8;
+
+  /** Bounds the number of texts of one value, which multiplies with each joined part. */
+  private static final int MAX_CHOICES = 12;
+
+  private static final int MAX_NESTING = 8;
 
   public Texts(Map<String, Optional<String>> variables, boolean isComplete) {
     this(variables, isComplete, Map.of(), name -> {});
@@ -54,9 +57,9 @@ public record Texts(
 
   /** The text of a value if there is only one, and all of it is known. */
   public Optional<String> exactly(Value value) {
-    List<String> all = all(value);
-    return all.size() == 1 && !all.get(0).contains(GAP)
-        ? Optional.of(all.get(0))
+    List<String> texts = all(value);
+    return texts.size() == 1 && !texts.get(0).contains(GAP)
+        ? Optional.of(texts.get(0))
         : Optional.empty();
   }
 
@@ -71,7 +74,7 @@ public record Texts(
   }
 
   private List<String> all(Value value, int nesting) {
-    if (nesting > NESTING_MAX) {
+    if (nesting > MAX_NESTING) {
       return List.of(GAP);
     }
     if (value instanceof Value.Text text) {
@@ -80,10 +83,11 @@ public record Texts(
     if (value instanceof Value.Variable variable) {
       String key = Arguments.fold(variable.name());
       onRead.accept(key);
-      Optional<String> set =
+      // Files and fallbacks count only if no unseen variable can override them.
+      Optional<String> configured =
           variables.containsKey(key) || !isComplete ? variables.get(key) : files.get(key);
-      return set != null
-          ? List.of(set.orElse(GAP))
+      return configured != null
+          ? List.of(configured.orElse(GAP))
           : variable
               .fallback()
               .filter(it -> isComplete)
@@ -93,11 +97,11 @@ public record Texts(
     if (value instanceof Value.Joined joined) {
       List<String> texts = List.of("");
       for (Value part : joined.parts()) {
-        List<String> ends = all(part, nesting + 1);
+        List<String> suffixes = all(part, nesting + 1);
         texts =
             texts.stream()
-                .flatMap(start -> ends.stream().map(start::concat))
-                .limit(CHOICES_MAX)
+                .flatMap(prefix -> suffixes.stream().map(prefix::concat))
+                .limit(MAX_CHOICES)
                 .toList();
       }
       return texts;
@@ -117,7 +121,7 @@ public record Texts(
       return parts.stream()
           .flatMap(it -> all(it, nesting + 1).stream())
           .distinct()
-          .limit(CHOICES_MAX)
+          .limit(MAX_CHOICES)
           .toList();
     }
     if (value instanceof LibraryObject object && object.isConstant()) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All that was found in one application.
+ * All that the tracer found in one application.
  *
  * @param runs one for each handler that is registered, and for each other piece of the program
  * @param calls the calls that make or configure a value of a library, such as a client

@@ -26,7 +26,7 @@ import java.util.Set;
  * functions that nothing has called. It also joins the parts of the tracer, which call each other.
  */
 public final class Tracer {
-  private static final int CALLS_MAX = 5_000;
+  private static final int MAX_CONFIGURING_CALLS = 5_000;
 
   /** A line that is reached often, such as a query, must not crowd out the others. */
   private static final int PLAIN_CALLS_PER_LINE_MAX = 6;
@@ -53,10 +53,10 @@ public final class Tracer {
 
   private final List<Run> runs = new ArrayList<>();
   private final List<Use> configuringCalls = new ArrayList<>();
-  private final Map<SourceLocation, Integer> callsByLine = new HashMap<>();
-  private final Deque<Registration> pending = new ArrayDeque<>();
-  private final Deque<Closure> commands = new ArrayDeque<>();
-  private int registrations;
+  private final Map<SourceLocation, Integer> callCountsByLine = new HashMap<>();
+  private final Deque<Registration> pendingRegistrations = new ArrayDeque<>();
+  private final Deque<Closure> pendingCommands = new ArrayDeque<>();
+  private int registrationCount;
   private String entryFile = "";
 
   /** Whether code is followed only for the values that it sets. */
@@ -78,9 +78,9 @@ public final class Tracer {
   }
 
   /** As {@link #trace(Sources)}, but nothing starts in the files with these paths. */
-  public static Trace traceWithout(Sources sources, Set<String> paths) {
+  public static Trace traceWithout(Sources sources, Set<String> excludedPaths) {
     return new Tracer(sources)
-        .follow(sources.roots().stream().filter(it -> !paths.contains(it.path())).toList());
+        .follow(sources.roots().stream().filter(it -> !excludedPaths.contains(it.path())).toList());
   }
 
   /**
@@ -92,7 +92,7 @@ public final class Tracer {
     tracer.startPrograms(sources.roots()).stream()
         .filter(it -> paths.contains(it.scope.file.path()) && !tracer.ownCalls.wasReached(it))
         .forEach(tracer::start);
-    return tracer.registrations > 0
+    return tracer.registrationCount > 0
         || tracer.runs.stream()
             .flatMap(it -> Step.flatten(it.steps()))
             .anyMatch(it -> it instanceof Use use && use.action().needsTarget());
@@ -105,8 +105,8 @@ public final class Tracer {
     functions.stream()
         .filter(it -> Libraries.words().has("programs", it.function.name()))
         .forEach(this::start);
-    while (!commands.isEmpty()) {
-      start(commands.remove());
+    while (!pendingCommands.isEmpty()) {
+      start(pendingCommands.remove());
     }
     return functions;
   }
@@ -117,13 +117,15 @@ public final class Tracer {
     decorators.applyToClasses();
     runHandlers();
     // Functions that others call come last, so that they get their callers' arguments.
-    Set<String> mentioned = new HashSet<>();
-    functions.forEach(it -> mentioned.addAll(CodeFacts.mentionedIn(it.function)));
+    Set<String> mentionedNames = new HashSet<>();
+    functions.forEach(it -> mentionedNames.addAll(CodeFacts.mentionedIn(it.function)));
     functions.stream()
+        // In C#, dependency injection calls constructors that no code names.
         .filter(
-            it ->
-                !it.function.name().equals(FunctionTree.CONSTRUCTOR) || language == Language.CSHARP)
-        .sorted(Comparator.comparing(it -> mentioned.contains(it.function.name())))
+            function ->
+                !function.function.name().equals(FunctionTree.CONSTRUCTOR)
+                    || language == Language.CSHARP)
+        .sorted(Comparator.comparing(it -> mentionedNames.contains(it.function.name())))
         .forEach(this::startUnlessReached);
     return new Trace(
         language,
@@ -152,14 +154,14 @@ public final class Tracer {
             .limit(1)
             .flatMap(it -> it.type().stream())
             .anyMatch(
-                it ->
-                    reflection.type(it, Frame.outside(function.scope, Value.UNKNOWN))
+                parameterType ->
+                    reflection.type(parameterType, Frame.outside(function.scope, Value.UNKNOWN))
                         instanceof OwnType);
   }
 
   /** Notes a function that a library of commands starts once the program has set it up. */
   void startLater(Closure function) {
-    commands.add(function);
+    pendingCommands.add(function);
   }
 
   private void start(Closure function) {
@@ -208,30 +210,33 @@ public final class Tracer {
     return isQuiet;
   }
 
-  /** A method that registers its own object would otherwise do so again for each registration. */
+  /**
+   * Queues a handler. A registration that led to the current handler is skipped, or a method that
+   * registers its own object would do so endlessly.
+   */
   void register(Use use) {
-    if (!isQuiet && !origins.contains(use.at()) && registrations++ < REGISTRATIONS_MAX) {
+    if (!isQuiet && !origins.contains(use.at()) && registrationCount++ < REGISTRATIONS_MAX) {
       List<SourceLocation> chain = new ArrayList<>(origins);
       chain.add(use.at());
-      pending.add(new Registration(use, entryFile, chain));
+      pendingRegistrations.add(new Registration(use, entryFile, chain));
     }
   }
 
   void noteConfiguring(Use use) {
-    int max = use.action() == Action.NOTHING ? PLAIN_CALLS_PER_LINE_MAX : CALLS_PER_LINE_MAX;
-    if (configuringCalls.size() < CALLS_MAX
-        && callsByLine.merge(use.at(), 1, Integer::sum) <= max) {
+    int maxPerLine = use.action() == Action.NOTHING ? PLAIN_CALLS_PER_LINE_MAX : CALLS_PER_LINE_MAX;
+    if (configuringCalls.size() < MAX_CONFIGURING_CALLS
+        && callCountsByLine.merge(use.at(), 1, Integer::sum) <= maxPerLine) {
       configuringCalls.add(use);
     }
   }
 
   private void runHandlers() {
-    RegisteredFunctions registered = new RegisteredFunctions(this);
-    while (!pending.isEmpty()) {
-      Registration next = pending.remove();
-      entryFile = next.entryFile();
-      origins = next.origins();
-      runs.addAll(registered.follow(next.use(), next.entryFile()));
+    RegisteredFunctions registeredFunctions = new RegisteredFunctions(this);
+    while (!pendingRegistrations.isEmpty()) {
+      Registration registration = pendingRegistrations.remove();
+      entryFile = registration.entryFile();
+      origins = registration.origins();
+      runs.addAll(registeredFunctions.follow(registration.use(), registration.entryFile()));
     }
     origins = List.of();
   }
