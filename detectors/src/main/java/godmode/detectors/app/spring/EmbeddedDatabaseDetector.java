@@ -17,8 +17,12 @@ import java.util.regex.Pattern;
 /** Finds the Spring applications whose database runs in their own process. */
 @AutoService(Detector.class)
 public final class EmbeddedDatabaseDetector implements Detector {
-  /** The servers of these products have a host in their address. */
-  private static final Pattern IN_PROCESS =
+
+  /**
+   * Matches {@code jdbc:h2:mem:test} or {@code jdbc:sqlite:app.db}, but not the URL of a server of
+   * these products, such as {@code jdbc:h2:tcp://db}.
+   */
+  private static final Pattern IN_PROCESS_URL =
       Pattern.compile("(jdbc|r2dbc):(h2|hsqldb|derby|sqlite):(?!tcp:|ssl:|hsqls?:|https?:|//).*");
 
   @Override
@@ -29,26 +33,30 @@ public final class EmbeddedDatabaseDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     List<ApplicationProfile> profiles = ApplicationProfiles.of(repository);
-    Set<String> embedding = new HashSet<>();
-    Set<String> connecting = new HashSet<>();
-    profiles.forEach(it -> (isEmbedded(it) ? embedding : connecting).add(it.module().id()));
+    Set<String> modulesWithEmbeddedProfile = new HashSet<>();
+    Set<String> modulesWithOtherProfile = new HashSet<>();
+    profiles.forEach(
+        profile ->
+            (isEmbedded(profile) ? modulesWithEmbeddedProfile : modulesWithOtherProfile)
+                .add(profile.module().id()));
     for (ApplicationProfile profile : profiles) {
-      String module = profile.module().id();
-      if (profile.base().isPresent() || !embedding.contains(module)) {
+      String moduleId = profile.module().id();
+      // Only deployed configurations are reported, and only if some profile embeds a database.
+      if (profile.base().isPresent() || !modulesWithEmbeddedProfile.contains(moduleId)) {
         continue;
       }
       // Where the active profile is unknown, all profiles must agree.
       boolean isEmbedded =
           ActiveProfile.of(profile, profiles, repository)
               .map(EmbeddedDatabaseDetector::isEmbedded)
-              .orElse(!connecting.contains(module));
+              .orElse(!modulesWithOtherProfile.contains(moduleId));
       SourceLocation at =
           profile.module().dependency(ErasedDataDetector.RELATIONAL).orElseThrow().at();
       profile
           .sink(id(), sink)
           .inferred(
               new Claim.AttributeSeen(
-                  module, ObservedValue.inferred(Attributes.HOLDS_DATABASE, isEmbedded, at)),
+                  moduleId, ObservedValue.inferred(Attributes.HOLDS_DATABASE, isEmbedded, at)),
               at);
     }
   }
@@ -57,7 +65,7 @@ public final class EmbeddedDatabaseDetector implements Detector {
   private static boolean isEmbedded(ApplicationProfile profile) {
     return profile.module().dependsOn(ErasedDataDetector.RELATIONAL)
         && ErasedDataDetector.first(profile, ErasedDataDetector.URLS)
-            .map(url -> IN_PROCESS.matcher(url.text().orElse("")).matches())
+            .map(url -> IN_PROCESS_URL.matcher(url.text().orElse("")).matches())
             .orElseGet(
                 () ->
                     !ErasedDataDetector.hasAddress(profile)
