@@ -23,7 +23,7 @@ public final class DeployablePathFilter {
           "tests");
 
   /** Folders of third-party manifests, unless they are inside a folder of manifests. */
-  private static final Set<String> COPIED = Set.of("third-party", "third_party", "vendor");
+  private static final Set<String> VENDORED = Set.of("third-party", "third_party", "vendor");
 
   /** Files of CI services. The containers that they start are not part of the system. */
   private static final List<String> BUILD_FILES =
@@ -48,7 +48,10 @@ public final class DeployablePathFilter {
           "resources",
           "yaml");
 
-  /** Hidden folders that hold deployment files by convention. */
+  /**
+   * Matches the hidden folders that hold deployment files by convention, such as {@code .k8s} and
+   * {@code .helm}.
+   */
   private static final Pattern HIDDEN_DEPLOYMENT =
       Pattern.compile(
           "\\.(k8s|kubernetes|helm|charts?|kustomize|manifests|openshift|deploy(ments?)?|docker|infra(structure)?|ops|argocd|flux)");
@@ -67,11 +70,11 @@ public final class DeployablePathFilter {
       String folder = segments[i];
       String parent = i == 0 ? "" : segments[i - 1];
       // src/test holds test data, but overlays/test and k8s/test are environments.
-      boolean tests =
+      boolean isTestFolder =
           !holdsEnvironments(parent)
               && (TestFolders.isIn(folder) || (folder.equals("test") && !isManifestFolder(parent)));
-      boolean copied = COPIED.contains(folder) && !isManifestFolder(parent);
-      if (isToolFolder(folder) || tests || copied || NOT_DEPLOYED.contains(folder)) {
+      boolean isVendored = VENDORED.contains(folder) && !isManifestFolder(parent);
+      if (isToolFolder(folder) || isTestFolder || isVendored || NOT_DEPLOYED.contains(folder)) {
         return false;
       }
     }

@@ -28,12 +28,16 @@ import java.util.stream.Stream;
  * link. A link that is broken or leads out of all roots is listed as skipped.
  */
 public final class DirectorySnapshot implements RepositorySnapshot {
+
+  /**
+   * The real roots, by the name with which their paths begin; that name is empty for a single root.
+   */
   private final Map<String, Path> roots;
 
   /** Sorted by path. */
   private final Map<String, SourceFile> files;
 
-  private final List<SourceFile> listed;
+  private final List<SourceFile> fileList;
 
   private final SkippedFileList skipped;
 
@@ -41,7 +45,7 @@ public final class DirectorySnapshot implements RepositorySnapshot {
       Map<String, Path> roots, Map<String, SourceFile> files, SkippedFileList skipped) {
     this.roots = roots;
     this.files = files;
-    this.listed = List.copyOf(files.values());
+    this.fileList = List.copyOf(files.values());
     this.skipped = skipped;
   }
 
@@ -56,30 +60,30 @@ public final class DirectorySnapshot implements RepositorySnapshot {
 
   /** Lists the files of several directories, as described above. */
   public static DirectorySnapshot of(List<Path> roots) throws IOException {
-    Map<String, Path> named = named(roots);
+    Map<String, Path> rootsByName = named(roots);
     SkippedFileList skipped = new SkippedFileList();
-    DirectoryWalk walk = new DirectoryWalk(List.copyOf(named.values()), skipped);
-    for (Map.Entry<String, Path> root : named.entrySet()) {
+    DirectoryWalk walk = new DirectoryWalk(List.copyOf(rootsByName.values()), skipped);
+    for (Map.Entry<String, Path> root : rootsByName.entrySet()) {
       walk.walk(root.getValue(), root.getKey());
     }
-    walk.resolveLinks(real -> listedPath(named, real).orElseThrow());
-    return new DirectorySnapshot(named, walk.files(), skipped);
+    walk.resolveLinks(realPath -> listedPath(rootsByName, realPath).orElseThrow());
+    return new DirectorySnapshot(rootsByName, walk.files(), skipped);
   }
 
   /** The path that a file is listed under; empty if it is outside all roots. */
-  private static Optional<String> listedPath(Map<String, Path> roots, Path real) {
+  private static Optional<String> listedPath(Map<String, Path> roots, Path realPath) {
     return roots.entrySet().stream()
-        .filter(root -> real.startsWith(root.getValue()))
+        .filter(root -> realPath.startsWith(root.getValue()))
         .findFirst()
         .map(
             root ->
                 DirectoryWalk.join(
-                    root.getKey(), DirectoryWalk.slashed(root.getValue().relativize(real))));
+                    root.getKey(), DirectoryWalk.slashed(root.getValue().relativize(realPath))));
   }
 
   /** The path that a file is listed under; empty if it is outside all roots. */
-  Optional<String> listedPath(Path real) {
-    return listedPath(roots, real);
+  Optional<String> listedPath(Path realPath) {
+    return listedPath(roots, realPath);
   }
 
   /** Where a listed path is on disk; empty if no file is there. */
@@ -94,41 +98,42 @@ public final class DirectorySnapshot implements RepositorySnapshot {
     return Optional.empty();
   }
 
+  /** The real roots by name, without those that lie inside another one. */
   private static Map<String, Path> named(List<Path> roots) throws IOException {
-    List<Path> real = new ArrayList<>();
+    List<Path> realRoots = new ArrayList<>();
     for (Path root : roots) {
       Path path = root.toRealPath();
-      if (real.stream().noneMatch(path::startsWith)) {
-        real.removeIf(other -> other.startsWith(path));
-        real.add(path);
+      if (realRoots.stream().noneMatch(path::startsWith)) {
+        realRoots.removeIf(other -> other.startsWith(path));
+        realRoots.add(path);
       }
     }
-    Map<String, Path> named = new LinkedHashMap<>();
-    for (Path path : real) {
-      named.put(real.size() == 1 ? "" : freeName(path, named), path);
+    Map<String, Path> rootsByName = new LinkedHashMap<>();
+    for (Path path : realRoots) {
+      rootsByName.put(realRoots.size() == 1 ? "" : freeName(path, rootsByName), path);
     }
-    return named;
+    return rootsByName;
   }
 
   private static String freeName(Path root, Map<String, Path> taken) {
-    Path last = root.getFileName();
-    String name = last == null ? "root" : last.toString();
-    String free = name;
-    for (int i = 2; taken.containsKey(free); i++) {
-      free = name + "-" + i;
+    Path folderName = root.getFileName();
+    String name = folderName == null ? "root" : folderName.toString();
+    String uniqueName = name;
+    for (int i = 2; taken.containsKey(uniqueName); i++) {
+      uniqueName = name + "-" + i;
     }
-    return free;
+    return uniqueName;
   }
 
   @Override
   public List<SourceFile> files() {
-    return listed;
+    return fileList;
   }
 
   @Override
   public Optional<SourceFile> file(String path) {
-    SourceFile found = files.get(path);
-    return found != null ? Optional.of(found) : throughLinks(path);
+    SourceFile listedFile = files.get(path);
+    return listedFile != null ? Optional.of(listedFile) : throughLinks(path);
   }
 
   private Optional<SourceFile> throughLinks(String path) {
@@ -142,22 +147,22 @@ public final class DirectorySnapshot implements RepositorySnapshot {
   }
 
   private Optional<SourceFile> resolve(Path root, String path, String inRoot) {
-    Path wanted;
-    Path real;
+    Path requested;
+    Path realPath;
     try {
-      wanted = root.resolve(inRoot).normalize();
-      if (!wanted.startsWith(root)) {
+      requested = root.resolve(inRoot).normalize();
+      if (!requested.startsWith(root)) {
         skipped.skip(path, "is outside the reviewed directory and was skipped; move it inside");
         return Optional.empty();
       }
-      if (!Files.exists(wanted)) {
+      if (!Files.exists(requested)) {
         return Optional.empty(); // Readers try many names, and an exception for each is slow.
       }
-      real = wanted.toRealPath();
+      realPath = requested.toRealPath();
     } catch (IOException | InvalidPathException e) {
       return Optional.empty();
     }
-    Optional<String> target = listedPath(real);
+    Optional<String> target = listedPath(realPath);
     if (target.isEmpty()) {
       skipped.skip(path, DirectoryWalk.LEADS_OUT);
     }
@@ -172,18 +177,20 @@ public final class DirectorySnapshot implements RepositorySnapshot {
       if (directory.isEmpty()) {
         return List.of();
       }
-      List<SourceFile> found = new ArrayList<>();
+      List<SourceFile> installed = new ArrayList<>();
       try (Stream<Path> children = Files.list(directory.get())) {
         for (Path child : children.sorted().toList()) {
-          Optional<Path> real = inside(child).filter(Files::isRegularFile);
-          if (real.isPresent()) {
+          Optional<Path> realPath = inside(child).filter(Files::isRegularFile);
+          if (realPath.isPresent()) {
             String path = DirectoryWalk.join(folder, child.getFileName().toString());
-            found.add(
-                new TextFile(path, real.get(), Files.size(real.get()), skipped, new AtomicLong()));
+            installed.add(
+                // An empty budget means that these files are not cached.
+                new TextFile(
+                    path, realPath.get(), Files.size(realPath.get()), skipped, new AtomicLong()));
           }
         }
       }
-      return found;
+      return installed;
     } catch (IOException | UncheckedIOException | InvalidPathException e) {
       return List.of();
     }
@@ -192,7 +199,7 @@ public final class DirectorySnapshot implements RepositorySnapshot {
   /** The real path, if it exists and lies in one of the roots. */
   private Optional<Path> inside(Path path) {
     try {
-      return Optional.of(path.toRealPath()).filter(real -> listedPath(real).isPresent());
+      return Optional.of(path.toRealPath()).filter(realPath -> listedPath(realPath).isPresent());
     } catch (IOException e) {
       return Optional.empty();
     }

@@ -33,10 +33,10 @@ final class DirectoryWalk {
   static final int DEPTH_MAX = 64;
 
   /** Folders down to this depth are listed in parallel. */
-  private static final int SPREAD_DEPTH = 4;
+  private static final int PARALLEL_DEPTH = 4;
 
   /** The budget for cached texts, in bytes on disk. */
-  private static final long KEPT_BYTES_MAX = 64L * 1024 * 1024;
+  private static final long CACHED_BYTES_MAX = 64L * 1024 * 1024;
 
   static final String LEADS_OUT =
       "is a symbolic link to a target outside the reviewed directory and was skipped; copy the"
@@ -48,10 +48,15 @@ final class DirectoryWalk {
   private final List<Path> roots;
   private final SkippedFileList skipped;
   private final int filesMax;
-  private final AtomicLong room = new AtomicLong(KEPT_BYTES_MAX);
+  private final AtomicLong cacheBudget = new AtomicLong(CACHED_BYTES_MAX);
   private final TreeMap<String, TextFile> files = new TreeMap<>();
+
+  /** The real targets of the symbolic links, by the listed path of each link. */
   private final Map<String, Path> links = new ConcurrentSkipListMap<>();
-  private volatile Optional<Set<String>> tracked = Optional.empty();
+
+  /** The folders of the current root in which Git tracks files; empty without a Git index. */
+  private volatile Optional<Set<String>> trackedFolders = Optional.empty();
+
   private volatile String rootName = "";
 
   DirectoryWalk(List<Path> roots, SkippedFileList skipped) {
@@ -79,18 +84,19 @@ final class DirectoryWalk {
     if (links.isEmpty()) {
       return;
     }
-    NavigableMap<String, TextFile> walked = new TreeMap<>(files);
+    NavigableMap<String, TextFile> walkedFiles = new TreeMap<>(files);
     links.forEach(
         (link, real) -> {
           String target = listedPath.apply(real);
           if (!Files.isDirectory(real)) {
-            Optional.ofNullable(walked.get(target))
+            Optional.ofNullable(walkedFiles.get(target))
                 .map(file -> file.linkedAs(link))
                 .or(() -> regularFile(real, link))
                 .ifPresent(this::keep);
-          } else if (!link.startsWith(join(target, "")) && addsFiles(link, target, walked)) {
+            // A link to a folder around itself would repeat the files.
+          } else if (!link.startsWith(join(target, "")) && addsFiles(link, target, walkedFiles)) {
             // '0' follows '/', so this range is the content of the folder.
-            for (TextFile file : walked.subMap(target + "/", target + "0").values()) {
+            for (TextFile file : walkedFiles.subMap(target + "/", target + "0").values()) {
               if (!keep(file.linkedAs(link + file.path().substring(target.length())))) {
                 break;
               }
@@ -102,7 +108,7 @@ final class DirectoryWalk {
   private Optional<TextFile> regularFile(Path real, String link) {
     try {
       if (Files.isRegularFile(real)) {
-        return Optional.of(new TextFile(link, real, Files.size(real), skipped, room));
+        return Optional.of(new TextFile(link, real, Files.size(real), skipped, cacheBudget));
       }
       skip(link, NOT_A_FILE);
     } catch (IOException e) {
@@ -115,11 +121,13 @@ final class DirectoryWalk {
    * Whether a linked folder means something under the path of the link that it does not under its
    * own: it is part of a chart, or the target is in a folder that readers leave out.
    */
-  private boolean addsFiles(String link, String target, NavigableMap<String, TextFile> walked) {
+  private boolean addsFiles(
+      String link, String target, NavigableMap<String, TextFile> walkedFiles) {
     if (!DeployablePathFilter.isDeployed(link + "/")) {
       return false;
     }
-    if (walked.subMap(target + "/", target + "0").isEmpty()) {
+    // '0' follows '/', so this range is the content of the folder.
+    if (walkedFiles.subMap(target + "/", target + "0").isEmpty()) {
       if (Stream.of(target.split("/", -1)).anyMatch(IgnoredFolders::mayBeIgnored)) {
         skip(link, "links to a directory of build output or libraries; review that directory too");
       }
@@ -127,7 +135,7 @@ final class DirectoryWalk {
     }
     for (String folder = link; !folder.isEmpty(); ) {
       folder = RepositoryPath.folder(folder);
-      if (walked.containsKey(join(folder, "Chart.yaml"))) {
+      if (walkedFiles.containsKey(join(folder, "Chart.yaml"))) {
         return true;
       }
     }
@@ -142,14 +150,14 @@ final class DirectoryWalk {
    */
   void walk(Path root, String name) throws IOException {
     rootName = name;
-    tracked = GitIndex.folders(root);
+    trackedFolders = GitIndex.folders(root);
     for (TextFile file : visit(children(root), name, 1)) {
       keep(file);
     }
   }
 
   /** A path relative to the root. */
-  private String below(String listedAs) {
+  private String relativeToRoot(String listedAs) {
     return rootName.isEmpty() ? listedAs : listedAs.substring(rootName.length() + 1);
   }
 
@@ -171,8 +179,8 @@ final class DirectoryWalk {
 
   /** The files among these and below them, in the order of their names. */
   private List<TextFile> visit(List<Path> children, String folder, int depth) {
-    Stream<Path> all = depth > SPREAD_DEPTH ? children.stream() : children.parallelStream();
-    return all.map(child -> visit(child, folder, depth)).flatMap(List::stream).toList();
+    Stream<Path> stream = depth > PARALLEL_DEPTH ? children.stream() : children.parallelStream();
+    return stream.map(child -> visit(child, folder, depth)).flatMap(List::stream).toList();
   }
 
   private List<TextFile> visit(Path path, String parent, int depth) {
@@ -185,7 +193,7 @@ final class DirectoryWalk {
       return List.of();
     }
     if (attributes.isRegularFile()) {
-      return List.of(new TextFile(listedAs, path, attributes.size(), skipped, room));
+      return List.of(new TextFile(listedAs, path, attributes.size(), skipped, cacheBudget));
     }
     if (attributes.isDirectory()) {
       return visitFolder(path, listedAs, depth);
@@ -212,7 +220,7 @@ final class DirectoryWalk {
   }
 
   private List<TextFile> visitFolder(Path folder, String listedAs, int depth) {
-    if (IgnoredFolders.contains(folder, below(listedAs), tracked)) {
+    if (IgnoredFolders.contains(folder, relativeToRoot(listedAs), trackedFolders)) {
       return List.of();
     }
     if (depth >= DEPTH_MAX) {

@@ -47,6 +47,7 @@ public final class FileIndex {
   public Collection<SourceFile> below(String folder) {
     return folder.isEmpty()
         ? byPath.values()
+        // The character after the slash ends the range of the paths in the folder.
         : byPath.subMap(folder + "/", folder + (char) ('/' + 1)).values();
   }
 }

@@ -11,18 +11,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The folders in which git tracks a file, by the index of a checkout (gitformat-index, versions 2
- * to 4). Only an index inside the reviewed directory is read.
+ * Reads the folders in which Git tracks a file from the index of a checkout (gitformat-index,
+ * versions 2 to 4). Only an index inside the reviewed directory is read.
  */
 final class GitIndex {
   /** Larger ones are not read, in bytes. */
   private static final long SIZE_MAX = 100L * 1024 * 1024;
 
   /** Times, device, owner and size before the hash of an entry, in bytes. */
-  private static final int BEFORE_HASH = 40;
+  private static final int BYTES_BEFORE_HASH = 40;
 
-  private static final int HASH = 20;
-  private static final int EXTENDED = 0x4000;
+  /** The length of a SHA-1 hash, in bytes. */
+  private static final int HASH_BYTES = 20;
+
+  /** The flag of an entry that has two further bytes of flags. */
+  private static final int EXTENDED_FLAG = 0x4000;
 
   private GitIndex() {}
 
@@ -42,45 +45,50 @@ final class GitIndex {
   }
 
   private static Optional<Set<String>> read(ByteBuffer index) {
+    // The header has 12 bytes: the signature "DIRC", the version, and the number of entries.
     int version = index.getInt(4);
     if (index.getInt(0) != 0x44495243 || version < 2 || version > 4) {
       return Optional.empty();
     }
-    int count = index.getInt(8);
+    int entryCount = index.getInt(8);
     index.position(12);
     Set<String> folders = new HashSet<>();
     String path = "";
-    for (int i = 0; i < count; i++) {
-      int start = index.position();
-      index.position(start + BEFORE_HASH + HASH);
-      if ((index.getShort() & EXTENDED) != 0) {
+    for (int i = 0; i < entryCount; i++) {
+      int entryStart = index.position();
+      index.position(entryStart + BYTES_BEFORE_HASH + HASH_BYTES);
+      if ((index.getShort() & EXTENDED_FLAG) != 0) {
         index.getShort();
       }
-      int kept = version == 4 ? path.length() - length(index) : 0;
-      path = path.substring(0, kept) + name(index);
+      // Version 4 stores only the end of each path that differs from the previous one.
+      int sharedPrefixLength = version == 4 ? path.length() - readDroppedLength(index) : 0;
+      path = path.substring(0, sharedPrefixLength) + readName(index);
+      // Older versions pad each entry with NUL bytes to a multiple of eight.
       if (version < 4) {
-        index.position(start + (index.position() - 1 - start + 8) / 8 * 8);
+        index.position(entryStart + (index.position() - 1 - entryStart + 8) / 8 * 8);
       }
-      for (String at = folder(path); !at.isEmpty() && folders.add(at); ) {
-        at = folder(at);
+      // If a folder is already known, so are all above it.
+      for (String ancestor = folder(path); !ancestor.isEmpty() && folders.add(ancestor); ) {
+        ancestor = folder(ancestor);
       }
     }
     return Optional.of(folders);
   }
 
   /** Reads how much of the previous path to drop: seven bits per byte, most significant first. */
-  private static int length(ByteBuffer index) {
-    int read = index.get();
-    int value = read & 0x7F;
-    while ((read & 0x80) != 0) {
-      read = index.get();
-      value = ((value + 1) << 7) | (read & 0x7F);
+  private static int readDroppedLength(ByteBuffer index) {
+    int currentByte = index.get();
+    int value = currentByte & 0x7F;
+    // The highest bit says that another byte follows.
+    while ((currentByte & 0x80) != 0) {
+      currentByte = index.get();
+      value = ((value + 1) << 7) | (currentByte & 0x7F);
     }
     return value;
   }
 
   /** Bytes as characters, so that lengths count bytes; only ASCII names matter here. */
-  private static String name(ByteBuffer index) {
+  private static String readName(ByteBuffer index) {
     int start = index.position();
     while (index.get() != 0) {
       // up to the end of the name

@@ -7,6 +7,11 @@ import java.util.regex.Pattern;
 
 /** Explains a missing path by the Git submodule that should hold it. */
 public final class GitSubmodules {
+
+  /**
+   * Matches a line of {@code .gitmodules} such as {@code path = charts/common}; group 1 is the
+   * folder.
+   */
   private static final Pattern PATH = Pattern.compile("(?m)^[ \\t]*+path[ \\t]*+=(.*)$");
 
   private GitSubmodules() {}
@@ -18,7 +23,7 @@ public final class GitSubmodules {
   public static Optional<String> whyMissing(RepositorySnapshot snapshot, String path) {
     return PATH.matcher(snapshot.file(".gitmodules").flatMap(SourceFile::text).orElse(""))
         .results()
-        .map(found -> found.group(1).strip())
+        .map(match -> match.group(1).strip())
         .filter(folder -> (path + "/").startsWith(folder + "/"))
         .findFirst()
         .filter(folder -> isEmpty(snapshot, folder + "/"))

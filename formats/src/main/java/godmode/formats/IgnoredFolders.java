@@ -33,8 +33,12 @@ public final class IgnoredFolders {
           "node_modules",
           "venv");
 
-  /** Names of build output and of other people's sources, and also of folders with one's own. */
-  private static final Map<String, Pattern> OUTPUT =
+  /**
+   * Folder names that are used both for build output or libraries and for a project's own sources.
+   * Each has a pattern for the entries that show it to be output, such as {@code classes} in {@code
+   * build}.
+   */
+  private static final Map<String, Pattern> OUTPUT_SIGNS_BY_FOLDER =
       Map.of(
           "build",
           Pattern.compile(
@@ -50,7 +54,7 @@ public final class IgnoredFolders {
           Pattern.compile("modules\\.txt|autoload\\.php|bundle|cache|github\\.com|golang\\.org"));
 
   /** Build files beside which a folder of that name is output, whatever is in it. */
-  private static final Map<String, List<String>> BESIDE =
+  private static final Map<String, List<String>> BUILD_FILES_BY_FOLDER =
       Map.of("target", List.of("pom.xml", "Cargo.toml", "build.sbt", "project.clj"));
 
   private IgnoredFolders() {}
@@ -64,8 +68,8 @@ public final class IgnoredFolders {
    */
   static boolean contains(Path folder, String path, Optional<Set<String>> tracked) {
     String name = folder.getFileName().toString();
-    Pattern output = OUTPUT.get(name);
-    if (output == null) {
+    Pattern outputSigns = OUTPUT_SIGNS_BY_FOLDER.get(name);
+    if (outputSigns == null) {
       return EVERYWHERE.contains(name);
     }
     if (("/" + path).contains("/src/")) {
@@ -75,14 +79,14 @@ public final class IgnoredFolders {
     if (tracked.isPresent() && !name.equals("vendor")) {
       return !tracked.get().contains(path);
     }
-    return BESIDE.getOrDefault(name, List.of()).stream()
+    return BUILD_FILES_BY_FOLDER.getOrDefault(name, List.of()).stream()
             .anyMatch(file -> Files.exists(folder.resolveSibling(file)))
-        || holds(folder, output);
+        || hasEntryMatching(folder, outputSigns);
   }
 
   /** Whether folders of this name are left out, always or in some places. */
   static boolean mayBeIgnored(String name) {
-    return EVERYWHERE.contains(name) || OUTPUT.containsKey(name);
+    return EVERYWHERE.contains(name) || OUTPUT_SIGNS_BY_FOLDER.containsKey(name);
   }
 
   /**
@@ -91,12 +95,13 @@ public final class IgnoredFolders {
    */
   public static boolean dependsOnNeighbors(String path) {
     return Stream.of(RepositoryPath.folder(path).split("/", -1))
-        .anyMatch(name -> OUTPUT.containsKey(name) || name.equals(".terraform"));
+        .anyMatch(name -> OUTPUT_SIGNS_BY_FOLDER.containsKey(name) || name.equals(".terraform"));
   }
 
-  private static boolean holds(Path folder, Pattern output) {
+  private static boolean hasEntryMatching(Path folder, Pattern outputSigns) {
     try (Stream<Path> children = Files.list(folder)) {
-      return children.anyMatch(child -> output.matcher(child.getFileName().toString()).matches());
+      return children.anyMatch(
+          child -> outputSigns.matcher(child.getFileName().toString()).matches());
     } catch (IOException | UncheckedIOException e) {
       return false; // the walk says that it cannot be listed
     }

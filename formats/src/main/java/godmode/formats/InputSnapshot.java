@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What the user named: directories, single files, standard input and Helm values files. */
+/**
+ * A snapshot of the inputs that the user named: directories, single files, standard input and Helm
+ * values files.
+ */
 public final class InputSnapshot implements RepositorySnapshot {
   /** The path that reports use for standard input. */
   public static final String STANDARD_INPUT = "stdin.yaml";
@@ -24,8 +27,8 @@ public final class InputSnapshot implements RepositorySnapshot {
   private final DirectorySnapshot directories;
   private final Path base;
   private final SkippedFileList skipped = new SkippedFileList();
-  private final Map<String, SourceFile> named = new TreeMap<>();
-  private final Map<String, SourceFile> values = new HashMap<>();
+  private final Map<String, SourceFile> explicitFiles = new TreeMap<>();
+  private final Map<String, SourceFile> valuesFilesByPath = new HashMap<>();
   private final List<String> valuesFiles = new ArrayList<>();
   private final List<SourceFile> files;
 
@@ -41,22 +44,23 @@ public final class InputSnapshot implements RepositorySnapshot {
     this.base = base;
     this.directories = DirectorySnapshot.of(paths.stream().filter(Files::isDirectory).toList());
     standardInput.ifPresent(
-        bytes -> named.put(STANDARD_INPUT, TextFile.explicit(STANDARD_INPUT, bytes, skipped)));
+        bytes ->
+            explicitFiles.put(STANDARD_INPUT, TextFile.explicit(STANDARD_INPUT, bytes, skipped)));
     for (Path path : paths) {
       if (!Files.isDirectory(path)) {
         SourceFile file = load(path);
-        named.put(file.path(), file);
+        explicitFiles.put(file.path(), file);
       }
     }
     for (Path path : valuesFiles) {
       SourceFile file = load(path);
-      values.put(file.path(), file);
+      valuesFilesByPath.put(file.path(), file);
       this.valuesFiles.add(file.path());
     }
-    Map<String, SourceFile> all = new TreeMap<>();
-    directories.files().forEach(file -> all.put(file.path(), file));
-    all.putAll(named);
-    this.files = List.copyOf(all.values());
+    Map<String, SourceFile> filesByPath = new TreeMap<>();
+    directories.files().forEach(file -> filesByPath.put(file.path(), file));
+    filesByPath.putAll(explicitFiles);
+    this.files = List.copyOf(filesByPath.values());
   }
 
   /** Reads at most one byte more than a file may have, so that endless input ends too. */
@@ -71,6 +75,7 @@ public final class InputSnapshot implements RepositorySnapshot {
 
   private SourceFile load(Path file) throws IOException {
     Path real = directoryOf(file).resolve(file.getFileName());
+    // A pipe, such as that of a process substitution, has no meaningful path.
     String path =
         Files.isRegularFile(file)
             ? directories
@@ -89,7 +94,7 @@ public final class InputSnapshot implements RepositorySnapshot {
 
   @Override
   public Optional<SourceFile> file(String path) {
-    return Optional.ofNullable(named.getOrDefault(path, values.get(path)))
+    return Optional.ofNullable(explicitFiles.getOrDefault(path, valuesFilesByPath.get(path)))
         .or(() -> directories.file(path));
   }
 

@@ -24,14 +24,14 @@ public final class ParallelExecutor {
   }
 
   /** Returns the results in input order. Tasks must not throw. */
-  public <T, R> List<R> map(Iterable<T> work, Function<T, R> of) {
+  public <T, R> List<R> map(Iterable<T> inputs, Function<T, R> task) {
     ExecutorService pool = Executors.newFixedThreadPool(threads);
     try {
-      List<CompletableFuture<R>> begun = new ArrayList<>();
-      for (T each : work) {
-        begun.add(CompletableFuture.supplyAsync(() -> of.apply(each), pool));
+      List<CompletableFuture<R>> futures = new ArrayList<>();
+      for (T input : inputs) {
+        futures.add(CompletableFuture.supplyAsync(() -> task.apply(input), pool));
       }
-      return begun.stream().map(CompletableFuture::join).toList();
+      return futures.stream().map(CompletableFuture::join).toList();
     } finally {
       pool.shutdown();
     }

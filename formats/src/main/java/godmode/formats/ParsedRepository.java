@@ -23,29 +23,32 @@ public final class ParsedRepository {
   private final ReadTrackingSnapshot snapshot;
   private final FileIndex files;
   private final Map<Class<?>, FormatReader<?>> readers = new HashMap<>();
-  private final Map<Class<?>, Reading> ahead = new ConcurrentHashMap<>();
-  private final Map<Class<?>, Once> read = new ConcurrentHashMap<>();
-  private final Map<Class<?>, Once> derived = new ConcurrentHashMap<>();
+
+  /** The results that were read in advance, and have not been requested yet. */
+  private final Map<Class<?>, Reading> prefetched = new ConcurrentHashMap<>();
+
+  private final Map<Class<?>, Once> unitsByType = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Once> derivedByType = new ConcurrentHashMap<>();
   private final Set<ReadProblem> problems =
       new ConcurrentSkipListSet<>(
           Comparator.comparing(ReadProblem::at).thenComparing(ReadProblem::what));
 
   /** A lazily computed list. */
   private static final class Once {
-    private volatile @Nullable List<?> made;
+    private volatile @Nullable List<?> value;
 
     List<?> get(Supplier<List<?>> maker) {
-      List<?> known = made;
-      return known == null ? make(maker) : known;
+      List<?> current = value;
+      return current == null ? make(maker) : current;
     }
 
     private synchronized List<?> make(Supplier<List<?>> maker) {
-      List<?> known = made;
-      if (known == null) {
-        known = List.copyOf(maker.get());
-        made = known;
+      List<?> current = value;
+      if (current == null) {
+        current = List.copyOf(maker.get());
+        value = current;
       }
-      return known;
+      return current;
     }
   }
 
@@ -85,20 +88,21 @@ public final class ParsedRepository {
 
   /** The units that the readers on the class path find. */
   public static ParsedRepository of(RepositorySnapshot snapshot) {
-    List<FormatReader<?>> found = new ArrayList<>();
+    List<FormatReader<?>> readers = new ArrayList<>();
     for (FormatReader<?> reader : ServiceLoader.load(FormatReader.class)) {
-      found.add(reader);
+      readers.add(reader);
     }
-    return new ParsedRepository(snapshot, found);
+    return new ParsedRepository(snapshot, readers);
   }
 
   /** Reads every kind that is not read yet, side by side. */
-  public void readAhead(ParallelExecutor threads) {
-    List<FormatReader<?>> missing = new ArrayList<>(readers.values());
-    missing.removeIf(reader -> ahead.containsKey(reader.type()) || read.containsKey(reader.type()));
-    threads.map(missing, reader -> Reading.attempt(reader, snapshot)).stream()
+  public void readAhead(ParallelExecutor executor) {
+    List<FormatReader<?>> pendingReaders = new ArrayList<>(readers.values());
+    pendingReaders.removeIf(
+        reader -> prefetched.containsKey(reader.type()) || unitsByType.containsKey(reader.type()));
+    executor.map(pendingReaders, reader -> Reading.attempt(reader, snapshot)).stream()
         .flatMap(Optional::stream)
-        .forEach(reading -> ahead.put(reading.type(), reading));
+        .forEach(reading -> prefetched.put(reading.type(), reading));
   }
 
   /** The files themselves, without those of modules that no build includes. */
@@ -122,12 +126,13 @@ public final class ParsedRepository {
     if (reader == null) {
       throw new IllegalArgumentException("nobody reads " + unitType.getName());
     }
-    return (List<T>) read.computeIfAbsent(unitType, unused -> new Once()).get(() -> read(reader));
+    return (List<T>)
+        unitsByType.computeIfAbsent(unitType, unused -> new Once()).get(() -> read(reader));
   }
 
   private List<?> read(FormatReader<?> reader) {
-    Reading begun = ahead.remove(reader.type());
-    Reading reading = begun == null ? Reading.of(reader, snapshot) : begun;
+    Reading prefetchedReading = prefetched.remove(reader.type());
+    Reading reading = prefetchedReading == null ? Reading.of(reader, snapshot) : prefetchedReading;
     problems.addAll(reading.problems());
     return reading.units();
   }
@@ -139,10 +144,10 @@ public final class ParsedRepository {
    */
   @SuppressWarnings("unchecked") // the list under a key was made by the maker of that type
   public <T> List<T> derived(Class<T> type, Supplier<List<T>> maker) {
-    return (List<T>) derived.computeIfAbsent(type, unused -> new Once()).get(maker::get);
+    return (List<T>) derivedByType.computeIfAbsent(type, unused -> new Once()).get(maker::get);
   }
 
-  /** The same for one object. */
+  /** An object that detectors derive from the units, computed once and shared. */
   public <T> T shared(Class<T> type, Function<ParsedRepository, T> maker) {
     return derived(type, () -> List.of(maker.apply(this))).get(0);
   }

@@ -17,7 +17,7 @@ public final class ReadTrackingSnapshot implements RepositorySnapshot {
   private final RepositorySnapshot snapshot;
   private final ParseCache cache;
   private final List<SourceFile> files;
-  private final Set<String> read = ConcurrentHashMap.newKeySet();
+  private final Set<String> readPaths = ConcurrentHashMap.newKeySet();
   private final Set<ReadProblem> problems = ConcurrentHashMap.newKeySet();
 
   ReadTrackingSnapshot(RepositorySnapshot snapshot, ParseCache cache) {
@@ -67,7 +67,7 @@ public final class ReadTrackingSnapshot implements RepositorySnapshot {
 
   /** Whether a reader called {@link SourceFile#markRead} on the file or on a link to it. */
   public boolean isRead(String path) {
-    return read.contains(path);
+    return readPaths.contains(path);
   }
 
   /** What readers passed to {@link SourceFile#reportProblem}, in no particular order. */
@@ -113,8 +113,8 @@ public final class ReadTrackingSnapshot implements RepositorySnapshot {
 
     @Override
     public void markRead() {
-      snapshot.read.add(path());
-      snapshot.read.add(realPath());
+      snapshot.readPaths.add(path());
+      snapshot.readPaths.add(realPath());
     }
 
     @Override

@@ -4,6 +4,11 @@ import java.util.regex.Pattern;
 
 /** Identifies the kinds of Kubernetes objects that can affect a review. */
 public final class RelevantKubernetesKinds {
+
+  /**
+   * Matches the kinds that run nothing and store nothing, such as {@code ServiceAccount}, {@code
+   * ClusterRoleBinding} and {@code PodMonitor}.
+   */
   private static final Pattern SUPPORTING =
       Pattern.compile(
           "\\w*(Secrets?|SecretStore|Ingress|Route|Account|Role|Binding|Policy|Monitor|Rule|Certificate"

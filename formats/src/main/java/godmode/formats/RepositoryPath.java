@@ -12,14 +12,15 @@ public final class RepositoryPath {
 
   /** Resolves a path against a folder; empty if it leaves the reviewed directory. */
   public static Optional<String> resolve(String folder, String path) {
-    String written = path.strip().replace('\\', '/');
-    if (written.startsWith("/")
-        || written.startsWith("~")
-        || (written.startsWith(":/", 1) && written.matches("[A-Za-z]:/.*"))) {
+    String slashed = path.strip().replace('\\', '/');
+    // Absolute paths, home folders and Windows drives such as "C:/" lie outside.
+    if (slashed.startsWith("/")
+        || slashed.startsWith("~")
+        || (slashed.startsWith(":/", 1) && slashed.matches("[A-Za-z]:/.*"))) {
       return Optional.empty();
     }
     Deque<String> segments = new ArrayDeque<>();
-    for (String segment : (folder + "/" + written).split("/", -1)) {
+    for (String segment : (folder + "/" + slashed).split("/", -1)) {
       if (segment.equals("..")) {
         if (segments.pollLast() == null) {
           return Optional.empty();
@@ -44,22 +45,22 @@ public final class RepositoryPath {
   /** A folder and those above it, the nearest first. */
   public static List<String> ancestors(String folder) {
     List<String> folders = new ArrayList<>(List.of(folder));
-    for (String at = folder; !at.isEmpty(); at = folder(at)) {
-      folders.add(folder(at));
+    for (String current = folder; !current.isEmpty(); current = folder(current)) {
+      folders.add(folder(current));
     }
     return folders;
   }
 
   /** The shortest path from one folder to another; {@code .} if they are the same. */
   public static String relative(String from, String to) {
-    List<String> shared = ancestors(to);
+    List<String> targetAncestors = ancestors(to);
     List<String> steps = new ArrayList<>();
-    String at = from;
-    for (; !shared.contains(at); at = folder(at)) {
+    String commonAncestor = from;
+    for (; !targetAncestors.contains(commonAncestor); commonAncestor = folder(commonAncestor)) {
       steps.add("..");
     }
-    if (!at.equals(to)) {
-      steps.add(to.substring(at.isEmpty() ? 0 : at.length() + 1));
+    if (!commonAncestor.equals(to)) {
+      steps.add(to.substring(commonAncestor.isEmpty() ? 0 : commonAncestor.length() + 1));
     }
     return steps.isEmpty() ? "." : String.join("/", steps);
   }

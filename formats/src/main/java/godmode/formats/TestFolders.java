@@ -5,6 +5,11 @@ import java.util.regex.Pattern;
 
 /** Recognizes test folders by name. The systems that they start are never deployed. */
 public final class TestFolders {
+
+  /**
+   * Matches names such as {@code e2e}, {@code integration-tests}, {@code test-cluster} and {@code
+   * api-fixtures}, but not {@code ci-cd}.
+   */
   private static final Pattern NAME =
       Pattern.compile(
           "(?i)(.*[-_.])?(e2e|end-to-end|(acceptance|integrat(ion|ed)|load|system)[-_]?tests?)([-_.].*)?"
@@ -26,7 +31,7 @@ public final class TestFolders {
     return false;
   }
 
-  /** Every path is checked several times, and the pattern is slow. */
+  /** A fast filter before the slow pattern, because every path is checked several times. */
   private static boolean mayMatch(String path) {
     return path.contains("test")
         || path.contains("ci")

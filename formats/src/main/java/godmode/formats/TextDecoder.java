@@ -17,6 +17,7 @@ final class TextDecoder {
 
   /** The text; empty if the file is binary. */
   static Optional<String> decode(byte[] bytes) {
+    // The byte order marks of UTF-32 come first, because one begins like that of UTF-16.
     if (startsWith(bytes, 0xFF, 0xFE, 0, 0) || startsWith(bytes, 0, 0, 0xFE, 0xFF)) {
       return Optional.of(decode(bytes, 0, Charset.forName("UTF-32")));
     }
@@ -28,9 +29,11 @@ final class TextDecoder {
         return Optional.empty();
       }
     }
+    // This is the byte order mark of UTF-8.
     int start = startsWith(bytes, 0xEF, 0xBB, 0xBF) ? 3 : 0;
     String text = decode(bytes, start, StandardCharsets.UTF_8);
     return Optional.of(
+        // A replacement character means invalid UTF-8, unless the file itself contains it.
         text.indexOf(REPLACEMENT) < 0 || isUtf8(bytes)
             ? text
             : decode(bytes, start, StandardCharsets.ISO_8859_1));

@@ -112,9 +112,9 @@ final class TextFile implements SourceFile {
 
   @Override
   public Optional<String> text() {
-    String known = cached;
-    if (known != null) {
-      return Optional.of(known);
+    String cachedText = cached;
+    if (cachedText != null) {
+      return Optional.of(cachedText);
     }
     Optional<String> text = bytes().flatMap(this::decode);
     if (text.isPresent() && cacheBudget.get() >= size) {
@@ -128,6 +128,7 @@ final class TextFile implements SourceFile {
   public Optional<byte[]> bytes() {
     if (size <= SIZE_BYTES_MAX) {
       try (InputStream in = content.open()) {
+        // One more byte shows whether the file has grown past the limit since it was listed.
         byte[] bytes = in.readNBytes((int) SIZE_BYTES_MAX + 1);
         if (bytes.length <= SIZE_BYTES_MAX) {
           return Optional.of(bytes);

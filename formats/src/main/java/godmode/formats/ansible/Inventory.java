@@ -17,10 +17,22 @@ import java.util.regex.Pattern;
 
 /** The groups of hosts in one inventory file, as INI or YAML. */
 public final class Inventory {
+
+  /**
+   * Matches paths such as {@code hosts.ini}, {@code inventory-prod.yml} and {@code
+   * inventories/prod/hosts}.
+   */
   private static final Pattern PATH =
       Pattern.compile(
           "(.*/)?(hosts|inventory[^/.]*|inventor(y|ies)/([^/]+/)?[^/.]+)(\\.(ini|ya?ml))?");
+
+  /** Matches {@code [db]} or {@code [db:children]}; group 1 is the name, and group 2 the suffix. */
   private static final Pattern SECTION = Pattern.compile("\\[([\\w.-]+)(:\\w+)?].*");
+
+  /**
+   * Matches {@code db[01:03].example.com}; groups 2 and 3 are the bounds, and 1 and 4 the text
+   * around them.
+   */
   private static final Pattern RANGE = Pattern.compile("(.*)\\[(\\d{1,4}):(\\d{1,4})](.*)");
 
   /**
@@ -38,24 +50,26 @@ public final class Inventory {
 
   /** Empty if the file is not named like an inventory. */
   public static Optional<Inventory> read(SourceFile file) {
+    // group_vars and host_vars lie in an inventory's folder, but hold variables.
     if (!PATH.matcher(file.path()).matches() || file.path().contains("_vars/")) {
       return Optional.empty();
     }
     Inventory inventory = new Inventory();
+    // This matches both ".yml" and ".yaml".
     if (file.name().endsWith("ml")) {
-      YamlReader.probe(file).roots().forEach(inventory::tree);
+      YamlReader.probe(file).roots().forEach(inventory::readYamlGroups);
     } else {
-      inventory.lines(file);
+      inventory.readIni(file);
     }
     return Optional.of(inventory);
   }
 
-  private void tree(ConfigNode named) {
-    for (ConfigNode.Entry entry : named.entries()) {
+  private void readYamlGroups(ConfigNode groupsNode) {
+    for (ConfigNode.Entry entry : groupsNode.entries()) {
       Group group = group(entry.key(), entry.keyPlace());
       entries(entry.value(), "hosts").forEach(host -> group.hosts().add(host.key()));
       entries(entry.value(), "children").forEach(child -> group.children().add(child.key()));
-      entry.value().at("children").ifPresent(this::tree);
+      entry.value().at("children").ifPresent(this::readYamlGroups);
     }
   }
 
@@ -63,19 +77,21 @@ public final class Inventory {
     return group.at(key).map(ConfigNode::entries).orElse(List.of());
   }
 
-  private void lines(SourceFile file) {
-    Set<String> names = new HashSet<>();
-    int number = 0;
+  private void readIni(SourceFile file) {
+    Set<String> currentSection = new HashSet<>();
+    int lineNumber = 0;
     for (String line : file.text().orElse("").lines().map(String::strip).toList()) {
-      number++;
+      lineNumber++;
       Matcher section = SECTION.matcher(line);
       if (section.matches() && ":vars".equals(section.group(2))) {
-        names = new HashSet<>();
+        // The lines of a section with variables go into a set that is thrown away.
+        currentSection = new HashSet<>();
       } else if (section.matches()) {
-        Group group = group(section.group(1), new SourceLocation(file.path(), number, 1));
-        names = section.group(2) == null ? group.hosts() : group.children();
+        Group group = group(section.group(1), new SourceLocation(file.path(), lineNumber, 1));
+        currentSection = section.group(2) == null ? group.hosts() : group.children();
       } else if (!line.isEmpty() && !line.startsWith("#") && !line.startsWith(";")) {
-        names.add(line.split("\\s", 2)[0]);
+        // Variables can follow the name of a host.
+        currentSection.add(line.split("\\s", 2)[0]);
       }
     }
   }
@@ -84,17 +100,20 @@ public final class Inventory {
     return groups.computeIfAbsent(name, unused -> new Group(at, new HashSet<>(), new HashSet<>()));
   }
 
-  /** With those of its children; empty if it has none, or some are not listed in this file. */
+  /**
+   * The hosts of a group and of its children; empty if it has none, or some are not listed in this
+   * file.
+   */
   public Optional<Hosts> of(String name) {
     Set<String> hosts = new HashSet<>();
-    Set<String> seen = new HashSet<>(List.of(name));
-    for (Deque<String> open = new ArrayDeque<>(seen); !open.isEmpty(); ) {
-      Group group = groups.get(open.pop());
+    Set<String> visited = new HashSet<>(List.of(name));
+    for (Deque<String> queue = new ArrayDeque<>(visited); !queue.isEmpty(); ) {
+      Group group = groups.get(queue.pop());
       if (group == null) {
         return Optional.empty();
       }
       hosts.addAll(group.hosts());
-      group.children().stream().filter(seen::add).forEach(open::add);
+      group.children().stream().filter(visited::add).forEach(queue::add);
     }
     return Optional.ofNullable(groups.get(name))
         .filter(group -> !hosts.isEmpty() && hosts.stream().allMatch(host -> count(host) > 0))

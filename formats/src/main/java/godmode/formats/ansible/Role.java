@@ -16,10 +16,21 @@ import java.util.stream.Stream;
 
 /** What the tasks of an Ansible role install and start. */
 public final class Role {
+
+  /**
+   * Matches a path such as {@code roles/redis/tasks/main.yml}; group 1 is the role's folder, group
+   * 2 its name, and group 3 the subfolder.
+   */
   private static final Pattern PATH =
       Pattern.compile("((?:.*/)?roles/(?:[^/]+/)*?([^/]+))/(tasks|defaults|vars)/.*\\.ya?ml");
 
+  /** Matches a Jinja expression in double braces, with any filters; group 1 is its variable. */
   private static final Pattern VARIABLE = Pattern.compile("\\{\\{\\s*+(\\w++)[^{}]*+}}");
+
+  /**
+   * Matches an inline argument such as {@code name=redis}, whose value may hold Jinja expressions;
+   * group 1 is the key, and group 2 the value.
+   */
   private static final Pattern ARGUMENT = Pattern.compile("(\\w++)=((?:\\{\\{[^{}]*+}}|[^\\s])++)");
 
   private static final Set<String> PACKAGE_MODULES =
@@ -28,11 +39,14 @@ public final class Role {
       Set.of("service", "systemd", "systemd_service");
   private static final Set<String> CONTAINER_MODULES =
       Set.of("docker_container", "podman_container");
-  private static final Set<String> OFF = Set.of("absent", "removed", "stopped");
+
+  /** The states in which a task removes or stops what it names. */
+  private static final Set<String> INACTIVE_STATES = Set.of("absent", "removed", "stopped");
 
   /** Variables may refer to each other, but rarely in a longer chain. */
   private static final int DEPTH_MAX = 3;
 
+  /** Limits the names that nested lists and variables can expand to. */
   private static final int NAMES_MAX = 500;
 
   private final String folder;
@@ -51,7 +65,8 @@ public final class Role {
     for (SourceFile file : files) {
       Matcher path = PATH.matcher(file.path().contains("roles/") ? file.path() : "");
       if (path.matches()) {
-        Role role = roles.computeIfAbsent(path.group(1), key -> new Role(key, path.group(2)));
+        Role role =
+            roles.computeIfAbsent(path.group(1), roleFolder -> new Role(roleFolder, path.group(2)));
         for (ConfigNode root : YamlReader.probe(file).roots()) {
           if (path.group(3).equals("tasks")) {
             role.addTasks(root);
@@ -100,21 +115,22 @@ public final class Role {
   }
 
   private List<ConfigNode> arguments(Set<String> modules, String... keys) {
-    List<ConfigNode> found = new ArrayList<>();
+    List<ConfigNode> values = new ArrayList<>();
     for (ConfigNode task : tasks) {
       for (ConfigNode.Entry entry : task.entries()) {
+        // A module may have its full name, as in "ansible.builtin.apt".
         String module = entry.key().substring(entry.key().lastIndexOf('.') + 1);
         if (modules.contains(module)
             && argument(entry.value(), "state")
-                .filter(state -> OFF.contains(state.written()))
+                .filter(state -> INACTIVE_STATES.contains(state.written()))
                 .isEmpty()) {
           Stream.of(keys)
               .flatMap(key -> argument(entry.value(), key).stream())
-              .forEach(value -> expand(value, task, 0, found));
+              .forEach(value -> expand(value, task, 0, values));
         }
       }
     }
-    return found;
+    return values;
   }
 
   /** A module takes a mapping, or a text such as {@code name=redis state=present}. */
@@ -126,8 +142,8 @@ public final class Role {
                 ARGUMENT
                     .matcher(arguments.written())
                     .results()
-                    .filter(one -> one.group(1).equals(key))
-                    .map(one -> arguments.withText(one.group(2).replaceAll("[\"']", "")))
+                    .filter(match -> match.group(1).equals(key))
+                    .map(match -> arguments.withText(match.group(2).replaceAll("[\"']", "")))
                     .findFirst());
   }
 
@@ -135,19 +151,22 @@ public final class Role {
     if (depth > DEPTH_MAX || into.size() > NAMES_MAX) {
       return;
     }
-    Matcher whole = VARIABLE.matcher(value.written());
-    if (whole.matches()) {
-      String variable = whole.group(1);
+    Matcher reference = VARIABLE.matcher(value.written());
+    if (reference.matches()) {
+      String variable = reference.group(1);
       Optional<ConfigNode> target =
+          // Ansible calls the current element of a task's loop "item".
           variable.equals("item")
               ? task.at("loop").or(() -> task.at("with_items"))
               : task.at("vars")
-                  .flatMap(own -> own.at(variable))
+                  .flatMap(taskVariables -> taskVariables.at(variable))
                   .or(() -> Optional.ofNullable(variables.get(variable)));
-      target.ifPresent(found -> expand(found, task, depth + 1, into));
+      target.ifPresent(resolved -> expand(resolved, task, depth + 1, into));
     } else if (value.isScalar()) {
-      for (String one : whole.reset().replaceAll("0").split(",", -1)) {
-        into.add(value.withText(one.strip()));
+      // A variable inside a name is usually a version, as in "postgresql-{{ version }}", so a digit
+      // stands in for it.
+      for (String part : reference.reset().replaceAll("0").split(",", -1)) {
+        into.add(value.withText(part.strip()));
       }
     } else {
       value.items().forEach(item -> expand(item, task, depth, into));

@@ -13,8 +13,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** To which hosts the playbooks of a repository apply each role. */
+/** Finds the hosts to which the Ansible playbooks of a repository apply each role. */
 public final class RoleHosts {
+
+  /**
+   * Matches the {@code hosts:} key of a play, as the first or a later key of a top-level list item.
+   */
   private static final Pattern PLAY = Pattern.compile("(?m)^(- | {2})hosts:");
 
   /**
@@ -30,11 +34,12 @@ public final class RoleHosts {
   private boolean hasReadInventories;
 
   /** Reads the playbooks among the files of a repository. */
-  public RoleHosts(List<SourceFile> all) {
-    files = all.stream().filter(RoleHosts::isUsed).toList();
+  public RoleHosts(List<SourceFile> repositoryFiles) {
+    files = repositoryFiles.stream().filter(RoleHosts::isUsed).toList();
     for (SourceFile file : files) {
       if (file.name().endsWith(".yml") || file.name().endsWith(".yaml")) {
         String text = file.text().orElse("");
+        // The cheap tests spare most files the pattern and the parser.
         if (text.contains("hosts:") && text.contains("role") && PLAY.matcher(text).find()) {
           YamlReader.probe(file).roots().forEach(root -> root.items().forEach(this::play));
         }
@@ -42,7 +47,7 @@ public final class RoleHosts {
     }
   }
 
-  /** Whether a file is no part of a test. */
+  /** Whether a file is no part of a test. Molecule is the test framework for Ansible roles. */
   public static boolean isUsed(SourceFile file) {
     return !TestFolders.isIn(file.path()) && !file.path().contains("molecule/");
   }
@@ -50,10 +55,12 @@ public final class RoleHosts {
   private void play(ConfigNode play) {
     String group = play.text("hosts").orElse("");
     for (ConfigNode role : items(play, "roles")) {
+      // A role is a plain name, or a mapping with "role" or "name".
       add(role.at("role").or(() -> role.at("name")).orElse(role), role, group);
     }
     for (ConfigNode task : items(play, "tasks")) {
       task.entries().stream()
+          // The module may have its full name, as in "ansible.builtin.include_role".
           .filter(entry -> entry.key().matches("(.*\\.)?(include|import)_role"))
           .flatMap(entry -> entry.value().at("name").stream())
           .forEach(name -> add(name, task, group));
@@ -65,6 +72,7 @@ public final class RoleHosts {
   }
 
   private void add(ConfigNode name, ConfigNode use, String group) {
+    // A role may be given by its path.
     uses.computeIfAbsent(name.written().replaceFirst(".*/", ""), unused -> new ArrayList<>())
         .add(new Use(use.at("when").isPresent() ? "" : group, name.place()));
   }
@@ -79,9 +87,9 @@ public final class RoleHosts {
    * may be several clusters.
    */
   public List<Inventory.Hosts> of(String role) {
-    Set<String> named =
+    Set<String> groupNames =
         uses.getOrDefault(role, List.of()).stream().map(Use::group).collect(Collectors.toSet());
-    return named.size() == 1 ? inGroup(named.iterator().next()) : List.of();
+    return groupNames.size() == 1 ? inGroup(groupNames.iterator().next()) : List.of();
   }
 
   /** The hosts of a group in each inventory that lists them. */
@@ -90,6 +98,7 @@ public final class RoleHosts {
       hasReadInventories = true;
       files.forEach(file -> Inventory.read(file).ifPresent(inventories::add));
     }
+    // The group "all" holds every host of an inventory, so it says nothing about one cluster.
     return group.equals("all")
         ? List.of()
         : inventories.stream().flatMap(inventory -> inventory.of(group).stream()).toList();

@@ -27,6 +27,7 @@ public final class ArchivedFile implements SourceFile {
   @Override
   public Optional<String> text() {
     String text = new String(content, StandardCharsets.UTF_8);
+    // A NUL marks a binary file. A byte order mark is removed.
     return text.indexOf('\0') < 0
         ? Optional.of(text.startsWith("\uFEFF") ? text.substring(1) : text)
         : Optional.empty();

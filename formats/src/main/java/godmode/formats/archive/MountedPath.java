@@ -14,13 +14,24 @@ import java.util.regex.Pattern;
  * @param inside the folder of the chart, and the path below it
  */
 public record MountedPath(SourceLocation reference, String inside) {
+
+  /**
+   * Matches such a path; the groups are the file, line and column of the reference, and the path
+   * inside the chart.
+   */
   private static final Pattern MOUNTED =
       Pattern.compile("(?s)(.+?)!([1-9]\\d{0,8}):([1-9]\\d{0,8})!(.+)");
 
   /** The folder for a chart. One that another download refers to stands beside that one. */
   public static String folder(SourceLocation at, String name) {
-    SourceLocation own = inRepository(at);
-    return own.file() + "!" + own.line() + ":" + own.column() + "!" + name;
+    SourceLocation repositoryPlace = inRepository(at);
+    return repositoryPlace.file()
+        + "!"
+        + repositoryPlace.line()
+        + ":"
+        + repositoryPlace.column()
+        + "!"
+        + name;
   }
 
   /** Empty for a path of the repository. */

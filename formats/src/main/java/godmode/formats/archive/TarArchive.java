@@ -26,12 +26,19 @@ public final class TarArchive {
   /** Larger files are no templates and no configuration, in bytes. */
   public static final int FILE_BYTES_MAX = 5 * 1024 * 1024;
 
+  /**
+   * Headers have this size, and contents are padded to it. The offsets below are those of the
+   * fields in a ustar header.
+   */
   private static final int BLOCK = 512;
+
   private static final int NAME_LENGTH = 100;
   private static final int SIZE_OFFSET = 124;
   private static final int CHECKSUM_OFFSET = 148;
   private static final int TYPE_OFFSET = 156;
   private static final int MAGIC_OFFSET = 257;
+
+  /** Matches a pax record such as {@code 30 path=chart/values.yaml}; group 1 is the path. */
   private static final Pattern PAX_PATH = Pattern.compile("(?m)^\\d+ path=(.*)$");
 
   private TarArchive() {}
@@ -43,21 +50,23 @@ public final class TarArchive {
    * @throws IOException if it is damaged or exceeds the limits
    */
   public static SortedMap<String, byte[]> read(byte[] archive) throws IOException {
+    // These two bytes are the signature of gzip.
     boolean isGzip = archive.length > 1 && archive[0] == 0x1f && archive[1] == (byte) 0x8b;
     InputStream bytes = new ByteArrayInputStream(archive);
     try (InputStream in = isGzip ? new GZIPInputStream(bytes) : bytes) {
       SortedMap<String, byte[]> files = new TreeMap<>();
       String longName = "";
-      long room = BYTES_MAX;
+      long remainingBytes = BYTES_MAX;
       // A file may come with an entry for its long name and one for its folder.
       for (int entries = 0; entries < 3 * FILES_MAX && files.size() <= FILES_MAX; entries++) {
         byte[] header = in.readNBytes(BLOCK);
+        // A block of zeros ends the archive.
         if (header.length < BLOCK || header[0] == 0) {
           return files;
         }
         long size = size(header);
-        room -= size;
-        if (room < 0) {
+        remainingBytes -= size;
+        if (remainingBytes < 0) {
           throw new IOException("it unpacks to more than " + (BYTES_MAX >> 20) + " MiB");
         }
         byte[] content = in.readNBytes((int) size);
@@ -68,6 +77,7 @@ public final class TarArchive {
         char type = (char) header[TYPE_OFFSET];
         String name = longName.isEmpty() ? name(header) : longName;
         longName = longName(type, content);
+        // The types '0' and NUL are regular files.
         if ((type == '0' || type == 0) && size <= FILE_BYTES_MAX) {
           RepositoryPath.resolve("", name).ifPresent(path -> files.put(path, content));
         }
@@ -86,6 +96,7 @@ public final class TarArchive {
 
   private static long size(byte[] header) throws IOException {
     try {
+      // The size is an octal number in 12 bytes.
       return Long.parseLong("0" + text(header, SIZE_OFFSET, 12).strip(), 8);
     } catch (NumberFormatException e) {
       throw new IOException("it is not a tar archive", e);
@@ -94,6 +105,7 @@ public final class TarArchive {
 
   /** With its prefix, as POSIX archives have it. */
   private static String name(byte[] header) {
+    // The prefix field has 155 bytes at offset 345.
     String prefix = text(header, MAGIC_OFFSET, 5).equals("ustar") ? text(header, 345, 155) : "";
     String name = text(header, 0, NAME_LENGTH);
     return prefix.isEmpty() ? name : prefix + "/" + name;
@@ -101,6 +113,7 @@ public final class TarArchive {
 
   /** The name that a GNU or pax entry gives to the next one; empty for other entries. */
   private static String longName(char type, byte[] content) {
+    // 'x' is an extended header of pax, and 'L' a long name of GNU tar.
     if (type == 'x') {
       Matcher path = PAX_PATH.matcher(text(content, 0, content.length));
       return path.find() ? path.group(1) : "";
@@ -135,6 +148,7 @@ public final class TarArchive {
               }
               writeEntry(out, name, '0', content);
             });
+    // Two blocks of zeros end the archive.
     out.writeBytes(new byte[2 * BLOCK]);
     return out.toByteArray();
   }
@@ -142,13 +156,15 @@ public final class TarArchive {
   private static void writeEntry(
       ByteArrayOutputStream out, byte[] name, char type, byte[] content) {
     byte[] header = Arrays.copyOf(Arrays.copyOf(name, NAME_LENGTH), BLOCK);
+    // The file mode directly follows the name.
     put(header, NAME_LENGTH, "0000644");
     put(header, SIZE_OFFSET, String.format(Locale.ROOT, "%011o", content.length));
+    // The checksum is computed with spaces in its own eight bytes. The type directly follows it.
     put(header, CHECKSUM_OFFSET, " ".repeat(8) + type);
     put(header, MAGIC_OFFSET, "ustar  ");
     int checksum = 0;
-    for (byte each : header) {
-      checksum += each & 0xff;
+    for (byte headerByte : header) {
+      checksum += headerByte & 0xff;
     }
     put(header, CHECKSUM_OFFSET, String.format(Locale.ROOT, "%06o\0", checksum));
     out.writeBytes(header);

@@ -86,7 +86,7 @@ public record BuildModule(
   public Optional<Dependency> plugin(String coordinate) {
     return plugins.stream()
         .filter(plugin -> plugin.coordinate().equals(coordinate))
-        .min((a, b) -> Boolean.compare(a.inherited(), b.inherited()));
+        .min((first, second) -> Boolean.compare(first.inherited(), second.inherited()));
   }
 
   /** The name of the folder itself; empty at the root. */

@@ -21,19 +21,20 @@ public final class BuildModuleReader implements FormatReader<BuildModule> {
 
   @Override
   public List<BuildModule> read(RepositorySnapshot snapshot, ProblemSink problems) {
-    List<BuildModule> found = new ArrayList<>();
-    found.addAll(MavenReader.read(snapshot, problems));
-    found.addAll(GradleReader.read(snapshot));
+    List<BuildModule> modules = new ArrayList<>();
+    modules.addAll(MavenReader.read(snapshot, problems));
+    modules.addAll(GradleReader.read(snapshot));
     for (SourceFile file : snapshot.files()) {
       if (!BuildPaths.holdsNoModule(file.folder())) {
-        small(file, problems).ifPresent(found::add);
+        readStandalone(file, problems).ifPresent(modules::add);
       }
     }
-    found.sort(Comparator.comparing(BuildModule::folder).thenComparing(BuildModule::tool));
-    return found;
+    modules.sort(Comparator.comparing(BuildModule::folder).thenComparing(BuildModule::tool));
+    return modules;
   }
 
-  private static Optional<BuildModule> small(SourceFile file, ProblemSink problems) {
+  /** The module of a build file that stands alone, as opposed to those of Maven and Gradle. */
+  private static Optional<BuildModule> readStandalone(SourceFile file, ProblemSink problems) {
     return switch (file.name()) {
       case "package.json" -> NpmAndComposerReader.npm(file, problems);
       case "composer.json" -> NpmAndComposerReader.composer(file, problems);
