@@ -17,16 +17,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes objects of the application's classes, and values of declared types. */
+/**
+ * Creates the objects of the application's own classes for the {@link Tracer}, and derives values
+ * from declared types where the code does not show where they come from.
+ */
 final class Types {
+
+  /**
+   * The name of the argument that holds the type argument of a base class: {@code Order} in {@code
+   * IConsumer<Order>}.
+   */
   static final String TYPE_OF_BASE = "typeOfBase";
 
-  private static final int INSTANCES_MAX = 3;
-  private static final int HIERARCHY_MAX = 12;
+  /** How many objects of one type are remembered as candidates for an unknown one. */
+  private static final int MAX_INSTANCES = 3;
+
+  /** How many types are searched for further bases or subtypes, which bounds the work. */
+  private static final int MAX_HIERARCHY_SIZE = 12;
 
   private final Tracer tracer;
   private final Set<OwnType> typesWithTriedConstructor = new HashSet<>();
-  private final Map<String, OwnType> goTypes = new HashMap<>();
+  private final Map<String, OwnType> goTypesByFolderAndName = new HashMap<>();
 
   Types(Tracer tracer) {
     this.tracer = tracer;
@@ -39,9 +50,9 @@ final class Types {
     String path = scope.file.path();
     OwnType type =
         tracer.language == Language.GO && scope.parent == null
-            ? goTypes.computeIfAbsent(
+            ? goTypesByFolderAndName.computeIfAbsent(
                 path.substring(0, path.lastIndexOf('/') + 1) + tree.name(),
-                key -> new OwnType(tree.name()))
+                unused -> new OwnType(tree.name()))
             : new OwnType(tree.name());
     type.parts.add(new OwnType.Part(tree, scope));
     scope.variables.put(tree.name(), type);
@@ -50,7 +61,9 @@ final class Types {
 
   private List<Value> bases(OwnType type) {
     if (type.bases == null) {
+      // The empty list ends the recursion if evaluating a base leads back to this type.
       type.bases = List.of();
+      // The methods of a Go type may be in other files of its package, which add further parts.
       if (tracer.language == Language.GO) {
         tracer
             .sources
@@ -66,15 +79,17 @@ final class Types {
     return type.bases;
   }
 
-  private Value base(Expression written, OwnType.Part part) {
-    boolean isGeneric = written instanceof Expression.Call call && !call.types().isEmpty();
-    Expression name = isGeneric ? ((Expression.Call) written).callee() : written;
+  private Value base(Expression baseExpression, OwnType.Part part) {
+    boolean isGeneric = baseExpression instanceof Expression.Call call && !call.types().isEmpty();
+    Expression name = isGeneric ? ((Expression.Call) baseExpression).callee() : baseExpression;
     Value base =
         tracer.names.wholeExport(
             tracer.expressions.evaluate(name, Frame.outside(part.scope(), Value.UNKNOWN)));
     if (base instanceof LibraryObject object) {
       List<Binding> arguments =
-          isGeneric ? List.of(typeArgument((Expression.Call) written, part.scope())) : List.of();
+          isGeneric
+              ? List.of(typeArgument((Expression.Call) baseExpression, part.scope()))
+              : List.of();
       return object.isConstant()
           ? LibraryObject.declared(object.library(), object.type(), arguments)
           : object;
@@ -90,31 +105,33 @@ final class Types {
 
   /** A type and the application's types above it, the nearest first. */
   List<OwnType> hierarchy(OwnType type) {
-    List<OwnType> found = new ArrayList<>(List.of(type));
-    for (int i = 0; i < found.size() && i < HIERARCHY_MAX; i++) {
-      for (Value base : bases(found.get(i))) {
-        if (base instanceof OwnType own && !found.contains(own)) {
-          found.add(own);
+    List<OwnType> types = new ArrayList<>(List.of(type));
+    for (int i = 0; i < types.size() && i < MAX_HIERARCHY_SIZE; i++) {
+      for (Value base : bases(types.get(i))) {
+        if (base instanceof OwnType ownBase && !types.contains(ownBase)) {
+          types.add(ownBase);
         }
       }
     }
-    return found;
+    return types;
   }
 
   /** The application's types below a type in C#. */
   List<OwnType> subtypes(OwnType type) {
-    List<OwnType> found = new ArrayList<>(List.of(type));
-    for (int i = 0; i < found.size() && i < HIERARCHY_MAX; i++) {
-      OwnType base = found.get(i);
+    List<OwnType> types = new ArrayList<>(List.of(type));
+    for (int i = 0; i < types.size() && i < MAX_HIERARCHY_SIZE; i++) {
+      OwnType base = types.get(i);
       for (FileTree file : tracer.sources.extending(base.name)) {
         for (Value value : List.copyOf(tracer.names.load(file).variables.values())) {
-          if (value instanceof OwnType own && !found.contains(own) && bases(own).contains(base)) {
-            found.add(own);
+          if (value instanceof OwnType candidate
+              && !types.contains(candidate)
+              && bases(candidate).contains(base)) {
+            types.add(candidate);
           }
         }
       }
     }
-    return found.subList(1, found.size());
+    return types.subList(1, types.size());
   }
 
   /** The classes of libraries that a type extends. */
@@ -127,9 +144,10 @@ final class Types {
   }
 
   /**
-   * The method of a name that fits a number of arguments best. A running one means {@code super}.
+   * Returns the method of a name that fits a number of arguments best. A method that is running
+   * comes last, because a call of its name then means {@code super}.
    */
-  Optional<Closure> method(OwnType type, String name, int arguments) {
+  Optional<Closure> method(OwnType type, String name, int argumentCount) {
     List<Closure> methods = new ArrayList<>();
     for (OwnType declaring : hierarchy(type)) {
       methods.addAll(declaring.methods(name));
@@ -140,10 +158,11 @@ final class Types {
     return methods.stream()
         .min(
             Comparator.comparing(tracer.ownCalls::isRunning)
+                // Only C# has overloads.
                 .thenComparing(
-                    it ->
+                    candidate ->
                         tracer.language == Language.CSHARP
-                            && it.function.parameters().size() != arguments));
+                            && candidate.function.parameters().size() != argumentCount));
   }
 
   Value construct(OwnType type, List<Binding> arguments) {
@@ -153,12 +172,14 @@ final class Types {
     }
     Instance instance = new Instance(type);
     instance.isFromMessage = arguments.stream().anyMatch(it -> Values.isFromMessage(it.value()));
-    if (type.instances.size() < INSTANCES_MAX && !instance.isFromMessage) {
+    // An object that is made from a message cannot stand in for an injected one.
+    if (type.instances.size() < MAX_INSTANCES && !instance.isFromMessage) {
       type.instances.add(instance);
     }
     if (constructor.isPresent()) {
       tracer.ownCalls.invoke(constructor.get().on(instance), arguments, ResultUse.AWAITED);
     } else {
+      // Without a constructor, named arguments set fields, as in a dataclass.
       arguments.stream()
           .filter(it -> !it.isPositional())
           .forEach(it -> instance.fields.put(it.name(), it.value()));
@@ -171,18 +192,19 @@ final class Types {
    */
   Value anyInstance(OwnType type) {
     if (type.instances.isEmpty()) {
+      // Unless the tracer is quiet, what the constructor does is recorded as a program of its own.
       if (tracer.isQuiet()) {
-        make(type);
+        makeInstance(type);
       } else {
         OwnType.Part part = type.parts.get(0);
-        tracer.program(type.name, part.scope().at(part.tree().line()), () -> make(type));
+        tracer.program(type.name, part.scope().at(part.tree().line()), () -> makeInstance(type));
       }
     }
     return Values.anyOf(type.instances);
   }
 
   /** In Go, the function {@code NewOrders} is the constructor of the type {@code Orders}. */
-  private void make(OwnType type) {
+  private void makeInstance(OwnType type) {
     if (tracer.language == Language.GO
         && !type.name.isEmpty()
         && typesWithTriedConstructor.add(type)) {
@@ -191,13 +213,13 @@ final class Types {
               instanceof Closure constructor
           && !tracer.ownCalls.isRunning(constructor)
           && tracer.ownCalls.invoke(constructor, List.of(), ResultUse.AWAITED)
-              instanceof Instance made
+              instanceof Instance instance
           && type.instances.isEmpty()) {
-        type.instances.add(made);
+        type.instances.add(instance);
       }
     }
-    if (type.instances.isEmpty() && construct(type, List.of()) instanceof Instance made) {
-      made.isAssumed = true;
+    if (type.instances.isEmpty() && construct(type, List.of()) instanceof Instance instance) {
+      instance.isAssumed = true;
     }
   }
 
@@ -208,31 +230,35 @@ final class Types {
 
   /** A value, or what its declared type says if that is more. */
   Value refine(Value value, Optional<Expression> type, Scope scope) {
-    boolean saysLittle =
+    // An unknown value says nothing, and neither does the result of an undescribed call of a
+    // library that reaches no component.
+    boolean isUninformative =
         value instanceof Value.Unknown unknown
             ? unknown.wrapped().isEmpty()
             : value instanceof LibraryObject object
                 && object.library().target().isEmpty()
                 && object.origin() == LibraryObject.Origin.CALL
                 && !object.rule().isDescribed();
-    if (type.isEmpty() || !saysLittle) {
+    if (type.isEmpty() || !isUninformative) {
       return value;
     }
-    Value declared =
+    Value declaredType =
         tracer.names.wholeExport(
             tracer.expressions.evaluate(
                 withoutTypeArguments(type.get()), Frame.outside(scope, Value.UNKNOWN)));
     boolean isFromMessage = Values.isFromMessage(value);
-    if (declared instanceof OwnType own) {
-      return isFromMessage ? blank(own, true) : anyInstance(own);
+    if (declaredType instanceof OwnType ownType) {
+      return isFromMessage ? blank(ownType, true) : anyInstance(ownType);
     }
-    if (declared instanceof LibraryObject object
-        && !(value instanceof LibraryObject given && given.library() == object.library())) {
+    if (declaredType instanceof LibraryObject object
+        && !(value instanceof LibraryObject actual && actual.library() == object.library())) {
       LibraryObject typed =
           object.isConstant() && !object.rule().isDescribed()
               ? LibraryObject.declared(object.library(), object.type(), List.of())
               : object.member(object.type(), object.rule());
       typed.isFromMessage = isFromMessage;
+      // The type is of no use if its library reaches no component, starts nothing and dispatches
+      // nothing.
       return object.library().target().isEmpty()
               && !object.library().startsTracing()
               && object.library().calls().stream().noneMatch(it -> it.does() == Action.DISPATCH)
@@ -247,6 +273,7 @@ final class Types {
     return type instanceof Expression.Call call && !call.types().isEmpty() ? call.callee() : type;
   }
 
+  /** Returns an object of a type whose constructor has not run, so that its fields are unknown. */
   static Instance blank(OwnType type, boolean isFromMessage) {
     Instance instance = new Instance(type);
     instance.isFromMessage = isFromMessage;

@@ -20,7 +20,10 @@ public sealed interface Value
         OwnType,
         LibraryObject {
   Unknown UNKNOWN = new Unknown(false, List.of());
+
+  /** Any value that comes from a received message. */
   Unknown MESSAGE = new Unknown(true, List.of());
+
   Text NULL = new Text("null");
 
   /** A string, a number, true, false or null. */
@@ -32,6 +35,7 @@ public sealed interface Value
   /** Texts that are written one after the other. */
   record Joined(List<Value> parts) implements Value {}
 
+  /** Two numbers that are multiplied, as in {@code 30 * 1000}. */
   record Product(Value left, Value right) implements Value {}
 
   /** One of a few values. */

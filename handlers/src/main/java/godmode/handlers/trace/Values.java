@@ -10,19 +10,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Combines values. */
+/**
+ * Combines the values of the tracer. A value that grows too large becomes unknown, which bounds the
+ * work in loops and long chains.
+ */
 final class Values {
-  private static final int CHOICES_MAX = 12;
-  private static final int PARTS_MAX = 30;
+  private static final int MAX_CHOICES = 12;
+  private static final int MAX_PARTS = 30;
 
   private Values() {}
 
   static Value anyOf(List<Value> values) {
-    Value any = values.isEmpty() ? Value.UNKNOWN : values.get(0);
+    Value merged = values.isEmpty() ? Value.UNKNOWN : values.get(0);
     for (int i = 1; i < values.size(); i++) {
-      any = merge(any, values.get(i));
+      merged = merge(merged, values.get(i));
     }
-    return any;
+    return merged;
   }
 
   /** What a variable holds that gets one value or the other. */
@@ -33,15 +36,17 @@ final class Values {
     if (isEmpty(first)) {
       return second;
     }
+    // An object is kept, because the calls on it matter even if the variable may hold something
+    // else.
     if (first instanceof Unknown || second instanceof Unknown) {
       Value other = first instanceof Unknown ? second : first;
       return isObject(other) ? other : unknownFrom(List.of(first, second));
     }
     // A variable that is replaced under a condition is replaced where it is not set.
-    if (first instanceof Variable && isWritten(second)) {
+    if (first instanceof Variable && isLiteralOrJoined(second)) {
       return or(first, second);
     }
-    if (second instanceof Variable && isWritten(first)) {
+    if (second instanceof Variable && isLiteralOrJoined(first)) {
       return or(second, first);
     }
     List<Value> choices = new ArrayList<>(choices(first));
@@ -50,13 +55,13 @@ final class Values {
         choices.add(choice);
       }
     }
-    return choices.size() > CHOICES_MAX ? Value.UNKNOWN : new Either(List.copyOf(choices));
+    return choices.size() > MAX_CHOICES ? Value.UNKNOWN : new Either(List.copyOf(choices));
   }
 
   /** The left value if there is one, else the right. */
   static Value or(Value left, Value right) {
     if (left instanceof Variable variable) {
-      return size(left) + size(right) > PARTS_MAX
+      return size(left) + size(right) > MAX_PARTS
           ? Value.UNKNOWN
           : new Variable(
               variable.name(),
@@ -66,18 +71,19 @@ final class Values {
   }
 
   static Value join(List<Value> parts) {
-    List<Value> flat = new ArrayList<>();
-    parts.forEach(it -> flat.addAll(it instanceof Joined joined ? joined.parts() : List.of(it)));
-    Joined joined = new Joined(flat);
-    return size(joined) > PARTS_MAX || flat.stream().allMatch(Unknown.class::isInstance)
-        ? unknownFrom(flat)
+    List<Value> flatParts = new ArrayList<>();
+    parts.forEach(
+        it -> flatParts.addAll(it instanceof Joined joined ? joined.parts() : List.of(it)));
+    Joined joined = new Joined(flatParts);
+    return size(joined) > MAX_PARTS || flatParts.stream().allMatch(Unknown.class::isInstance)
+        ? unknownFrom(flatParts)
         : joined;
   }
 
   static Value times(Value left, Value right) {
     return left instanceof Unknown
             || right instanceof Unknown
-            || size(left) + size(right) > PARTS_MAX
+            || size(left) + size(right) > MAX_PARTS
         ? Value.UNKNOWN
         : new Product(left, right);
   }
@@ -104,7 +110,7 @@ final class Values {
     return value instanceof Text text && (text.equals(Value.NULL) || text.text().isEmpty());
   }
 
-  private static boolean isWritten(Value value) {
+  private static boolean isLiteralOrJoined(Value value) {
     return value instanceof Text || value instanceof Joined;
   }
 

@@ -28,7 +28,11 @@ public sealed interface Expression {
   /** Some element of a collection, or the next value of a Go channel. */
   record Element(Expression source) implements Expression {}
 
-  /** A call, or the construction of an object. */
+  /**
+   * A call, or the construction of an object.
+   *
+   * @param types its type arguments, as in {@code Publish<Order>(…)}
+   */
   record Call(Expression callee, List<Argument> arguments, List<Expression> types, int line)
       implements Expression {
     public Call(Expression callee, List<Argument> arguments, int line) {

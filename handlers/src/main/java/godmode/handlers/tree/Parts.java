@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The direct parts of statements and expressions, for code that visits a whole tree. */
+/** Returns the direct parts of statements and expressions, for code that visits a whole tree. */
 public final class Parts {
   private Parts() {}
 
@@ -41,10 +41,10 @@ public final class Parts {
     if (statement instanceof Statement.If decision) {
       return List.of(decision.then(), decision.otherwise());
     }
-    if (statement instanceof Statement.Try attempt) {
-      List<List<Statement>> blocks = new ArrayList<>(List.of(attempt.body()));
-      attempt.catches().forEach(it -> blocks.add(it.body()));
-      blocks.add(attempt.cleanup());
+    if (statement instanceof Statement.Try tryStatement) {
+      List<List<Statement>> blocks = new ArrayList<>(List.of(tryStatement.body()));
+      tryStatement.catches().forEach(it -> blocks.add(it.body()));
+      blocks.add(tryStatement.cleanup());
       return blocks;
     }
     if (statement instanceof Statement.Loop loop) {

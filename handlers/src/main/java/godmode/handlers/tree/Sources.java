@@ -47,9 +47,9 @@ public interface Sources {
 
   /**
    * Whether a file belongs to a project that the program only references, and no code of the
-   * application has a match.
+   * application matches the pattern.
    */
-  boolean isSharedWithout(FileTree file, Pattern code);
+  boolean isSharedWithout(FileTree file, Pattern usagePattern);
 
   /** Whether another file of the application imports the file with this path. */
   boolean isImported(String path);

@@ -25,15 +25,17 @@ public final class CreatedTopicsDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (SourceFile file : repository.files().ending(List.of("py", "go", "js", "ts"))) {
       if (TopicsInJvmCodeDetector.isDeployed(file)) {
-        EvidenceSink.Scoped out = TopicsInJvmCodeDetector.sinkOf(file, sink);
-        for (WrittenFact fact : WrittenFact.in(file, FactRule.of(FactRule.Kind.REPLICAS), out)) {
+        EvidenceSink.Scoped fileSink = TopicsInJvmCodeDetector.sinkOf(file, sink);
+        for (WrittenFact fact :
+            WrittenFact.in(file, FactRule.of(FactRule.Kind.REPLICAS), fileSink)) {
+          // A name with other characters is a template, and no name of a topic.
           if (fact.channel().matches("[\\w.-]+")) {
             TopicsInJvmCodeDetector.report(
                 fact.rule().target(),
                 fact.channel(),
                 fact.number(),
                 new SourceLocation(file.path(), fact.at().line(), 1),
-                out);
+                fileSink);
           }
         }
       }

@@ -17,17 +17,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** All calls and objects of a file, and its constants. */
+/** Collects all calls and objects of a file, each as a {@link Site}, and the file's constants. */
 final class FileSites {
   private final List<Site> sites = new ArrayList<>();
-  private final Map<String, Expression> assigned = new HashMap<>();
+
+  /** The value of each variable; unknown if the file assigns different ones. */
+  private final Map<String, Expression> valuesByVariable = new HashMap<>();
 
   FileSites(FileTree file) {
     visit(file.statements());
     sites.sort(Comparator.comparingInt(Site::line));
   }
 
-  /** In the order of their lines. */
+  /** Returns the sites in the order of their lines. */
   List<Site> all() {
     return sites;
   }
@@ -35,7 +37,9 @@ final class FileSites {
   /** The text of a literal, or of a variable to which the file assigns nothing else. */
   Optional<String> text(Expression expression) {
     Expression value =
-        expression instanceof Name name ? assigned.getOrDefault(name.name(), name) : expression;
+        expression instanceof Name name
+            ? valuesByVariable.getOrDefault(name.name(), name)
+            : expression;
     return value instanceof Expression.Literal literal && !literal.equals(Expression.NULL)
         ? Optional.of(literal.text())
         : Optional.empty();
@@ -44,10 +48,10 @@ final class FileSites {
   private void visit(List<Statement> statements) {
     for (Statement statement : statements) {
       if (statement instanceof Statement.Assign assign && assign.target() instanceof Name name) {
-        assigned.merge(
+        valuesByVariable.merge(
             name.name(),
             assign.value(),
-            (old, given) -> old.equals(given) ? old : Expression.UNKNOWN);
+            (old, next) -> old.equals(next) ? old : Expression.UNKNOWN);
       } else if (statement instanceof Statement.Define define) {
         visit(define.function());
       } else if (statement instanceof Statement.Declare declare) {
@@ -65,7 +69,13 @@ final class FileSites {
     visit(function.body());
   }
 
-  private void visit(Expression expression, String holder) {
+  /**
+   * Collects the sites in an expression.
+   *
+   * @param holderName the name of the call or field that holds it, which an object without a type
+   *     takes as its own
+   */
+  private void visit(Expression expression, String holderName) {
     if (expression instanceof Call call) {
       String name = Parts.lastName(call);
       String receiver =
@@ -74,12 +84,13 @@ final class FileSites {
       add(new Site(name, receiver, call.arguments(), call.line()));
     } else if (expression instanceof Struct struct) {
       struct.base().ifPresent(it -> visit(it, ""));
-      String name = struct.base().map(Parts::lastName).filter(it -> !it.isEmpty()).orElse(holder);
+      String name =
+          struct.base().map(Parts::lastName).filter(it -> !it.isEmpty()).orElse(holderName);
       add(new Site(name, "", struct.fields(), struct.line()));
     } else if (expression instanceof Expression.Lambda lambda) {
       visit(lambda.function());
     } else {
-      Parts.operandsOf(expression).forEach(it -> visit(it, holder));
+      Parts.operandsOf(expression).forEach(it -> visit(it, holderName));
     }
   }
 

@@ -22,8 +22,9 @@ import java.util.List;
 /** Reports a module's database pool, its scheduler, and how many processes it starts. */
 @AutoService(Detector.class)
 public final class ProcessFactsDetector implements Detector {
-  /** One process for each core: at least two. */
-  private static final int ALL_CORES = 2;
+
+  /** Stands for "one process for each core", which means at least two. */
+  private static final int MIN_CORES = 2;
 
   @Override
   public String id() {
@@ -35,29 +36,30 @@ public final class ProcessFactsDetector implements Detector {
     BuiltModules.report(repository, catalog, module -> facts(module, repository, sink), sink);
   }
 
-  /** The first value of each attribute. */
+  /** Returns the first value that the module's code gives for each attribute. */
   private List<ObservedValue<?>> facts(
       Module module, ParsedRepository repository, EvidenceSink sink) {
     List<SourceFile> files = ModuleCode.filesOf(module, repository);
     if (files.isEmpty()) {
       return List.of();
     }
-    EvidenceSink.Scoped out =
+    EvidenceSink.Scoped moduleSink =
         sink.of(
             id(),
             new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT));
-    List<FactRule> open =
+    List<FactRule> remainingRules =
         new ArrayList<>(
             FactRule.of(FactRule.Kind.POOL_SIZE, FactRule.Kind.PROCESSES, FactRule.Kind.SCHEDULER));
-    TextSearch firstWords = FactRule.firstWords(open);
+    TextSearch firstWords = FactRule.firstWords(remainingRules);
     List<ObservedValue<?>> facts = new ArrayList<>();
     for (SourceFile file : files) {
       if (!firstWords.occursIn(file.text().orElse(""))) {
         continue;
       }
-      for (WrittenFact fact : WrittenFact.in(file, open, out)) {
+      for (WrittenFact fact : WrittenFact.in(file, remainingRules, moduleSink)) {
         FactRule.Kind kind = fact.rule().kind();
-        if (open.removeIf(it -> it.kind() == kind)
+        // A scheduler does not count if the code may guard it, for example with a lock.
+        if (remainingRules.removeIf(it -> it.kind() == kind)
             && (kind != FactRule.Kind.SCHEDULER
                 || !ModuleCode.mayGuardSchedule(module, repository))) {
           facts.add(observed(fact));
@@ -71,9 +73,10 @@ public final class ProcessFactsDetector implements Detector {
     return switch (fact.rule().kind()) {
       case POOL_SIZE -> ObservedValue.stated(Attributes.POOL_SIZE, fact.number(), fact.at());
       case PROCESSES ->
+          // Any other value, such as 0 or "max", asks for one process for each core.
           fact.value().matches("[1-9]\\d*")
               ? ObservedValue.stated(Attributes.PROCESSES, fact.number(), fact.at())
-              : ObservedValue.inferred(Attributes.PROCESSES, ALL_CORES, fact.at());
+              : ObservedValue.inferred(Attributes.PROCESSES, MIN_CORES, fact.at());
       default ->
           ObservedValue.inferred(Attributes.EMBEDDED_SCHEDULER, fact.rule().library(), fact.at());
     };

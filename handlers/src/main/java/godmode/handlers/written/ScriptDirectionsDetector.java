@@ -54,33 +54,37 @@ public final class ScriptDirectionsDetector implements Detector {
   }
 
   private static Set<ConnectionKind> directions(
-      ScriptBrokerUse use, boolean isOnlyBroker, EvidenceSink.Scoped out) {
-    Set<ConnectionKind> found = EnumSet.noneOf(ConnectionKind.class);
-    uses(trace(use.files(), out))
-        .filter(it -> speaks(use, it.call().library().target()))
+      ScriptBrokerUse use, boolean isOnlyBroker, EvidenceSink.Scoped ownerSink) {
+    Set<ConnectionKind> directions = EnumSet.noneOf(ConnectionKind.class);
+    uses(trace(use.files(), ownerSink))
+        .filter(it -> usesProtocolOf(use, it.call().library().target()))
         .map(Step.Use::action)
         .filter(it -> it == Action.SEND || it.consumes())
-        .forEach(it -> found.add(it.consumes() ? ConnectionKind.CONSUME : ConnectionKind.PUBLISH));
+        .forEach(
+            it -> directions.add(it.consumes() ? ConnectionKind.CONSUME : ConnectionKind.PUBLISH));
     List<FactRule> rules =
         FactRule.of(FactRule.Kind.PUBLISHES, FactRule.Kind.CONSUMES).stream()
-            .filter(it -> it.target().isEmpty() ? isOnlyBroker : speaks(use, it.target()))
+            // A rule that names no broker can only be attributed if the files use just one.
+            .filter(it -> it.target().isEmpty() ? isOnlyBroker : usesProtocolOf(use, it.target()))
             .toList();
     use.files().stream()
-        .flatMap(file -> WrittenFact.in(file, rules, out).stream())
+        .flatMap(file -> WrittenFact.in(file, rules, ownerSink).stream())
         .map(
-            it ->
-                it.rule().kind() == FactRule.Kind.CONSUMES
+            fact ->
+                fact.rule().kind() == FactRule.Kind.CONSUMES
                     ? ConnectionKind.CONSUME
                     : ConnectionKind.PUBLISH)
-        .forEach(found::add);
-    return found;
+        .forEach(directions::add);
+    return directions;
   }
 
-  private static boolean speaks(ScriptBrokerUse use, String target) {
-    return target.equals("broker") || CompatibleProtocols.areCompatible(target, use.broker().id());
+  private static boolean usesProtocolOf(ScriptBrokerUse use, String libraryTarget) {
+    // The target "broker" means a library, such as Celery, that works with any broker.
+    return libraryTarget.equals("broker")
+        || CompatibleProtocols.areCompatible(libraryTarget, use.broker().id());
   }
 
-  private static Trace trace(List<SourceFile> files, EvidenceSink.Scoped out) {
+  private static Trace trace(List<SourceFile> files, EvidenceSink.Scoped ownerSink) {
     Language language = Language.of(files.get(0).path()).orElseThrow();
     Libraries libraries = Libraries.of(language);
     return Tracer.trace(
@@ -90,7 +94,7 @@ public final class ScriptDirectionsDetector implements Detector {
             List.of(),
             module -> libraries.containing(module).filter(Library::startsTracing).isPresent(),
             text -> false,
-            (at, why) -> out.stated(Claim.Unreadable.advisory(why), at)));
+            (at, why) -> ownerSink.stated(Claim.Unreadable.advisory(why), at)));
   }
 
   /** The registrations of handlers, and all that the code does. */

@@ -15,10 +15,10 @@ record Site(String name, String receiver, List<Expression.Argument> arguments, i
 
   /** The first of these arguments that is given. A number stands for a position, counted from 0. */
   Optional<Expression.Argument> argument(List<String> names) {
-    for (String wanted : names) {
+    for (String wantedName : names) {
       int position = 0;
       for (Expression.Argument argument : arguments) {
-        if (wanted.equals(
+        if (wantedName.equals(
             argument.name().isEmpty() ? String.valueOf(position++) : argument.name())) {
           return Optional.of(argument);
         }

@@ -14,34 +14,35 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A site that a rule fits.
+ * A fact that is written out in code: a call or object, called a {@link Site}, that a {@link
+ * FactRule} fits.
  *
  * @param value a literal that is written in place; empty if the rule asks for none
- * @param channel empty if the rule asks for none
- * @param at the value, or else the site
+ * @param channel the topic or queue that it is about; empty if the rule asks for none
+ * @param at the location of the value, or else of the site
  */
 record WrittenFact(FactRule rule, String value, String channel, SourceLocation at) {
 
   /** The facts of a file, which is parsed only if its text has the words of a rule. */
-  static List<WrittenFact> in(SourceFile file, List<FactRule> rules, EvidenceSink.Scoped out) {
+  static List<WrittenFact> in(SourceFile file, List<FactRule> rules, EvidenceSink.Scoped sink) {
     Language language = Language.of(file.path()).orElse(null);
-    List<FactRule> possible =
+    List<FactRule> candidateRules =
         rules.stream().filter(it -> it.language() == language && it.mayMatch(file)).toList();
-    if (possible.isEmpty()) {
+    if (candidateRules.isEmpty()) {
       return List.of();
     }
     FileSites sites;
     try {
       sites = new FileSites(file.parse(FileTree.class, text -> Parser.parse(file.path(), text)));
     } catch (UnparsableSourceException e) {
-      out.stated(
+      sink.stated(
           Claim.Unreadable.advisory(e.reason()), new SourceLocation(file.path(), e.line(), 1));
       return List.of();
     }
     return sites.all().stream()
         .flatMap(
             site ->
-                possible.stream()
+                candidateRules.stream()
                     .filter(rule -> rule.fits(site.name(), site.receiver()))
                     .flatMap(rule -> read(rule, site, sites, file).stream()))
         .toList();
@@ -64,16 +65,22 @@ record WrittenFact(FactRule rule, String value, String channel, SourceLocation a
     }
     String key = argument.name().isEmpty() ? site.name() : argument.name();
     return channel.map(
-        it ->
+        channelName ->
             new WrittenFact(
-                rule, literal.text(), it, place(file, argument.line(), key, literal.text())));
+                rule,
+                literal.text(),
+                channelName,
+                place(file, argument.line(), key, literal.text())));
   }
 
   /** The tree has no columns, so a text is looked for in its line, after the word before it. */
-  private static SourceLocation place(SourceFile file, int line, String before, String text) {
-    String code = file.text().orElse("").lines().skip(line - 1).findFirst().orElse("");
+  private static SourceLocation place(
+      SourceFile file, int line, String precedingWord, String text) {
+    String lineText = file.text().orElse("").lines().skip(line - 1).findFirst().orElse("");
     return new SourceLocation(
-        file.path(), line, Math.max(0, code.indexOf(text, code.indexOf(before))) + 1);
+        file.path(),
+        line,
+        Math.max(0, lineText.indexOf(text, lineText.indexOf(precedingWord))) + 1);
   }
 
   int number() {
