@@ -28,11 +28,12 @@ import java.util.Optional;
 /** The result of a query: a path through the code, and the facts for rules to evaluate. */
 public final class CodeFlowMatch {
   /** Above this number, flows with a common fix are merged into one finding. */
-  private static final int APART_MAX = 3;
+  private static final int MAX_SEPARATE_FLOWS = 3;
 
   /** Further steps are omitted for readability. */
-  private static final int STEPS_MAX = 20;
+  private static final int MAX_STEPS = 20;
 
+  /** The folder of the module that contains the flow. */
   private final String folder;
 
   /** Empty for a flow that comes from a module's configuration. */
@@ -42,8 +43,14 @@ public final class CodeFlowMatch {
   private final CodeFlowKind kind;
   private final List<CodeFlowStep> steps = new ArrayList<>();
   private final List<ObservedValue<?>> facts = new ArrayList<>();
-  private Optional<GroupKey> likeness = Optional.empty();
+  private Optional<GroupKey> groupKey = Optional.empty();
 
+  /**
+   * What a flow has in common with similar flows.
+   *
+   * @param cause equal for all flows that one change would fix
+   * @param inShort the single step that represents this flow in a merged finding
+   */
   private record GroupKey(List<?> cause, CodeFlowStep inShort) {}
 
   /** Creates a flow that is named after a member of a type. */
@@ -65,8 +72,8 @@ public final class CodeFlowMatch {
   }
 
   /** Adds a step; {@code {}} in its text stands for the name of the flow. */
-  public CodeFlowMatch step(String text, SourceLocation at) {
-    return step(new CodeFlowStep(text.replace("{}", name), at));
+  public CodeFlowMatch step(String text, SourceLocation location) {
+    return step(new CodeFlowStep(text.replace("{}", name), location));
   }
 
   public CodeFlowMatch step(CodeFlowStep step) {
@@ -74,12 +81,12 @@ public final class CodeFlowMatch {
     return this;
   }
 
-  public CodeFlowMatch step(String text, AstNode at) {
-    return step(text, at.at());
+  public CodeFlowMatch step(String text, AstNode node) {
+    return step(text, node.at());
   }
 
-  public CodeFlowMatch steps(List<CodeFlowStep> more) {
-    steps.addAll(more);
+  public CodeFlowMatch steps(List<CodeFlowStep> furtherSteps) {
+    steps.addAll(furtherSteps);
     return this;
   }
 
@@ -88,8 +95,8 @@ public final class CodeFlowMatch {
     return fact(attribute, value, steps.get(steps.size() - 1).at());
   }
 
-  public <T> CodeFlowMatch fact(Attribute<T> attribute, T value, SourceLocation at) {
-    return fact(ObservedValue.inferred(attribute, value, at));
+  public <T> CodeFlowMatch fact(Attribute<T> attribute, T value, SourceLocation location) {
+    return fact(ObservedValue.inferred(attribute, value, location));
   }
 
   public CodeFlowMatch fact(ObservedValue<?> observed) {
@@ -97,49 +104,65 @@ public final class CodeFlowMatch {
     return this;
   }
 
-  /** Lets many flows with one cause be reported as the first, with one step for each other. */
-  public CodeFlowMatch groupedBy(List<?> cause, CodeFlowStep inShort) {
-    likeness = Optional.of(new GroupKey(cause, inShort));
+  /**
+   * Marks the flow for merging. If many flows have the same cause, only the first is reported, and
+   * each other one adds its summary step to it.
+   */
+  public CodeFlowMatch groupedBy(List<?> cause, CodeFlowStep summaryStep) {
+    groupKey = Optional.of(new GroupKey(cause, summaryStep));
     return this;
   }
 
   /** Drops flows that serve no request, message or schedule, and merges those with one cause. */
   static List<CodeFlowMatch> folded(List<CodeFlowMatch> flows, ParsedRepository repository) {
-    List<CodeFlowMatch> found = new ArrayList<>();
-    Map<List<?>, List<CodeFlowMatch>> alike = new LinkedHashMap<>();
+    List<CodeFlowMatch> reportedFlows = new ArrayList<>();
+    Map<List<?>, List<CodeFlowMatch>> flowsByCause = new LinkedHashMap<>();
     for (CodeFlowMatch flow : flows) {
       if (flow.type.isEmpty() || flow.mayServe(flow.type.get(), repository)) {
-        Optional<OnlyUser> user = flow.type.flatMap(UnusedClasses.of(repository)::onlyUser);
-        user.ifPresent(by -> flow.fact(Attributes.ONLY_USED_BY, by, flow.type.orElseThrow().at()));
-        flow.likeness
-            .filter(any -> user.isEmpty())
-            .map(like -> alike.computeIfAbsent(like.cause(), any -> new ArrayList<>()))
-            .orElse(found)
+        Optional<OnlyUser> onlyUser = flow.type.flatMap(UnusedClasses.of(repository)::onlyUser);
+        onlyUser.ifPresent(
+            user -> flow.fact(Attributes.ONLY_USED_BY, user, flow.type.orElseThrow().at()));
+        flow.groupKey
+            // A flow in an unused class stays separate, so that this fact does not apply to a whole
+            // group.
+            .filter(any -> onlyUser.isEmpty())
+            .map(key -> flowsByCause.computeIfAbsent(key.cause(), any -> new ArrayList<>()))
+            .orElse(reportedFlows)
             .add(flow);
       }
     }
-    for (List<CodeFlowMatch> group : alike.values()) {
+    for (List<CodeFlowMatch> group : flowsByCause.values()) {
       CodeFlowMatch first = group.get(0);
-      if (group.size() > APART_MAX) {
-        group.stream().skip(1).forEach(other -> first.steps.add(other.likeness.get().inShort()));
-        found.add(first.fact(Attributes.SIMILAR_CLIENTS, group.size(), first.steps.get(0).at()));
+      if (group.size() > MAX_SEPARATE_FLOWS) {
+        group.stream()
+            .skip(1)
+            .forEach(similarFlow -> first.steps.add(similarFlow.groupKey.get().inShort()));
+        reportedFlows.add(
+            first.fact(Attributes.SIMILAR_CLIENTS, group.size(), first.steps.get(0).at()));
       } else {
-        found.addAll(group);
+        reportedFlows.addAll(group);
       }
     }
-    return found;
+    return reportedFlows;
   }
 
-  /** A flow that starts in a field or a constructor depends on the methods of its type. */
-  private boolean mayServe(JavaType own, ParsedRepository repository) {
+  /**
+   * Whether the flow may run for a request, message or schedule. A flow that starts in a field or a
+   * constructor may do so if any method of its type does.
+   */
+  private boolean mayServe(JavaType flowType, ParsedRepository repository) {
     if (ServiceModuleClassifier.of(repository).isTool(folder)) {
       return false;
     }
+    // The syntax tree gives constructors the name "new".
     List<TracedMethod> methods =
-        TracedMethod.in(repository, own).filter(it -> !it.method().name().equals("new")).toList();
-    List<TracedMethod> named = methods.stream().filter(it -> it.name().equals(name)).toList();
-    List<TracedMethod> starts = named.isEmpty() ? methods : named;
-    return starts.isEmpty() || starts.stream().anyMatch(EntryPointFinder::mayServe);
+        TracedMethod.in(repository, flowType)
+            .filter(it -> !it.method().name().equals("new"))
+            .toList();
+    List<TracedMethod> methodsWithFlowName =
+        methods.stream().filter(it -> it.name().equals(name)).toList();
+    List<TracedMethod> startMethods = methodsWithFlowName.isEmpty() ? methods : methodsWithFlowName;
+    return startMethods.isEmpty() || startMethods.stream().anyMatch(EntryPointFinder::mayServe);
   }
 
   /**
@@ -147,8 +170,8 @@ public final class CodeFlowMatch {
    */
   void report(ParsedRepository repository, EvidenceSink sink, String detector) {
     String owner = Module.id(ModuleTypes.of(repository).owner(folder));
-    List<CodeFlowStep> shown = steps.stream().distinct().limit(STEPS_MAX).toList();
+    List<CodeFlowStep> shownSteps = steps.stream().distinct().limit(MAX_STEPS).toList();
     sink.of(detector, new Evidence.Source(owner, SourceFileKind.APPLICATION, Environment.DEFAULT))
-        .inferred(new Claim.FlowSeen(name, kind, owner, shown, facts), shown.get(0).at());
+        .inferred(new Claim.FlowSeen(name, kind, owner, shownSteps, facts), shownSteps.get(0).at());
   }
 }

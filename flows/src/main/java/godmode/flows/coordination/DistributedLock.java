@@ -17,13 +17,18 @@ import java.util.stream.Stream;
 /**
  * A distributed lock at the point where a method acquires it.
  *
+ * @param in the method that acquires the lock
+ * @param taken the call that acquires it
  * @param name its name in reports
  * @param expiry when it expires; empty if it is renewed as long as its holder lives
  */
 record DistributedLock(TracedMethod in, CallSite taken, String name, Optional<LockExpiry> expiry) {
   static final LibraryNames WORDS = LibraryNames.of("locks.yaml");
+
+  /** The name in reports of a lock that is a plain Redis key. */
   static final String KEY = SharedPhrases.REDIS_KEY_LOCK;
-  private static final String INTEGRATION = "org.springframework.integration.";
+
+  private static final String SPRING_INTEGRATION_PACKAGE = "org.springframework.integration.";
 
   /** The locks that a method acquires, in order. */
   static Stream<DistributedLock> in(TracedMethod method) {
@@ -56,29 +61,34 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, Optional<Lo
       return Optional.empty();
     }
     TypeReference receiverType = callSite.receiver().get();
+    // A type of the repository is not a library's lock, even if it has the same name.
     if (method.program().resolve(receiverType).isPresent()) {
       return Optional.empty();
     }
+    // The LockRegistry of Spring Integration returns a plain Lock from obtain(key), possibly
+    // through a helper of the class.
     if (receiverType.simple().endsWith("Lock")
-        && method.type().imports(INTEGRATION)
+        && method.type().imports(SPRING_INTEGRATION_PACKAGE)
         && method.type().any(code -> code.calls("obtain"))
         && method.dependsOnValue(
             call.receiver(), code -> code.calls("obtain") || code.isOwnCall())) {
       return Optional.of(
           new DistributedLock(
-              method, callSite, "a LockRegistry lock", Optional.of(ofRegistry(method))));
+              method, callSite, "a LockRegistry lock", Optional.of(registryLockExpiry(method))));
     }
     String name =
         receiverType.simple().equals("LockProvider") ? "a ShedLock lock" : receiverType.simple();
     return receiverType.fullNames().stream()
-        .flatMap(full -> Stream.ofNullable(WORDS.table("types").get(full)))
+        .flatMap(fullName -> Stream.ofNullable(WORDS.table("types").get(fullName)))
         .findFirst()
         .or(() -> Optional.ofNullable(WORDS.table("named").get(receiverType.simple())))
-        .map(ends -> new DistributedLock(method, callSite, name, expiry(method, call, ends)));
+        .map(
+            expiryKind ->
+                new DistributedLock(method, callSite, name, expiry(method, call, expiryKind)));
   }
 
-  private static LockExpiry ofRegistry(TracedMethod method) {
-    if (method.type().imports(INTEGRATION + "zookeeper")) {
+  private static LockExpiry registryLockExpiry(TracedMethod method) {
+    if (method.type().imports(SPRING_INTEGRATION_PACKAGE + "zookeeper")) {
       return LockExpiry.SESSION_END;
     }
     // A subclass of the lock repository exists to renew the locks.
@@ -88,22 +98,29 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, Optional<Lo
         : LockExpiry.FIXED_TIME;
   }
 
-  private static Optional<LockExpiry> expiry(TracedMethod method, AstNode call, String ends) {
-    if (!ends.equals("given")) {
-      return Optional.of(ends.equals("time") ? LockExpiry.FIXED_TIME : LockExpiry.SESSION_END);
+  /**
+   * When a library's lock expires; empty if the library renews it.
+   *
+   * @param expiryKind the entry of {@code locks.yaml}: {@code session}, {@code time}, or {@code
+   *     given} if the call may pass a lease time
+   */
+  private static Optional<LockExpiry> expiry(TracedMethod method, AstNode call, String expiryKind) {
+    if (!expiryKind.equals("given")) {
+      return Optional.of(
+          expiryKind.equals("time") ? LockExpiry.FIXED_TIME : LockExpiry.SESSION_END);
     }
     // lock(10, SECONDS), tryLock(1, 10, SECONDS); a negative time asks for renewal.
-    int count = call.arguments().size();
-    if (count != (call.text().startsWith("try") ? 3 : 2)) {
+    int argumentCount = call.arguments().size();
+    if (argumentCount != (call.text().startsWith("try") ? 3 : 2)) {
       return Optional.empty();
     }
-    AstNode time = call.arguments().get(count - 2);
-    String written =
+    AstNode leaseArgument = call.arguments().get(argumentCount - 2);
+    String leaseText =
         ConfiguredValues.of(method.repository())
-            .of(method.type(), time)
+            .of(method.type(), leaseArgument)
             .map(ConfiguredValues.Value::text)
-            .orElse(time.text());
-    return written.startsWith("-") ? Optional.empty() : Optional.of(LockExpiry.FIXED_TIME);
+            .orElse(leaseArgument.text());
+    return leaseText.startsWith("-") ? Optional.empty() : Optional.of(LockExpiry.FIXED_TIME);
   }
 
   boolean expires(LockExpiry when) {
@@ -114,28 +131,35 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, Optional<Lo
   Optional<ConfiguredValues.Time> time() {
     ConfiguredValues values = ConfiguredValues.of(in.repository());
     AstNode call = taken.call();
-    List<AstNode> given = call.arguments();
-    int count = given.size();
-    if (!expires(LockExpiry.FIXED_TIME) || count < 2 || !taken.targets().isEmpty()) {
+    List<AstNode> arguments = call.arguments();
+    int argumentCount = arguments.size();
+    // The arguments of a method of the repository have no known meaning.
+    if (!expires(LockExpiry.FIXED_TIME) || argumentCount < 2 || !taken.targets().isEmpty()) {
       return Optional.empty();
     }
-    Optional<AstNode> option = call.first(code -> code.calls("px", 1) || code.calls("ex", 1));
-    if (option.isPresent()) {
+    // Redis clients pass the expiry as px(milliseconds) or ex(seconds).
+    Optional<AstNode> expiryOption = call.first(code -> code.calls("px", 1) || code.calls("ex", 1));
+    if (expiryOption.isPresent()) {
       return values
-          .of(in.type(), option.get().last())
+          .of(in.type(), expiryOption.get().last())
           .flatMap(
               value ->
-                  ConfiguredValues.duration(value.text(), option.get().calls("px") ? "ms" : "s"))
+                  ConfiguredValues.duration(
+                      value.text(), expiryOption.get().calls("px") ? "ms" : "s"))
           .map(time -> new ConfiguredValues.Time(time, List.of()));
     }
+    // setIfAbsent(key, value, duration) ends with a Duration; the other calls end with an amount
+    // and a unit.
     return call.calls("setIfAbsent", 3)
         ? values.time(in.type(), call.last())
-        : values.time(in.type(), given.get(count - 2), call.last());
+        : values.time(in.type(), arguments.get(argumentCount - 2), call.last());
   }
 
   /** Whether the call returns whether it got the lock, instead of blocking until it has it. */
   boolean mayBeRefused() {
     AstNode call = taken.call();
+    // Curator's acquire(time, unit) returns a boolean, and ShedLock's LockProvider returns an
+    // Optional.
     return call.calls("tryLock")
         || call.calls("tryAcquireLock")
         || call.calls("acquire", 2)
@@ -153,15 +177,16 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, Optional<Lo
   }
 
   /**
-   * Whether it only marks work as done until it expires: nothing releases it. A method that returns
-   * a boolean may leave that to its callers.
+   * Whether the lock only marks work as done until it expires, because nothing releases it. A
+   * method that returns a boolean may leave the release to its callers.
    */
   boolean isMarker() {
     AstNode call = taken.call();
-    boolean atOnce =
+    // Redisson's tryLock(0, leaseTime, unit) does not wait, like a Redis key that is set if absent.
+    boolean expiresAndNeverWaits =
         (name.equals(KEY) && expires(LockExpiry.FIXED_TIME))
             || (call.calls("tryLock", 3) && call.part(1).text().startsWith("0"));
-    if (!atOnce || mayRelease(in.type())) {
+    if (!expiresAndNeverWaits || mayRelease(in.type())) {
       return false;
     }
     return !in.method().result().equalsIgnoreCase("boolean")

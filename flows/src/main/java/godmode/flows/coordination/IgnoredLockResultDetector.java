@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 @AutoService(Detector.class)
 public final class IgnoredLockResultDetector extends JavaCodeDetector {
   /** Calls that do not count as work: a short wait, or releasing the lock. */
-  private static final Set<String> IDLE =
+  private static final Set<String> NON_WORK_METHODS =
       Set.of("sleep", "interrupt", "unlock", "forceUnlock", "release");
 
   /** How many methods of the repository lie between a call and the lock that it takes. */
-  private static final int CALLS_MAX = 3;
+  private static final int MAX_CALL_DEPTH = 3;
 
   public IgnoredLockResultDetector() {
     super("java-refused-locks");
@@ -36,13 +36,14 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
     return method.callSites().stream()
-        .flatMap(callSite -> tried(method, callSite).stream())
+        .flatMap(callSite -> lockAttemptAt(method, callSite).stream())
         .filter(IgnoredLockResultDetector::isIgnored)
         .flatMap(attempt -> flow(attempt).stream())
         .limit(1);
   }
 
-  private static Optional<LockAttempt> tried(TracedMethod method, CallSite callSite) {
+  private static Optional<LockAttempt> lockAttemptAt(TracedMethod method, CallSite callSite) {
+    // A Redis key counts as a lock only if the method also deletes it.
     if (RedisLockKeys.sets(method, callSite) && RedisLockKeys.isNamed(method, callSite)) {
       return RedisLockKeys.deletions(method)
           .filter(delete -> RedisLockKeys.sharesKey(callSite, delete))
@@ -53,11 +54,15 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
                       new DistributedLock(method, callSite, DistributedLock.KEY, Optional.empty()),
                       Optional.of(delete)));
     }
+    // The repository may wrap the attempt in its own method, such as tryLock(key).
     if (callSite.call().is(Kind.CALL)
         && RedisLockKeys.isLock(callSite.call().text())
-        && tries(method, callSite, CALLS_MAX)) {
-      DistributedLock own = new DistributedLock(method, callSite, "its lock", Optional.empty());
-      return own.released().map(released -> new LockAttempt(own, Optional.of(released)));
+        && callsLockAttempt(method, callSite, MAX_CALL_DEPTH)) {
+      DistributedLock wrappedLock =
+          new DistributedLock(method, callSite, "its lock", Optional.empty());
+      return wrappedLock
+          .released()
+          .map(released -> new LockAttempt(wrappedLock, Optional.of(released)));
     }
     return DistributedLock.of(method, callSite)
         .filter(DistributedLock::mayBeRefused)
@@ -65,52 +70,60 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
   }
 
   /** Whether a call runs a repository method that tries a lock and may report failure. */
-  private static boolean tries(TracedMethod method, CallSite callSite, int calls) {
+  private static boolean callsLockAttempt(
+      TracedMethod method, CallSite callSite, int remainingDepth) {
     return method
         .targets(callSite)
-        .filter(to -> calls > 0 && to.method().result().equalsIgnoreCase("boolean"))
-        .filter(to -> to.returned().anyMatch(end -> !end.text().equals("true")))
+        .filter(
+            callee -> remainingDepth > 0 && callee.method().result().equalsIgnoreCase("boolean"))
+        .filter(
+            callee -> callee.returned().anyMatch(returnValue -> !returnValue.text().equals("true")))
         .anyMatch(
-            to ->
-                DistributedLock.in(to).anyMatch(DistributedLock::mayBeRefused)
-                    || to.anyCallSite(
-                        next -> RedisLockKeys.sets(to, next) || tries(to, next, calls - 1)));
+            callee ->
+                DistributedLock.in(callee).anyMatch(DistributedLock::mayBeRefused)
+                    || callee.anyCallSite(
+                        innerCall ->
+                            RedisLockKeys.sets(callee, innerCall)
+                                || callsLockAttempt(callee, innerCall, remainingDepth - 1)));
   }
 
   /** Whether the result affects only logging and the release. */
   private static boolean isIgnored(LockAttempt attempt) {
     AstNode body = attempt.lock().in().body();
     AstNode call = attempt.lock().taken().call();
-    AstNode holder = body.ancestors(call).stream().findFirst().orElse(call);
-    String kept = holder.assigned();
+    AstNode parent = body.ancestors(call).stream().findFirst().orElse(call);
+    String resultVariable = parent.assigned();
     // A result stored in a field may be checked elsewhere.
-    if (!kept.isEmpty() && !body.any(code -> code.is(Kind.LOCAL, kept))) {
+    if (!resultVariable.isEmpty() && !body.any(code -> code.is(Kind.LOCAL, resultVariable))) {
       return false;
     }
-    Predicate<AstNode> asks =
+    // A call that is a statement of its own, directly in a block, discards its result.
+    Predicate<AstNode> readsLockResult =
         code ->
             code.calls(DistributedLock.WORDS.all("holding"))
-                || (kept.isEmpty()
-                    ? code.equals(call) && !holder.is(Kind.BLOCK)
-                    : code.is(Kind.NAME, kept));
-    return body.all(asks).stream()
+                || (resultVariable.isEmpty()
+                    ? code.equals(call) && !parent.is(Kind.BLOCK)
+                    : code.is(Kind.NAME, resultVariable));
+    return body.all(readsLockResult).stream()
         .allMatch(
             use ->
+                // Assigning to the result variable does not evaluate it.
                 body.ancestors(use).stream()
                     .anyMatch(
-                        outer ->
-                            (outer.is(Kind.ASSIGN) && outer.part(0).equals(use))
-                                || (outer.is(Kind.CALL, Kind.IF) && isIdle(outer, attempt))));
+                        ancestor ->
+                            (ancestor.is(Kind.ASSIGN) && ancestor.part(0).equals(use))
+                                || (ancestor.is(Kind.CALL, Kind.IF) && isIdle(ancestor, attempt))));
   }
 
+  /** Whether code does nothing but wait, log or release the lock. */
   private static boolean isIdle(AstNode code, LockAttempt attempt) {
     return switch (code.kind()) {
       case CALL ->
-          code.calls(IDLE)
+          code.calls(NON_WORK_METHODS)
               || SwallowedExceptions.logs(code)
               || attempt.released().filter(callSite -> callSite.call().equals(code)).isPresent()
               || (code.calls("ifPresent") && isIdle(code.last(), attempt));
-      case REFERENCE -> IDLE.contains(code.text());
+      case REFERENCE -> NON_WORK_METHODS.contains(code.text());
       case IF -> code.branches().stream().allMatch(part -> isIdle(part, attempt));
       case BLOCK, TRY, CATCH, FINALLY, LAMBDA ->
           code.parts().stream().allMatch(part -> isIdle(part, attempt));

@@ -23,9 +23,13 @@ import java.util.stream.Stream;
  */
 @AutoService(Detector.class)
 public final class LeaderElectionDetector extends JavaCodeDetector {
-  private static final Set<String> LOCKS = Set.of("EndpointsLock", "ConfigMapLock", "LeaseLock");
-  private static final Set<String> ENTERING = Set.of("hasLeadership", "await");
-  private static final Set<String> ELECTING = Set.of("LeaderLatch", "LeaderSelector");
+  private static final Set<String> KUBERNETES_LOCK_TYPES =
+      Set.of("EndpointsLock", "ConfigMapLock", "LeaseLock");
+
+  /** The methods by which Curator tests for leadership or waits for it. */
+  private static final Set<String> LEADERSHIP_CHECKS = Set.of("hasLeadership", "await");
+
+  private static final Set<String> CURATOR_ELECTION_TYPES = Set.of("LeaderLatch", "LeaderSelector");
 
   public LeaderElectionDetector() {
     super("java-leaders");
@@ -34,7 +38,9 @@ public final class LeaderElectionDetector extends JavaCodeDetector {
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository, JavaType type) {
     Stream<CodeFlowMatch> elections =
-        AstNodeContext.in(type, code -> code.is(Kind.NEW) && LOCKS.contains(code.type())).stream()
+        AstNodeContext.in(
+                type, code -> code.is(Kind.NEW) && KUBERNETES_LOCK_TYPES.contains(code.type()))
+            .stream()
             .map(
                 site ->
                     CodeFlowMatch.at(
@@ -48,23 +54,30 @@ public final class LeaderElectionDetector extends JavaCodeDetector {
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
     return method
-        .callSites(site -> site.call().calls(ENTERING) && ELECTING.contains(site.on()))
+        .callSites(
+            site ->
+                site.call().calls(LEADERSHIP_CHECKS) && CURATOR_ELECTION_TYPES.contains(site.on()))
         .limit(1)
-        .flatMap(check -> led(method, check).stream());
+        .flatMap(check -> leaderWorkFlow(method, check).stream());
   }
 
-  private static Optional<CodeFlowMatch> led(TracedMethod method, CallSite check) {
+  private static Optional<CodeFlowMatch> leaderWorkFlow(
+      TracedMethod method, CallSite leadershipCheck) {
     CodeFlowMatch flow =
-        method.flow(CodeFlowKind.LED_WORK, "{} checks whether it is the leader", check.call());
-    Optional<CriticalSection> work = CriticalSection.behind(method, check, Optional.empty());
-    boolean versioned =
+        method.flow(
+            CodeFlowKind.LED_WORK, "{} checks whether it is the leader", leadershipCheck.call());
+    Optional<CriticalSection> work =
+        CriticalSection.behind(method, leadershipCheck, Optional.empty());
+    // With optimistic locking, the database rejects the outdated write of a former leader.
+    boolean isWriteVersioned =
         work.flatMap(CriticalSection::event).stream()
             .anyMatch(write -> OptimisticLocking.isVersioned(method.program(), write.callSite()));
     return work.map(
-        one ->
-            one.addTo(flow)
+        section ->
+            section
+                .addTo(flow)
                 .fact(
                     Attributes.TOKEN,
-                    versioned ? StaleHolderCheck.VERSION : StaleHolderCheck.NONE));
+                    isWriteVersioned ? StaleHolderCheck.VERSION : StaleHolderCheck.NONE));
   }
 }

@@ -23,7 +23,12 @@ import java.util.stream.Stream;
 /** Finds distributed locks, their expiry, and whether only the holder can release them. */
 @AutoService(Detector.class)
 public final class LockDetector extends JavaCodeDetector {
-  private static final Pattern FENCING = Pattern.compile("(?i).*(fenc|andGetToken).*");
+
+  /**
+   * Matches methods that deal with a fencing token, such as {@code lockAndGetFence} or {@code
+   * lockAndGetToken}.
+   */
+  private static final Pattern FENCING_METHOD = Pattern.compile("(?i).*(fenc|andGetToken).*");
 
   public LockDetector() {
     super("java-locks");
@@ -31,68 +36,80 @@ public final class LockDetector extends JavaCodeDetector {
 
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
-    Stream<CodeFlowMatch> taken =
+    Stream<CodeFlowMatch> lockedSections =
         DistributedLock.in(method)
-            .filter(lock -> lock.expiry().isPresent() && protects(lock) && !lock.isMarker())
+            .filter(lock -> lock.expiry().isPresent() && protectsWork(lock) && !lock.isMarker())
             .limit(1)
-            .map(LockDetector::section);
+            .map(LockDetector::lockedSectionFlow);
     return Stream.concat(
-        taken,
-        RedisLockKeys.deletions(method).flatMap(callSite -> release(method, callSite)).limit(1));
+        lockedSections,
+        RedisLockKeys.deletions(method)
+            .flatMap(callSite -> uncheckedReleaseFlows(method, callSite))
+            .limit(1));
   }
 
   /** Whether any work may outlast a lock. For a Redis lock that is assumed. */
-  private static boolean protects(DistributedLock lock) {
+  private static boolean protectsWork(DistributedLock lock) {
     TracedMethod method = lock.in();
+    // Matches Redisson's locks, such as RLock, RFencedLock and RedissonRedLock.
     if (lock.name().matches("R(edisson\\w*|Fenced)?Lock")
         || lock.name().equals(DistributedLock.KEY)) {
       return true;
     }
     AstNode receiver = lock.taken().call().receiver();
-    List<AstNode> holders = method.values().definitionsBefore(List.of(receiver), receiver.at());
-    boolean returned =
+    List<AstNode> lockDefinitions =
+        method.values().definitionsBefore(List.of(receiver), receiver.at());
+    // If the method returns the lock, the work happens in its callers.
+    boolean isLockReturned =
         method
             .returned()
             .flatMap(value -> value.all(Kind.NAME).stream())
             .anyMatch(
                 name ->
-                    holders.stream().anyMatch(holder -> holder.root(Kind.CALL).isEquivalent(name)));
-    // Code that receives the lock did not choose it.
-    boolean left =
+                    lockDefinitions.stream()
+                        .anyMatch(definition -> definition.root(Kind.CALL).isEquivalent(name)));
+    // A helper such as acquireLock() leaves the lock held for its callers. If it receives the lock
+    // as a parameter, it did not choose it.
+    boolean isLeftHeld =
         RedisLockKeys.isLock(method.method().name())
             && method.parameter(receiver.root(Kind.CALL).name()) < 0
             && !method.any(code -> code.calls(DistributedLock.WORDS.pattern("releasing")));
-    return returned
-        || left
+    return isLockReturned
+        || isLeftHeld
         || CriticalSection.behind(method, lock.taken(), Optional.empty()).isPresent();
   }
 
-  private static CodeFlowMatch section(DistributedLock lock) {
+  private static CodeFlowMatch lockedSectionFlow(DistributedLock lock) {
     JavaType type = lock.in().type();
-    boolean fenced =
-        type.any(code -> code.calls(FENCING))
+    boolean usesFencingToken =
+        type.any(code -> code.calls(FENCING_METHOD))
             || type.any(
                 code -> code.calls("getToken") && RedisLockKeys.isLock(code.receiver().text()));
-    boolean watched =
+    // Curator's connection state listener tells the holder that its session may have ended.
+    boolean watchesConnection =
         lock.expires(LockExpiry.SESSION_END) && type.imports("org.apache.curator.framework.state.");
-    StaleHolderCheck token =
-        fenced
+    StaleHolderCheck staleHolderCheck =
+        usesFencingToken
             ? StaleHolderCheck.FENCING_TOKEN
-            : watched ? StaleHolderCheck.CONNECTION_STATE : StaleHolderCheck.NONE;
+            : watchesConnection ? StaleHolderCheck.CONNECTION_STATE : StaleHolderCheck.NONE;
     return lock.in()
         .flow(CodeFlowKind.LOCKED_SECTION, "{} takes " + lock.name(), lock.taken().call())
         .fact(Attributes.LOCK, lock.name())
         .fact(Attributes.LEASE, lock.expiry().orElseThrow())
-        .fact(Attributes.TOKEN, token);
+        .fact(Attributes.TOKEN, staleHolderCheck);
   }
 
   /** Finds a key that is deleted without checking its owner. */
-  private static Stream<CodeFlowMatch> release(TracedMethod method, CallSite delete) {
-    Predicate<CallSite> looks =
+  private static Stream<CodeFlowMatch> uncheckedReleaseFlows(TracedMethod method, CallSite delete) {
+    Predicate<CallSite> readsOwner =
         callSite ->
             callSite.call().text().startsWith("get") && RedisLockKeys.sharesKey(callSite, delete);
-    return RedisLockKeys.taking(method, delete).filter(set -> !method.anyCallSite(looks)).stream()
-        .map(set -> method.flow(CodeFlowKind.LOCK_RELEASE, "{} acquires the lock", set))
+    return RedisLockKeys.taking(method, delete)
+        .filter(acquisition -> !method.anyCallSite(readsOwner))
+        .stream()
+        .map(
+            acquisition ->
+                method.flow(CodeFlowKind.LOCK_RELEASE, "{} acquires the lock", acquisition))
         .map(flow -> flow.step("{} deletes the lock", delete.call()))
         .map(flow -> flow.fact(Attributes.LOCK_RELEASE, LockRelease.BY_ANYBODY));
   }

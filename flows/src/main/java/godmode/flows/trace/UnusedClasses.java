@@ -24,14 +24,17 @@ import java.util.regex.Pattern;
 public final class UnusedClasses {
   static final LibraryNames WORDS = LibraryNames.of("usage.yaml");
 
-  private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;?");
-  private static final Pattern EXTENDING_NOTHING =
+  private static final Pattern PACKAGE_DECLARATION =
+      Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;?");
+
+  /** Matches a top-level declaration without supertypes, such as {@code public class Base}. */
+  private static final Pattern TYPE_WITHOUT_SUPERTYPES =
       Pattern.compile("(?m)^(public |abstract |final )*(class|interface) \\w+\\s*\\{");
 
   private final Program program;
   private final Modules modules;
   private final ReferringFileFinder files;
-  private final Map<String, Optional<OnlyUser>> byFile = new ConcurrentHashMap<>();
+  private final Map<String, Optional<OnlyUser>> onlyUserByFile = new ConcurrentHashMap<>();
 
   private UnusedClasses(ParsedRepository repository) {
     this.program = Program.of(repository);
@@ -45,7 +48,7 @@ public final class UnusedClasses {
 
   /** The only user of a class; empty if anything else may use it. */
   public Optional<OnlyUser> onlyUser(JavaType type) {
-    return byFile.computeIfAbsent(type.at().file(), unused -> find(type));
+    return onlyUserByFile.computeIfAbsent(type.at().file(), unused -> find(type));
   }
 
   private Optional<OnlyUser> find(JavaType type) {
@@ -53,27 +56,43 @@ public final class UnusedClasses {
     if (modules.in(type.folder()).isEmpty() || files.isPublished(type.folder())) {
       return Optional.empty();
     }
-    boolean plain =
+    // Spring's component scan also finds beans that are nested classes.
+    boolean isInvisibleToFrameworks =
         program.in(type.at().file()).stream()
             .allMatch(
-                one -> one.outer().isEmpty() ? isPlain(one, 0) : !one.has(WORDS.all("beans")));
-    return plain ? naming(type) : Optional.empty();
+                declaredType ->
+                    declaredType.outer().isEmpty()
+                        ? isPlain(declaredType, 0)
+                        : !declaredType.has(WORDS.all("beans")));
+    return isInvisibleToFrameworks ? onlyUserByReferences(type) : Optional.empty();
   }
 
-  /** Whether no framework runs any part of a class unless code refers to it. */
+  /**
+   * Whether no framework runs any part of a class unless code refers to it.
+   *
+   * @param depth 0 for the class itself, 1 for a direct supertype, whose own supertypes are not
+   *     followed
+   */
   private boolean isPlain(JavaType type, int depth) {
-    boolean unmarked = type.annotations().stream().allMatch(use -> WORDS.has("plain", use.name()));
-    return (unmarked || isIdle(type))
+    boolean hasOnlyPlainAnnotations =
+        type.annotations().stream().allMatch(use -> WORDS.has("plain", use.name()));
+    return (hasOnlyPlainAnnotations || isPassiveBean(type))
         && type.methods().stream()
             .flatMap(method -> method.annotations().stream())
-            .allMatch(use -> WORDS.has("plain", use.name()) || (unmarked && isOfBeans(type, use)))
+            .allMatch(
+                use ->
+                    WORDS.has("plain", use.name())
+                        || (hasOnlyPlainAnnotations && needsSpringBean(type, use)))
         && type.methods("main").isEmpty()
         && (depth > 0
-            || program.supertypeRefs(type).stream().allMatch(above -> isHarmless(type, above)));
+            || program.supertypeRefs(type).stream()
+                .allMatch(supertype -> isHarmless(type, supertype)));
   }
 
-  /** Whether a method's annotation only has an effect in a container. */
-  private static boolean isOfBeans(JavaType type, AnnotationUse use) {
+  /**
+   * Whether a method's annotation, such as {@code @Scheduled}, only has an effect in a Spring bean.
+   */
+  private static boolean needsSpringBean(JavaType type, AnnotationUse use) {
     return WORDS.has("of-beans", use.name())
         && type.imports()
             .getOrDefault(use.name(), "")
@@ -81,7 +100,7 @@ public final class UnusedClasses {
   }
 
   /** Whether a bean can be injected only by its own type, and starts nothing. */
-  private static boolean isIdle(JavaType type) {
+  private static boolean isPassiveBean(JavaType type) {
     return type.supertypes().isEmpty()
         && type.annotations().stream()
             .allMatch(
@@ -89,53 +108,61 @@ public final class UnusedClasses {
                     use.all().isEmpty()
                         && (WORDS.has("plain", use.name()) || WORDS.has("idle", use.name())))
         && type.methods("new").stream()
-            .noneMatch(made -> made.body().any(code -> code.calls(WORDS.all("running"))));
+            .noneMatch(
+                constructor -> constructor.body().any(code -> code.calls(WORDS.all("running"))));
   }
 
   /** Whether a supertype is not a framework's. It may be an unparsed type of the module itself. */
-  private boolean isHarmless(JavaType type, TypeReference above) {
-    Optional<JavaType> own = program.resolve(above);
-    return WORDS.has("harmless", above.simple())
-        || (own.isPresent()
-            ? isPlain(own.get(), 1)
+  private boolean isHarmless(JavaType type, TypeReference supertype) {
+    Optional<JavaType> parsedSupertype = program.resolve(supertype);
+    return WORDS.has("harmless", supertype.simple())
+        || (parsedSupertype.isPresent()
+            ? isPlain(parsedSupertype.get(), 1)
             : files.around(type.folder()).stream()
-                .filter(file -> file.name().equals(above.simple() + ".java"))
-                .anyMatch(file -> EXTENDING_NOTHING.matcher(text(file)).find()));
+                .filter(file -> file.name().equals(supertype.simple() + ".java"))
+                .anyMatch(file -> TYPE_WITHOUT_SUPERTYPES.matcher(text(file)).find()));
   }
 
-  private Optional<OnlyUser> naming(JavaType type) {
-    List<JavaType> types =
-        program.in(type.at().file()).stream().filter(one -> one.outer().isEmpty()).toList();
-    boolean tested = false;
+  /**
+   * Searches the other files for the types of the class's file; empty if production code names one.
+   */
+  private Optional<OnlyUser> onlyUserByReferences(JavaType type) {
+    List<JavaType> topLevelTypes =
+        program.in(type.at().file()).stream()
+            .filter(declaredType -> declaredType.outer().isEmpty())
+            .toList();
+    boolean isNamedInTest = false;
     for (SourceFile file : files.around(type.folder())) {
       if (!file.path().equals(type.at().file())
-          && types.stream().anyMatch(one -> names(file, one))) {
+          && topLevelTypes.stream().anyMatch(topLevelType -> refersTo(file, topLevelType))) {
         if (!isTest(file)) {
           return Optional.empty();
         }
-        tested = true;
+        isNamedInTest = true;
       }
     }
-    return Optional.of(tested ? OnlyUser.TESTS : OnlyUser.NOTHING);
+    return Optional.of(isNamedInTest ? OnlyUser.TESTS : OnlyUser.NOTHING);
   }
 
-  /** Whether a file means a type by its name: a source of another package has to import it. */
-  private static boolean names(SourceFile file, JavaType type) {
+  /**
+   * Whether a file refers to a type. A Java source of another package must import or qualify it.
+   */
+  private static boolean refersTo(SourceFile file, JavaType type) {
     String text = text(file);
     String name = type.name();
-    String own = type.packageName();
+    String packageName = type.packageName();
     // Expressions refer to a bean by its name.
     return (type.has(WORDS.all("idle"))
             && text.contains(Character.toLowerCase(name.charAt(0)) + name.substring(1)))
         || (MethodMentions.of(name, text).calls()
             && (!file.path().endsWith(".java")
-                || packageOf(text).equals(own)
-                || text.contains(own + "." + name)
-                || text.contains(own + ".*")));
+                || packageOf(text).equals(packageName)
+                || text.contains(packageName + "." + name)
+                || text.contains(packageName + ".*")));
   }
 
   private static String packageOf(String text) {
-    Matcher name = PACKAGE.matcher(text);
-    return name.find() ? name.group(1) : "";
+    Matcher declaration = PACKAGE_DECLARATION.matcher(text);
+    return declaration.find() ? declaration.group(1) : "";
   }
 }
