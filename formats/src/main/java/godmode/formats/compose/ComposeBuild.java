@@ -26,17 +26,19 @@ public record ComposeBuild(
 
   static ComposeBuild of(ConfigNode build, String folder) {
     ConfigNode context = build.at("context").orElse(ConfigNode.scalar(build.place(), folder, true));
-    boolean inline = build.at("dockerfile_inline").isPresent();
-    Optional<String> written = build.text("dockerfile");
-    boolean known = written.isPresent() || build.at("dockerfile").isEmpty();
+    boolean isInline = build.at("dockerfile_inline").isPresent();
+    Optional<String> writtenDockerfile = build.text("dockerfile");
+    boolean isNameKnown = writtenDockerfile.isPresent() || build.at("dockerfile").isEmpty();
+    // A context with a colon is a remote address, such as that of a Git repository.
     Optional<String> dockerfile =
-        context.isScalar() && known && !inline && !context.written().contains(":")
-            ? RepositoryPath.resolve(context.written(), written.orElse("Dockerfile"))
+        context.isScalar() && isNameKnown && !isInline && !context.written().contains(":")
+            ? RepositoryPath.resolve(context.written(), writtenDockerfile.orElse("Dockerfile"))
             : Optional.empty();
     Map<String, ConfigNode> arguments = new LinkedHashMap<>();
     build
         .at("args")
-        .ifPresent(args -> args.entries().forEach(e -> arguments.put(e.key(), e.value())));
+        .ifPresent(
+            args -> args.entries().forEach(entry -> arguments.put(entry.key(), entry.value())));
     return new ComposeBuild(
         context,
         dockerfile,

@@ -18,6 +18,7 @@ public record ComposeConfig(String source, String target, SourceLocation place) 
         name ->
             new ComposeConfig(
                 name,
+                // Without a target, Compose mounts a config under its name at the root.
                 item.isMapping() ? item.text("target").orElse("/" + name) : "/" + name,
                 item.place()));
   }

@@ -25,14 +25,27 @@ public final class ComposeFileNames {
           "docker-compose.override.yml",
           "docker-compose.override.yaml");
 
-  private static final String END = "\\.ya?ml";
-  private static final Pattern SUFFIXED =
-      Pattern.compile("docker-(?:compose|stack)(?:[._-]?(?<suffix>.+))?" + END);
-  private static final Pattern SHORT =
-      Pattern.compile("(?:compose|stack)(?:[._-](?<suffix>.+))?" + END);
-  private static final Pattern PREFIXED =
-      Pattern.compile("(?<suffix>.+?)[._-](?:docker-)?(?:compose|stack)" + END);
+  private static final String YAML_EXTENSION = "\\.ya?ml";
 
+  /**
+   * Matches {@code docker-compose.prod.yml} and {@code docker-stack.yml}. In each of these
+   * patterns, the group "suffix" names the environment.
+   */
+  private static final Pattern SUFFIXED =
+      Pattern.compile("docker-(?:compose|stack)(?:[._-]?(?<suffix>.+))?" + YAML_EXTENSION);
+
+  /** Matches {@code compose.prod.yaml} and {@code stack.yml}. */
+  private static final Pattern SHORT =
+      Pattern.compile("(?:compose|stack)(?:[._-](?<suffix>.+))?" + YAML_EXTENSION);
+
+  /** Matches {@code prod-compose.yml} and {@code prod.docker-compose.yml}. */
+  private static final Pattern PREFIXED =
+      Pattern.compile("(?<suffix>.+?)[._-](?:docker-)?(?:compose|stack)" + YAML_EXTENSION);
+
+  /**
+   * Matches the folders of test data and of CI services, such as {@code /src/test/} and {@code
+   * /.github/}.
+   */
   private static final Pattern TEST_FOLDER =
       Pattern.compile(
           "/src/(test|it|integrationTest|integration-test|testFixtures)/|/testdata/|/tests?/(.*/)?fixtures/"
@@ -42,19 +55,21 @@ public final class ComposeFileNames {
 
   /** The environment that a file name implies; empty if it is not a Compose file name. */
   public static Optional<String> environment(String name) {
-    String lower = name.toLowerCase(Locale.ROOT);
+    String lowerCaseName = name.toLowerCase(Locale.ROOT);
     for (Pattern pattern : List.of(SUFFIXED, SHORT, PREFIXED)) {
-      Matcher matcher = pattern.matcher(lower);
+      Matcher matcher = pattern.matcher(lowerCaseName);
       if (matcher.matches()) {
         String suffix = matcher.group("suffix");
         return Optional.of(
-            suffix == null ? (lower.contains("stack") ? "stack" : "default") : normal(suffix));
+            suffix == null
+                ? (lowerCaseName.contains("stack") ? "stack" : "default")
+                : canonicalStage(suffix));
       }
     }
     return Optional.empty();
   }
 
-  private static String normal(String suffix) {
+  private static String canonicalStage(String suffix) {
     return switch (suffix) {
       case "prod", "production", "prd", "live" -> "production";
       case "stage", "staging", "stg", "preprod" -> "staging";
@@ -70,9 +85,10 @@ public final class ComposeFileNames {
     return environment(name)
         .orElseGet(
             () ->
-                normal(
+                canonicalStage(
                     name.toLowerCase(Locale.ROOT)
-                        .replaceFirst("([._-]override)?" + END + "$", "")));
+                        // Removes the extension, and ".override" before it.
+                        .replaceFirst("([._-]override)?" + YAML_EXTENSION + "$", "")));
   }
 
   /**

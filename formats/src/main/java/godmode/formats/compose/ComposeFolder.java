@@ -27,8 +27,8 @@ final class ComposeFolder {
   private final RepositorySnapshot snapshot;
   private final ComposeInvocationFinder invocations;
   private final String folder;
-  private final List<String> names;
-  private final Map<String, YamlFile> yaml = new HashMap<>();
+  private final List<String> fileNames;
+  private final Map<String, YamlFile> parsedFiles = new HashMap<>();
 
   /** Takes the sorted names of the folder's candidate Compose files. */
   ComposeFolder(
@@ -39,7 +39,7 @@ final class ComposeFolder {
     this.invocations = invocations;
     this.snapshot = snapshot;
     this.folder = folder;
-    this.names = List.copyOf(names);
+    this.fileNames = List.copyOf(names);
   }
 
   /**
@@ -48,26 +48,28 @@ final class ComposeFolder {
    * @param problems receives the files that Compose would find and ignore
    */
   List<ComposeProject> projects(ProblemSink problems) {
-    List<String> main = mainFiles();
+    List<String> mainPaths = mainFiles();
     List<ComposeProject> projects = new ArrayList<>();
-    if (!main.isEmpty()) {
-      add(projects, "default", main);
-      ignored(main, problems);
+    if (!mainPaths.isEmpty()) {
+      add(projects, "default", mainPaths);
+      reportIgnoredFiles(mainPaths, problems);
     }
-    List<String> parts = main.isEmpty() ? parts() : List.of();
-    if (!parts.isEmpty()) {
-      add(projects, "default", parts);
+    List<String> partPaths = mainPaths.isEmpty() ? parts() : List.of();
+    if (!partPaths.isEmpty()) {
+      add(projects, "default", partPaths);
     }
-    for (String name : names) {
+    for (String name : fileNames) {
       String path = RepositoryPath.join(folder, name);
-      if (main.contains(path)
-          || parts.contains(path)
+      if (mainPaths.contains(path)
+          || partPaths.contains(path)
           || ComposeFileNames.MAIN.contains(name)
           || ComposeFileNames.OVERRIDE.contains(name)) {
         continue;
       }
-      List<String> paths = new ArrayList<>(bases(path, main));
+      List<String> paths = new ArrayList<>(bases(path, mainPaths));
       paths.add(path);
+      // A file that has no base, no Compose name and nothing to run is an overlay of something
+      // unknown.
       if (paths.size() > 1
           || ComposeFileNames.environment(name).isPresent()
           || runsSomething(path)) {
@@ -88,8 +90,8 @@ final class ComposeFolder {
    */
   private List<String> parts() {
     List<String> parts = new ArrayList<>();
-    Set<String> seen = new HashSet<>();
-    for (String name : names) {
+    Set<String> serviceNames = new HashSet<>();
+    for (String name : fileNames) {
       String path = RepositoryPath.join(folder, name);
       Optional<ConfigNode> services = services(path);
       if (services.isEmpty()
@@ -98,7 +100,7 @@ final class ComposeFolder {
         continue;
       }
       for (ConfigNode.Entry service : services.get().entries()) {
-        if (!seen.add(service.key())) {
+        if (!serviceNames.add(service.key())) {
           return List.of();
         }
       }
@@ -108,14 +110,16 @@ final class ComposeFolder {
   }
 
   private void add(List<ComposeProject> projects, String environment, List<String> paths) {
-    String where = ComposeFileNames.isTestFolder(folder) ? "test" : environment;
-    ComposeProject project = ProjectReader.read(snapshot, projectFolder(paths), where, paths);
-    boolean compose = paths.stream().anyMatch(path -> services(path).isPresent());
-    boolean broken =
+    String effectiveEnvironment = ComposeFileNames.isTestFolder(folder) ? "test" : environment;
+    ComposeProject project =
+        ProjectReader.read(snapshot, projectFolder(paths), effectiveEnvironment, paths);
+    boolean isCompose = paths.stream().anyMatch(path -> services(path).isPresent());
+    // A file that cannot be parsed shows no services, but its problems must still be reported.
+    boolean hasProblems =
         environment.equals("default")
             ? !project.problems().isEmpty()
             : paths.stream().anyMatch(path -> !read(path).problems().isEmpty());
-    if (compose || broken) {
+    if (isCompose || hasProblems) {
       projects.add(project);
     }
   }
@@ -132,41 +136,42 @@ final class ComposeFolder {
 
   /** The files that Compose loads by default in this folder. */
   private List<String> mainFiles() {
-    List<String> chosen = chosenFiles();
-    if (!chosen.isEmpty()) {
-      return chosen;
+    List<String> fromEnvFile = chosenFiles();
+    if (!fromEnvFile.isEmpty()) {
+      return fromEnvFile;
     }
-    Optional<String> main = first(ComposeFileNames.MAIN);
-    return main.isEmpty()
+    Optional<String> mainPaths = first(ComposeFileNames.MAIN);
+    return mainPaths.isEmpty()
         ? List.of()
-        : Stream.concat(main.stream(), first(ComposeFileNames.OVERRIDE).stream()).toList();
+        : Stream.concat(mainPaths.stream(), first(ComposeFileNames.OVERRIDE).stream()).toList();
   }
 
   private Optional<String> first(List<String> candidates) {
     return candidates.stream()
-        .filter(names::contains)
+        .filter(fileNames::contains)
         .findFirst()
         .map(name -> RepositoryPath.join(folder, name));
   }
 
   /** If two default files exist, Compose takes the first and only warns about the second. */
-  private void ignored(List<String> main, ProblemSink problems) {
+  private void reportIgnoredFiles(List<String> mainPaths, ProblemSink problems) {
     if (!chosenFiles().isEmpty()) {
       return;
     }
     for (List<String> candidates : List.of(ComposeFileNames.MAIN, ComposeFileNames.OVERRIDE)) {
-      Optional<String> taken = first(candidates).filter(main::contains);
+      Optional<String> usedFile = first(candidates).filter(mainPaths::contains);
       for (String name : candidates) {
         String path = RepositoryPath.join(folder, name);
-        if (taken.isPresent()
-            && names.contains(name)
-            && !main.contains(path)
-            && !realPath(path).equals(realPath(taken.get()))) {
+        // A link to the file that Compose uses is no second file.
+        if (usedFile.isPresent()
+            && fileNames.contains(name)
+            && !mainPaths.contains(path)
+            && !realPath(path).equals(realPath(usedFile.get()))) {
           problems.accept(
               new ReadProblem(
                   SourceLocation.startOf(path),
                   "was skipped, because Compose uses "
-                      + RepositoryPath.name(taken.get())
+                      + RepositoryPath.name(usedFile.get())
                       + " next to it; remove one of the two"));
         }
       }
@@ -180,15 +185,16 @@ final class ComposeFolder {
   /** The files of {@code COMPOSE_FILE} in {@code .env}, if all of them exist. */
   private List<String> chosenFiles() {
     Variables variables = ProjectReader.variables(snapshot, RepositoryPath.join(folder, ".env"));
-    String written = variables.get("COMPOSE_FILE").flatMap(ConfigNode::text).orElse("");
+    String fileList = variables.get("COMPOSE_FILE").flatMap(ConfigNode::text).orElse("");
     String separator =
         variables
             .get("COMPOSE_PATH_SEPARATOR")
             .flatMap(ConfigNode::text)
             .filter(text -> !text.isEmpty())
-            .orElse(written.contains(";") ? ";" : ":");
+            // The default separator is a semicolon on Windows, and a colon elsewhere.
+            .orElse(fileList.contains(";") ? ";" : ":");
     List<String> paths = new ArrayList<>();
-    for (String part : ShellWords.outsideBraces(written, separator.charAt(0))) {
+    for (String part : ShellWords.outsideBraces(fileList, separator.charAt(0))) {
       Optional<String> path = RepositoryPath.resolve(folder, part);
       if (path.isEmpty() || snapshot.file(path.get()).isEmpty()) {
         return List.of();
@@ -199,48 +205,50 @@ final class ComposeFolder {
   }
 
   /**
-   * The files that an overlay is merged over: those that a script gives before it, or else the
-   * first that completes it of the main file, the other files by length of name, and the main files
-   * of the folders above. A file is an overlay if one of its services has neither an image nor a
-   * build.
+   * The files that an overlay is merged over; empty for a file that is no overlay. A file is an
+   * overlay if one of its services has neither an image nor a build.
+   *
+   * <p>If a script gives files before the overlay, these count. Otherwise its base is the first
+   * file that defines those services, among the main file, the other files by length of name, and
+   * the main files of the folders above.
    */
-  private List<String> bases(String path, List<String> main) {
-    List<String> partial =
+  private List<String> bases(String path, List<String> mainPaths) {
+    List<String> partialServices =
         services(path).map(ConfigNode::entries).orElse(List.of()).stream()
             .filter(entry -> isPartial(entry.value()))
             .map(ConfigNode.Entry::key)
             .toList();
-    if (partial.isEmpty()) {
+    if (partialServices.isEmpty()) {
       return List.of();
     }
-    List<String> scripted = invocations.filesBefore(path);
-    if (!scripted.isEmpty()) {
-      return scripted;
+    List<String> scriptedBases = invocations.filesBefore(path);
+    if (!scriptedBases.isEmpty()) {
+      return scriptedBases;
     }
-    List<String> candidates = new ArrayList<>(main.stream().limit(1).toList());
-    names.stream()
+    List<String> candidates = new ArrayList<>(mainPaths.stream().limit(1).toList());
+    fileNames.stream()
         .map(name -> RepositoryPath.join(folder, name))
         .sorted(Comparator.comparingInt(String::length))
         .forEach(candidates::add);
-    for (String above = folder; !above.isEmpty(); ) {
-      above = RepositoryPath.folder(above);
+    for (String ancestor = folder; !ancestor.isEmpty(); ) {
+      ancestor = RepositoryPath.folder(ancestor);
       for (String name : ComposeFileNames.MAIN) {
-        candidates.add(RepositoryPath.join(above, name));
+        candidates.add(RepositoryPath.join(ancestor, name));
       }
     }
     return candidates.stream()
-        .filter(other -> !other.equals(path) && completes(other, partial))
+        .filter(other -> !other.equals(path) && completes(other, partialServices))
         .limit(1)
         .toList();
   }
 
-  private boolean completes(String path, List<String> partial) {
+  private boolean completes(String path, List<String> partialServices) {
     Optional<ConfigNode> services = services(path);
-    return partial.stream()
+    return partialServices.stream()
         .allMatch(
             name ->
                 services
-                    .flatMap(all -> all.at(name))
+                    .flatMap(definitions -> definitions.at(name))
                     .filter(service -> !isPartial(service))
                     .isPresent());
   }
@@ -263,12 +271,12 @@ final class ComposeFolder {
   }
 
   private YamlFile read(String path) {
-    return yaml.computeIfAbsent(
+    return parsedFiles.computeIfAbsent(
         path,
-        wanted ->
+        unreadPath ->
             snapshot
-                .file(wanted)
+                .file(unreadPath)
                 .map(YamlReader::probe)
-                .orElseGet(() -> YamlReader.read(SourceLocation.startOf(wanted), "")));
+                .orElseGet(() -> YamlReader.read(SourceLocation.startOf(unreadPath), "")));
   }
 }

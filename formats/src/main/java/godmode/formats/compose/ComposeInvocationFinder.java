@@ -27,12 +27,24 @@ public final class ComposeInvocationFinder {
           "yml",
           "yaml",
           "service");
+
+  /**
+   * Matches {@code -f compose.prod.yml}, or {@code -c} of {@code docker stack deploy}; group 1 is
+   * the path.
+   */
   private static final Pattern FILE_OPTION =
       Pattern.compile("(?<!\\S)(?:-f|-c|--file|--compose-file)[= ]++[\"']?([\\w./-]++)");
+
+  /**
+   * Matches {@code COMPOSE_FILE=a.yml:b.yml} in a shell, a Makefile or YAML, unless a variable
+   * continues it; group 1 is the list.
+   */
   private static final Pattern FILE_VARIABLE =
       Pattern.compile("\\bCOMPOSE_FILE *+[:?]?[=:] *+[\"']?([\\w./:;-]++)(?![$\\w])");
 
   private final RepositorySnapshot snapshot;
+
+  /** The Compose files of each command that has several; found on first use. */
   private @Nullable List<List<String>> commands;
 
   public ComposeInvocationFinder(RepositorySnapshot snapshot) {
@@ -74,6 +86,7 @@ public final class ComposeInvocationFinder {
         FILE_VARIABLE
             .matcher(text)
             .results()
+            // The separator is a colon, or a semicolon on Windows.
             .map(it -> existing(List.of(it.group(1).split("[:;]", -1)), script.folder()))
             .filter(paths -> paths.size() > 1)
             .forEach(lists::add);
@@ -83,23 +96,25 @@ public final class ComposeInvocationFinder {
   }
 
   private static boolean isScript(SourceFile file) {
+    // Larger files are generated, and too slow to search.
     return EXTENSIONS.contains(FileTypes.extension(file.path())) && file.size() < 200_000;
   }
 
   private List<List<String>> scan() {
-    List<List<String>> found = new ArrayList<>();
+    List<List<String>> fileLists = new ArrayList<>();
     for (SourceFile script : snapshot.files()) {
       if (isScript(script) && script.text().filter(FILE_OPTION.asPredicate()).isPresent()) {
+        // Joins the lines that end with a backslash.
         String text = script.text().orElse("").replaceAll("\\\\\\r?\\n", " ");
         for (String command : text.split("[\\n;&|]", -1)) {
           List<String> files = files(command, script.folder());
           if (files.size() > 1) {
-            found.add(files);
+            fileLists.add(files);
           }
         }
       }
     }
-    return found;
+    return fileLists;
   }
 
   /**
@@ -109,7 +124,7 @@ public final class ComposeInvocationFinder {
     if (!command.toLowerCase(Locale.ROOT).contains("compose") && !command.contains("stack")) {
       return List.of();
     }
-    List<String> written =
+    List<String> writtenPaths =
         FILE_OPTION
             .matcher(command)
             .results()
@@ -117,17 +132,21 @@ public final class ComposeInvocationFinder {
             .filter(FileTypes::isYaml)
             .distinct()
             .toList();
-    return existing(written, folder);
+    return existing(writtenPaths, folder);
   }
 
-  private List<String> existing(List<String> written, String folder) {
-    for (String from : List.of(folder, "")) {
+  /**
+   * The paths resolved against the script's folder, or else against the root; empty unless all
+   * exist.
+   */
+  private List<String> existing(List<String> writtenPaths, String folder) {
+    for (String baseFolder : List.of(folder, "")) {
       List<String> paths =
-          written.stream()
-              .flatMap(path -> RepositoryPath.resolve(from, path).stream())
+          writtenPaths.stream()
+              .flatMap(path -> RepositoryPath.resolve(baseFolder, path).stream())
               .filter(path -> snapshot.file(path).isPresent())
               .toList();
-      if (paths.size() == written.size()) {
+      if (paths.size() == writtenPaths.size()) {
         return paths;
       }
     }

@@ -11,6 +11,7 @@ import godmode.formats.yaml.ConfigNode;
 public record ComposeLink(String service, String alias, SourceLocation place) {
   static ComposeLink of(ConfigNode item) {
     String written = item.written();
+    // A link is "SERVICE" or "SERVICE:ALIAS".
     int colon = written.indexOf(':');
     String service = colon < 0 ? written : written.substring(0, colon);
     return new ComposeLink(

@@ -41,19 +41,21 @@ public record ComposeMount(
     if (parts.isEmpty() || item.written().isBlank()) {
       return Optional.empty();
     }
-    boolean anonymous = parts.size() == 1;
-    String source = anonymous ? "" : parts.get(0);
-    String target = anonymous ? parts.get(0) : parts.get(1);
+    boolean isAnonymous = parts.size() == 1;
+    String source = isAnonymous ? "" : parts.get(0);
+    String target = isAnonymous ? parts.get(0) : parts.get(1);
     return Optional.of(new ComposeMount(typeOf(source), source, target, folder, item.place()));
   }
 
   private static String typeOf(String source) {
-    boolean path =
+    // The name of a volume has none of these; a variable such as $PWD or a drive letter begins a
+    // path.
+    boolean isHostPath =
         source.startsWith(".")
             || source.startsWith("/")
             || source.startsWith("~")
             || source.startsWith("$")
             || source.contains(":");
-    return path ? "bind" : "volume";
+    return isHostPath ? "bind" : "volume";
   }
 }

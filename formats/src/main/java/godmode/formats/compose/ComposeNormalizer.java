@@ -11,15 +11,24 @@ import java.util.regex.Pattern;
 
 /** Normalizes a Compose file of any version: long syntax, with all services under one key. */
 final class ComposeNormalizer {
-  private static final List<String> PAIRS = List.of("environment", "labels", "annotations");
-  private static final List<String> NAMES = List.of("depends_on", "networks");
-  private static final List<String> LISTS = List.of("env_file", "tmpfs", "dns", "dns_search");
+
+  /** Keys that take a mapping, or a list of {@code KEY=value}. */
+  private static final List<String> KEY_VALUE_FIELDS =
+      List.of("environment", "labels", "annotations");
+
+  /** Keys that take a mapping, or a list of names. */
+  private static final List<String> NAME_LIST_FIELDS = List.of("depends_on", "networks");
+
+  /** Keys that take a list, or a single value. */
+  private static final List<String> LIST_FIELDS = List.of("env_file", "tmpfs", "dns", "dns_search");
 
   /** Keys that identify a service in the version 1 format. */
-  private static final List<String> OF_A_SERVICE = List.of("image", "build", "extends");
+  private static final List<String> SERVICE_SOURCE_KEYS = List.of("image", "build", "extends");
 
   private static final Pattern TOP_LEVEL_KEYS =
       Pattern.compile("version|name|services|networks|volumes|configs|secrets|include|models");
+
+  /** Matches the keys that the Compose Specification allows in a service. */
   private static final Pattern SERVICE_KEYS =
       Pattern.compile(
           "image|build|extends|command|entrypoint|environment|env_file|ports|expose|volumes(_from)?|tmpfs"
@@ -41,8 +50,8 @@ final class ComposeNormalizer {
   }
 
   /**
-   * Whether a document that is not named like a Compose file is one all the same: it has services,
-   * each is a mapping, and most say what they run.
+   * Whether a document that is not named like a Compose file is one nevertheless: it is no
+   * Kubernetes object, each of its services is a mapping, and more than half say what they run.
    */
   static boolean isPlainlyCompose(ConfigNode root) {
     List<ConfigNode> services =
@@ -82,7 +91,7 @@ final class ComposeNormalizer {
   }
 
   private static boolean isService(ConfigNode value) {
-    return OF_A_SERVICE.stream().anyMatch(key -> value.at(key).isPresent());
+    return SERVICE_SOURCE_KEYS.stream().anyMatch(key -> value.at(key).isPresent());
   }
 
   private static boolean isExtension(String key) {
@@ -91,17 +100,18 @@ final class ComposeNormalizer {
 
   /** The document in the shape of the current specification, without its {@code x-} keys. */
   static ConfigNode normal(ConfigNode root) {
-    ConfigNode plain =
+    ConfigNode withoutExtensions =
         ConfigNode.mapping(
             root.place(),
             root.entries().stream().filter(entry -> !isExtension(entry.key())).toList());
-    ConfigNode current =
+    ConfigNode withServicesKey =
         isFirstFormat(root)
             ? ConfigNode.mapping(
-                root.place(), List.of(new ConfigNode.Entry("services", root.place(), plain)))
-            : plain;
+                root.place(),
+                List.of(new ConfigNode.Entry("services", root.place(), withoutExtensions)))
+            : withoutExtensions;
     return ConfigTreeCopier.change(
-        current,
+        withServicesKey,
         "services",
         services -> ConfigTreeCopier.map(services, ComposeNormalizer::service));
   }
@@ -111,7 +121,7 @@ final class ComposeNormalizer {
         written.isMapping()
             ? written
             : ConfigTreeCopier.empty(written.place()).withTag(written.tag());
-    for (String key : PAIRS) {
+    for (String key : KEY_VALUE_FIELDS) {
       service = ConfigTreeCopier.change(service, key, ComposeNormalizer::pairs);
     }
     service =
@@ -119,10 +129,10 @@ final class ComposeNormalizer {
             service,
             "environment",
             values -> ConfigTreeCopier.map(values, ComposeNormalizer::printed));
-    for (String key : NAMES) {
+    for (String key : NAME_LIST_FIELDS) {
       service = ConfigTreeCopier.change(service, key, ComposeNormalizer::names);
     }
-    for (String key : LISTS) {
+    for (String key : LIST_FIELDS) {
       service = ConfigTreeCopier.change(service, key, ComposeNormalizer::list);
     }
     service = ConfigTreeCopier.change(service, "build", build -> wrapped(build, "context"));
@@ -154,13 +164,15 @@ final class ComposeNormalizer {
     List<ConfigNode.Entry> entries = new ArrayList<>();
     for (ConfigNode item : value.items()) {
       String written = item.written();
-      int split = written.indexOf('=');
+      int equalsIndex = written.indexOf('=');
       SourceLocation start = item.textPlace();
-      if (item.isScalar() && split >= 0) {
-        SourceLocation at =
-            new SourceLocation(start.file(), start.line(), start.column() + split + 1);
-        ConfigNode part = ConfigNode.scalar(at, written.substring(split + 1), true);
-        entries.add(new ConfigNode.Entry(written.substring(0, split).strip(), start, part));
+      if (item.isScalar() && equalsIndex >= 0) {
+        SourceLocation valuePlace =
+            new SourceLocation(start.file(), start.line(), start.column() + equalsIndex + 1);
+        ConfigNode pairValue =
+            ConfigNode.scalar(valuePlace, written.substring(equalsIndex + 1), true);
+        entries.add(
+            new ConfigNode.Entry(written.substring(0, equalsIndex).strip(), start, pairValue));
       } else if (item.isScalar()) {
         entries.add(
             new ConfigNode.Entry(written.strip(), start, ConfigNode.scalar(start, "", false)));
@@ -194,6 +206,10 @@ final class ComposeNormalizer {
         : value;
   }
 
+  /**
+   * The long form of a scalar: a mapping that holds it under the key, so that {@code build: ./api}
+   * becomes {@code build.context}.
+   */
   private static ConfigNode wrapped(ConfigNode value, String key) {
     return value.isScalar() && !value.isNull()
         ? ConfigNode.mapping(

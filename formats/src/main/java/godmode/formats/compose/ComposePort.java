@@ -20,9 +20,18 @@ public record ComposePort(
   /** A range of more ports than this is left out, as a mistake. */
   static final int RANGE_MAX = 1_000;
 
+  /**
+   * Matches the short syntax, such as {@code 80}, {@code 8080:80} or {@code
+   * 127.0.0.1:9000-9002:9000-9002/udp}.
+   */
   private static final Pattern SHORT =
       Pattern.compile(
           "(?:(?<host>.*):)?(?<first>\\d{1,5})(?:-(?<last>\\d{1,5}))?(?:/(?<protocol>\\w+))?");
+
+  /**
+   * Matches the host's part of the short syntax, such as {@code 8080} or {@code
+   * 127.0.0.1:9000-9002}.
+   */
   private static final Pattern HOST =
       Pattern.compile("(?:.*:)?(?<first>\\d{1,5})(?:-(?<last>\\d{1,5}))?");
 
@@ -53,21 +62,24 @@ public record ComposePort(
   private static List<ComposePort> of(ConfigNode item, Matcher parts) {
     int first = Integer.parseInt(parts.group("first"));
     int last = parts.group("last") == null ? first : Integer.parseInt(parts.group("last"));
-    int ports = last - first + 1;
-    String written = parts.group("host") == null ? "" : parts.group("host");
-    Matcher host = HOST.matcher(written);
-    boolean known = !written.endsWith("}") && host.matches();
-    int hostFirst = known ? Integer.parseInt(host.group("first")) : 0;
-    boolean range = known && host.group("last") != null;
-    boolean fits =
-        known && (!range || Integer.parseInt(host.group("last")) - hostFirst + 1 == ports);
+    int portCount = last - first + 1;
+    String hostText = parts.group("host") == null ? "" : parts.group("host");
+    Matcher host = HOST.matcher(hostText);
+    // A closing brace ends a variable that was not resolved.
+    boolean isHostPortKnown = !hostText.endsWith("}") && host.matches();
+    int hostFirst = isHostPortKnown ? Integer.parseInt(host.group("first")) : 0;
+    boolean isHostRange = isHostPortKnown && host.group("last") != null;
+    // If the host's range has another size, Docker chooses a port from it.
+    boolean isOneToOne =
+        isHostPortKnown
+            && (!isHostRange || Integer.parseInt(host.group("last")) - hostFirst + 1 == portCount);
     String protocol = parts.group("protocol") == null ? "tcp" : parts.group("protocol");
-    List<ComposePort> all = new ArrayList<>();
-    for (int i = 0; i < ports && ports <= RANGE_MAX; i++) {
-      Optional<Integer> published = fits ? Optional.of(hostFirst + i) : Optional.empty();
-      all.add(new ComposePort(first + i, published, protocol, item.place()));
+    List<ComposePort> expanded = new ArrayList<>();
+    for (int i = 0; i < portCount && portCount <= RANGE_MAX; i++) {
+      Optional<Integer> published = isOneToOne ? Optional.of(hostFirst + i) : Optional.empty();
+      expanded.add(new ComposePort(first + i, published, protocol, item.place()));
     }
-    return all;
+    return expanded;
   }
 
   /** What makes two ports the same one when files are merged. */

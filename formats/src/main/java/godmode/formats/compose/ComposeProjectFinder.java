@@ -16,7 +16,11 @@ import java.util.regex.Pattern;
 
 /** Finds the Compose projects of a repository. */
 public final class ComposeProjectFinder {
-  /** Cheaper than reading every YAML file of a repository. */
+
+  /**
+   * Matches the line {@code services:} at the top level, which is cheaper than parsing every YAML
+   * file of a repository.
+   */
   private static final Pattern SERVICES = Pattern.compile("(?m)^services:[ \\t]*(?:#.*)?\\r?$");
 
   private ComposeProjectFinder() {}
@@ -34,32 +38,33 @@ public final class ComposeProjectFinder {
     Map<String, List<String>> namesByFolder = new TreeMap<>();
     for (SourceFile file : snapshot.files()) {
       if (ComposeFileNames.environment(file.name()).isPresent() || isComposeByContent(file)) {
-        namesByFolder.computeIfAbsent(file.folder(), f -> new ArrayList<>()).add(file.name());
+        namesByFolder.computeIfAbsent(file.folder(), unused -> new ArrayList<>()).add(file.name());
       }
     }
-    List<ComposeProject> found = new ArrayList<>();
+    List<ComposeProject> projects = new ArrayList<>();
     ComposeInvocationFinder invocations = new ComposeInvocationFinder(snapshot);
     namesByFolder.forEach(
         (folder, names) ->
-            found.addAll(
+            projects.addAll(
                 new ComposeFolder(snapshot, invocations, folder, names).projects(problems)));
-    Set<String> included = new HashSet<>();
-    Set<String> used = new HashSet<>();
-    for (ComposeProject project : found) {
-      included.addAll(project.included());
-      used.addAll(project.files().subList(1, project.files().size()));
+    Set<String> includedFiles = new HashSet<>();
+    Set<String> secondaryFiles = new HashSet<>();
+    for (ComposeProject project : projects) {
+      includedFiles.addAll(project.included());
+      secondaryFiles.addAll(project.files().subList(1, project.files().size()));
     }
     // A link and its target are one project. It runs in the folder that comes first.
-    Set<String> seen = new HashSet<>();
-    found.removeIf(project -> !seen.add(project.environment() + realPaths(project, snapshot)));
-    found.removeIf(
+    Set<String> projectKeys = new HashSet<>();
+    projects.removeIf(
+        project -> !projectKeys.add(project.environment() + realPaths(project, snapshot)));
+    projects.removeIf(
         project ->
-            included.contains(project.files().get(0))
-                || (!isMain(project) && used.contains(project.files().get(0))));
-    if (!found.isEmpty()) {
-      invocations.assignedLists().forEach(paths -> addStage(paths, snapshot, found));
+            includedFiles.contains(project.files().get(0))
+                || (!isMain(project) && secondaryFiles.contains(project.files().get(0))));
+    if (!projects.isEmpty()) {
+      invocations.assignedLists().forEach(paths -> addStage(paths, snapshot, projects));
     }
-    return List.copyOf(found);
+    return List.copyOf(projects);
   }
 
   /**
@@ -67,17 +72,18 @@ public final class ComposeProjectFinder {
    * script gives to Compose.
    */
   private static void addStage(
-      List<String> paths, RepositorySnapshot snapshot, List<ComposeProject> found) {
+      List<String> paths, RepositorySnapshot snapshot, List<ComposeProject> projects) {
     String folder = RepositoryPath.folder(paths.get(0));
     if (ComposeFileNames.isTestFolder(folder)
-        || found.stream().noneMatch(it -> it.files().get(0).equals(paths.get(0)))) {
+        // The list must begin with the main file of a project that is known.
+        || projects.stream().noneMatch(it -> it.files().get(0).equals(paths.get(0)))) {
       return;
     }
     for (String path : paths) {
       String stage = ComposeFileNames.environmentOfAny(RepositoryPath.name(path));
       if (List.of("production", "staging").contains(stage)
-          && found.stream().noneMatch(it -> it.files().contains(path))) {
-        found.add(ProjectReader.read(snapshot, folder, stage, paths));
+          && projects.stream().noneMatch(it -> it.files().contains(path))) {
+        projects.add(ProjectReader.read(snapshot, folder, stage, paths));
       }
     }
   }
@@ -100,8 +106,8 @@ public final class ComposeProjectFinder {
   }
 
   private static boolean hasServices(String text) {
-    int first = text.indexOf("services:");
-    return first >= 0 && SERVICES.matcher(text).find(first);
+    int firstIndex = text.indexOf("services:");
+    return firstIndex >= 0 && SERVICES.matcher(text).find(firstIndex);
   }
 
   private static boolean isMain(ComposeProject project) {

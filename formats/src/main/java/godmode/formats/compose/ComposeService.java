@@ -40,7 +40,7 @@ public record ComposeService(
     return folders.getOrDefault(path.file(), RepositoryPath.folder(path.file()));
   }
 
-  /** A scalar or unresolved; empty where the service is only built. */
+  /** The image, as a scalar or an unresolved value; empty if the service is only built. */
   public Optional<ConfigNode> image() {
     return value("image");
   }
@@ -115,11 +115,12 @@ public record ComposeService(
 
   /** The networks it is attached to; none written means {@code default}. */
   public List<ComposeNetworkAttachment> networks() {
-    List<ComposeNetworkAttachment> written =
+    List<ComposeNetworkAttachment> attachments =
         entries("networks").stream().map(ComposeNetworkAttachment::of).toList();
-    return written.isEmpty() && networkMode().isEmpty()
+    // A network mode replaces the default network.
+    return attachments.isEmpty() && networkMode().isEmpty()
         ? List.of(new ComposeNetworkAttachment("default", List.of(), place))
-        : written;
+        : attachments;
   }
 
   /** {@code host}, {@code service:x} and so on; {@code net} in old files. */
@@ -132,6 +133,7 @@ public record ComposeService(
     Map<String, ComposeMount> byTarget = new LinkedHashMap<>();
     for (ConfigNode item : items("volumes")) {
       ComposeMount.of(item, folderOf(item.place()))
+          // "/data/" and "/data" are the same target.
           .ifPresent(mount -> byTarget.put(mount.target().replaceFirst("(?<=.)/+$", ""), mount));
     }
     return List.copyOf(byTarget.values());
@@ -156,10 +158,10 @@ public record ComposeService(
    * Two values that differ contradict each other; none means one container.
    */
   public List<ConfigNode> replicas() {
-    List<ConfigNode> written = new ArrayList<>();
-    value("scale").ifPresent(written::add);
-    tree.get("deploy.replicas").filter(value -> !value.isNull()).ifPresent(written::add);
-    return written;
+    List<ConfigNode> counts = new ArrayList<>();
+    value("scale").ifPresent(counts::add);
+    tree.get("deploy.replicas").filter(value -> !value.isNull()).ifPresent(counts::add);
+    return counts;
   }
 
   /** Whether one container runs on each node, so that their number depends on the swarm. */
@@ -184,16 +186,20 @@ public record ComposeService(
   public boolean startsByDefault() {
     return profiles().isEmpty()
         || profiles().stream().anyMatch(activeProfiles::contains)
+        // The profile "*" activates all profiles.
         || activeProfiles.contains("*");
   }
 
   /** Whether a health check is written and not switched off. */
   public boolean hasHealthcheck() {
     Optional<ConfigNode> check = tree.at("healthcheck").filter(ConfigNode::isMapping);
-    boolean disabled =
-        check.flatMap(c -> c.at("disable")).flatMap(ConfigNode::flag).orElse(false)
-            || words(check.flatMap(c -> c.at("test"))).equals(List.of("NONE"));
-    return check.isPresent() && !disabled;
+    boolean isDisabled =
+        check
+                .flatMap(healthcheck -> healthcheck.at("disable"))
+                .flatMap(ConfigNode::flag)
+                .orElse(false)
+            || words(check.flatMap(healthcheck -> healthcheck.at("test"))).equals(List.of("NONE"));
+    return check.isPresent() && !isDisabled;
   }
 
   private Optional<ConfigNode> value(String key) {

@@ -37,20 +37,24 @@ final class EnvExampleFile {
         .findFirst();
   }
 
+  /** The names that an example can have, such as {@code .env.example} and {@code example.env}. */
   private static Stream<String> names(String name) {
     return ENDINGS.stream()
         .flatMap(
-            end -> Stream.of(name + "." + end, name + "-" + end, end + name, end + "." + name));
+            ending ->
+                Stream.of(
+                    name + "." + ending, name + "-" + ending, ending + name, ending + "." + name));
   }
 
   /** The variables of a file, else those of its example; none if neither exists. */
-  static Map<String, ConfigNode> read(RepositorySnapshot snapshot, String path, Variables outer) {
-    Optional<SourceFile> own = snapshot.file(path);
-    if (own.isPresent()) {
-      return EnvFile.read(own.get(), outer);
+  static Map<String, ConfigNode> read(
+      RepositorySnapshot snapshot, String path, Variables outerVariables) {
+    Optional<SourceFile> realFile = snapshot.file(path);
+    if (realFile.isPresent()) {
+      return EnvFile.read(realFile.get(), outerVariables);
     }
     Map<String, ConfigNode> values = new LinkedHashMap<>();
-    of(snapshot, path).ifPresent(example -> values.putAll(EnvFile.read(example, outer)));
+    of(snapshot, path).ifPresent(example -> values.putAll(EnvFile.read(example, outerVariables)));
     values.values().removeIf(value -> value.written().isEmpty());
     return values;
   }

@@ -13,11 +13,11 @@ final class ExtendsResolver {
   /** Longer chains are not followed. */
   static final int CHAIN_MAX = 50;
 
-  private final ProjectReadState reading;
+  private final ProjectReadState state;
   private final FileLoader loader;
 
-  ExtendsResolver(ProjectReadState reading, FileLoader loader) {
-    this.reading = reading;
+  ExtendsResolver(ProjectReadState state, FileLoader loader) {
+    this.state = state;
     this.loader = loader;
   }
 
@@ -27,12 +27,14 @@ final class ExtendsResolver {
         root,
         "services",
         services -> {
-          List<ConfigNode.Entry> all = new ArrayList<>();
+          List<ConfigNode.Entry> extendedServices = new ArrayList<>();
           for (ConfigNode.Entry entry : services.entries()) {
+            // The chain lists the services that are being extended, to detect a cycle.
             List<String> chain = List.of(step(path, entry.key()));
-            all.add(ConfigTreeCopier.entry(entry, service(entry.value(), root, path, chain)));
+            extendedServices.add(
+                ConfigTreeCopier.entry(entry, service(entry.value(), root, path, chain)));
           }
-          return ConfigNode.mapping(services.place(), all);
+          return ConfigNode.mapping(services.place(), extendedServices);
         });
   }
 
@@ -41,10 +43,10 @@ final class ExtendsResolver {
     if (base.isEmpty()) {
       return service;
     }
-    ConfigNode own = ConfigTreeCopier.without(service, "extends");
+    ConfigNode ownSettings = ConfigTreeCopier.without(service, "extends");
     return base(base.get(), root, path, chain)
-        .map(extended -> MergeRules.service(extended, own))
-        .orElse(own);
+        .map(extended -> MergeRules.service(extended, ownSettings))
+        .orElse(ownSettings);
   }
 
   private Optional<ConfigNode> base(
@@ -79,7 +81,8 @@ final class ExtendsResolver {
     if (chain.contains(step) || chain.size() >= CHAIN_MAX) {
       return refuse(at, "'extends' of service " + name.get() + " is circular; break the cycle");
     }
-    Optional<ConfigNode> base = baseRoot.at("services").flatMap(all -> all.at(name.get()));
+    Optional<ConfigNode> base =
+        baseRoot.at("services").flatMap(services -> services.at(name.get()));
     if (base.isEmpty()) {
       return refuse(
           at,
@@ -89,13 +92,13 @@ final class ExtendsResolver {
               + basePath
               + " lacks; correct it");
     }
-    List<String> longer = new ArrayList<>(chain);
-    longer.add(step);
-    return Optional.of(service(base.get(), baseRoot, basePath, longer));
+    List<String> extendedChain = new ArrayList<>(chain);
+    extendedChain.add(step);
+    return Optional.of(service(base.get(), baseRoot, basePath, extendedChain));
   }
 
   private Optional<ConfigNode> refuse(SourceLocation at, String what) {
-    reading.problem(at, what);
+    state.problem(at, what);
     return Optional.empty();
   }
 

@@ -15,12 +15,14 @@ import java.util.Optional;
  * does not resolve {@code extends}.
  */
 final class FileLoader {
-  private final ProjectReadState reading;
+  private final ProjectReadState state;
   private final Interpolation interpolation;
+
+  /** The loaded files by path and folder, because the folder changes how their paths resolve. */
   private final Map<String, Optional<ConfigNode>> loaded = new HashMap<>();
 
-  FileLoader(ProjectReadState reading, Variables variables) {
-    this.reading = reading;
+  FileLoader(ProjectReadState state, Variables variables) {
+    this.state = state;
     this.interpolation = new Interpolation(variables);
   }
 
@@ -31,30 +33,31 @@ final class FileLoader {
    * @return a mapping; empty if the file does not exist
    */
   Optional<ConfigNode> load(String path, String folder) {
-    Optional<ConfigNode> known = loaded.get(path + "\n" + folder);
-    if (known != null) {
-      return known;
+    Optional<ConfigNode> cached = loaded.get(path + "\n" + folder);
+    if (cached != null) {
+      return cached;
     }
-    reading.relativeTo(path, folder);
-    Optional<ConfigNode> read = reading.yaml(path).map(file -> read(file, folder));
-    loaded.put(path + "\n" + folder, read);
-    return read;
+    state.relativeTo(path, folder);
+    Optional<ConfigNode> document = state.yaml(path).map(file -> read(file, folder));
+    loaded.put(path + "\n" + folder, document);
+    return document;
   }
 
   private ConfigNode read(YamlFile file, String folder) {
     ServicePathResolver paths = new ServicePathResolver(folder);
-    Optional<ConfigNode> all = Optional.empty();
+    Optional<ConfigNode> merged = Optional.empty();
     for (ConfigNode root : file.roots()) {
       if (!root.isMapping()) {
-        reading.problem(root.place(), "a Compose file must be a mapping with 'services:'");
+        state.problem(root.place(), "a Compose file must be a mapping with 'services:'");
         continue;
       }
-      ConfigNode shaped = interpolation.tree(ComposeNormalizer.normal(root));
+      ConfigNode normalized = interpolation.tree(ComposeNormalizer.normal(root));
       ConfigNode document =
           ConfigTreeCopier.change(
-              shaped, "services", services -> ConfigTreeCopier.map(services, paths::service));
-      all = Optional.of(all.map(below -> MergeRules.files(below, document)).orElse(document));
+              normalized, "services", services -> ConfigTreeCopier.map(services, paths::service));
+      merged =
+          Optional.of(merged.map(earlier -> MergeRules.files(earlier, document)).orElse(document));
     }
-    return all.orElseGet(() -> ConfigTreeCopier.empty(SourceLocation.startOf(file.file())));
+    return merged.orElseGet(() -> ConfigTreeCopier.empty(SourceLocation.startOf(file.file())));
   }
 }

@@ -15,60 +15,65 @@ final class IncludeResolver {
   /** Includes beyond this number are not read, over one project. */
   static final int INCLUDES_MAX = 200;
 
-  private static final List<String> SHARED =
+  /** The top-level sections that an included project adds to. */
+  private static final List<String> MERGED_SECTIONS =
       List.of("services", "networks", "volumes", "configs", "secrets");
 
-  private final ProjectReadState reading;
-  private final Set<String> including = new LinkedHashSet<>();
-  private int included;
+  private final ProjectReadState state;
 
-  IncludeResolver(ProjectReadState reading) {
-    this.reading = reading;
+  /** The includes that are being read, each as its paths joined by spaces, to detect a cycle. */
+  private final Set<String> inProgress = new LinkedHashSet<>();
+
+  private int includeCount;
+
+  IncludeResolver(ProjectReadState state) {
+    this.state = state;
   }
 
   /** Adds the includes to a merged project. Included content never overrides existing content. */
   ConfigNode into(ConfigNode root, String folder, Variables variables) {
-    ConfigNode all = root;
+    ConfigNode merged = root;
     for (ConfigNode item : root.at("include").map(ConfigNode::items).orElse(List.of())) {
       List<String> paths = paths(item, folder);
       String key = String.join(" ", paths);
       if (paths.isEmpty()) {
         continue;
       }
-      if (++included > INCLUDES_MAX) {
-        reading.problem(
+      if (++includeCount > INCLUDES_MAX) {
+        state.problem(
             item.place(),
             "more than " + INCLUDES_MAX + " includes, the rest was skipped; use fewer");
         break;
       }
-      if (!including.add(key)) {
-        reading.problem(item.place(), "'include' of " + key + " is circular; break the cycle");
+      if (!inProgress.add(key)) {
+        state.problem(item.place(), "'include' of " + key + " is circular; break the cycle");
         continue;
       }
-      reading.include(paths);
-      all = joined(all, included(item, paths, folder, variables), item);
-      including.remove(key);
+      state.include(paths);
+      merged = joined(merged, included(item, paths, folder, variables), item);
+      inProgress.remove(key);
     }
-    return all;
+    return merged;
   }
 
   /** Marks files as being read, so that they cannot include themselves. */
   void enter(List<String> paths) {
-    including.add(String.join(" ", paths));
+    inProgress.add(String.join(" ", paths));
   }
 
   private List<String> paths(ConfigNode item, String folder) {
-    List<ConfigNode> written = new ArrayList<>();
+    List<ConfigNode> pathNodes = new ArrayList<>();
     ConfigNode path = item.isMapping() ? item.at("path").orElse(item) : item;
-    written.addAll(path.isSequence() ? path.items() : List.of(path));
+    pathNodes.addAll(path.isSequence() ? path.items() : List.of(path));
     List<String> paths = new ArrayList<>();
-    for (ConfigNode one : written) {
-      Optional<String> resolved = one.text().flatMap(text -> RepositoryPath.resolve(folder, text));
-      if (resolved.isEmpty() || reading.snapshot().file(resolved.get()).isEmpty()) {
-        reading.problem(
-            one.place(),
+    for (ConfigNode pathNode : pathNodes) {
+      Optional<String> resolved =
+          pathNode.text().flatMap(text -> RepositoryPath.resolve(folder, text));
+      if (resolved.isEmpty() || state.snapshot().file(resolved.get()).isEmpty()) {
+        state.problem(
+            pathNode.place(),
             "'include' of "
-                + one.written()
+                + pathNode.written()
                 + " matches no file in the reviewed directory; correct it");
       } else {
         paths.add(resolved.get());
@@ -79,60 +84,69 @@ final class IncludeResolver {
 
   private ConfigNode included(
       ConfigNode item, List<String> paths, String folder, Variables variables) {
-    String own =
+    String projectFolder =
         item.text("project_directory")
             .flatMap(text -> RepositoryPath.resolve(folder, text))
             .orElse(RepositoryPath.folder(paths.get(0)));
-    Variables below = Variables.NONE;
-    Optional<ConfigNode> written = item.at("env_file");
+    Variables includeVariables = Variables.NONE;
+    Optional<ConfigNode> envFileNode = item.at("env_file");
     List<ConfigNode> envFiles =
-        written.map(w -> w.isSequence() ? w.items() : List.of(w)).orElse(List.of());
-    if (written.isEmpty()) {
-      below = ProjectReader.variables(reading.snapshot(), RepositoryPath.join(own, ".env"));
+        envFileNode.map(node -> node.isSequence() ? node.items() : List.of(node)).orElse(List.of());
+    if (envFileNode.isEmpty()) {
+      includeVariables =
+          ProjectReader.variables(state.snapshot(), RepositoryPath.join(projectFolder, ".env"));
     }
     for (ConfigNode file : envFiles) {
       Optional<String> path = file.text().flatMap(text -> RepositoryPath.resolve(folder, text));
       if (path.isPresent()) {
-        below = ProjectReader.variables(reading.snapshot(), path.get()).over(below);
+        includeVariables =
+            ProjectReader.variables(state.snapshot(), path.get()).over(includeVariables);
       }
     }
-    return new ProjectReader(reading, this, own, variables.over(below)).merged(paths);
+    // The variables of the including project win over those of the included one.
+    return new ProjectReader(state, this, projectFolder, variables.over(includeVariables))
+        .merged(paths);
   }
 
-  private ConfigNode joined(ConfigNode all, ConfigNode included, ConfigNode item) {
-    ConfigNode result = all;
-    for (String key : SHARED) {
-      Optional<ConfigNode> more = included.at(key).filter(ConfigNode::isMapping);
-      if (more.isPresent()) {
-        ConfigNode old =
+  private ConfigNode joined(ConfigNode project, ConfigNode included, ConfigNode item) {
+    ConfigNode result = project;
+    for (String key : MERGED_SECTIONS) {
+      Optional<ConfigNode> addedSection = included.at(key).filter(ConfigNode::isMapping);
+      if (addedSection.isPresent()) {
+        ConfigNode existingSection =
             result
                 .at(key)
                 .filter(ConfigNode::isMapping)
-                .orElse(ConfigTreeCopier.empty(more.get().place()));
-        result = ConfigTreeCopier.with(result, key, united(key, old, more.get(), item));
+                .orElse(ConfigTreeCopier.empty(addedSection.get().place()));
+        result =
+            ConfigTreeCopier.with(
+                result, key, united(key, existingSection, addedSection.get(), item));
       }
     }
     return result;
   }
 
-  private ConfigNode united(String key, ConfigNode old, ConfigNode more, ConfigNode item) {
-    List<ConfigNode.Entry> entries = new ArrayList<>(old.entries());
-    for (ConfigNode.Entry entry : more.entries()) {
-      Optional<ConfigNode.Entry> same = old.entry(entry.key());
-      if (same.isEmpty()) {
+  private ConfigNode united(
+      String section, ConfigNode existing, ConfigNode added, ConfigNode item) {
+    List<ConfigNode.Entry> entries = new ArrayList<>(existing.entries());
+    for (ConfigNode.Entry entry : added.entries()) {
+      Optional<ConfigNode.Entry> duplicate = existing.entry(entry.key());
+      if (duplicate.isEmpty()) {
         entries.add(entry);
-      } else if (key.equals("services") && !same.get().keyPlace().equals(entry.keyPlace())) {
-        reading.problem(
+        // The same definition can be included twice, which is no conflict.
+      } else if (section.equals("services")
+          && !duplicate.get().keyPlace().equals(entry.keyPlace())) {
+        state.problem(
             item.place(),
             "service "
                 + entry.key()
                 + " is included from "
                 + entry.keyPlace()
                 + " and is also defined in "
-                + same.get().keyPlace()
+                + duplicate.get().keyPlace()
                 + ", which counts; rename one");
       }
     }
-    return ConfigNode.mapping(old.place(), entries);
+    return ConfigNode.mapping(existing.place(), entries);
   }
 }

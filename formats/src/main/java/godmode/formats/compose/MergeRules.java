@@ -17,83 +17,96 @@ import java.util.stream.Collectors;
 final class MergeRules {
   private static final String RESET = "!reset";
   private static final String OVERRIDE = "!override";
+
+  /** The sequences that a later file replaces instead of appending to them. */
   private static final List<String> REPLACED = List.of("command", "entrypoint", "healthcheck.test");
 
   private MergeRules() {}
 
   /** Merges whole files. */
-  static ConfigNode files(ConfigNode base, ConfigNode over) {
+  static ConfigNode files(ConfigNode base, ConfigNode overlay) {
     List<ConfigNode.Entry> merged = new ArrayList<>(base.entries());
-    for (ConfigNode.Entry entry : over.entries()) {
-      Optional<ConfigNode> old = base.at(entry.key());
+    for (ConfigNode.Entry entry : overlay.entries()) {
+      Optional<ConfigNode> baseValue = base.at(entry.key());
       ConfigNode value =
-          old.isPresent() && entry.key().equals("services")
-              ? services(old.get(), entry.value())
-              : merge("/" + entry.key(), old, entry.value())
+          baseValue.isPresent() && entry.key().equals("services")
+              ? services(baseValue.get(), entry.value())
+              : merge("/" + entry.key(), baseValue, entry.value())
                   .orElse(ConfigTreeCopier.empty(entry.keyPlace()));
       merged.add(new ConfigNode.Entry(entry.key(), entry.keyPlace(), value));
     }
     return ConfigNode.mapping(base.place(), merged);
   }
 
-  private static ConfigNode services(ConfigNode base, ConfigNode over) {
+  private static ConfigNode services(ConfigNode base, ConfigNode overlay) {
     Map<String, ConfigNode.Entry> merged = new LinkedHashMap<>();
     base.entries().forEach(entry -> merged.put(entry.key(), entry));
-    for (ConfigNode.Entry entry : over.entries()) {
+    for (ConfigNode.Entry entry : overlay.entries()) {
       put(merged, entry, merge("", base.at(entry.key()), entry.value()));
     }
     return ConfigNode.mapping(base.place(), List.copyOf(merged.values()));
   }
 
   /** Merges one service over another. */
-  static ConfigNode service(ConfigNode base, ConfigNode over) {
-    return merge("", Optional.of(base), over).orElse(base);
+  static ConfigNode service(ConfigNode base, ConfigNode overlay) {
+    return merge("", Optional.of(base), overlay).orElse(base);
   }
 
+  /**
+   * Merges one value; empty if the overlay removes it. The path is relative to a service, or begins
+   * with a slash for a top-level section.
+   */
   private static Optional<ConfigNode> merge(
-      String path, Optional<ConfigNode> base, ConfigNode over) {
-    if (over.tag().equals(RESET)) {
+      String path, Optional<ConfigNode> base, ConfigNode overlay) {
+    if (overlay.tag().equals(RESET)) {
       return Optional.empty();
     }
-    if (over.tag().equals(OVERRIDE)) {
-      return Optional.of(over.withTag(""));
+    if (overlay.tag().equals(OVERRIDE)) {
+      return Optional.of(overlay.withTag(""));
     }
-    if (over.isMapping()) {
-      return Optional.of(mapping(path, base.filter(ConfigNode::isMapping), over));
+    if (overlay.isMapping()) {
+      return Optional.of(mapping(path, base.filter(ConfigNode::isMapping), overlay));
     }
-    if (base.isPresent() && over.isNull() && !path.startsWith("environment")) {
+    // A null keeps the base value, except in the environment, where it takes the variable from the
+    // shell.
+    if (base.isPresent() && overlay.isNull() && !path.startsWith("environment")) {
       return base;
     }
-    boolean append = base.isPresent() && over.isSequence() && !REPLACED.contains(path);
-    return Optional.of(append ? appended(path, base.get(), over) : over);
+    boolean isAppended = base.isPresent() && overlay.isSequence() && !REPLACED.contains(path);
+    return Optional.of(isAppended ? appended(path, base.get(), overlay) : overlay);
   }
 
-  private static ConfigNode mapping(String path, Optional<ConfigNode> base, ConfigNode over) {
+  private static ConfigNode mapping(String path, Optional<ConfigNode> base, ConfigNode overlay) {
     Map<String, ConfigNode.Entry> merged = new LinkedHashMap<>();
-    base.ifPresent(old -> old.entries().forEach(entry -> merged.put(entry.key(), entry)));
-    for (ConfigNode.Entry entry : over.entries()) {
-      String inner = path.isEmpty() ? entry.key() : path + "." + entry.key();
-      put(merged, entry, merge(inner, base.flatMap(old -> old.at(entry.key())), entry.value()));
+    base.ifPresent(
+        baseMapping -> baseMapping.entries().forEach(entry -> merged.put(entry.key(), entry)));
+    for (ConfigNode.Entry entry : overlay.entries()) {
+      String childPath = path.isEmpty() ? entry.key() : path + "." + entry.key();
+      put(
+          merged,
+          entry,
+          merge(
+              childPath, base.flatMap(baseMapping -> baseMapping.at(entry.key())), entry.value()));
     }
-    return ConfigNode.mapping(base.orElse(over).place(), List.copyOf(merged.values()));
+    return ConfigNode.mapping(base.orElse(overlay).place(), List.copyOf(merged.values()));
   }
 
   /** Mappings keep the place of their first definition, all else that of the last. */
   private static void put(
-      Map<String, ConfigNode.Entry> merged, ConfigNode.Entry over, Optional<ConfigNode> value) {
+      Map<String, ConfigNode.Entry> merged, ConfigNode.Entry overlay, Optional<ConfigNode> value) {
     if (value.isEmpty()) {
-      merged.remove(over.key());
+      merged.remove(overlay.key());
       return;
     }
-    ConfigNode.Entry old = merged.getOrDefault(over.key(), over);
-    ConfigNode.Entry entry = value.get().isMapping() ? old : over;
-    merged.put(over.key(), ConfigTreeCopier.entry(entry, value.get()));
+    ConfigNode.Entry earlierEntry = merged.getOrDefault(overlay.key(), overlay);
+    ConfigNode.Entry entry = value.get().isMapping() ? earlierEntry : overlay;
+    merged.put(overlay.key(), ConfigTreeCopier.entry(entry, value.get()));
   }
 
-  private static ConfigNode appended(String path, ConfigNode base, ConfigNode over) {
+  private static ConfigNode appended(String path, ConfigNode base, ConfigNode overlay) {
     Map<String, ConfigNode> items = new LinkedHashMap<>();
     base.items().forEach(item -> items.put(identity(path, item), item));
-    over.items().forEach(item -> items.put(identity(path, item), item));
+    overlay.items().forEach(item -> items.put(identity(path, item), item));
     return ConfigNode.sequence(base.place(), List.copyOf(items.values()));
   }
 

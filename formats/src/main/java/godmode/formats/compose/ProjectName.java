@@ -23,34 +23,36 @@ final class ProjectName {
 
   /** The variables, with the name among them if it is known. */
   static Variables with(
-      ProjectReadState reading, List<String> paths, String folder, Variables variables) {
-    Optional<ConfigNode> written =
+      ProjectReadState state, List<String> paths, String folder, Variables variables) {
+    Optional<ConfigNode> writtenName =
         paths.stream()
-            .flatMap(path -> reading.yaml(path).stream())
+            .flatMap(path -> state.yaml(path).stream())
             .flatMap(file -> file.roots().stream())
             .flatMap(root -> root.at("name").stream())
             .filter(name -> name.text().isPresent())
             .reduce((first, last) -> last)
             .map(name -> new Interpolation(variables).scalar(name));
-    String ofFolder = ofFolder(folder);
+    String folderName = ofFolder(folder);
     Optional<ConfigNode> name =
-        written.or(
+        writtenName.or(
             () ->
-                ofFolder.isEmpty()
+                folderName.isEmpty()
                     ? Optional.empty()
                     : Optional.of(
-                        ConfigNode.scalar(SourceLocation.startOf(paths.get(0)), ofFolder, true)));
-    Map<String, ConfigNode> known = new HashMap<>();
-    name.ifPresent(value -> known.put(VARIABLE, value));
+                        ConfigNode.scalar(SourceLocation.startOf(paths.get(0)), folderName, true)));
+    Map<String, ConfigNode> impliedVariables = new HashMap<>();
+    name.ifPresent(value -> impliedVariables.put(VARIABLE, value));
     // Compose is usually started in the project's folder.
-    known.put("PWD", ConfigNode.scalar(SourceLocation.startOf(paths.get(0)), ".", true));
-    return variables.over(new Variables(known));
+    impliedVariables.put("PWD", ConfigNode.scalar(SourceLocation.startOf(paths.get(0)), ".", true));
+    return variables.over(new Variables(impliedVariables));
   }
 
   /** The name that Compose derives from a folder; empty at the root. */
   static String ofFolder(String folder) {
     return RepositoryPath.name(folder)
         .toLowerCase(Locale.ROOT)
+        // Compose keeps only letters, digits, dashes and underscores, and a name begins with a
+        // letter or a digit.
         .replaceAll("[^a-z0-9_-]", "")
         .replaceFirst("^[_-]+", "");
   }

@@ -15,8 +15,11 @@ import java.util.Set;
 /** Collects the files and problems of one project while it is read. */
 final class ProjectReadState {
   private final RepositorySnapshot snapshot;
-  private final Map<String, Optional<YamlFile>> yaml = new HashMap<>();
+  private final Map<String, Optional<YamlFile>> parsedFiles = new HashMap<>();
+
+  /** For each file, the folder that its paths are relative to. */
   private final Map<String, String> folders = new HashMap<>();
+
   private final Set<String> files = new LinkedHashSet<>();
   private final Set<String> included = new LinkedHashSet<>();
   private final Set<ReadProblem> problems = new LinkedHashSet<>();
@@ -40,18 +43,18 @@ final class ProjectReadState {
 
   /** A YAML file of the project; empty if there is none. Its problems become the project's. */
   Optional<YamlFile> yaml(String path) {
-    Optional<YamlFile> known = yaml.get(path);
-    if (known != null) {
-      return known;
+    Optional<YamlFile> cached = parsedFiles.get(path);
+    if (cached != null) {
+      return cached;
     }
-    Optional<YamlFile> read = snapshot.file(path).map(YamlReader::read);
-    yaml.put(path, read);
-    read.ifPresent(
+    Optional<YamlFile> parsed = snapshot.file(path).map(YamlReader::read);
+    parsedFiles.put(path, parsed);
+    parsed.ifPresent(
         file -> {
           files.add(path);
           problems.addAll(file.problems());
         });
-    return read;
+    return parsed;
   }
 
   void problem(SourceLocation at, String what) {

@@ -14,14 +14,14 @@ import java.util.Optional;
 
 /** Builds one project from its files, in the order that the Compose Specification defines. */
 final class ProjectReader {
-  private final ProjectReadState reading;
+  private final ProjectReadState state;
   private final IncludeResolver includes;
   private final String folder;
   private final Variables variables;
 
   ProjectReader(
-      ProjectReadState reading, IncludeResolver includes, String folder, Variables variables) {
-    this.reading = reading;
+      ProjectReadState state, IncludeResolver includes, String folder, Variables variables) {
+    this.state = state;
     this.includes = includes;
     this.folder = folder;
     this.variables = variables;
@@ -35,35 +35,36 @@ final class ProjectReader {
   /** Reads a project of a folder. */
   static ComposeProject read(
       RepositorySnapshot snapshot, String folder, String environment, List<String> paths) {
-    ProjectReadState reading = new ProjectReadState(snapshot);
+    ProjectReadState state = new ProjectReadState(snapshot);
     Variables variables =
         ProjectName.with(
-            reading, paths, folder, variables(snapshot, RepositoryPath.join(folder, ".env")));
-    IncludeResolver includes = new IncludeResolver(reading);
+            state, paths, folder, variables(snapshot, RepositoryPath.join(folder, ".env")));
+    IncludeResolver includes = new IncludeResolver(state);
     includes.enter(paths);
-    ConfigNode root = new ProjectReader(reading, includes, folder, variables).merged(paths);
-    List<String> active =
+    ConfigNode root = new ProjectReader(state, includes, folder, variables).merged(paths);
+    List<String> activeProfiles =
         variables.get("COMPOSE_PROFILES").stream()
             .flatMap(value -> ShellWords.outsideBraces(value.written(), ',').stream())
             .map(String::strip)
             .toList();
-    Map<String, String> folders = reading.folders();
+    Map<String, String> folders = state.folders();
     List<ComposeService> services = new ArrayList<>();
     for (ConfigNode.Entry entry : entries(root, "services")) {
       services.add(
-          new ComposeService(entry.key(), entry.keyPlace(), entry.value(), active, folders));
+          new ComposeService(
+              entry.key(), entry.keyPlace(), entry.value(), activeProfiles, folders));
     }
     return new ComposeProject(
         ProjectName.of(variables),
         folder,
         environment,
-        reading.files(),
-        reading.included(),
+        state.files(),
+        state.included(),
         services,
         entries(root, "networks"),
         entries(root, "volumes"),
         entries(root, "configs"),
-        reading.problems());
+        state.problems());
   }
 
   private static List<ConfigNode.Entry> entries(ConfigNode root, String key) {
@@ -72,19 +73,19 @@ final class ProjectReader {
 
   /** The files merged over one another, extended, with what they include and all environments. */
   ConfigNode merged(List<String> paths) {
-    FileLoader loader = new FileLoader(reading, variables);
-    ExtendsResolver extension = new ExtendsResolver(reading, loader);
-    ConfigNode all = ConfigTreeCopier.empty(SourceLocation.startOf(paths.get(0)));
+    FileLoader loader = new FileLoader(state, variables);
+    ExtendsResolver extendsResolver = new ExtendsResolver(state, loader);
+    ConfigNode project = ConfigTreeCopier.empty(SourceLocation.startOf(paths.get(0)));
     for (String path : paths) {
       Optional<ConfigNode> loaded = loader.load(path, folder);
       if (loaded.isPresent()) {
-        all = MergeRules.files(all, extension.file(loaded.get(), path));
+        project = MergeRules.files(project, extendsResolver.file(loaded.get(), path));
       }
     }
-    ServiceEnvironment environment = new ServiceEnvironment(reading, variables);
+    ServiceEnvironment environment = new ServiceEnvironment(state, variables);
     ConfigNode completed =
         ConfigTreeCopier.change(
-            all, "services", services -> ConfigTreeCopier.map(services, environment::complete));
+            project, "services", services -> ConfigTreeCopier.map(services, environment::complete));
     return includes.into(completed, folder, variables);
   }
 }

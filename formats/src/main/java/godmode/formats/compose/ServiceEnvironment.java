@@ -15,55 +15,56 @@ import java.util.Optional;
  * variables.
  */
 final class ServiceEnvironment {
-  private final ProjectReadState reading;
+  private final ProjectReadState state;
   private final Variables variables;
 
-  ServiceEnvironment(ProjectReadState reading, Variables variables) {
-    this.reading = reading;
+  ServiceEnvironment(ProjectReadState state, Variables variables) {
+    this.state = state;
     this.variables = variables;
   }
 
   ConfigNode complete(ConfigNode service) {
-    Map<String, ConfigNode.Entry> all = new LinkedHashMap<>();
+    Map<String, ConfigNode.Entry> entriesByName = new LinkedHashMap<>();
     for (ConfigNode file : service.at("env_file").map(ConfigNode::items).orElse(List.of())) {
-      read(file, all);
+      read(file, entriesByName);
     }
-    Optional<ConfigNode> own = service.at("environment");
-    for (ConfigNode.Entry entry : own.map(ConfigNode::entries).orElse(List.of())) {
-      all.put(entry.key(), entry);
+    Optional<ConfigNode> ownEnvironment = service.at("environment");
+    for (ConfigNode.Entry entry : ownEnvironment.map(ConfigNode::entries).orElse(List.of())) {
+      entriesByName.put(entry.key(), entry);
     }
-    if (all.isEmpty()) {
+    if (entriesByName.isEmpty()) {
       return service;
     }
-    List<ConfigNode.Entry> entries = all.values().stream().map(this::passedOn).toList();
+    List<ConfigNode.Entry> entries = entriesByName.values().stream().map(this::passedOn).toList();
     return ConfigTreeCopier.with(
         service,
         "environment",
-        ConfigNode.mapping(own.map(ConfigNode::place).orElse(service.place()), entries));
+        ConfigNode.mapping(ownEnvironment.map(ConfigNode::place).orElse(service.place()), entries));
   }
 
-  private void read(ConfigNode file, Map<String, ConfigNode.Entry> all) {
+  private void read(ConfigNode file, Map<String, ConfigNode.Entry> entriesByName) {
     ConfigNode path = file.isMapping() ? file.at("path").orElse(file) : file;
-    boolean optional =
+    boolean isOptional =
         file.at("required").flatMap(ConfigNode::flag).filter(flag -> !flag).isPresent();
-    Optional<SourceFile> found = path.text().flatMap(reading.snapshot()::file);
-    if (found.isEmpty()) {
+    Optional<SourceFile> envFile = path.text().flatMap(state.snapshot()::file);
+    if (envFile.isEmpty()) {
       Map<String, ConfigNode> example =
           path.text()
-              .map(name -> EnvExampleFile.read(reading.snapshot(), name, variables))
+              .map(name -> EnvExampleFile.read(state.snapshot(), name, variables))
               .orElse(Map.of());
-      add(example, all);
-      if (!optional && example.isEmpty()) {
-        reading.problem(path.place(), "env_file " + why(path) + "; add it or remove the entry");
+      add(example, entriesByName);
+      if (!isOptional && example.isEmpty()) {
+        state.problem(path.place(), "env_file " + why(path) + "; add it or remove the entry");
       }
       return;
     }
-    add(EnvFile.read(found.get(), variables), all);
+    add(EnvFile.read(envFile.get(), variables), entriesByName);
   }
 
-  private static void add(Map<String, ConfigNode> values, Map<String, ConfigNode.Entry> all) {
+  private static void add(
+      Map<String, ConfigNode> values, Map<String, ConfigNode.Entry> entriesByName) {
     values.forEach(
-        (name, value) -> all.put(name, new ConfigNode.Entry(name, value.place(), value)));
+        (name, value) -> entriesByName.put(name, new ConfigNode.Entry(name, value.place(), value)));
   }
 
   private static String why(ConfigNode path) {

@@ -13,11 +13,11 @@ final class ServicePathResolver {
   }
 
   ConfigNode service(ConfigNode service) {
-    ConfigNode built =
+    ConfigNode withResolvedContext =
         ConfigTreeCopier.change(
             service, "build", build -> ConfigTreeCopier.change(build, "context", this::context));
     return ConfigTreeCopier.change(
-        built,
+        withResolvedContext,
         "env_file",
         files ->
             ConfigTreeCopier.map(
@@ -29,9 +29,10 @@ final class ServicePathResolver {
   }
 
   private ConfigNode context(ConfigNode context) {
-    boolean remote =
+    // Matches a URL, or a Git address such as "git@example.com:shop/api.git".
+    boolean isRemote =
         context.written().contains("://") || context.written().matches("[\\w.-]+@[\\w.-]+:.*");
-    return remote ? context : path(context);
+    return isRemote ? context : path(context);
   }
 
   /** Quoted, because the reviewed directory itself is the empty path and not a null. */

@@ -19,14 +19,17 @@ public final class DockerfileReader {
   private static final int INSTRUCTION_LENGTH_MAX = 128 * 1024;
 
   private final String path;
-  private final Map<String, ConfigNode> given;
-  private final Map<String, ConfigNode> global = new LinkedHashMap<>();
+  private final Map<String, ConfigNode> buildArguments;
+
+  /** The arguments that are declared before the first FROM. */
+  private final Map<String, ConfigNode> globalArguments = new LinkedHashMap<>();
+
   private final List<Stage> stages = new ArrayList<>();
   private final List<ReadProblem> problems = new ArrayList<>();
 
-  private DockerfileReader(String path, Map<String, ConfigNode> given) {
+  private DockerfileReader(String path, Map<String, ConfigNode> buildArguments) {
     this.path = path;
-    this.given = given;
+    this.buildArguments = buildArguments;
   }
 
   /** Reads what a plain {@code docker build} would make: the last stage, with all defaults. */
@@ -71,14 +74,14 @@ public final class DockerfileReader {
 
   private void globalArgument(Instruction instruction) {
     for (String word : ShellWords.ofCommand(instruction.arguments())) {
-      int split = word.indexOf('=');
-      String name = split < 0 ? word : word.substring(0, split);
-      Optional<ConfigNode> outside =
-          Optional.ofNullable(given.get(name)).filter(value -> !value.isNull());
-      if (outside.isPresent()) {
-        global.put(name, outside.get());
-      } else if (split >= 0) {
-        global.put(name, resolved(instruction.place(), word.substring(split + 1)));
+      int equalsIndex = word.indexOf('=');
+      String name = equalsIndex < 0 ? word : word.substring(0, equalsIndex);
+      Optional<ConfigNode> override =
+          Optional.ofNullable(buildArguments.get(name)).filter(value -> !value.isNull());
+      if (override.isPresent()) {
+        globalArguments.put(name, override.get());
+      } else if (equalsIndex >= 0) {
+        globalArguments.put(name, resolved(instruction.place(), word.substring(equalsIndex + 1)));
       }
     }
   }
@@ -86,22 +89,27 @@ public final class DockerfileReader {
   private void from(Instruction instruction) {
     List<String> words =
         ShellWords.ofCommand(instruction.arguments()).stream()
+            // Options such as --platform come before the image.
             .filter(word -> !word.startsWith("--"))
             .toList();
     if (words.isEmpty()) {
       problems.add(new ReadProblem(instruction.place(), "FROM has no image; add one"));
       return;
     }
-    boolean named = words.size() >= 3 && words.get(1).equalsIgnoreCase("as");
-    String name = named ? words.get(2) : "";
+    // The form is "FROM image AS name".
+    boolean hasName = words.size() >= 3 && words.get(1).equalsIgnoreCase("as");
+    String name = hasName ? words.get(2) : "";
     ConfigNode image = resolved(instruction.place(), words.get(0));
     Optional<Stage> parent = image.text().flatMap(this::named);
     stages.add(
-        parent.isPresent() ? new Stage(name, parent.get()) : new Stage(name, image, given, global));
+        parent.isPresent()
+            ? new Stage(name, parent.get())
+            : new Stage(name, image, buildArguments, globalArguments));
   }
 
   private ConfigNode resolved(SourceLocation place, String written) {
-    return new Interpolation(new Variables(global)).scalar(ConfigNode.scalar(place, written, true));
+    return new Interpolation(new Variables(globalArguments))
+        .scalar(ConfigNode.scalar(place, written, true));
   }
 
   /** The last stage of a name before the current one; names ignore case. */
@@ -112,48 +120,49 @@ public final class DockerfileReader {
   }
 
   private Dockerfile result(Optional<String> target) {
-    Optional<Stage> built = target.isPresent() ? chosen(target.get()) : last();
-    if (built.isEmpty()) {
+    Optional<Stage> builtStage = target.isPresent() ? stageOf(target.get()) : last();
+    if (builtStage.isEmpty()) {
       String what =
           stages.isEmpty()
               ? "no FROM in the Dockerfile; start with FROM"
               : "unknown stage " + target.orElse("") + "; use a stage of this file";
       problems.add(new ReadProblem(SourceLocation.startOf(path), what));
     }
-    List<Stage> used = built.map(this::usedBy).orElse(List.of());
+    List<Stage> usedStages = builtStage.map(this::usedBy).orElse(List.of());
     return new Dockerfile(
         path,
-        built.map(stage -> stage.base),
-        built.map(stage -> stage.exposed).orElse(List.of()),
-        built.map(stage -> stage.environment).orElse(Map.of()),
-        built.flatMap(stage -> stage.healthcheck),
-        built.map(stage -> stage.archives).orElse(List.of()),
-        used.stream().flatMap(stage -> stage.copied.stream()).distinct().toList(),
-        used.stream().flatMap(stage -> stage.steps.stream()).distinct().toList(),
-        built.flatMap(stage -> stage.entrypoint),
-        built.flatMap(stage -> stage.command),
+        builtStage.map(stage -> stage.base),
+        builtStage.map(stage -> stage.exposed).orElse(List.of()),
+        builtStage.map(stage -> stage.environment).orElse(Map.of()),
+        builtStage.flatMap(stage -> stage.healthcheck),
+        builtStage.map(stage -> stage.archives).orElse(List.of()),
+        usedStages.stream().flatMap(stage -> stage.copied.stream()).distinct().toList(),
+        usedStages.stream().flatMap(stage -> stage.steps.stream()).distinct().toList(),
+        builtStage.flatMap(stage -> stage.entrypoint),
+        builtStage.flatMap(stage -> stage.command),
         problems);
   }
 
   /** A stage and all that it is based on or copies from. */
-  private List<Stage> usedBy(Stage built) {
-    List<Stage> used = new ArrayList<>(List.of(built));
-    for (int i = 0; i < used.size(); i++) {
-      Stage stage = used.get(i);
+  private List<Stage> usedBy(Stage builtStage) {
+    List<Stage> usedStages = new ArrayList<>(List.of(builtStage));
+    for (int i = 0; i < usedStages.size(); i++) {
+      Stage stage = usedStages.get(i);
       Stream.concat(
-              stage.parent.stream(), stage.origins.stream().flatMap(it -> chosen(it).stream()))
-          .filter(it -> !used.contains(it))
-          .forEach(used::add);
+              stage.parent.stream(), stage.origins.stream().flatMap(it -> stageOf(it).stream()))
+          .filter(it -> !usedStages.contains(it))
+          .forEach(usedStages::add);
     }
-    return used;
+    return usedStages;
   }
 
   private Optional<Stage> last() {
     return stages.isEmpty() ? Optional.empty() : Optional.of(stages.get(stages.size() - 1));
   }
 
-  private Optional<Stage> chosen(String target) {
-    boolean number = target.matches("\\d{1,4}") && Integer.parseInt(target) < stages.size();
-    return number ? Optional.of(stages.get(Integer.parseInt(target))) : named(target);
+  /** The stage that a name or a zero-based number selects. */
+  private Optional<Stage> stageOf(String target) {
+    boolean isIndex = target.matches("\\d{1,4}") && Integer.parseInt(target) < stages.size();
+    return isIndex ? Optional.of(stages.get(Integer.parseInt(target))) : named(target);
   }
 }

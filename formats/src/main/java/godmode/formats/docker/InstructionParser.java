@@ -14,15 +14,27 @@ import java.util.regex.Pattern;
  * continued lines, and skips the bodies of here-documents.
  */
 final class InstructionParser {
+
+  /**
+   * Matches the directive {@code # escape=`}, with which Dockerfiles for Windows replace the
+   * backslash.
+   */
   private static final Pattern ESCAPE =
       Pattern.compile("^\\s*#\\s*escape\\s*=\\s*`", Pattern.CASE_INSENSITIVE);
-  private static final Pattern HERE = Pattern.compile("<<-?\\s*[\"']?([A-Za-z_]\\w*)[\"']?");
-  private static final List<String> WITH_HERE = List.of("RUN", "COPY", "ADD");
+
+  /**
+   * Matches the start of a here-document, such as {@code <<EOF} or {@code <<-"EOF"}; group 1 is its
+   * delimiter.
+   */
+  private static final Pattern HERE_DOCUMENT =
+      Pattern.compile("<<-?\\s*[\"']?([A-Za-z_]\\w*)[\"']?");
+
+  private static final List<String> HERE_DOCUMENT_INSTRUCTIONS = List.of("RUN", "COPY", "ADD");
 
   private final String path;
   private final String[] lines;
   private final char escape;
-  private final List<Instruction> found = new ArrayList<>();
+  private final List<Instruction> instructions = new ArrayList<>();
 
   private InstructionParser(String path, String text) {
     this.path = path;
@@ -31,12 +43,12 @@ final class InstructionParser {
   }
 
   static List<Instruction> of(String path, String text) {
-    InstructionParser reading = new InstructionParser(path, text);
+    InstructionParser parser = new InstructionParser(path, text);
     int line = 0;
-    while (line < reading.lines.length) {
-      line = reading.read(line);
+    while (line < parser.lines.length) {
+      line = parser.read(line);
     }
-    return reading.found;
+    return parser.instructions;
   }
 
   /** Reads the instruction that starts at a line, and returns the next line. */
@@ -46,40 +58,40 @@ final class InstructionParser {
     }
     StringBuilder joined = new StringBuilder();
     int line = start;
-    boolean goesOn = true;
-    while (goesOn && line < lines.length) {
+    boolean isContinued = true;
+    while (isContinued && line < lines.length) {
       String text = lines[line].stripTrailing();
       line++;
       if (joined.length() > 0 && isBlankOrComment(text)) {
         continue;
       }
-      goesOn = !text.isEmpty() && text.charAt(text.length() - 1) == escape;
-      joined.append(goesOn ? text.substring(0, text.length() - 1) : text);
+      isContinued = !text.isEmpty() && text.charAt(text.length() - 1) == escape;
+      joined.append(isContinued ? text.substring(0, text.length() - 1) : text);
     }
-    String whole = joined.toString();
-    String[] parts = whole.strip().split("\\s+", 2);
+    String instructionText = joined.toString();
+    String[] parts = instructionText.strip().split("\\s+", 2);
     String name = parts[0].toUpperCase(Locale.ROOT);
-    int column = whole.length() - whole.stripLeading().length() + 1;
+    int column = instructionText.length() - instructionText.stripLeading().length() + 1;
     String arguments = parts.length > 1 ? parts[1] : "";
-    found.add(new Instruction(name, arguments, new SourceLocation(path, start + 1, column)));
-    return WITH_HERE.contains(name) ? afterHereDocuments(arguments, line) : line;
+    instructions.add(new Instruction(name, arguments, new SourceLocation(path, start + 1, column)));
+    return HERE_DOCUMENT_INSTRUCTIONS.contains(name) ? afterHereDocuments(arguments, line) : line;
   }
 
-  private int afterHereDocuments(String arguments, int from) {
-    Deque<String> ends = new ArrayDeque<>();
-    Matcher here = HERE.matcher(arguments);
-    while (here.find()) {
-      ends.addLast(here.group(1));
+  private int afterHereDocuments(String arguments, int firstBodyLine) {
+    Deque<String> delimiters = new ArrayDeque<>();
+    Matcher matcher = HERE_DOCUMENT.matcher(arguments);
+    while (matcher.find()) {
+      delimiters.addLast(matcher.group(1));
     }
-    int line = from;
-    while (!ends.isEmpty() && line < lines.length) {
-      if (lines[line].strip().equals(ends.getFirst())) {
-        ends.removeFirst();
+    int line = firstBodyLine;
+    while (!delimiters.isEmpty() && line < lines.length) {
+      if (lines[line].strip().equals(delimiters.getFirst())) {
+        delimiters.removeFirst();
       }
       line++;
     }
     // A shift in a shell command also looks like a here-document; it has no end.
-    return ends.isEmpty() ? line : from;
+    return delimiters.isEmpty() ? line : firstBodyLine;
   }
 
   private static boolean isBlankOrComment(String line) {
