@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The files in {@code upgrades/}. They are read on demand to keep startup fast. */
+/** The files in {@code upgrades/}. Each is bound on demand to keep startup fast. */
 public final class BundledUpgradeGuides implements UpgradeGuides {
   private final Map<String, Optional<UpgradeGuide>> guidesByTechnology = new HashMap<>();
 
@@ -23,11 +23,11 @@ public final class BundledUpgradeGuides implements UpgradeGuides {
 
   private Optional<UpgradeGuide> load(String technology) {
     try {
-      Optional<String> text = BundledFiles.upgrades().text(technology);
-      if (text.isEmpty()) {
+      Map<String, Object> document = PreparsedCatalogFiles.upgrades().get(technology);
+      if (document == null) {
         return Optional.empty();
       }
-      return new YamlSection("", CatalogYaml.read(text.get()))
+      return new YamlSection("", document)
           .as(
               // A file with "see" only names the product whose guide applies.
               file ->

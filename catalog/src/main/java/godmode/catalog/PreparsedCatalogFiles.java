@@ -19,6 +19,7 @@ final class PreparsedCatalogFiles {
   private static final String REPLICATION = "replication";
   private static final String RULES = "rules";
   private static final String ADVICE = "advice";
+  private static final String UPGRADES = "upgrades";
 
   /**
    * Files by folder and id. Read when it is first asked for; empty unless the program runs from a
@@ -51,7 +52,9 @@ final class PreparsedCatalogFiles {
                 RULES,
                 rules(),
                 ADVICE,
-                advice()));
+                advice(),
+                UPGRADES,
+                upgrades()));
     Files.write(Path.of(args[0], FILE_NAME), PreparsedTree.encode(folders));
   }
 
@@ -71,6 +74,12 @@ final class PreparsedCatalogFiles {
   static Map<String, Map<String, Object>> rules() throws IOException {
     Map<String, Map<String, Object>> parsed = Jar.FILES.get(RULES);
     return parsed == null ? DeclarativeRuleLoader.parse(BundledFiles.rules().all()) : parsed;
+  }
+
+  /** Upgrade guides by technology. */
+  static Map<String, Map<String, Object>> upgrades() throws IOException {
+    Map<String, Map<String, Object>> parsed = Jar.FILES.get(UPGRADES);
+    return parsed == null ? Catalog.parse(BundledFiles.upgrades().all()) : parsed;
   }
 
   /** Recommendations by topic. */

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -39,8 +38,6 @@ final class EvidenceRedactor {
    */
   private static final Pattern NAME = Pattern.compile("path:.*|[a-z0-9._-]*+");
 
-  private static final int BATCH_SIZE = 1_000;
-
   private final RepositorySecrets secrets;
   private final Map<String, String> redactedTexts = new ConcurrentHashMap<>();
 
@@ -56,15 +53,7 @@ final class EvidenceRedactor {
    * work, so it runs in parallel.
    */
   List<Evidence> redactAll(List<Evidence> evidence, ParallelExecutor threads) {
-    List<List<Evidence>> batches = new ArrayList<>();
-    for (int from = 0; from < evidence.size(); from += BATCH_SIZE) {
-      batches.add(evidence.subList(from, Math.min(from + BATCH_SIZE, evidence.size())));
-    }
-    Function<List<Evidence>, List<Evidence>> redactBatch =
-        batch -> batch.stream().map(this::redact).toList();
-    return batches.size() <= 1
-        ? redactBatch.apply(evidence)
-        : threads.map(batches, redactBatch).stream().flatMap(List::stream).toList();
+    return threads.mapMany(evidence, this::redact);
   }
 
   private Evidence redact(Evidence evidence) {

@@ -12,6 +12,8 @@ import java.util.function.Function;
  * waiting thread could steal a task that needs a lock the thread already holds.
  */
 public final class ParallelExecutor {
+  private static final int BATCH_SIZE = 500;
+
   private final int threads;
 
   public ParallelExecutor(int threads) {
@@ -21,6 +23,19 @@ public final class ParallelExecutor {
   /** On as many threads as there are cores. */
   public static ParallelExecutor onAllCores() {
     return new ParallelExecutor(Runtime.getRuntime().availableProcessors());
+  }
+
+  /** As {@link #map}, for many short tasks: each thread takes a batch of them at a time. */
+  public <T, R> List<R> mapMany(List<T> work, Function<T, R> task) {
+    Function<List<T>, List<R>> mapBatch = batch -> batch.stream().map(task).toList();
+    if (work.size() <= BATCH_SIZE) {
+      return mapBatch.apply(work);
+    }
+    List<List<T>> batches = new ArrayList<>();
+    for (int from = 0; from < work.size(); from += BATCH_SIZE) {
+      batches.add(work.subList(from, Math.min(from + BATCH_SIZE, work.size())));
+    }
+    return map(batches, mapBatch).stream().flatMap(List::stream).toList();
   }
 
   /** Returns the results in input order. Tasks must not throw. */

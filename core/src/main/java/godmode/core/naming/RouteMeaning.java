@@ -46,7 +46,10 @@ public record RouteMeaning(
 
   /** A GraphQL operation as the route that would do the same; other routes as they are. */
   public static String asHttp(String route) {
-    return route.replaceFirst("^/Query/", "GET /").replaceFirst("^/Mutation/", "POST /");
+    if (route.startsWith("/Query/")) {
+      return "GET " + route.substring("/Query".length());
+    }
+    return route.startsWith("/Mutation/") ? "POST " + route.substring("/Mutation".length()) : route;
   }
 
   /** Whether a segment of its path says that it is not there for users. */

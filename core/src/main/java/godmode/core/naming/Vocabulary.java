@@ -103,6 +103,16 @@ enum Vocabulary {
 
   /** The words of a name in any spelling, in lower case and without numbers and versions. */
   static List<String> wordsOf(String name) {
+    // Most segments of routes are one plain word, and need no pattern.
+    int letterCount = 0;
+    while (letterCount < name.length()
+        && name.charAt(letterCount) >= 'a'
+        && name.charAt(letterCount) <= 'z') {
+      letterCount++;
+    }
+    if (letterCount == name.length()) {
+      return name.isEmpty() ? List.of() : List.of(name);
+    }
     return BETWEEN_WORDS
         .splitAsStream(name)
         .map(it -> it.toLowerCase(Locale.ROOT))

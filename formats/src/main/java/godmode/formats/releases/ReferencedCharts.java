@@ -5,11 +5,13 @@ import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
 import godmode.formats.DeployablePathFilter;
 import godmode.formats.FileTypes;
+import godmode.formats.ParallelExecutor;
 import godmode.formats.RepositoryPath;
 import godmode.formats.helm.ChartName;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.YamlReader;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,21 +89,27 @@ public final class ReferencedCharts {
     List<Found> found = new ArrayList<>();
     Map<String, ChartName> vendored = VendoredCharts.in(snapshot.files());
     List<SourceFile> helmfiles = new ArrayList<>();
+    List<SourceFile> candidates = new ArrayList<>();
     for (SourceFile file : snapshot.files()) {
       String path = file.path();
-      if (!isRead(path)) {
-        continue;
+      if (isRead(path) && (isCi(path) || deployed.test(path) || ReleaseSyntax.isBuildFile(path))) {
+        candidates.add(file);
       }
-      boolean ci = CI.matcher(path).matches();
-      if (ci || deployed.test(path) || ReleaseSyntax.isBuildFile(path)) {
+    }
+    // This is the first time that source code is read from disk, so it is worth several threads.
+    Iterator<Boolean> mentions =
+        ParallelExecutor.onAllCores()
+            .mapMany(candidates, ReferencedCharts::mentionsChart)
+            .iterator();
+    for (SourceFile file : candidates) {
+      boolean mentionsChart = mentions.next();
+      boolean ci = isCi(file.path());
+      if (!ci && Helmfiles.isHelmfile(file)) {
+        helmfiles.add(file);
+      } else if (mentionsChart) {
         String text = file.text().orElse("");
-        if (!ci && Helmfiles.isHelmfile(file)) {
-          helmfiles.add(file);
-        } else if (text.contains("elm")
-            || (!ReleaseSyntax.isCode(path) && text.contains("chart"))) {
-          for (ChartReference one : in(snapshot, file, text, ci, vendored, references)) {
-            found.add(new Found(path, one, false));
-          }
+        for (ChartReference reference : in(snapshot, file, text, ci, vendored, references)) {
+          found.add(new Found(file.path(), reference, false));
         }
       }
     }
@@ -110,12 +118,23 @@ public final class ReferencedCharts {
     return found;
   }
 
+  /** All CI files are YAML; testing that first spares the other files the pattern. */
+  private static boolean isCi(String path) {
+    return path.endsWith("ml") && CI.matcher(path).matches();
+  }
+
+  /** A quick test before parsing. "elm" finds both Helm and helm; in code, a chart is a diagram. */
+  private static boolean mentionsChart(SourceFile file) {
+    String text = file.text().orElse("");
+    return text.contains("elm") || (!ReleaseSyntax.isCode(file.path()) && text.contains("chart"));
+  }
+
   /** Whether a file may hold commands that deploy the system: a script, Makefile or CI file. */
   public static boolean isScript(String path) {
     return isRead(path)
         && !ReleaseSyntax.isCode(path)
         && !INSTRUCTIONS.matcher(path).matches()
-        && (CI.matcher(path).matches() || DeployablePathFilter.isDeployed(path));
+        && (isCi(path) || DeployablePathFilter.isDeployed(path));
   }
 
   /** Decides by the file name's suffix, because this is called for every file. */
