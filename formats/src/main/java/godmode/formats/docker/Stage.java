@@ -14,13 +14,25 @@ import java.util.regex.Pattern;
 
 /** One stage of a Dockerfile while it is read; it begins as a copy of the stage it is based on. */
 final class Stage {
+
+  /**
+   * Matches a Java application: a JAR or WAR file, or the {@code build/install/app} folder of
+   * Gradle.
+   */
   private static final Pattern ARCHIVE =
       Pattern.compile("(?i).*\\.[jw]ar|(.*/)?build/install/[^/]+/?");
 
   final String name;
+
+  /** The image on which the stage, or its first ancestor, is based. */
   final ConfigNode base;
+
   final Map<String, ConfigNode> environment = new LinkedHashMap<>();
+
+  /** The ports of its {@code EXPOSE} instructions. */
   final List<ConfigNode> exposed = new ArrayList<>();
+
+  /** The Java archives that it copies. */
   final List<ConfigNode> archives = new ArrayList<>();
 
   /** What this stage itself takes from the build context. */
@@ -29,34 +41,39 @@ final class Stage {
   /** The stages and images from which this stage itself copies. */
   final List<String> origins = new ArrayList<>();
 
+  /** The arguments of its {@code RUN} and {@code WORKDIR} instructions. */
   final List<String> steps = new ArrayList<>();
+
   Optional<Stage> parent = Optional.empty();
   Optional<SourceLocation> healthcheck = Optional.empty();
   Optional<ConfigNode> entrypoint = Optional.empty();
   Optional<ConfigNode> command = Optional.empty();
 
-  private boolean commandIsOwn;
+  private boolean hasOwnCommand;
   private final Map<String, ConfigNode> arguments = new LinkedHashMap<>();
-  private final Map<String, ConfigNode> given;
-  private final Map<String, ConfigNode> global;
+  private final Map<String, ConfigNode> externalArguments;
+  private final Map<String, ConfigNode> globalArguments;
 
   /**
    * A new stage on an image.
    *
-   * @param given build arguments from outside, which win
-   * @param global arguments declared before the first stage
+   * @param externalArguments build arguments from outside, which win
+   * @param globalArguments arguments declared before the first stage
    */
   Stage(
-      String name, ConfigNode base, Map<String, ConfigNode> given, Map<String, ConfigNode> global) {
+      String name,
+      ConfigNode base,
+      Map<String, ConfigNode> externalArguments,
+      Map<String, ConfigNode> globalArguments) {
     this.name = name;
     this.base = base;
-    this.given = given;
-    this.global = global;
+    this.externalArguments = externalArguments;
+    this.globalArguments = globalArguments;
   }
 
   /** A new stage on another stage of the file. */
   Stage(String name, Stage parent) {
-    this(name, parent.base, parent.given, parent.global);
+    this(name, parent.base, parent.externalArguments, parent.globalArguments);
     this.parent = Optional.of(parent);
     environment.putAll(parent.environment);
     exposed.addAll(parent.exposed);
@@ -68,21 +85,21 @@ final class Stage {
 
   void read(Instruction instruction) {
     switch (instruction.name()) {
-      case "ARG" -> argument(instruction);
-      case "ENV" -> environment(instruction);
+      case "ARG" -> readArgument(instruction);
+      case "ENV" -> readEnvironment(instruction);
       case "EXPOSE" ->
           words(instruction).forEach(port -> exposed.add(value(instruction.place(), port)));
-      case "HEALTHCHECK" -> healthcheck(instruction);
-      case "COPY", "ADD" -> copied(instruction);
-      case "RUN", "WORKDIR" -> step(instruction);
+      case "HEALTHCHECK" -> readHealthcheck(instruction);
+      case "COPY", "ADD" -> readCopy(instruction);
+      case "RUN", "WORKDIR" -> readStep(instruction);
       case "ENTRYPOINT" -> {
         entrypoint = Optional.of(written(instruction));
         // A new entrypoint resets the command of the base stage, but not one of this stage.
-        command = commandIsOwn ? command : Optional.empty();
+        command = hasOwnCommand ? command : Optional.empty();
       }
       case "CMD" -> {
         command = Optional.of(written(instruction));
-        commandIsOwn = true;
+        hasOwnCommand = true;
       }
       default -> {
         // No other instruction says what runs or what listens.
@@ -90,56 +107,62 @@ final class Stage {
     }
   }
 
-  private void healthcheck(Instruction instruction) {
-    boolean none = instruction.arguments().strip().equalsIgnoreCase("NONE");
-    healthcheck = none ? Optional.empty() : Optional.of(instruction.place());
+  private void readHealthcheck(Instruction instruction) {
+    boolean isDisabled = instruction.arguments().strip().equalsIgnoreCase("NONE");
+    healthcheck = isDisabled ? Optional.empty() : Optional.of(instruction.place());
   }
 
-  private void argument(Instruction instruction) {
+  private void readArgument(Instruction instruction) {
     for (String word : words(instruction)) {
-      int split = word.indexOf('=');
-      String argument = split < 0 ? word : word.substring(0, split);
-      Optional<ConfigNode> outside =
-          Optional.ofNullable(given.get(argument)).filter(value -> !value.isNull());
+      int equalsIndex = word.indexOf('=');
+      String argument = equalsIndex < 0 ? word : word.substring(0, equalsIndex);
+      Optional<ConfigNode> externalValue =
+          Optional.ofNullable(externalArguments.get(argument)).filter(value -> !value.isNull());
+      // An ARG without a value takes that of the global argument with its name.
       Optional<ConfigNode> value =
-          outside.or(
+          externalValue.or(
               () ->
-                  split < 0
-                      ? Optional.ofNullable(global.get(argument))
-                      : Optional.of(value(instruction.place(), word.substring(split + 1))));
-      value.ifPresent(known -> arguments.put(argument, known));
+                  equalsIndex < 0
+                      ? Optional.ofNullable(globalArguments.get(argument))
+                      : Optional.of(value(instruction.place(), word.substring(equalsIndex + 1))));
+      value.ifPresent(argumentValue -> arguments.put(argument, argumentValue));
     }
   }
 
-  private void environment(Instruction instruction) {
+  private void readEnvironment(Instruction instruction) {
     List<String> words = words(instruction);
     if (words.isEmpty()) {
       return;
     }
+    // The old form "ENV NAME some value" sets one variable.
     if (!words.get(0).contains("=")) {
       String[] parts = instruction.arguments().strip().split("\\s+", 2);
       String rest = parts.length > 1 ? parts[1].strip() : "";
       environment.put(parts[0], value(instruction.place(), rest));
       return;
     }
+    // The values of one instruction do not see each other, so they are set together.
     Map<String, ConfigNode> assigned = new LinkedHashMap<>();
     for (String word : words) {
-      int split = word.indexOf('=');
-      if (split > 0) {
+      int equalsIndex = word.indexOf('=');
+      if (equalsIndex > 0) {
         assigned.put(
-            word.substring(0, split), value(instruction.place(), word.substring(split + 1)));
+            word.substring(0, equalsIndex),
+            value(instruction.place(), word.substring(equalsIndex + 1)));
       }
     }
     environment.putAll(assigned);
   }
 
-  private void copied(Instruction instruction) {
+  private void readCopy(Instruction instruction) {
     String text = instruction.arguments().strip();
-    boolean list = text.startsWith("[");
-    List<String> words = ShellWords.ofCommand(list ? text.replaceAll("[\\[\\],]", " ") : text);
+    boolean isJsonForm = text.startsWith("[");
+    List<String> words =
+        ShellWords.ofCommand(isJsonForm ? text.replaceAll("[\\[\\],]", " ") : text);
     List<String> paths = words.stream().filter(word -> !word.startsWith("--")).toList();
     Optional<String> origin = option(words, "--from=");
     origin.ifPresent(it -> origins.add(value(instruction.place(), it).written()));
+    // The last path is the destination.
     for (String path : paths.subList(0, Math.max(0, paths.size() - 1))) {
       ConfigNode source = value(instruction.place(), path);
       if (origin.isEmpty()) {
@@ -151,10 +174,11 @@ final class Stage {
     }
   }
 
-  private void step(Instruction instruction) {
+  private void readStep(Instruction instruction) {
     steps.add(value(instruction.place(), instruction.arguments()).written());
     for (String word : words(instruction)) {
       List<String> mount = List.of(word.replaceFirst("^--mount=", "").split(",", -1));
+      // RUN --mount=type=bind reads files like COPY, and bind is the default type.
       if (word.startsWith("--mount=") && option(mount, "type=").orElse("bind").equals("bind")) {
         String source = option(mount, "source=").or(() -> option(mount, "src=")).orElse(".");
         option(mount, "from=").ifPresentOrElse(origins::add, () -> copied.add(source));
@@ -169,10 +193,13 @@ final class Stage {
         .findFirst();
   }
 
-  /** Quoted, because a Dockerfile has only strings. */
-  private ConfigNode value(SourceLocation place, String written) {
-    Variables known = new Variables(environment).over(new Variables(arguments));
-    return new Interpolation(known).scalar(ConfigNode.scalar(place, written, true));
+  /**
+   * Returns a text with the variables of the stage filled in. It counts as quoted, because a
+   * Dockerfile has only strings.
+   */
+  private ConfigNode value(SourceLocation place, String text) {
+    Variables variables = new Variables(environment).over(new Variables(arguments));
+    return new Interpolation(variables).scalar(ConfigNode.scalar(place, text, true));
   }
 
   private static ConfigNode written(Instruction instruction) {

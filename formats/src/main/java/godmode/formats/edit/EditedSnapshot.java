@@ -20,19 +20,19 @@ import java.util.stream.Stream;
 public final class EditedSnapshot implements RepositorySnapshot {
   private final RepositorySnapshot original;
 
-  /** By real path, so that symbolic links show the new text, too. */
-  private final SortedMap<String, String> texts;
+  /** The new texts by real path, so that symbolic links show them too. */
+  private final SortedMap<String, String> editedTexts;
 
-  private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Object> derivedByType = new ConcurrentHashMap<>();
 
   /** The repository without edits. */
   public EditedSnapshot(RepositorySnapshot original) {
     this(original, new TreeMap<>());
   }
 
-  private EditedSnapshot(RepositorySnapshot original, SortedMap<String, String> texts) {
+  private EditedSnapshot(RepositorySnapshot original, SortedMap<String, String> editedTexts) {
     this.original = original;
-    this.texts = texts;
+    this.editedTexts = editedTexts;
   }
 
   /** The path under which the text of a file is kept: the target of a symbolic link. */
@@ -47,12 +47,13 @@ public final class EditedSnapshot implements RepositorySnapshot {
 
   /** Something that is computed from the files once, however many edits ask for it. */
   public <T> T derived(Class<T> type, Function<EditedSnapshot, T> compute) {
-    Object known = derived.get(type);
-    if (known == null) {
-      known = compute.apply(this);
-      derived.put(type, known);
+    // A computation may ask for another derived value, which computeIfAbsent does not allow.
+    Object value = derivedByType.get(type);
+    if (value == null) {
+      value = compute.apply(this);
+      derivedByType.put(type, value);
     }
-    return type.cast(known);
+    return type.cast(value);
   }
 
   /**
@@ -68,16 +69,16 @@ public final class EditedSnapshot implements RepositorySnapshot {
 
   /** The texts that differ from those of an earlier state, by path. */
   public SortedMap<String, String> changedSince(EditedSnapshot earlier) {
-    SortedMap<String, String> changed = new TreeMap<>(texts);
+    SortedMap<String, String> changed = new TreeMap<>(editedTexts);
     changed.entrySet().removeIf(it -> it.getValue().equals(earlier.textOrEmpty(it.getKey())));
     return changed;
   }
 
   /** A copy with new texts, by real path. */
   public EditedSnapshot with(Map<String, String> changed) {
-    SortedMap<String, String> more = new TreeMap<>(texts);
-    more.putAll(changed);
-    return new EditedSnapshot(original, more);
+    SortedMap<String, String> mergedTexts = new TreeMap<>(editedTexts);
+    mergedTexts.putAll(changed);
+    return new EditedSnapshot(original, mergedTexts);
   }
 
   @Override
@@ -88,12 +89,12 @@ public final class EditedSnapshot implements RepositorySnapshot {
   private record Listing(List<SourceFile> files) {}
 
   private Listing listing() {
-    Stream<SourceFile> created =
-        texts.keySet().stream()
+    Stream<SourceFile> newFiles =
+        editedTexts.keySet().stream()
             .filter(it -> original.file(it).isEmpty())
             .flatMap(it -> file(it).stream());
     return new Listing(
-        Stream.concat(original.files().stream().map(this::edited), created)
+        Stream.concat(original.files().stream().map(this::edited), newFiles)
             .sorted(Comparator.comparing(SourceFile::path))
             .toList());
   }
@@ -105,7 +106,7 @@ public final class EditedSnapshot implements RepositorySnapshot {
         .map(this::edited)
         .or(
             () ->
-                Optional.ofNullable(texts.get(path))
+                Optional.ofNullable(editedTexts.get(path))
                     .map(text -> new EditedFile(path, path, false, text)));
   }
 
@@ -130,7 +131,7 @@ public final class EditedSnapshot implements RepositorySnapshot {
   }
 
   private SourceFile edited(SourceFile file) {
-    String text = texts.get(file.realPath());
+    String text = editedTexts.get(file.realPath());
     return text == null
         ? file
         : new EditedFile(file.path(), file.realPath(), file.isExplicit(), text);

@@ -15,7 +15,8 @@ public final class Lines {
     final int[] separators;
 
     Index(String text) {
-      starts = IntStream.iterate(0, start -> start >= 0, start -> following(text, start)).toArray();
+      starts =
+          IntStream.iterate(0, start -> start >= 0, start -> nextLineStart(text, start)).toArray();
       separators = Arrays.stream(starts).filter(it -> isSeparator(text, it)).toArray();
     }
   }
@@ -35,13 +36,15 @@ public final class Lines {
     return INDEXES.computeIfAbsent(text, Index::new).separators;
   }
 
-  private static int following(String text, int start) {
+  /** Returns the start of the next line, or -1 after the last one. */
+  private static int nextLineStart(String text, int start) {
     int end = text.indexOf('\n', start);
     return end < 0 ? -1 : end + 1;
   }
 
   private static boolean isSeparator(String text, int start) {
     return text.startsWith("---", start)
+        // The three dashes must stand alone, unlike those of "----" or "---x".
         && (start + 3 == text.length() || Character.isWhitespace(text.charAt(start + 3)));
   }
 
@@ -54,8 +57,8 @@ public final class Lines {
   public static int offset(String text, SourceLocation at) {
     int[] starts = starts(text);
     int offset = at.line() > starts.length ? text.length() : starts[Math.max(0, at.line() - 1)];
-    int columns = text.codePointCount(offset, end(text, offset));
-    return text.offsetByCodePoints(offset, Math.min(at.column() - 1, columns));
+    int lineLength = text.codePointCount(offset, end(text, offset));
+    return text.offsetByCodePoints(offset, Math.min(at.column() - 1, lineLength));
   }
 
   /** The place of an offset. Columns count code points. */
@@ -64,6 +67,7 @@ public final class Lines {
     return new SourceLocation(file, line, 1 + text.codePointCount(start(text, offset), offset));
   }
 
+  /** Returns where the line of an offset starts. */
   static int start(String text, int offset) {
     return text.lastIndexOf('\n', offset - 1) + 1;
   }
@@ -80,6 +84,7 @@ public final class Lines {
     return end < 0 ? text.length() : end + 1;
   }
 
+  /** Returns the line of an offset, without its line ending. */
   static String at(String text, int offset) {
     return text.substring(start(text, offset), end(text, offset));
   }

@@ -7,9 +7,17 @@ import java.util.regex.Pattern;
 
 /** Spells a new value like the one that it replaces. */
 public final class Literals {
-  private static final List<List<String>> SWITCHES =
+
+  /** The pairs of words for a switch, each with the word for "off" first. */
+  private static final List<List<String>> SWITCH_WORD_PAIRS =
       List.of(List.of("false", "true"), List.of("no", "yes"), List.of("off", "on"));
+
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
+
+  /**
+   * Matches a string that YAML reads as it is without quotes, such as {@code /data} or {@code
+   * db:5432}.
+   */
   private static final Pattern PLAIN = Pattern.compile("[\\w/][\\w./=-]*(:[\\w./-]+)*");
 
   private Literals() {}
@@ -17,7 +25,7 @@ public final class Literals {
   /** Whether a word switches something on; empty if it is no such word. */
   public static Optional<Boolean> truth(String word) {
     String lower = word.toLowerCase(Locale.ROOT);
-    return SWITCHES.stream()
+    return SWITCH_WORD_PAIRS.stream()
         .filter(it -> it.contains(lower))
         .findFirst()
         .map(it -> it.indexOf(lower) > 0);
@@ -25,32 +33,34 @@ public final class Literals {
 
   /** Whether two spellings mean the same value. */
   public static boolean same(String first, String second) {
-    Optional<Boolean> one = truth(first);
-    Optional<Boolean> other = truth(second);
+    Optional<Boolean> firstTruth = truth(first);
+    Optional<Boolean> secondTruth = truth(second);
     return first.equalsIgnoreCase(second)
-        || (one.isPresent() && one.equals(other))
-        || one.map(Literals::bit).filter(second::equals).isPresent()
-        || other.map(Literals::bit).filter(first::equals).isPresent();
+        || (firstTruth.isPresent() && firstTruth.equals(secondTruth))
+        || firstTruth.map(Literals::bit).filter(second::equals).isPresent()
+        || secondTruth.map(Literals::bit).filter(first::equals).isPresent();
   }
 
-  private static String bit(boolean on) {
-    return on ? "1" : "0";
+  private static String bit(boolean isOn) {
+    return isOn ? "1" : "0";
   }
 
   /** The text that replaces a value: a switch keeps its pair of words, and a string its type. */
   public static String replacing(String text, Span old, String value) {
-    String word = old.in(text);
+    String oldWord = old.in(text);
     if (value.isEmpty()) {
+      // An empty value needs quotes, unless the old one is inside a pair already.
       return text.startsWith("\"", old.end()) || text.startsWith("'", old.end()) ? "" : "\"\"";
     }
-    String spelled = truth(value).flatMap(on -> switched(word, on)).orElse(value);
-    String before = text.substring(Lines.start(text, old.start()), old.start());
-    if (hasOnlyQuotedStrings(old.file(), text) && isOutsideString(before, word)) {
+    String spelled = truth(value).flatMap(isOn -> spelledLike(oldWord, isOn)).orElse(value);
+    String linePrefix = text.substring(Lines.start(text, old.start()), old.start());
+    if (hasOnlyQuotedStrings(old.file(), text) && isOutsideString(linePrefix, oldWord)) {
       return scalar(spelled, true);
     }
-    boolean wholeScalar = YamlSource.isYaml(old.file()) && before.matches(".*: +(&\\S+ +)?");
-    boolean changesType = !isTyped(word) && isTyped(spelled);
-    return wholeScalar && changesType && !YamlSource.isJson(old.file(), text)
+    // The value is the whole scalar if only a key, and perhaps an anchor, precede it.
+    boolean isWholeScalar = YamlSource.isYaml(old.file()) && linePrefix.matches(".*: +(&\\S+ +)?");
+    boolean changesType = !isSwitchOrNumber(oldWord) && isSwitchOrNumber(spelled);
+    return isWholeScalar && changesType && !YamlSource.isJson(old.file(), text)
         ? '"' + spelled + '"'
         : spelled;
   }
@@ -60,20 +70,23 @@ public final class Literals {
   }
 
   /** Only numbers and Booleans stand outside a string. A here-document has other lines. */
-  private static boolean isOutsideString(String before, String word) {
+  private static boolean isOutsideString(String linePrefix, String word) {
+    // The quotes before the word are balanced, and it follows a JSON key, an equals sign, a bracket
+    // or a comma.
     return (word.matches("true|false") || NUMBER.matcher(word).matches())
-        && before.replaceAll("\\\\.", "").chars().filter(c -> c == '"').count() % 2 == 0
-        && before.matches("(?s).*(\"\\s*:| =|[\\[,])\\s*");
+        && linePrefix.replaceAll("\\\\.", "").chars().filter(c -> c == '"').count() % 2 == 0
+        && linePrefix.matches("(?s).*(\"\\s*:| =|[\\[,])\\s*");
   }
 
-  private static Optional<String> switched(String old, boolean on) {
+  private static Optional<String> spelledLike(String old, boolean isOn) {
     if (old.equals("0") || old.equals("1")) {
-      return Optional.of(bit(on));
+      return Optional.of(bit(isOn));
     }
-    return SWITCHES.stream()
+    return SWITCH_WORD_PAIRS.stream()
         .filter(pair -> pair.contains(old.toLowerCase(Locale.ROOT)))
         .findFirst()
-        .map(pair -> pair.get(on ? 1 : 0))
+        .map(pair -> pair.get(isOn ? 1 : 0))
+        // Keeps the case of the old word: TRUE, True or true.
         .map(
             word ->
                 Character.isUpperCase(old.charAt(1))
@@ -83,31 +96,31 @@ public final class Literals {
                         : word);
   }
 
-  private static boolean isTyped(String value) {
+  private static boolean isSwitchOrNumber(String value) {
     return truth(value).isPresent() || NUMBER.matcher(value).matches();
   }
 
   /** A YAML string, in quotes if it could be read as something else. */
   public static String string(String value) {
-    return !isTyped(value) && PLAIN.matcher(value).matches() ? value : quoted(value);
+    return !isSwitchOrNumber(value) && PLAIN.matcher(value).matches() ? value : quoted(value);
   }
 
   /** A YAML number, Boolean or string. */
-  public static String scalar(String value, boolean json) {
-    boolean typed =
+  public static String scalar(String value, boolean isJson) {
+    boolean needsNoQuotes =
         value.equals("true") || value.equals("false") || NUMBER.matcher(value).matches();
-    return typed ? value : json ? quoted(value) : string(value);
+    return needsNoQuotes ? value : isJson ? quoted(value) : string(value);
   }
 
   /** The JSON for a value that is spelled as in YAML. Collections are left as they are. */
-  static String json(String written) {
-    if (written.isEmpty() || written.equals("null")) {
+  static String json(String yamlValue) {
+    if (yamlValue.isEmpty() || yamlValue.equals("null")) {
       return "null";
     }
-    if (written.startsWith("'")) {
-      return quoted(written.substring(1, written.length() - 1).replace("''", "'"));
+    if (yamlValue.startsWith("'")) {
+      return quoted(yamlValue.substring(1, yamlValue.length() - 1).replace("''", "'"));
     }
-    return "\"{[".indexOf(written.charAt(0)) >= 0 ? written : scalar(written, true);
+    return "\"{[".indexOf(yamlValue.charAt(0)) >= 0 ? yamlValue : scalar(yamlValue, true);
   }
 
   /** A string in the quotes that its neighbor has, if it has any. */

@@ -13,12 +13,29 @@ import java.util.regex.Pattern;
 
 /** Follows a reference to where its value is written. */
 public final class References {
-  private static final int DEPTH_MAX = 4;
+
+  /** Through how many references a value is followed, which also ends a cycle. */
+  private static final int MAX_DEPTH = 4;
+
+  /**
+   * Matches a shell variable such as <code>${PORT:-5432}</code>: group 1 is the name, and group 2
+   * the default.
+   */
   private static final Pattern VARIABLE =
       Pattern.compile("\\$\\{?([\\w.-]+?)(?:(?::?-|:)([^{}]*))?}?");
-  private static final Pattern TERRAFORM = Pattern.compile("(?:\\$\\{)?(var|local)\\.([\\w-]+)}?");
-  private static final Pattern ASSIGNED = Pattern.compile("\\s*(?:export +)?([\\w-]+) *=");
-  private static final Pattern BLOCK =
+
+  /** Matches {@code var.size} or {@code local.size}: group 1 is the kind, and group 2 the name. */
+  private static final Pattern TERRAFORM_REFERENCE =
+      Pattern.compile("(?:\\$\\{)?(var|local)\\.([\\w-]+)}?");
+
+  /** Matches the start of a line such as {@code export NAME=}; group 1 is the name. */
+  private static final Pattern ASSIGNMENT = Pattern.compile("\\s*(?:export +)?([\\w-]+) *=");
+
+  /**
+   * Matches the first line of a top-level HCL block: group 1 is its type, such as {@code variable},
+   * and group 2 its first label.
+   */
+  private static final Pattern BLOCK_HEAD =
       Pattern.compile("(?m)^(\\w+) *(?:\"([\\w-]+)\")?[^\\n=]*\\{");
 
   /**
@@ -34,6 +51,10 @@ public final class References {
     this.snapshot = snapshot;
   }
 
+  /**
+   * Whether a token refers to a variable, a template value, a YAML anchor, or a value of Terraform
+   * or CloudFormation.
+   */
   static boolean isReference(String token) {
     return token.matches("(?s)(\\$[\\w{]|\\{\\{|\\*\\w|var\\.|local\\.|!Ref ).*");
   }
@@ -50,24 +71,24 @@ public final class References {
   /** Some readers report a value at its definition already: in .env, or in a Terraform variable. */
   private List<SourceLocation> usesOf(Span value) {
     String text = snapshot.text(value.file());
-    Matcher assigned = ASSIGNED.matcher(Lines.at(text, value.start()));
-    if (isReference(value.in(text)) || !assigned.lookingAt()) {
+    Matcher assignment = ASSIGNMENT.matcher(Lines.at(text, value.start()));
+    if (isReference(value.in(text)) || !assignment.lookingAt()) {
       return List.of();
     }
-    String name = assigned.group(1);
+    String name = assignment.group(1);
     if (isEnvironmentFile(value.file())) {
       return variableUses(value, name);
     }
     if (value.file().endsWith(".tfvars")) {
       return terraformUses(value, "var", name);
     }
-    Optional<MatchResult> block =
-        BLOCK.matcher(text).region(0, value.start()).results().reduce((first, last) -> last);
-    if (!value.file().endsWith(".tf") || block.isEmpty()) {
+    Optional<MatchResult> enclosingBlock =
+        BLOCK_HEAD.matcher(text).region(0, value.start()).results().reduce((first, last) -> last);
+    if (!value.file().endsWith(".tf") || enclosingBlock.isEmpty()) {
       return List.of();
     }
-    return switch (block.get().group(1)) {
-      case "variable" -> terraformUses(value, "var", String.valueOf(block.get().group(2)));
+    return switch (enclosingBlock.get().group(1)) {
+      case "variable" -> terraformUses(value, "var", String.valueOf(enclosingBlock.get().group(2)));
       case "locals" -> terraformUses(value, "local", name);
       default -> List.of();
     };
@@ -79,7 +100,7 @@ public final class References {
 
   private List<SourceLocation> variableUses(Span near, String name) {
     return uses(
-        in(folder(near.file())).and(YamlSource::isYaml),
+        inFolder(folder(near.file())).and(YamlSource::isYaml),
         "\\$\\{?" + Pattern.quote(name) + "(?!\\w)");
   }
 
@@ -88,7 +109,7 @@ public final class References {
   }
 
   private static Predicate<String> module(Span near) {
-    return in(folder(near.file())).and(path -> path.endsWith(".tf"));
+    return inFolder(folder(near.file())).and(path -> path.endsWith(".tf"));
   }
 
   private List<Definition> follow(Definition from, String value, int depth) {
@@ -96,74 +117,89 @@ public final class References {
     if (!isReference(token)) {
       return depth == 0 || Literals.same(token, value) ? List.of(from) : List.of();
     }
-    List<Definition> found = new ArrayList<>();
-    for (Definition next : depth < DEPTH_MAX ? step(from.value(), token) : List.<Definition>of()) {
+    List<Definition> definitions = new ArrayList<>();
+    for (Definition next :
+        depth < MAX_DEPTH ? definitionsOf(from.value(), token) : List.<Definition>of()) {
       List<SourceLocation> uses = new ArrayList<>(next.uses());
       if (depth > 0) { // what the previous reference stands for is not another use
         uses.remove(lineOf(from.value()));
         uses.addAll(from.uses());
       }
-      found.addAll(follow(new Definition(next.value(), uses), value, depth + 1));
+      definitions.addAll(follow(new Definition(next.value(), uses), value, depth + 1));
     }
-    return found;
+    return definitions;
   }
 
-  private List<Definition> step(Span at, String token) {
-    Matcher terraform = TERRAFORM.matcher(token);
+  private List<Definition> definitionsOf(Span referenceSpan, String token) {
+    Matcher terraform = TERRAFORM_REFERENCE.matcher(token);
     Matcher variable = VARIABLE.matcher(token);
 
     if (terraform.matches()) {
-      return terraform(at, terraform.group(1), terraform.group(2));
+      return terraform(referenceSpan, terraform.group(1), terraform.group(2));
     }
     if (variable.matches()) {
-      return variable(at, variable);
+      return variable(referenceSpan, variable);
     }
 
-    Predicate<String> same = at.file()::equals;
+    Predicate<String> isSameFile = referenceSpan.file()::equals;
     if (token.startsWith("!Ref ")) {
+      // The name follows "!Ref".
       String name = Pattern.quote(token.substring(4).strip());
-      String parameter = "(?m)^( ++)" + name + ":\\s*?\\n(?:\\1 .*+\\R){0,12}?\\1 ++Default: ++";
-      return defined(values(same, parameter), uses(same, "(?:Ref:? +|\\$\\{)" + name + "\\b"));
+      // Finds the Default of a CloudFormation parameter within the 12 indented lines below its
+      // name.
+      String defaultPrefix =
+          "(?m)^( ++)" + name + ":\\s*?\\n(?:\\1 .*+\\R){0,12}?\\1 ++Default: ++";
+      return defined(
+          values(isSameFile, defaultPrefix), uses(isSameFile, "(?:Ref:? +|\\$\\{)" + name + "\\b"));
     }
     String anchor = Pattern.quote(token.substring(1));
     return token.startsWith("*")
-        ? defined(values(same, "&" + anchor + " +"), uses(same, "\\*" + anchor + "(?![\\w-])"))
+        ? defined(
+            values(isSameFile, "&" + anchor + " +"),
+            uses(isSameFile, "\\*" + anchor + "(?![\\w-])"))
         : List.of();
   }
 
   /** The entry of an environment file beside the reference, then its own default. */
-  private List<Definition> variable(Span at, Matcher reference) {
+  private List<Definition> variable(Span referenceSpan, Matcher reference) {
     String name = Pattern.quote(reference.group(1));
-    Predicate<String> beside = in(folder(at.file()));
-    List<Definition> found =
+    Predicate<String> isInSameFolder = inFolder(folder(referenceSpan.file()));
+    List<Definition> definitions =
         new ArrayList<>(
             defined(
                 values(
-                    beside.and(References::isEnvironmentFile),
+                    isInSameFolder.and(References::isEnvironmentFile),
                     "(?m)^[ \\t]*(?:export +)?" + name + " *= *"),
-                variableUses(at, reference.group(1))));
+                variableUses(referenceSpan, reference.group(1))));
     if (reference.group(2) != null) {
       Span fallback =
-          new Span(at.file(), at.start() + reference.start(2), at.start() + reference.end(2));
-      found.add(new Definition(fallback, List.of()));
+          new Span(
+              referenceSpan.file(),
+              referenceSpan.start() + reference.start(2),
+              referenceSpan.start() + reference.end(2));
+      definitions.add(new Definition(fallback, List.of()));
     }
-    return found;
+    return definitions;
   }
 
-  private List<Definition> terraform(Span at, String kind, String name) {
-    String quoted = Pattern.quote(name);
-    Predicate<String> module = module(at);
-    String assigned = "(?m)^[ \\t]*" + quoted + " *= *";
+  private List<Definition> terraform(Span referenceSpan, String kind, String name) {
+    String quotedName = Pattern.quote(name);
+    Predicate<String> isInModule = module(referenceSpan);
+    String assignmentPrefix = "(?m)^[ \\t]*" + quotedName + " *= *";
     List<Span> values = new ArrayList<>();
     if (kind.equals("var")) {
-      String below = folder(at.file());
-      values.addAll(values(path -> path.startsWith(below) && path.endsWith(".tfvars"), assigned));
-      values.addAll(values(module, "variable +\"" + quoted + "\" *\\{[^{}]*?\\bdefault *= *"));
+      String moduleFolder = folder(referenceSpan.file());
+      values.addAll(
+          values(
+              path -> path.startsWith(moduleFolder) && path.endsWith(".tfvars"), assignmentPrefix));
+      values.addAll(
+          values(isInModule, "variable +\"" + quotedName + "\" *\\{[^{}]*?\\bdefault *= *"));
     } else {
-      values.addAll(values(module, assigned));
-      values.remove(at);
+      values.addAll(values(isInModule, assignmentPrefix));
+      // In "size = local.size", the reference is not its own definition.
+      values.remove(referenceSpan);
     }
-    return defined(values, terraformUses(at, kind, name));
+    return defined(values, terraformUses(referenceSpan, kind, name));
   }
 
   private static List<Definition> defined(List<Span> values, List<SourceLocation> uses) {
@@ -171,32 +207,33 @@ public final class References {
   }
 
   /** The values that follow a pattern. */
-  private List<Span> values(Predicate<String> where, String before) {
-    Pattern pattern = Pattern.compile(before + "[\"']?");
-    List<Span> found = new ArrayList<>();
-    for (String path : paths(where)) {
+  private List<Span> values(Predicate<String> isSearched, String prefixPattern) {
+    Pattern pattern = Pattern.compile(prefixPattern + "[\"']?");
+    List<Span> spans = new ArrayList<>();
+    for (String path : paths(isSearched)) {
       String text = textOrNothing(path);
       pattern
           .matcher(text)
           .results()
-          .forEach(it -> ValueFinder.token(text, path, it.end(), "").ifPresent(found::add));
+          .forEach(it -> ValueFinder.token(text, path, it.end(), "").ifPresent(spans::add));
     }
-    return found;
+    return spans;
   }
 
   /** The starts of the lines that have a pattern outside a comment. */
-  private List<SourceLocation> uses(Predicate<String> where, String reference) {
+  private List<SourceLocation> uses(Predicate<String> isSearched, String reference) {
     Pattern pattern = Pattern.compile(reference);
-    List<SourceLocation> found = new ArrayList<>();
-    for (String path : paths(where)) {
+    List<SourceLocation> locations = new ArrayList<>();
+    for (String path : paths(isSearched)) {
       String text = textOrNothing(path);
       pattern
           .matcher(text)
           .results()
+          // The condition of a Terraform validation only checks the value.
           .filter(it -> !Lines.at(text, it.start()).matches("\\s*(#|condition\\b).*"))
-          .forEach(it -> found.add(lineOf(new Span(path, it.start(), it.end()))));
+          .forEach(it -> locations.add(lineOf(new Span(path, it.start(), it.end()))));
     }
-    return found;
+    return locations;
   }
 
   /** Whether the line of a use sets this key, in any spelling. */
@@ -204,9 +241,12 @@ public final class References {
     String text = snapshot.text(use.file());
     int offset = Lines.offset(text, use);
     String line = Lines.at(text, offset);
-    String named =
+    // In a Kubernetes variable, the name is on the line above the value.
+    String lineWithName =
         line.strip().startsWith("value:") ? Lines.at(text, Math.max(0, offset - 1)) : line;
-    return letters(named.replaceFirst("(\\$|\\b(var|local)\\.).*", "")).contains(letters(key));
+    // The reference is cut off, so that its own name is not taken for the key.
+    return letters(lineWithName.replaceFirst("(\\$|\\b(var|local)\\.).*", ""))
+        .contains(letters(key));
   }
 
   private static String letters(String text) {
@@ -223,11 +263,11 @@ public final class References {
     return snapshot.file(path).flatMap(SourceFile::text).orElse("");
   }
 
-  private List<String> paths(Predicate<String> where) {
-    return snapshot.files().stream().map(SourceFile::path).filter(where).toList();
+  private List<String> paths(Predicate<String> isSearched) {
+    return snapshot.files().stream().map(SourceFile::path).filter(isSearched).toList();
   }
 
-  private static Predicate<String> in(String folder) {
+  private static Predicate<String> inFolder(String folder) {
     return path -> folder(path).equals(folder);
   }
 

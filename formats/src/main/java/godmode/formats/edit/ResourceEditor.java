@@ -9,7 +9,11 @@ import java.util.regex.Pattern;
 
 /** Adds an argument to a Terraform resource or module, or to a CloudFormation resource. */
 public final class ResourceEditor {
-  private static final Pattern BLOCK = Pattern.compile("(resource|module) +\"[^{}]*\\{\\s*");
+
+  /**
+   * Matches the first line of a block, such as <code>resource "aws_db_instance" "main" {</code>.
+   */
+  private static final Pattern BLOCK_HEAD = Pattern.compile("(resource|module) +\"[^{}]*\\{\\s*");
 
   private ResourceEditor() {}
 
@@ -17,18 +21,19 @@ public final class ResourceEditor {
   public static boolean isResource(String text, SourceLocation at) {
     if (YamlSource.isYaml(at.file())) {
       List<String> path = pathOrEmpty(text, at);
+      // In CloudFormation, the place is a resource below "Resources" or one of its direct keys.
       return isTerraformJson(at.file())
           ? blockLength(path) > 0 && path.size() == blockLength(path)
           : path.size() > 1 && path.size() < 4 && path.get(0).equals("Resources");
     }
     return at.file().endsWith(".tf")
-        && BLOCK.matcher(Lines.at(text, Lines.offset(text, at))).matches();
+        && BLOCK_HEAD.matcher(Lines.at(text, Lines.offset(text, at))).matches();
   }
 
   private static List<String> pathOrEmpty(String text, SourceLocation at) {
     try {
       return YamlSource.at(text, at).pathAt(at);
-    } catch (EditRefused notPlainYaml) {
+    } catch (EditRefused e) {
       return List.of();
     }
   }
@@ -40,6 +45,7 @@ public final class ResourceEditor {
 
   /** How many keys lead to a resource or a module in the JSON syntax; 0 for anything else. */
   private static int blockLength(List<String> path) {
+    // A resource has a type and a name below its keyword, and a module only a name.
     return switch (path.isEmpty() ? "" : path.get(0)) {
       case "resource" -> 3;
       case "module" -> 2;
@@ -65,18 +71,23 @@ public final class ResourceEditor {
       return yaml.set(property, Literals.scalar(value, yaml.isJson())).text();
     }
     String name = names.get(names.size() - 1);
-    int body = Lines.next(text, Lines.offset(text, at));
-    Matcher end = Pattern.compile("(?m)^}").matcher(text);
-    if (!end.find(body)
-        || text.substring(body, end.start()).matches("(?s).*\\b" + Pattern.quote(name) + " *=.*")) {
+    int bodyStart = Lines.next(text, Lines.offset(text, at));
+    Matcher closingBrace = Pattern.compile("(?m)^}").matcher(text);
+    // The caller found no value, so an argument that is present must be an expression.
+    if (!closingBrace.find(bodyStart)
+        || text.substring(bodyStart, closingBrace.start())
+            .matches("(?s).*\\b" + Pattern.quote(name) + " *=.*")) {
       throw new EditRefused(name + " at " + at + " is computed");
     }
     // In a paragraph of its own, the line leaves the alignment of 'terraform fmt' intact.
-    String first = Lines.at(text, body);
-    String margin = Lines.indent(first) == 0 ? "  " : first.substring(0, Lines.indent(first));
+    String firstLine = Lines.at(text, bodyStart);
+    String margin =
+        Lines.indent(firstLine) == 0 ? "  " : firstLine.substring(0, Lines.indent(firstLine));
     String gap =
-        Lines.at(text, end.start() - 1).isBlank() || end.start() == body ? "" : Lines.ending(text);
-    return new Span(at.file(), end.start(), end.start())
+        Lines.at(text, closingBrace.start() - 1).isBlank() || closingBrace.start() == bodyStart
+            ? ""
+            : Lines.ending(text);
+    return new Span(at.file(), closingBrace.start(), closingBrace.start())
         .replace(
             text, gap + margin + name + " = " + Literals.scalar(value, true) + Lines.ending(text));
   }

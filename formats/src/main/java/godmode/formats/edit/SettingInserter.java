@@ -14,11 +14,23 @@ import java.util.stream.Stream;
 
 /** Adds a setting beside another one, in the same syntax and style. */
 public final class SettingInserter {
-  private static final List<String> COMMANDS = List.of("entrypoint", "command", "args");
+  private static final List<String> COMMAND_KEYS = List.of("entrypoint", "command", "args");
+
+  /**
+   * Matches a sign that an option cannot simply be appended: a shell operator, a comment, a further
+   * line, or a closing quote.
+   */
   private static final Pattern NOT_ONE_COMMAND =
       Pattern.compile("[;|&<>#]|(?<!\\\\)\\n\\s*\\S|[\"']\\s*$");
-  private static final List<String> ENVIRONMENTS = List.of("environment", "env", "extraEnvVars");
-  private static final Pattern LINE =
+
+  private static final List<String> ENVIRONMENT_KEYS =
+      List.of("environment", "env", "extraEnvVars");
+
+  /**
+   * Matches a line such as {@code key = value}: group 1 is what precedes the key, group 2 the
+   * separator, and group 3 the value.
+   */
+  private static final Pattern SETTING_LINE =
       Pattern.compile("(\\s*(?:export +)?)[\\w.-]+(\\s*[=:]\\s*|\\s+)(.*)");
 
   /**
@@ -36,39 +48,43 @@ public final class SettingInserter {
    * The text with one more setting. The neighbor stays at its place.
    *
    * @param neighbor where another setting of the same server is
-   * @param written the key of that setting, with the keys that it is nested in
+   * @param neighborKey the key of that setting, with the keys that it is nested in
    * @throws EditRefused if the setting has no spelling for that place
    */
   public static String beside(
-      String text, SourceLocation neighbor, String written, Setting setting) {
+      String text, SourceLocation neighbor, String neighborKey, Setting setting) {
     if (!YamlSource.isYaml(neighbor.file())) {
-      return line(text, neighbor, written, setting);
+      return addLine(text, neighbor, neighborKey, setting);
     }
     YamlSource yaml = YamlSource.at(text, neighbor);
     List<String> path = yaml.pathAt(neighbor);
+    // The neighbor is at most two levels below such a key, as in env.0.value.
     for (int i = path.size() - 1; i >= Math.max(0, path.size() - 3); i--) {
-      if (COMMANDS.contains(path.get(i))) {
+      if (COMMAND_KEYS.contains(path.get(i))) {
         return toCommand(yaml, path.subList(0, i + 1), setting);
       }
-      if (ENVIRONMENTS.contains(path.get(i))) {
-        return variable(yaml, path.subList(0, i + 1), setting).text();
+      if (ENVIRONMENT_KEYS.contains(path.get(i))) {
+        return withVariable(yaml, path.subList(0, i + 1), setting).text();
       }
     }
+    // A block scalar holds a whole configuration file.
     if (yaml.isBlock(path)) {
-      return line(text, neighbor, written, setting);
+      return addLine(text, neighbor, neighborKey, setting);
     }
     if (path.isEmpty()) {
       throw noPlace(setting, neighbor.file());
     }
-    if (isVariable(written)) { // a ConfigMap for envFrom, or an anchored environment
-      return variable(yaml, path.subList(0, path.size() - 1), setting).text();
+    if (isVariable(neighborKey)) { // a ConfigMap for envFrom, or an anchored environment
+      return withVariable(yaml, path.subList(0, path.size() - 1), setting).text();
     }
-    int base = path.size();
-    while (base > 0
-        && String.join(".", path.subList(base, path.size())).length() < written.length()) {
-      base--;
+    // Finds where the neighbor's key starts in the path; the new key is nested below the same base.
+    int baseLength = path.size();
+    while (baseLength > 0
+        && String.join(".", path.subList(baseLength, path.size())).length()
+            < neighborKey.length()) {
+      baseLength--;
     }
-    return nested(yaml, path.subList(0, base), setting.key(), setting.value()).text();
+    return nested(yaml, path.subList(0, baseLength), setting.key(), setting.value()).text();
   }
 
   /** The key of the setting at a place; empty if the place is a workload or its image. */
@@ -76,22 +92,26 @@ public final class SettingInserter {
     Matcher word =
         Pattern.compile("[\\w.-]+")
             .matcher(Lines.at(text, Lines.offset(text, at)).replaceFirst("^\\s*(- |export )", ""));
-    Optional<String> first = word.find() ? Optional.of(word.group()) : Optional.empty();
+    Optional<String> firstWord = word.find() ? Optional.of(word.group()) : Optional.empty();
     if (!YamlSource.isYaml(at.file())) {
-      return first;
+      return firstWord;
     }
     YamlSource yaml = YamlSource.at(text, at);
     List<String> path = yaml.pathAt(at);
     if (yaml.isBlock(path)
-        || path.stream().anyMatch(it -> COMMANDS.contains(it) || ENVIRONMENTS.contains(it))) {
-      return first;
+        || path.stream()
+            .anyMatch(it -> COMMAND_KEYS.contains(it) || ENVIRONMENT_KEYS.contains(it))) {
+      return firstWord;
     }
-    boolean deploys = yaml.has(List.of("kind")) || yaml.has(List.of("services"));
-    int config = Math.max(path.lastIndexOf("config"), path.lastIndexOf("data"));
-    if (deploys && config < 0 && first.filter(SettingInserter::isVariable).isEmpty()) {
+    boolean isManifest = yaml.has(List.of("kind")) || yaml.has(List.of("services"));
+    int configIndex = Math.max(path.lastIndexOf("config"), path.lastIndexOf("data"));
+    // In a manifest or a Compose file, settings are only variables, or lie below "config" or
+    // "data".
+    if (isManifest && configIndex < 0 && firstWord.filter(SettingInserter::isVariable).isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(String.join(".", path.subList(deploys ? path.size() - 1 : 0, path.size())));
+    return Optional.of(
+        String.join(".", path.subList(isManifest ? path.size() - 1 : 0, path.size())));
   }
 
   /** Adds a variable to the Compose service or the container around a place. */
@@ -101,7 +121,7 @@ public final class SettingInserter {
         container(yaml, image)
             .filter(it -> !yaml.isTemplate())
             .orElseThrow(() -> noPlace(setting, image.file()));
-    return variable(yaml, environmentOf(container), setting).text();
+    return withVariable(yaml, environmentOf(container), setting).text();
   }
 
   private static List<String> environmentOf(List<String> container) {
@@ -129,42 +149,48 @@ public final class SettingInserter {
 
   /** Sets a key with dots below a path: nested as far as the file nests, else as one key. */
   public static YamlSource nested(YamlSource yaml, List<String> base, String key, String value) {
-    List<String> here = base;
-    List<String> rest = List.of(key.split("\\.", -1));
-    for (int length = rest.size() - 1; length > 0; length--) {
-      List<String> deeper = path(here, String.join(".", rest.subList(0, length)));
-      if (yaml.has(deeper)) {
-        here = deeper;
-        rest = rest.subList(length, rest.size());
-        length = rest.size();
+    List<String> parentPath = base;
+    List<String> remainingSegments = List.of(key.split("\\.", -1));
+    // Descends along the longest existing key each time, which may have dots itself.
+    for (int length = remainingSegments.size() - 1; length > 0; length--) {
+      List<String> childPath =
+          path(parentPath, String.join(".", remainingSegments.subList(0, length)));
+      if (yaml.has(childPath)) {
+        parentPath = childPath;
+        remainingSegments = remainingSegments.subList(length, remainingSegments.size());
+        length = remainingSegments.size();
       }
     }
-    List<String> names = new ArrayList<>(here);
-    boolean flat = yaml.keys(here).stream().anyMatch(it -> it.contains("."));
-    for (int i = 0; i < rest.size(); i++) {
+    List<String> names = new ArrayList<>(parentPath);
+    boolean hasDottedKeys = yaml.keys(parentPath).stream().anyMatch(it -> it.contains("."));
+    for (int i = 0; i < remainingSegments.size(); i++) {
       // Below "properties", Spring passes keys on as they are.
-      if (flat || (!names.isEmpty() && names.get(names.size() - 1).equals("properties"))) {
-        names.add(String.join(".", rest.subList(i, rest.size())));
+      if (hasDottedKeys || (!names.isEmpty() && names.get(names.size() - 1).equals("properties"))) {
+        names.add(String.join(".", remainingSegments.subList(i, remainingSegments.size())));
         break;
       }
-      names.add(rest.get(i));
+      names.add(remainingSegments.get(i));
     }
-    boolean strings = here.contains("parameters") || here.contains("data");
+    // The data of a ConfigMap and the parameters of operators accept only strings.
+    boolean needsString = parentPath.contains("parameters") || parentPath.contains("data");
     return yaml.set(
-        names, strings ? Literals.string(value) : Literals.scalar(value, yaml.isJson()));
+        names, needsString ? Literals.string(value) : Literals.scalar(value, yaml.isJson()));
   }
 
-  private static YamlSource variable(YamlSource yaml, List<String> environment, Setting setting) {
+  private static YamlSource withVariable(
+      YamlSource yaml, List<String> environment, Setting setting) {
     String name = setting.variable().orElseThrow(() -> noPlace(setting, yaml.file()));
     String value = Literals.string(setting.value());
     List<List<String>> items = yaml.items(environment);
-    List<String> next = yaml.nextItem(environment);
+    List<String> newItem = yaml.nextItem(environment);
+    // An environment is a list of NAME=value, a list of objects with a name and a value as in
+    // Kubernetes, or a mapping.
     if (!items.isEmpty() && yaml.scalar(items.get(0)).isPresent()) {
       String neighbor = yaml.span(items.get(items.size() - 1)).in(yaml.text());
-      return yaml.set(next, Literals.like(neighbor, name + "=" + setting.value()));
+      return yaml.set(newItem, Literals.like(neighbor, name + "=" + setting.value()));
     }
     return !items.isEmpty() || environment.contains("containers")
-        ? yaml.set(path(next, "name"), name).set(path(next, "value"), value)
+        ? yaml.set(path(newItem, "name"), name).set(path(newItem, "value"), value)
         : yaml.set(path(environment, name), value);
   }
 
@@ -172,7 +198,7 @@ public final class SettingInserter {
   private static String toCommand(YamlSource yaml, List<String> neighbor, Setting setting) {
     List<String> container = neighbor.subList(0, neighbor.size() - 1);
     List<List<String>> fields =
-        COMMANDS.stream()
+        COMMAND_KEYS.stream()
             .map(it -> path(container, it))
             .filter(it -> !words(yaml, it).isEmpty())
             .toList();
@@ -180,19 +206,19 @@ public final class SettingInserter {
     Optional<ShellScript> script = ShellScript.in(words);
     List<String> field = fields.isEmpty() ? neighbor : fields.get(fields.size() - 1);
     boolean isList = !yaml.items(field).isEmpty();
-    String last = words.isEmpty() ? "" : words.get(words.size() - 1);
-    if (script.isEmpty() && isList && last.contains(" -")) { // the image splits this item
-      return inText(yaml, path(field, yaml.items(field).size() - 1), setting);
+    String lastWord = words.isEmpty() ? "" : words.get(words.size() - 1);
+    if (script.isEmpty() && isList && lastWord.contains(" -")) { // the image splits this item
+      return appendToText(yaml, path(field, yaml.items(field).size() - 1), setting);
     }
     if (script.isEmpty() || (script.get().uses(words.size()) && script.get().passesAll())) {
-      return isList ? asItems(yaml, field, setting) : inText(yaml, field, setting);
+      return isList ? appendAsItems(yaml, field, setting) : appendToText(yaml, field, setting);
     }
     // A script that gives options to its only program is taken to start the server.
     if (isList
         && script.get().index() == words.size() - 1
-        && last.contains(" -")
-        && !NOT_ONE_COMMAND.matcher(last).find()) {
-      return inText(yaml, path(field, yaml.items(field).size() - 1), setting);
+        && lastWord.contains(" -")
+        && !NOT_ONE_COMMAND.matcher(lastWord).find()) {
+      return appendToText(yaml, path(field, yaml.items(field).size() - 1), setting);
     }
     if (setting.variable().isEmpty() || yaml.isTemplate() || !yaml.has(path(container, "image"))) {
       throw new EditRefused(
@@ -200,7 +226,7 @@ public final class SettingInserter {
               + yaml.file()
               + " is a shell script, which would not pass an option on");
     }
-    return variable(yaml, environmentOf(container), setting).text();
+    return withVariable(yaml, environmentOf(container), setting).text();
   }
 
   private static List<String> words(YamlSource yaml, List<String> field) {
@@ -210,65 +236,68 @@ public final class SettingInserter {
             () -> yaml.items(field).stream().flatMap(it -> yaml.scalar(it).stream()).toList());
   }
 
-  private static String asItems(YamlSource yaml, List<String> command, Setting setting) {
-    List<String> last = path(command, yaml.items(command).size() - 1);
-    String neighbor = yaml.span(last).in(yaml.text());
+  private static String appendAsItems(YamlSource yaml, List<String> command, Setting setting) {
+    List<String> lastItem = path(command, yaml.items(command).size() - 1);
+    String neighbor = yaml.span(lastItem).in(yaml.text());
     String[] words =
         setting.option().orElseThrow(() -> noPlace(setting, yaml.file())).split(" ", 2);
     return yaml.append(
             command,
             Stream.of(words)
                 .map(
-                    it ->
-                        it.matches("-[\\w.=-]+") && !neighbor.matches("[\"'].*")
-                            ? it
-                            : Literals.like(neighbor, it))
+                    word ->
+                        word.matches("-[\\w.=-]+") && !neighbor.matches("[\"'].*")
+                            ? word
+                            : Literals.like(neighbor, word))
                 .toList())
         .text();
   }
 
-  private static String inText(YamlSource yaml, List<String> last, Setting setting) {
-    String words = setting.option().orElseThrow(() -> noPlace(setting, yaml.file()));
-    String tail = yaml.scalar(last).orElseThrow(() -> noPlace(setting, yaml.file()));
-    if (NOT_ONE_COMMAND.matcher(tail).find()) {
+  private static String appendToText(YamlSource yaml, List<String> scalarPath, Setting setting) {
+    String option = setting.option().orElseThrow(() -> noPlace(setting, yaml.file()));
+    String commandText = yaml.scalar(scalarPath).orElseThrow(() -> noPlace(setting, yaml.file()));
+    if (NOT_ONE_COMMAND.matcher(commandText).find()) {
       throw new EditRefused("the command in " + yaml.file() + " is a script");
     }
-    Span span = yaml.span(last);
-    String written = span.in(yaml.text()).stripTrailing();
-    int end = span.start() + written.length() - (written.matches("(?s)[\"'].*") ? 1 : 0);
+    Span span = yaml.span(scalarPath);
+    String sourceText = span.in(yaml.text()).stripTrailing();
+    // The option goes inside a closing quote.
+    int end = span.start() + sourceText.length() - (sourceText.matches("(?s)[\"'].*") ? 1 : 0);
     String lastLine = Lines.at(yaml.text(), end);
+    // In a folded scalar with one option on each line, the new one gets its own line.
     String gap =
-        written.startsWith(">") && lastLine.strip().startsWith("-")
+        sourceText.startsWith(">") && lastLine.strip().startsWith("-")
             ? Lines.ending(yaml.text()) + " ".repeat(Lines.indent(lastLine))
             : " ";
-    return new Span(yaml.file(), end, end).replace(yaml.text(), gap + words);
+    return new Span(yaml.file(), end, end).replace(yaml.text(), gap + option);
   }
 
   /** Adds a line after the run of lines that the neighbor belongs to. */
-  private static String line(
-      String text, SourceLocation neighbor, String written, Setting setting) {
+  private static String addLine(
+      String text, SourceLocation neighbor, String neighborKey, Setting setting) {
     int offset = Lines.offset(text, neighbor);
-    String model = Lines.at(text, offset);
-    Matcher parts = LINE.matcher(model);
-    boolean variable = isVariable(written);
+    String neighborLine = Lines.at(text, offset);
+    Matcher parts = SETTING_LINE.matcher(neighborLine);
+    boolean isVariableLine = isVariable(neighborKey);
     if (!parts.matches()
-        || !model.contains(written) // the key is nested, or the line is something else
+        || !neighborLine.contains(neighborKey) // the key is nested, or the line is something else
         || neighbor.file().matches(".*(Dockerfile.*|\\.(sh|xml|js|config|sql|cql))")) {
       throw noPlace(setting, neighbor.file());
     }
     String key =
-        variable
+        isVariableLine
             ? setting.variable().orElseThrow(() -> noPlace(setting, neighbor.file()))
             : setting.key();
     int end = Lines.end(text, offset);
     for (int next = Lines.next(text, end); next < text.length(); next = Lines.next(text, end)) {
       String line = Lines.at(text, next);
-      boolean continued = Lines.at(text, end).endsWith("\\");
-      boolean sibling =
-          LINE.matcher(line).matches()
-              && Lines.indent(line) == Lines.indent(model)
+      boolean isContinued = Lines.at(text, end).endsWith("\\");
+      // A line that opens a section or a bracket is no sibling.
+      boolean isSibling =
+          SETTING_LINE.matcher(line).matches()
+              && Lines.indent(line) == Lines.indent(neighborLine)
               && !line.matches(".*[:{\\[(]\\s*");
-      if (!continued && !sibling) {
+      if (!isContinued && !isSibling) {
         break;
       }
       end = Lines.end(text, next);
@@ -277,6 +306,7 @@ public final class SettingInserter {
         neighbor.file().matches(".*\\.(hcl|toml)")
             ? Literals.scalar(setting.value(), true)
             : setting.value();
+    // Spaces that align the neighbor's value would not fit another key.
     String separator = parts.group(2).replaceAll(" {2,}", " ");
     return new Span(neighbor.file(), end, end)
         .replace(text, Lines.ending(text) + parts.group(1) + key + separator + value);

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** Removes a switch that is on: its line, its variable, or its option in a command. */
 public final class SettingRemover {
+
+  /** Matches the values that turn a switch on. */
   private static final String ON = "(?:true|yes|on|1)";
 
   private SettingRemover() {}
@@ -25,46 +27,57 @@ public final class SettingRemover {
    */
   public static String remove(String text, SourceLocation at, String key) {
     String name = ValueFinder.loosely(key.replaceFirst("^-+", ""));
-    String whole = "(?i)\\s*(?:export +)?-{0,2}" + name + "(?:[\\s=:]+[\"']?" + ON + "[\"']?)?\\s*";
+    // Matches a text that is nothing but the switch, such as "--skip-fsync" or "export
+    // UNSAFE=true".
+    String switchPattern =
+        "(?i)\\s*(?:export +)?-{0,2}" + name + "(?:[\\s=:]+[\"']?" + ON + "[\"']?)?\\s*";
     int offset = Lines.offset(text, at);
     if (YamlSource.isYaml(at.file())) {
       YamlSource yaml = YamlSource.at(text, at);
-      Optional<List<String>> entry = entry(yaml, yaml.pathAt(at), whole);
+      Optional<List<String>> entry = entry(yaml, yaml.pathAt(at), switchPattern);
       if (entry.isPresent()) {
         return yaml.prune(entry.get()).text();
       }
     }
     int start = Lines.start(text, offset);
-    if (Lines.at(text, offset).matches(whole)) {
+    if (Lines.at(text, offset).matches(switchPattern)) {
       return new Span(at.file(), start, Lines.next(text, offset)).replace(text, "");
     }
     String option = "--?" + name + "(?:=" + ON + ")?";
-    Matcher found =
+    // The option may be a later item of a bracketed list, its first item, a word before another
+    // option, or the last word of a command. Its separator is removed with it.
+    Matcher match =
         Pattern.compile(
                 "(?i), *([\"']?)OPTION\\1(?= *[,\\]])|(?<=\\[)([\"']?)OPTION\\2, *|OPTION +(?=-)|\\s+OPTION(?=[\"']|\\s*$)"
                     .replace("OPTION", "(?<![\\w-])" + option),
                 Pattern.MULTILINE)
             .matcher(text)
             .region(start, ValueFinder.statementEnd(text, offset));
-    if (!found.find() || text.startsWith("\\", found.start() - 1)) {
+    // After a backslash, removing the line break would join the following line to the command.
+    if (!match.find() || text.startsWith("\\", match.start() - 1)) {
       throw new EditRefused(key + " at " + at + " is not a switch that can be removed");
     }
-    return new Span(at.file(), found.start(), found.end()).replace(text, "");
+    return new Span(at.file(), match.start(), match.end()).replace(text, "");
   }
 
   /** The entry or item at or below a path that is nothing but the switch. */
-  private static Optional<List<String>> entry(YamlSource yaml, List<String> at, String whole) {
-    List<List<String>> candidates = new ArrayList<>(yaml.items(at));
-    candidates.add(at);
-    if (at.size() > 1) {
-      candidates.add(at.subList(0, at.size() - 1));
+  private static Optional<List<String>> entry(
+      YamlSource yaml, List<String> entryPath, String switchPattern) {
+    List<List<String>> candidates = new ArrayList<>(yaml.items(entryPath));
+    candidates.add(entryPath);
+    if (entryPath.size() > 1) {
+      candidates.add(entryPath.subList(0, entryPath.size() - 1));
     }
     return candidates.stream()
         .filter(it -> !it.isEmpty() && !yaml.isFlow(it.subList(0, it.size() - 1)))
-        .filter(it -> spellings(yaml, it).anyMatch(spelling -> spelling.matches(whole)))
+        .filter(it -> spellings(yaml, it).anyMatch(spelling -> spelling.matches(switchPattern)))
         .findFirst();
   }
 
+  /**
+   * Returns the texts for which an entry can stand: its value, {@code key=value}, and its name and
+   * value fields. "?" matches no switch.
+   */
   private static Stream<String> spellings(YamlSource yaml, List<String> entry) {
     String value = yaml.scalar(entry).orElse("?");
     return Stream.of(

@@ -8,7 +8,7 @@ public record Span(String file, int start, int end) {
   }
 
   /** The text with something else in this range. */
-  public String replace(String text, String with) {
-    return text.substring(0, start) + with + text.substring(end);
+  public String replace(String text, String replacement) {
+    return text.substring(0, start) + replacement + text.substring(end);
   }
 }

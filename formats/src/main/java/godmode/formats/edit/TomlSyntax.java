@@ -7,17 +7,37 @@ import java.util.regex.Pattern;
 
 /** Checks the grammar of a TOML text, and that no table repeats a key. */
 public final class TomlSyntax {
-  private static final int NESTING_MAX = 100;
+
+  /** Deeper nesting counts as invalid, so that the recursion cannot overflow the stack. */
+  private static final int MAX_NESTING = 100;
+
+  /** A string on one line, in double or single quotes. */
   private static final String STRING = "\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'[^'\\n]*+'";
+
+  /** One part of a key: bare or quoted. */
   private static final String NAME = "(?:[\\w-]++|" + STRING + ")";
+
+  /** A key with dots, such as {@code server."a b".port}, and the spaces around it. */
   private static final String KEY =
       "[ \\t]*+" + NAME + "(?:[ \\t]*+\\.[ \\t]*+" + NAME + ")*+[ \\t]*+";
+
   private static final String TIME = "\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d++)?)?";
 
+  /** Matches white space and comments, and also the empty text. */
   private static final Pattern GAP = Pattern.compile("(?:\\s++|#[^\\n]*+)*+");
+
   private static final Pattern LINE_END = Pattern.compile("[ \\t]*+(?:#[^\\n]*+)?(?:\\r?\\n|\\z)");
+
+  /** Matches the header of a table or of an array of tables. */
   private static final Pattern TABLE = Pattern.compile("\\[\\[" + KEY + "]]|\\[" + KEY + "]");
+
+  /** Matches a key (group 1) and its equals sign. */
   private static final Pattern ASSIGNMENT = Pattern.compile("(" + KEY + ")=[ \\t]*+");
+
+  /**
+   * Matches, in this order: strings of several lines and of one, Booleans and special floats,
+   * dates, times, prefixed integers and decimal numbers.
+   */
   private static final Pattern SCALAR =
       Pattern.compile(
           String.join(
@@ -33,7 +53,7 @@ public final class TomlSyntax {
 
   private final String text;
   private final Matcher matcher;
-  private int at;
+  private int position;
 
   private TomlSyntax(String text) {
     this.text = text;
@@ -46,7 +66,7 @@ public final class TomlSyntax {
 
   private boolean document() {
     Set<String> keys = new HashSet<>();
-    while (take(GAP) && at < text.length()) {
+    while (take(GAP) && position < text.length()) {
       if (take(TABLE)) {
         keys.clear();
       } else if (!entry(keys, 0)) {
@@ -64,14 +84,14 @@ public final class TomlSyntax {
   }
 
   private boolean value(int depth) {
-    boolean isTable = take('{');
-    if (!isTable && !take('[')) {
+    boolean isInlineTable = take('{');
+    if (!isInlineTable && !take('[')) {
       return take(SCALAR);
     }
-    char closing = isTable ? '}' : ']';
+    char closing = isInlineTable ? '}' : ']';
     Set<String> keys = new HashSet<>();
     while (take(GAP) && !take(closing)) {
-      if (depth == NESTING_MAX || !(isTable ? entry(keys, depth + 1) : value(depth + 1))) {
+      if (depth == MAX_NESTING || !(isInlineTable ? entry(keys, depth + 1) : value(depth + 1))) {
         return false;
       }
       if (take(GAP) && !take(',')) {
@@ -82,14 +102,14 @@ public final class TomlSyntax {
   }
 
   private boolean take(Pattern pattern) {
-    boolean found = matcher.usePattern(pattern).region(at, text.length()).lookingAt();
-    at = found ? matcher.end() : at;
-    return found;
+    boolean isMatch = matcher.usePattern(pattern).region(position, text.length()).lookingAt();
+    position = isMatch ? matcher.end() : position;
+    return isMatch;
   }
 
   private boolean take(char expected) {
-    boolean found = at < text.length() && text.charAt(at) == expected;
-    at += found ? 1 : 0;
-    return found;
+    boolean isMatch = position < text.length() && text.charAt(position) == expected;
+    position += isMatch ? 1 : 0;
+    return isMatch;
   }
 }

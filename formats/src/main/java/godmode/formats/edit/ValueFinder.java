@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class ValueFinder {
   /** How many lines a command or a statement may span. */
-  private static final int LINES_MAX = 60;
+  private static final int MAX_LINES = 60;
 
   /** A reference, or a word up to a delimiter. */
   private static final String WORD =
@@ -25,7 +25,11 @@ public final class ValueFinder {
 
   private static final Pattern TOKEN = Pattern.compile(WORD);
 
-  /** What stands between a key and its value, also if they are two items of a list. */
+  /**
+   * Matches what stands between a key and its value: {@code =}, a colon or a space, the {@code
+   * value:} of a Kubernetes variable, or the gap between two items of a list. An anchor and an
+   * opening quote are included.
+   */
   private static final String SEPARATOR =
       "[\"']?+(?:\\s++value: *+|\\s++- ++|, *+(?=[\"'])|[ \\t]*+[=:>][ \\t]*+|[ \\t]++)(?:&\\S++ ++)?+[\"']?+";
 
@@ -36,22 +40,24 @@ public final class ValueFinder {
    *
    * @param key the setting as it is written; empty if unknown
    * @param value what a reader found there
-   * @param exact whether the text must spell that value; otherwise any value of the key will do
+   * @param mustSpellValue whether the text must spell that value; otherwise any value of the key
+   *     will do
    */
   public static Optional<Span> find(
-      String text, SourceLocation at, String key, String value, boolean exact) {
+      String text, SourceLocation at, String key, String value, boolean mustSpellValue) {
     int offset = Lines.offset(text, at);
     int start = Lines.start(text, offset);
     int end = statementEnd(text, offset);
-    Predicate<Span> spellsIt = it -> Literals.same(it.in(text), value);
-    Predicate<Span> fits = spellsIt.or(it -> References.isReference(it.in(text)));
-    List<Span> keyed = keyed(text, new Span(at.file(), start, end), key, value);
-    return keyed.stream()
+    Predicate<Span> spellsValue = it -> Literals.same(it.in(text), value);
+    Predicate<Span> fits = spellsValue.or(it -> References.isReference(it.in(text)));
+    List<Span> valuesAfterKey = keyed(text, new Span(at.file(), start, end), key, value);
+    // Of several settings of one key, the last takes effect.
+    return valuesAfterKey.stream()
         .filter(fits)
         .reduce((first, last) -> last)
-        .or(() -> token(text, at.file(), afterProperties(text, offset), value).filter(fits))
-        .or(() -> exact ? Optional.empty() : keyed.stream().findFirst())
-        .or(() -> only(text, at.file(), start, end, value));
+        .or(() -> token(text, at.file(), afterAnchorAndQuote(text, offset), value).filter(fits))
+        .or(() -> mustSpellValue ? Optional.empty() : valuesAfterKey.stream().findFirst())
+        .or(() -> onlyOccurrence(text, at.file(), start, end, value));
   }
 
   /** The last place in a range where a key is followed by that value. */
@@ -74,11 +80,12 @@ public final class ValueFinder {
 
   /** The last segment of a key is enough, because nested files write the others above it. */
   private static Pattern keyPattern(String key) {
-    String last = key.substring(key.lastIndexOf('.') + 1);
+    String lastSegment = key.substring(key.lastIndexOf('.') + 1);
     return Pattern.compile(
-        "(?i)(?:" + loosely(key) + "|(?<![\\w.-])" + loosely(last) + ")" + SEPARATOR);
+        "(?i)(?:" + loosely(key) + "|(?<![\\w.-])" + loosely(lastSegment) + ")" + SEPARATOR);
   }
 
+  /** Returns a pattern for a key in which dots, underscores and dashes are interchangeable. */
   static String loosely(String key) {
     return Stream.of(key.split("[._-]", -1))
         .map(Pattern::quote)
@@ -86,18 +93,22 @@ public final class ValueFinder {
   }
 
   /** Skips an anchor and an opening quote. */
-  private static int afterProperties(String text, int offset) {
+  private static int afterAnchorAndQuote(String text, int offset) {
     Matcher skipped =
         Pattern.compile("(?:&\\S+ +)?[\"']?").matcher(text).region(offset, text.length());
     return skipped.lookingAt() ? skipped.end() : offset;
   }
 
+  /**
+   * Returns the token at an offset. A value with spaces or other delimiters counts as one token if
+   * it is the expected one and a quote or the end of the line follows.
+   */
   static Optional<Span> token(String text, String file, int start, String expected) {
     boolean hasDelimiter = !TOKEN.matcher(expected).matches();
     if (hasDelimiter && text.startsWith(expected, start)) {
       int end = start + expected.length();
-      boolean ends = end == text.length() || "\"'\r\n".indexOf(text.charAt(end)) >= 0;
-      if (ends) {
+      boolean endsThere = end == text.length() || "\"'\r\n".indexOf(text.charAt(end)) >= 0;
+      if (endsThere) {
         return Optional.of(new Span(file, start, end));
       }
     }
@@ -106,16 +117,17 @@ public final class ValueFinder {
   }
 
   /** The value as a word of its own, if the statement has it exactly once. */
-  private static Optional<Span> only(String text, String file, int start, int end, String value) {
-    List<MatchResult> found =
+  private static Optional<Span> onlyOccurrence(
+      String text, String file, int start, int end, String value) {
+    List<MatchResult> occurrences =
         Pattern.compile("(?<![\\w.$/-])" + Pattern.quote(value) + "(?![\\w./-])")
             .matcher(text)
             .region(start, end)
             .results()
             .filter(it -> !text.substring(Lines.start(text, it.start()), it.start()).contains("#"))
             .toList();
-    return found.size() == 1 && !value.isEmpty()
-        ? Optional.of(new Span(file, found.get(0).start(), found.get(0).end()))
+    return occurrences.size() == 1 && !value.isEmpty()
+        ? Optional.of(new Span(file, occurrences.get(0).start(), occurrences.get(0).end()))
         : Optional.empty();
   }
 
@@ -123,7 +135,7 @@ public final class ValueFinder {
   static int statementEnd(String text, int offset) {
     int indent = Lines.indent(Lines.at(text, offset));
     int end = Lines.end(text, offset);
-    for (int count = 0; count < LINES_MAX && Lines.next(text, end) < text.length(); count++) {
+    for (int count = 0; count < MAX_LINES && Lines.next(text, end) < text.length(); count++) {
       int next = Lines.next(text, end);
       if (Lines.indent(Lines.at(text, next)) <= indent && !Lines.at(text, end).endsWith("\\")) {
         break;

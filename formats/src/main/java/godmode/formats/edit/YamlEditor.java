@@ -14,7 +14,9 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
  * Sets one value in a YAML text and leaves every other character alone. The text is read with its
- * marks, one span of it is replaced or one piece inserted.
+ * marks, which are the positions of its nodes; then one span of it is replaced, or one piece
+ * inserted. A list of names is the path to a value. As in YAML, a flow collection has brackets, and
+ * a block collection has indentation.
  */
 public final class YamlEditor {
   private final String text;
@@ -24,6 +26,8 @@ public final class YamlEditor {
   private final String lineEnd;
 
   /**
+   * Creates an editor for one document.
+   *
    * @param root the document to edit, with marks that point into the text
    */
   public YamlEditor(String text, Optional<Node> root, YamlShape shape, YamlStyle style) {
@@ -45,7 +49,7 @@ public final class YamlEditor {
   public Optional<Node> at(List<String> names) {
     Optional<Node> node = root;
     for (String name : names) {
-      node = node.flatMap(here -> child(here, name));
+      node = node.flatMap(parent -> child(parent, name));
     }
     return node;
   }
@@ -53,29 +57,32 @@ public final class YamlEditor {
   /** The text with the value at these names, which were found to be a field. */
   public String set(List<String> names, Value value) {
     if (root.isEmpty() || isNull(root.get())) {
-      return terminated(text) + block(0, names, shape, value);
+      return withLineEnd(text) + block(0, names, shape, value);
     }
-    Node here = root.get();
-    YamlShape spot = shape;
-    if (isEmpty(here)) {
+    Node current = root.get();
+    YamlShape currentShape = shape;
+    if (isEmpty(current)) {
       return replaced(
-          here,
-          style.json() ? flow(names, spot, value) : block(0, names, spot, value).stripTrailing());
+          current,
+          style.json()
+              ? flow(names, currentShape, value)
+              : block(0, names, currentShape, value).stripTrailing());
     }
     for (int i = 0; i < names.size(); i++) {
-      Optional<Node> next = child(here, names.get(i));
+      Optional<Node> next = child(current, names.get(i));
       if (next.isEmpty()) {
-        return insert(here, names.subList(i, names.size()), spot, value);
+        return insert(current, names.subList(i, names.size()), currentShape, value);
       }
-      boolean last = i == names.size() - 1;
-      if (last) {
-        return replace(here, next.get(), value);
+      boolean isLast = i == names.size() - 1;
+      if (isLast) {
+        return replace(current, next.get(), value);
       }
-      spot = spot.below(names.get(i));
+      currentShape = currentShape.below(names.get(i));
       if (isNull(next.get()) || isEmpty(next.get())) {
-        return open(here, next.get(), names.subList(i + 1, names.size()), spot, value);
+        return fillEmpty(
+            current, next.get(), names.subList(i + 1, names.size()), currentShape, value);
       }
-      here = next.get();
+      current = next.get();
     }
     throw new IllegalArgumentException("no name leads to a value");
   }
@@ -83,13 +90,13 @@ public final class YamlEditor {
   /** The text with another name for the last of these, which is a key of a mapping. */
   public String renamed(List<String> names, String name) {
     Node parent = at(names.subList(0, names.size() - 1)).orElseThrow();
-    String last = names.get(names.size() - 1);
+    String oldName = names.get(names.size() - 1);
     for (NodeTuple tuple : ((MappingNode) parent).getValue()) {
-      if (tuple.getKeyNode() instanceof ScalarNode key && key.getValue().equals(last)) {
+      if (tuple.getKeyNode() instanceof ScalarNode key && key.getValue().equals(oldName)) {
         return replaced(key, style.key(name));
       }
     }
-    throw new IllegalArgumentException(last + " is no key here");
+    throw new IllegalArgumentException(oldName + " is no key here");
   }
 
   /** The text without the lines of an entry or an item. */
@@ -99,12 +106,13 @@ public final class YamlEditor {
     if (isFlow(parent)) {
       return removedFromFlow(parent, node);
     }
-    int key = index(keyOf(parent, node).getStartMark());
-    int next = Lines.next(text, end(parent, node) - 1);
-    if (parent instanceof MappingNode && !startsLine(key)) { // the next key takes over the dash
-      return spliced(key, next + Lines.indent(Lines.at(text, next)), "");
+    int keyStart = index(keyOf(parent, node).getStartMark());
+    int nextLineStart = Lines.next(text, end(parent, node) - 1);
+    if (parent instanceof MappingNode
+        && !startsLine(keyStart)) { // the next key takes over the dash
+      return spliced(keyStart, nextLineStart + Lines.indent(Lines.at(text, nextLineStart)), "");
     }
-    return spliced(lineStart(key), next, "");
+    return spliced(lineStart(keyStart), nextLineStart, "");
   }
 
   /** Removes an entry with the comma before it, or with the one after it if it is the first. */
@@ -178,114 +186,128 @@ public final class YamlEditor {
   private String replace(Node parent, Node old, Value value) {
     int start = index(old.getStartMark());
     if (isNull(old) && ((ScalarNode) old).getValue().isEmpty()) {
-      boolean colon = start > 0 && text.charAt(start - 1) == ':';
-      return spliced(start, start, (colon ? " " : isFlow(parent) ? ": " : " ") + value.inline());
+      // An empty value has no text to replace. In braces, its key may even lack the colon.
+      boolean followsColon = start > 0 && text.charAt(start - 1) == ':';
+      return spliced(
+          start, start, (followsColon ? " " : isFlow(parent) ? ": " : " ") + value.inline());
     }
     if (old instanceof SequenceNode && !isFlow(old) && !value.items().isEmpty()) {
-      String between = lineEnd + " ".repeat(old.getStartMark().getColumn()) + "- ";
-      return spliced(start, end(old), "- " + String.join(between, value.items()));
+      String itemSeparator = lineEnd + " ".repeat(old.getStartMark().getColumn()) + "- ";
+      return spliced(start, end(old), "- " + String.join(itemSeparator, value.items()));
     }
     if (old instanceof MappingNode && !isFlow(old) && parent instanceof MappingNode) {
-      int key = index(keyOf(parent, old).getEndMark());
-      return spliced(key, end(old), ": " + value.inline());
+      int keyEnd = index(keyOf(parent, old).getEndMark());
+      return spliced(keyEnd, end(old), ": " + value.inline());
     }
     return replaced(old, value.inline());
   }
 
-  private String replaced(Node old, String with) {
+  private String replaced(Node old, String replacement) {
     int start = index(old.getStartMark());
     int end = end(old);
     while (end > start && Character.isWhitespace(text.charAt(end - 1))) {
       end--; // a block scalar ends after its line breaks
     }
-    return spliced(start, end, with);
+    return spliced(start, end, replacement);
   }
 
   // ---- a value that is not there
 
   /** Fills a section or entry that holds nothing yet. */
-  private String open(Node parent, Node empty, List<String> names, YamlShape shape, Value value) {
-    int start = index(empty.getStartMark());
-    int end = index(empty.getEndMark());
+  private String fillEmpty(
+      Node parent, Node emptyNode, List<String> names, YamlShape shape, Value value) {
+    int start = index(emptyNode.getStartMark());
+    int end = index(emptyNode.getEndMark());
     int lineStart = text.lastIndexOf('\n', Math.max(0, start - 1)) + 1;
-    boolean alone = text.substring(lineStart, start).isBlank();
-    if (isFlow(parent) || alone || !(parent instanceof MappingNode mapping)) {
-      boolean colon = start > 0 && text.charAt(start - 1) == ':';
-      return spliced(start, end, (colon ? " " : "") + flow(names, shape, value));
+    boolean isAloneOnLine = text.substring(lineStart, start).isBlank();
+    if (isFlow(parent) || isAloneOnLine || !(parent instanceof MappingNode mapping)) {
+      boolean followsColon = start > 0 && text.charAt(start - 1) == ':';
+      return spliced(start, end, (followsColon ? " " : "") + flow(names, shape, value));
     }
     int lineBreak = text.indexOf('\n', end);
     int lineStop = lineBreak < 0 ? text.length() : lineBreak + 1;
-    String rest = text.substring(end, lineStop);
-    String before = text.substring(0, start);
-    String head = rest.isBlank() ? before.stripTrailing() + rest.stripLeading() : before + rest;
-    String line = rest.isBlank() && !head.endsWith("\n") ? head + lineEnd : terminated(head);
-    int indent = column(mapping) + step(shape, names);
-    return line + block(indent, names, shape, value) + text.substring(lineStop);
+    // The empty value is removed, a comment after it stays, and the new block starts on the next
+    // line.
+    String restOfLine = text.substring(end, lineStop);
+    String textBefore = text.substring(0, start);
+    String head =
+        restOfLine.isBlank()
+            ? textBefore.stripTrailing() + restOfLine.stripLeading()
+            : textBefore + restOfLine;
+    String throughKeyLine =
+        restOfLine.isBlank() && !head.endsWith("\n") ? head + lineEnd : withLineEnd(head);
+    int indent = column(mapping) + indentStep(shape, names);
+    return throughKeyLine + block(indent, names, shape, value) + text.substring(lineStop);
   }
 
-  private String insert(Node parent, List<String> names, YamlShape spot, Value value) {
+  private String insert(Node parent, List<String> names, YamlShape parentShape, Value value) {
     if (parent instanceof SequenceNode sequence) {
       List<Node> items = sequence.getValue();
       int end = end(items.get(items.size() - 1));
       if (isFlow(sequence)) {
-        return spliced(end, end, ", " + flowItem(names, spot, value));
+        return spliced(end, end, ", " + flowItem(names, parentShape, value));
       }
-      return lines(end, block(sequence.getStartMark().getColumn(), names, spot, value), false);
+      return insertLines(
+          end, block(sequence.getStartMark().getColumn(), names, parentShape, value), false);
     }
     if (!(parent instanceof MappingNode mapping)) {
       throw new IllegalArgumentException(names + " cannot stand below a single value");
     }
-    Optional<NodeTuple> before = before(mapping, names.get(0), spot);
-    NodeTuple first = mapping.getValue().get(0);
+    Optional<NodeTuple> predecessor = predecessorOf(mapping, names.get(0), parentShape);
+    NodeTuple firstEntry = mapping.getValue().get(0);
     if (isFlow(mapping)) {
-      String entry = flowEntry(names, spot, value);
-      int firstKey = index(first.getKeyNode().getStartMark());
+      String entry = flowEntry(names, parentShape, value);
+      int firstKey = index(firstEntry.getKeyNode().getStartMark());
       String comma =
           style.json() && startsLine(firstKey) ? "," + lineEnd + " ".repeat(column(mapping)) : ", ";
-      return before
+      return predecessor
           .map(tuple -> spliced(end(tuple), end(tuple), comma + entry))
           .orElseGet(() -> spliced(firstKey, firstKey, entry + comma));
     }
-    String block = block(column(mapping), names, spot, value);
+    String block = block(column(mapping), names, parentShape, value);
     for (NodeTuple tuple : mapping.getValue()) {
       Mark key = tuple.getKeyNode().getStartMark();
-      if (spot.precedes(names.get(0), key(tuple)) && startsLine(index(key))) {
-        int at = aboveComments(lineStart(index(key)));
-        return spliced(at, at, block);
+      if (parentShape.precedes(names.get(0), key(tuple)) && startsLine(index(key))) {
+        int insertionPoint = aboveComments(lineStart(index(key)));
+        return spliced(insertionPoint, insertionPoint, block);
       }
     }
-    boolean top = column(mapping) == 0 && spot == shape;
-    int firstKey = index(first.getKeyNode().getStartMark());
-    if (before.isEmpty() && startsLine(firstKey)) {
-      int at = aboveComments(lineStart(firstKey));
-      return spliced(at, at, block);
+    boolean isTopLevel = column(mapping) == 0 && parentShape == shape;
+    int firstKey = index(firstEntry.getKeyNode().getStartMark());
+    if (predecessor.isEmpty() && startsLine(firstKey)) {
+      int insertionPoint = aboveComments(lineStart(firstKey));
+      return spliced(insertionPoint, insertionPoint, block);
     }
-    return lines(end(before.orElse(first)), block, top);
+    return insertLines(end(predecessor.orElse(firstEntry)), block, isTopLevel);
   }
 
   /** The last field in the text that belongs before a new one; the last of all for free names. */
-  private static Optional<NodeTuple> before(MappingNode mapping, String name, YamlShape shape) {
+  private static Optional<NodeTuple> predecessorOf(
+      MappingNode mapping, String name, YamlShape shape) {
     List<String> order = shape.order();
-    int place = order.indexOf(name);
-    Optional<NodeTuple> before = Optional.empty();
+    int rank = order.indexOf(name);
+    Optional<NodeTuple> predecessor = Optional.empty();
     for (NodeTuple tuple : mapping.getValue()) {
-      if (place < 0 || order.indexOf(key(tuple)) < place) {
-        before = Optional.of(tuple);
+      if (rank < 0 || order.indexOf(key(tuple)) < rank) {
+        predecessor = Optional.of(tuple);
       }
     }
-    return before;
+    return predecessor;
   }
 
   /** Inserts whole lines after the line in which something ends. */
-  private String lines(int after, String block, boolean section) {
-    int at = after > 0 && text.charAt(after - 1) == '\n' ? after : text.indexOf('\n', after) + 1;
-    if (at == 0) {
-      at = text.length();
+  private String insertLines(int after, String block, boolean isSection) {
+    int insertionPoint =
+        after > 0 && text.charAt(after - 1) == '\n' ? after : text.indexOf('\n', after) + 1;
+    if (insertionPoint == 0) {
+      insertionPoint = text.length();
     }
-    String head = terminated(text.substring(0, at));
-    String tail = text.substring(at);
-    boolean spaced = tail.isEmpty() ? head.contains("\n" + lineEnd) : tail.startsWith(lineEnd);
-    return head + (section && spaced ? lineEnd : "") + block + tail;
+    String head = withLineEnd(text.substring(0, insertionPoint));
+    String tail = text.substring(insertionPoint);
+    // A new top-level section gets a blank line if the file separates its sections that way.
+    boolean usesBlankLines =
+        tail.isEmpty() ? head.contains("\n" + lineEnd) : tail.startsWith(lineEnd);
+    return head + (isSection && usesBlankLines ? lineEnd : "") + block + tail;
   }
 
   // ---- how new text looks
@@ -295,6 +317,7 @@ public final class YamlEditor {
     String name = names.get(0);
     List<String> rest = names.subList(1, names.size());
     if (shape.isItem(name)) {
+      // The dash and its space take the place of the first two spaces of the nested block.
       String item =
           rest.isEmpty()
               ? value.inline() + lineEnd
@@ -305,12 +328,12 @@ public final class YamlEditor {
     if (rest.isEmpty()) {
       return (key + " " + value.inline()).stripTrailing() + lineEnd;
     }
-    YamlShape below = shape.below(name);
-    return key + lineEnd + block(indent + step(below, rest), rest, below, value);
+    YamlShape childShape = shape.below(name);
+    return key + lineEnd + block(indent + indentStep(childShape, rest), rest, childShape, value);
   }
 
   /** How much deeper than its key a new collection is indented. */
-  private int step(YamlShape collection, List<String> names) {
+  private int indentStep(YamlShape collection, List<String> names) {
     return collection.isItem(names.get(0)) && !style.indentsLists() ? 0 : style.indent();
   }
 
@@ -393,18 +416,19 @@ public final class YamlEditor {
 
   /** Comments directly above a line belong to it. */
   private int aboveComments(int lineStart) {
-    int at = lineStart;
-    while (at > 0 && text.substring(lineStart(at - 1), at).stripLeading().startsWith("#")) {
-      at = lineStart(at - 1);
+    int start = lineStart;
+    while (start > 0
+        && text.substring(lineStart(start - 1), start).stripLeading().startsWith("#")) {
+      start = lineStart(start - 1);
     }
-    return at;
+    return start;
   }
 
-  private String spliced(int start, int end, String with) {
-    return text.substring(0, start) + with + text.substring(end);
+  private String spliced(int start, int end, String replacement) {
+    return text.substring(0, start) + replacement + text.substring(end);
   }
 
-  private String terminated(String head) {
+  private String withLineEnd(String head) {
     return head.isEmpty() || head.endsWith("\n") ? head : head + lineEnd;
   }
 }
