@@ -11,21 +11,45 @@ import java.util.regex.Pattern;
 
 /** Reads the lines of a {@code dependencies} block: string, map and catalog notation. */
 final class GradleDependencies {
+
+  /**
+   * Matches the configuration that starts a statement, such as {@code implementation} or, in
+   * Kotlin, {@code "api"}. Group 2 is its name.
+   */
   private static final Pattern STATEMENT =
       Pattern.compile("(?m)(?:^|;)[ \\t]*(['\"]?)(\\w+)\\b\\1");
-  private static final Pattern MAP =
+
+  /**
+   * Matches {@code group: 'org.a', name: 'b', version: '1.0'}. Groups 2, 4 and 6 are the group, the
+   * name and the optional version.
+   */
+  private static final Pattern MAP_NOTATION =
       Pattern.compile(
           "group\\s*[:=]\\s*(['\"])([^'\"]+)\\1\\s*,\\s*name\\s*[:=]\\s*(['\"])([^'\"]+)\\3"
               + "(?:\\s*,\\s*version\\s*[:=]\\s*(['\"]?)([^'\",)\\s]+)\\5)?");
-  private static final Pattern STRING =
+
+  /**
+   * Matches {@code 'org.a:b:1.0'}. Groups 2, 3 and 4 are the group, the name and the optional
+   * version.
+   */
+  private static final Pattern STRING_NOTATION =
       Pattern.compile("(['\"])([^'\":\\s]+):([^'\":\\s]+)(?::([^'\"@\\s]+))?[^'\"]*\\1");
+
+  /** Matches a reference to the version catalog, such as {@code libs.kafka.clients}. */
   private static final Pattern CATALOG = Pattern.compile("\\blibs\\.([\\w.]+)");
+
+  /** Matches {@code project(':core')} and {@code project(path: ':core')}. Group 2 is the path. */
   private static final Pattern PROJECT =
       Pattern.compile(
           "\\bproject\\s*\\((?:[^()]*?\\bpath\\s*[:=])?\\s*(['\"])([^'\"]+)\\1[^()]*\\)");
+
+  /** Matches a type-safe project reference, such as {@code projects.coreUtil}. */
   private static final Pattern PROJECT_ACCESSOR = Pattern.compile("\\bprojects\\.([\\w.]+)");
+
+  /** Matches {@code $kafkaVersion} and {@code ${kafkaVersion}}. */
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([\\w.]+)}?");
-  private static final Set<String> RUNTIME =
+
+  private static final Set<String> RUNTIME_CONFIGURATIONS =
       Set.of("implementation", "api", "compile", "runtime", "runtimeonly", "classpath");
 
   private final GradleScript script;
@@ -48,9 +72,9 @@ final class GradleDependencies {
 
   /** The packages, in the order of the file. */
   List<Dependency> read(GradleScript.Block block) {
-    List<Dependency> found = new ArrayList<>();
-    statements(block).forEach(statement -> packages(statement, found));
-    return found;
+    List<Dependency> dependencies = new ArrayList<>();
+    statements(block).forEach(statement -> addPackages(statement, dependencies));
+    return dependencies;
   }
 
   /** The folders of the runtime project dependencies. */
@@ -72,7 +96,7 @@ final class GradleDependencies {
   }
 
   private static List<Statement> statements(GradleScript.Block block) {
-    List<Statement> found = new ArrayList<>();
+    List<Statement> statements = new ArrayList<>();
     Matcher matcher = STATEMENT.matcher(block.own());
     int from = 0;
     while (from <= block.own().length() && matcher.find(from)) {
@@ -81,55 +105,69 @@ final class GradleDependencies {
       scope(matcher.group(2))
           .ifPresent(
               scope ->
-                  found.add(
+                  statements.add(
                       new Statement(
                           scope, block.own().substring(start, end), block.start() + start)));
       from = Math.max(end, start);
     }
-    return found;
+    return statements;
   }
 
   /** A statement ends with its line, unless a parenthesis is open or a comma ends the line. */
   private static int statementEnd(String text, int from) {
     int depth = 0;
-    char last = ' ';
-    int at = from;
-    while (at < text.length()) {
-      char c = text.charAt(at);
+    char lastNonBlank = ' ';
+    int offset = from;
+    while (offset < text.length()) {
+      char c = text.charAt(offset);
       if (c == '\'' || c == '"') {
-        at = GradleScript.stringEnd(text, at);
-        last = c;
+        offset = GradleScript.stringEnd(text, offset);
+        lastNonBlank = c;
         continue;
       }
       depth += c == '(' ? 1 : c == ')' ? -1 : 0;
-      if ((c == '\n' || c == ';') && depth <= 0 && last != ',') {
-        return at;
+      if ((c == '\n' || c == ';') && depth <= 0 && lastNonBlank != ',') {
+        return offset;
       }
-      last = Character.isWhitespace(c) ? last : c;
-      at++;
+      lastNonBlank = Character.isWhitespace(c) ? lastNonBlank : c;
+      offset++;
     }
-    return at;
+    return offset;
   }
 
-  private void packages(Statement statement, List<Dependency> found) {
+  private void addPackages(Statement statement, List<Dependency> dependencies) {
+    // A project path such as ':libs:core' would be mistaken for a coordinate. Spaces keep the
+    // offsets.
     String text =
         PROJECT.matcher(statement.text()).replaceAll(match -> " ".repeat(match.group().length()));
     int offset = statement.offset();
-    Matcher map = MAP.matcher(text);
-    boolean mapped = false;
+    Matcher map = MAP_NOTATION.matcher(text);
+    boolean usesMapNotation = false;
     while (map.find()) {
-      mapped = true;
-      add(found, map.group(2), map.group(4), map.group(6), statement.scope(), offset + map.start());
+      usesMapNotation = true;
+      add(
+          dependencies,
+          map.group(2),
+          map.group(4),
+          map.group(6),
+          statement.scope(),
+          offset + map.start());
     }
-    Matcher string = STRING.matcher(text);
-    while (!mapped && string.find()) {
-      int at = offset + string.start();
-      add(found, string.group(2), string.group(3), string.group(4), statement.scope(), at);
+    Matcher string = STRING_NOTATION.matcher(text);
+    while (!usesMapNotation && string.find()) {
+      int matchOffset = offset + string.start();
+      add(
+          dependencies,
+          string.group(2),
+          string.group(3),
+          string.group(4),
+          statement.scope(),
+          matchOffset);
     }
     Matcher accessor = CATALOG.matcher(text);
     while (accessor.find()) {
       for (VersionCatalog.Library library : catalog.libraries(accessor.group(1))) {
-        found.add(
+        dependencies.add(
             new Dependency(
                 library.coordinate(),
                 library.version(),
@@ -141,47 +179,51 @@ final class GradleDependencies {
   }
 
   private void add(
-      List<Dependency> found,
+      List<Dependency> dependencies,
       String group,
       String name,
       @org.jspecify.annotations.Nullable String version,
       Dependency.Scope scope,
       int offset) {
     String coordinate = substituted(group + ":" + name);
+    // A remaining "$" belongs to a variable whose value is unknown.
     if (!coordinate.contains("$") && !group.isEmpty()) {
-      Optional<String> known =
+      Optional<String> literalVersion =
           Optional.ofNullable(version)
               .map(this::substituted)
               .filter(text -> !text.contains("$") && Character.isDigit(text.charAt(0)));
-      found.add(new Dependency(coordinate, known, scope, false, script.place(offset)));
+      dependencies.add(
+          new Dependency(coordinate, literalVersion, scope, false, script.place(offset)));
     }
   }
 
   private String substituted(String text) {
     Matcher matcher = VARIABLE.matcher(text);
-    StringBuilder out = new StringBuilder();
+    StringBuilder result = new StringBuilder();
     while (matcher.find()) {
       String value = variables.getOrDefault(matcher.group(1), matcher.group());
-      matcher.appendReplacement(out, Matcher.quoteReplacement(value));
+      matcher.appendReplacement(result, Matcher.quoteReplacement(value));
     }
-    return matcher.appendTail(out).toString();
+    return matcher.appendTail(result).toString();
   }
 
   private static Optional<Dependency.Scope> scope(String configuration) {
     String name = configuration.toLowerCase(Locale.ROOT);
+    // Spring Boot leaves developmentOnly dependencies out of the archive, so they do not run in
+    // production either.
     if (name.startsWith("test") || name.contains("test") || name.equals("developmentonly")) {
       return Optional.of(Dependency.Scope.TEST);
     }
-    if (RUNTIME.contains(name)) {
+    if (RUNTIME_CONFIGURATIONS.contains(name)) {
       return Optional.of(Dependency.Scope.RUNTIME);
     }
-    boolean build =
+    boolean isBuildOnly =
         name.equals("compileonly")
             || name.equals("mavenbom")
             || name.startsWith("provided")
             || name.equals("annotationprocessor")
             || name.equals("kapt")
             || name.equals("ksp");
-    return build ? Optional.of(Dependency.Scope.BUILD) : Optional.empty();
+    return isBuildOnly ? Optional.of(Dependency.Scope.BUILD) : Optional.empty();
   }
 }

@@ -19,18 +19,33 @@ import java.util.regex.Pattern;
 
 /** Reads Gradle builds: settings files, and the scripts of the modules they include. */
 final class GradleReader {
+
+  /** Matches a string in single or double quotes. */
   private static final Pattern QUOTED = Pattern.compile("['\"]([^'\"]+)['\"]");
+
+  /**
+   * Matches the assignment of a literal, such as {@code def kafkaVersion = '3.7.0'}. The groups are
+   * the name and the value.
+   */
   private static final Pattern ASSIGNMENT =
       Pattern.compile(
           "(?m)^\\s*(?:def\\s+|val\\s+|ext\\.|String\\s+|extra\\[\")?(\\w+)(?:\"])?\\s*=\\s*"
               + "['\"]([^'\"$\\n]+)['\"]");
+
+  /**
+   * Matches {@code id 'war'}, with the id in group 1, or {@code alias(libs.plugins.boot)}, with the
+   * catalog accessor in group 2.
+   */
   private static final Pattern PLUGIN =
       Pattern.compile(
           "\\bid\\b\\s*\\(?\\s*['\"]([^'\"]+)['\"]|alias\\s*\\(\\s*libs\\.plugins\\.([\\w.]+)");
 
-  private static final String BOOT = "org.springframework.boot";
+  private static final String SPRING_BOOT_PLUGIN = "org.springframework.boot";
 
-  /** The name of the image that Jib or Spring Boot builds. */
+  /**
+   * Matches the name of the image that Jib or Spring Boot builds, such as {@code jib.to.image =
+   * 'shop/orders'} or {@code imageName.set("shop/orders")}.
+   */
   private static final Pattern IMAGE =
       Pattern.compile(
           "\\b(?:to\\s*\\{[^{}]*?\\bimage|jib\\.to\\.image|imageName)\\s*(?:=|\\.set\\()?\\s*"
@@ -39,13 +54,19 @@ final class GradleReader {
   private static final Pattern PROJECT_NAME =
       Pattern.compile("\\$\\{project\\.name}|\\$project\\.name");
 
+  /** Matches {@code apply plugin: 'war'}. Group 1 is the plugin's id. */
   private static final Pattern APPLY =
       Pattern.compile("\\bapply\\s*\\(?\\s*plugin\\s*[:=]\\s*['\"]([^'\"]+)['\"]");
 
-  /** A block that is about the archive Spring Boot makes, in Groovy or Kotlin. */
+  /**
+   * Matches the header of a block that configures Spring Boot's archive, such as {@code bootJar} or
+   * {@code tasks.named("bootJar")}.
+   */
   private static final Pattern BOOT_JAR = Pattern.compile("(?:.*\\W)?[bB]ootJar\\b.*");
 
+  /** Matches {@code enabled = false} and {@code enabled(false)}. */
   private static final Pattern DISABLED = Pattern.compile("\\benabled\\s*=?\\s*\\(?false\\b");
+
   private static final Pattern NO_BOOT_JAR =
       Pattern.compile("\\bbootJar\\.enabled\\s*=\\s*false\\b");
 
@@ -56,24 +77,29 @@ final class GradleReader {
   private static final class ModuleFacts {
     private final List<Dependency> dependencies = new ArrayList<>();
     private final List<Dependency> plugins = new ArrayList<>();
+
+    /** The folders of the projects that the module depends on at run time. */
     private final Set<String> libraries = new TreeSet<>();
 
-    void inherit(ModuleFacts above) {
-      above.dependencies.stream().map(Dependency::asInherited).forEach(dependencies::add);
-      above.plugins.stream().map(Dependency::asInherited).forEach(plugins::add);
-      libraries.addAll(above.libraries);
+    void inherit(ModuleFacts parentFacts) {
+      parentFacts.dependencies.stream().map(Dependency::asInherited).forEach(dependencies::add);
+      parentFacts.plugins.stream().map(Dependency::asInherited).forEach(plugins::add);
+      libraries.addAll(parentFacts.libraries);
     }
   }
 
   private final RepositorySnapshot snapshot;
-  private final TreeMap<String, GradleScript> scripts = new TreeMap<>();
-  private final TreeMap<String, GradleSettings> settings = new TreeMap<>();
+  private final TreeMap<String, GradleScript> scriptsByFolder = new TreeMap<>();
+  private final TreeMap<String, GradleSettings> settingsByFolder = new TreeMap<>();
 
-  /** What each folder's version catalog, properties and script set: all its modules use them. */
-  private final Map<String, VersionCatalog> catalogs = new HashMap<>();
+  /**
+   * The version catalog of each root folder. Like the two maps below it is a cache, because all
+   * modules of a build use the same files.
+   */
+  private final Map<String, VersionCatalog> catalogsByFolder = new HashMap<>();
 
-  private final Map<String, Map<String, String>> properties = new HashMap<>();
-  private final IdentityHashMap<GradleScript, Map<String, String>> assigned =
+  private final Map<String, Map<String, String>> propertiesByFolder = new HashMap<>();
+  private final IdentityHashMap<GradleScript, Map<String, String>> variablesByScript =
       new IdentityHashMap<>();
 
   private GradleReader(RepositorySnapshot snapshot) {
@@ -83,13 +109,13 @@ final class GradleReader {
         continue;
       }
       if (file.name().equals("build.gradle") || file.name().equals("build.gradle.kts")) {
-        scripts.putIfAbsent(file.folder(), script(file));
+        scriptsByFolder.putIfAbsent(file.folder(), script(file));
       } else if (file.name().equals("settings.gradle")
           || file.name().equals("settings.gradle.kts")) {
-        settings.put(file.folder(), new GradleSettings(file));
+        settingsByFolder.put(file.folder(), new GradleSettings(file));
       }
     }
-    settings.forEach(this::complete);
+    settingsByFolder.forEach(this::complete);
   }
 
   private static GradleScript script(SourceFile file) {
@@ -99,7 +125,7 @@ final class GradleReader {
   /** Adds the projects that a settings file computes, and scripts with custom names. */
   private void complete(String root, GradleSettings build) {
     if (build.computes()) {
-      for (String folder : scripts.keySet()) {
+      for (String folder : scriptsByFolder.keySet()) {
         if (isBelow(root, folder) && nearestSettings(folder).equals(Optional.of(root))) {
           build.include(folder);
         }
@@ -110,7 +136,7 @@ final class GradleReader {
       snapshot
           .file(path)
           .or(() -> snapshot.file(path + ".kts"))
-          .ifPresent(file -> scripts.putIfAbsent(folder, script(file)));
+          .ifPresent(file -> scriptsByFolder.putIfAbsent(folder, script(file)));
     }
   }
 
@@ -119,20 +145,21 @@ final class GradleReader {
   }
 
   private Optional<String> nearestSettings(String folder) {
-    String at = folder;
-    while (!settings.containsKey(at) && !at.isEmpty()) {
-      at = RepositoryPath.folder(at);
+    String ancestor = folder;
+    while (!settingsByFolder.containsKey(ancestor) && !ancestor.isEmpty()) {
+      ancestor = RepositoryPath.folder(ancestor);
     }
-    return settings.containsKey(at) && !BuildPaths.last(folder).equals("buildSrc")
-        ? Optional.of(at)
+    // Gradle builds buildSrc separately, so it is never a project of the enclosing build.
+    return settingsByFolder.containsKey(ancestor) && !BuildPaths.last(folder).equals("buildSrc")
+        ? Optional.of(ancestor)
         : Optional.empty();
   }
 
   /** The modules, sorted by folder. */
   static List<BuildModule> read(RepositorySnapshot snapshot) {
     GradleReader reader = new GradleReader(snapshot);
-    Set<String> folders = new TreeSet<>(reader.scripts.keySet());
-    for (GradleSettings build : reader.settings.values()) {
+    Set<String> folders = new TreeSet<>(reader.scriptsByFolder.keySet());
+    for (GradleSettings build : reader.settingsByFolder.values()) {
       build.folders().stream().filter(reader::exists).forEach(folders::add);
     }
     return folders.stream().map(reader::module).toList();
@@ -148,49 +175,59 @@ final class GradleReader {
     Build build =
         new Build(
             rootFolder,
-            Optional.ofNullable(settings.get(rootFolder)),
-            catalogs.computeIfAbsent(rootFolder, at -> VersionCatalog.read(snapshot, at)));
+            Optional.ofNullable(settingsByFolder.get(rootFolder)),
+            catalogsByFolder.computeIfAbsent(
+                rootFolder, catalogFolder -> VersionCatalog.read(snapshot, catalogFolder)));
     ModuleFacts facts = new ModuleFacts();
-    Optional<GradleScript> own = Optional.ofNullable(scripts.get(folder));
-    own.ifPresent(
+    Optional<GradleScript> moduleScript = Optional.ofNullable(scriptsByFolder.get(folder));
+    moduleScript.ifPresent(
         script -> {
           collect(script, script.root(), build, facts);
-          for (GradleScript.Block all : script.root().named("allprojects")) {
-            collect(script, all, build, facts);
+          for (GradleScript.Block allProjectsBlock : script.root().named("allprojects")) {
+            collect(script, allProjectsBlock, build, facts);
           }
-          if (startsNothing(script.root())) {
-            facts.plugins.removeIf(plugin -> plugin.coordinate().equals(BOOT));
+          if (disablesBootJar(script.root())) {
+            facts.plugins.removeIf(plugin -> plugin.coordinate().equals(SPRING_BOOT_PLUGIN));
           }
         });
-    for (String above : root.isEmpty() ? List.<String>of() : foldersBetween(rootFolder, folder)) {
-      Optional.ofNullable(scripts.get(above))
+    for (String ancestor :
+        root.isEmpty() ? List.<String>of() : foldersBetween(rootFolder, folder)) {
+      Optional.ofNullable(scriptsByFolder.get(ancestor))
           .ifPresent(script -> inherit(script, folder, build, facts));
     }
+    // A subprojects block can make every module depend on one library, including that library
+    // itself.
     facts.libraries.remove(folder);
-    SourceLocation at =
-        own.map(script -> script.place(0))
+    SourceLocation location =
+        moduleScript
+            .map(script -> script.place(0))
             .orElse(SourceLocation.startOf(BuildPaths.join(rootFolder, "settings.gradle")));
     String name =
-        build.settings().flatMap(found -> found.name(folder)).orElse(BuildPaths.last(folder));
+        build
+            .settings()
+            .flatMap(buildSettings -> buildSettings.name(folder))
+            .orElse(BuildPaths.last(folder));
     return new BuildModule(
         BuildTool.GRADLE,
         folder,
         "",
         name,
-        at,
+        location,
         facts.plugins.stream().anyMatch(plugin -> plugin.coordinate().equals("war"))
             ? "war"
             : "jar",
-        Optional.ofNullable(settings.get(folder)).map(GradleSettings::folders).orElse(List.of()),
+        Optional.ofNullable(settingsByFolder.get(folder))
+            .map(GradleSettings::folders)
+            .orElse(List.of()),
         facts.dependencies,
         facts.plugins,
         Optional.empty(),
-        own.map(script -> images(script, name)).orElse(List.of()),
+        moduleScript.map(script -> images(script, name)).orElse(List.of()),
         List.copyOf(facts.libraries));
   }
 
   /** Whether a module is a plain library that uses Spring Boot's plugin only for its versions. */
-  private static boolean startsNothing(GradleScript.Block script) {
+  private static boolean disablesBootJar(GradleScript.Block script) {
     return NO_BOOT_JAR.matcher(script.own()).find()
         || script.blocks().stream()
             .anyMatch(
@@ -199,52 +236,58 @@ final class GradleReader {
                         && DISABLED.matcher(block.own()).find());
   }
 
-  private static List<String> images(GradleScript script, String name) {
-    List<String> found = new ArrayList<>();
+  private static List<String> images(GradleScript script, String projectName) {
+    List<String> images = new ArrayList<>();
     Matcher matcher = IMAGE.matcher(script.text());
     while (matcher.find()) {
-      String image = PROJECT_NAME.matcher(matcher.group(1)).replaceAll(name);
+      String image = PROJECT_NAME.matcher(matcher.group(1)).replaceAll(projectName);
+      // Removes the tag. A colon before a slash belongs to the registry's port.
       image = image.replaceFirst(":[^/]*$", "");
-      if (!image.contains("$") && !found.contains(image)) {
-        found.add(image);
+      if (!image.contains("$") && !images.contains(image)) {
+        images.add(image);
       }
     }
-    return found;
+    return images;
   }
 
   /** The folder of the settings file that includes a module; a root is its own. */
   private Optional<String> rootOf(String folder) {
-    return settings.entrySet().stream()
+    return settingsByFolder.entrySet().stream()
         .filter(entry -> entry.getValue().includes(folder) || entry.getKey().equals(folder))
         .map(Map.Entry::getKey)
         .findFirst();
   }
 
+  /** Returns the ancestors of a folder up to and including the root folder, the nearest first. */
   private static List<String> foldersBetween(String rootFolder, String folder) {
-    List<String> found = new ArrayList<>();
-    String above = folder;
-    while (!above.equals(rootFolder) && !above.isEmpty()) {
-      int slash = above.lastIndexOf('/');
-      above = slash < 0 ? "" : above.substring(0, slash);
-      found.add(above);
+    List<String> ancestors = new ArrayList<>();
+    String ancestor = folder;
+    while (!ancestor.equals(rootFolder) && !ancestor.isEmpty()) {
+      int slash = ancestor.lastIndexOf('/');
+      ancestor = slash < 0 ? "" : ancestor.substring(0, slash);
+      ancestors.add(ancestor);
     }
-    return found;
+    return ancestors;
   }
 
+  /**
+   * Adds what an ancestor's script configures for the module in {@code folder}, through {@code
+   * subprojects}, {@code allprojects} or {@code project(':name')}.
+   */
   private void inherit(GradleScript script, String folder, Build build, ModuleFacts facts) {
     List<GradleScript.Block> blocks = new ArrayList<>(script.root().named("subprojects"));
     blocks.addAll(script.root().named("allprojects"));
-    ModuleFacts above = new ModuleFacts();
+    ModuleFacts inheritedFacts = new ModuleFacts();
     for (GradleScript.Block block : blocks) {
-      collect(script, block, build, above);
+      collect(script, block, build, inheritedFacts);
     }
-    facts.inherit(above);
+    facts.inherit(inheritedFacts);
     for (GradleScript.Block block : script.root().named("project")) {
       Matcher path = QUOTED.matcher(block.header());
       if (path.find()
           && build
               .settings()
-              .flatMap(found -> found.folder(path.group(1)))
+              .flatMap(buildSettings -> buildSettings.folder(path.group(1)))
               .equals(Optional.of(folder))) {
         collect(script, block, build, facts);
       }
@@ -256,15 +299,21 @@ final class GradleReader {
       GradleScript script, GradleScript.Block block, Build build, ModuleFacts facts) {
     Map<String, String> variables = variables(script, build.folder());
     GradleDependencies reader = new GradleDependencies(script, build.catalog(), variables);
-    for (GradleScript.Block found : block.named("dependencies")) {
-      facts.dependencies.addAll(reader.read(found));
-      build.settings().ifPresent(known -> facts.libraries.addAll(reader.projects(found, known)));
+    for (GradleScript.Block dependenciesBlock : block.named("dependencies")) {
+      facts.dependencies.addAll(reader.read(dependenciesBlock));
+      build
+          .settings()
+          .ifPresent(
+              buildSettings ->
+                  facts.libraries.addAll(reader.projects(dependenciesBlock, buildSettings)));
     }
     for (GradleScript.Block managed : block.named("dependencyManagement")) {
-      managed.named("imports").forEach(found -> facts.dependencies.addAll(reader.read(found)));
+      managed
+          .named("imports")
+          .forEach(importsBlock -> facts.dependencies.addAll(reader.read(importsBlock)));
     }
-    for (GradleScript.Block found : block.named("plugins")) {
-      addPlugins(PLUGIN, script, found, build.catalog(), facts.plugins);
+    for (GradleScript.Block pluginsBlock : block.named("plugins")) {
+      addPlugins(PLUGIN, script, pluginsBlock, build.catalog(), facts.plugins);
     }
     addPlugins(APPLY, script, block, build.catalog(), facts.plugins);
   }
@@ -278,18 +327,19 @@ final class GradleReader {
     Matcher matcher = pattern.matcher(block.own());
     while (matcher.find()) {
       int lineEnd = block.own().indexOf('\n', matcher.end());
-      String rest =
+      String restOfLine =
           block.own().substring(matcher.end(), lineEnd < 0 ? block.own().length() : lineEnd);
-      if (rest.matches(".*\\bapply\\s*\\(?\\s*false.*")) {
+      // "apply false" only fixes the plugin's version for subprojects.
+      if (restOfLine.matches(".*\\bapply\\s*\\(?\\s*false.*")) {
         continue;
       }
       Optional<String> id =
           Optional.ofNullable(matcher.group(1)).or(() -> catalog.plugin(matcher.group(2)));
       id.ifPresent(
-          text ->
+          pluginId ->
               plugins.add(
                   new Dependency(
-                      text,
+                      pluginId,
                       Optional.empty(),
                       Dependency.Scope.BUILD,
                       false,
@@ -298,32 +348,36 @@ final class GradleReader {
   }
 
   private Map<String, String> variables(GradleScript script, String rootFolder) {
-    Map<String, String> found =
-        new TreeMap<>(properties.computeIfAbsent(rootFolder, this::properties));
-    Optional.ofNullable(scripts.get(rootFolder))
-        .ifPresent(root -> found.putAll(assigned.computeIfAbsent(root, GradleReader::assigned)));
-    found.putAll(assigned.computeIfAbsent(script, GradleReader::assigned));
-    return found;
+    Map<String, String> variables =
+        new TreeMap<>(propertiesByFolder.computeIfAbsent(rootFolder, this::properties));
+    Optional.ofNullable(scriptsByFolder.get(rootFolder))
+        .ifPresent(
+            root ->
+                variables.putAll(
+                    variablesByScript.computeIfAbsent(root, GradleReader::assignedVariables)));
+    variables.putAll(variablesByScript.computeIfAbsent(script, GradleReader::assignedVariables));
+    return variables;
   }
 
   private Map<String, String> properties(String folder) {
-    Map<String, String> found = new TreeMap<>();
+    Map<String, String> valuesByKey = new TreeMap<>();
     snapshot
         .file(BuildPaths.join(folder, "gradle.properties"))
         .map(PropertiesFile::read)
         .ifPresent(
             file ->
                 file.all()
-                    .forEach(property -> found.put(property.key(), property.value().written())));
-    return found;
+                    .forEach(
+                        property -> valuesByKey.put(property.key(), property.value().written())));
+    return valuesByKey;
   }
 
-  private static Map<String, String> assigned(GradleScript script) {
-    Map<String, String> found = new TreeMap<>();
+  private static Map<String, String> assignedVariables(GradleScript script) {
+    Map<String, String> variables = new TreeMap<>();
     Matcher matcher = ASSIGNMENT.matcher(script.text());
     while (matcher.find()) {
-      found.put(matcher.group(1), matcher.group(2));
+      variables.put(matcher.group(1), matcher.group(2));
     }
-    return found;
+    return variables;
   }
 }

@@ -25,12 +25,13 @@ final class GradleScript {
     }
   }
 
+  /** Bounds the recursion, so that a malformed script cannot overflow the stack. */
   private static final int NESTING_MAX = 100;
 
   private final String path;
   private final String text;
   private final Block root;
-  private int at;
+  private int cursor;
 
   GradleScript(String path, String source) {
     this.path = path;
@@ -49,65 +50,65 @@ final class GradleScript {
 
   SourceLocation place(int offset) {
     int line = 1;
-    int start = 0;
+    int lineStart = 0;
     for (int i = 0; i < offset && i < text.length(); i++) {
       if (text.charAt(i) == '\n') {
         line++;
-        start = i + 1;
+        lineStart = i + 1;
       }
     }
-    return new SourceLocation(path, line, offset - start + 1);
+    return new SourceLocation(path, line, offset - lineStart + 1);
   }
 
   private Block block(String header, int start, int depth) {
-    List<Block> inside = new ArrayList<>();
-    StringBuilder own = new StringBuilder();
-    int statement = 0;
-    while (at < text.length()) {
-      char c = text.charAt(at);
+    List<Block> children = new ArrayList<>();
+    StringBuilder ownText = new StringBuilder();
+    int statementStart = 0;
+    while (cursor < text.length()) {
+      char c = text.charAt(cursor);
       if (c == '}') {
         break;
       }
       if (c == '\'' || c == '"') {
-        int end = stringEnd(text, at);
-        own.append(text, at, end);
-        at = end;
+        int end = stringEnd(text, cursor);
+        ownText.append(text, cursor, end);
+        cursor = end;
       } else if (c == '{' && depth < NESTING_MAX) {
-        at++;
-        int from = at;
-        Block child = block(own.substring(statement).strip(), from, depth + 1);
-        inside.add(child);
-        own.append('{').append(blanked(text.substring(from, at)));
-        if (at < text.length()) {
-          own.append('}');
-          at++;
+        cursor++;
+        int childStart = cursor;
+        Block child = block(ownText.substring(statementStart).strip(), childStart, depth + 1);
+        children.add(child);
+        ownText.append('{').append(blanked(text.substring(childStart, cursor)));
+        if (cursor < text.length()) {
+          ownText.append('}');
+          cursor++;
         }
-        statement = own.length();
+        statementStart = ownText.length();
       } else {
-        own.append(c);
-        at++;
+        ownText.append(c);
+        cursor++;
         if (c == '\n' || c == ';') {
-          statement = own.length();
+          statementStart = ownText.length();
         }
       }
     }
-    if (depth == 0 && at < text.length()) {
+    if (depth == 0 && cursor < text.length()) {
       // Skip an unmatched closing brace.
-      own.append(' ');
-      at++;
+      ownText.append(' ');
+      cursor++;
       Block rest = block(header, start, depth);
-      inside.addAll(rest.blocks());
-      own.append(rest.own());
+      children.addAll(rest.blocks());
+      ownText.append(rest.own());
     }
-    return new Block(header, start, own.toString(), inside);
+    return new Block(header, start, ownText.toString(), children);
   }
 
   private static String blanked(String text) {
-    StringBuilder out = new StringBuilder(text.length());
+    StringBuilder spaces = new StringBuilder(text.length());
     for (int i = 0; i < text.length(); i++) {
-      out.append(text.charAt(i) == '\n' ? '\n' : ' ');
+      spaces.append(text.charAt(i) == '\n' ? '\n' : ' ');
     }
-    return out.toString();
+    return spaces.toString();
   }
 
   /**
@@ -116,40 +117,40 @@ final class GradleScript {
    */
   static int stringEnd(String text, int from) {
     String quote = text.substring(from, from + 1);
-    boolean block = text.startsWith(quote.repeat(3), from);
-    String end = block ? quote.repeat(3) : quote;
-    int at = from + end.length();
-    while (at < text.length() && !text.startsWith(end, at)) {
-      char c = text.charAt(at);
-      if (c == '\n' && !block) {
-        return at;
+    boolean isTripleQuoted = text.startsWith(quote.repeat(3), from);
+    String delimiter = isTripleQuoted ? quote.repeat(3) : quote;
+    int offset = from + delimiter.length();
+    while (offset < text.length() && !text.startsWith(delimiter, offset)) {
+      char c = text.charAt(offset);
+      if (c == '\n' && !isTripleQuoted) {
+        return offset;
       }
-      at += c == '\\' && at + 1 < text.length() ? 2 : 1;
+      offset += c == '\\' && offset + 1 < text.length() ? 2 : 1;
     }
-    return Math.min(text.length(), at + end.length());
+    return Math.min(text.length(), offset + delimiter.length());
   }
 
   private static String withoutComments(String source) {
-    StringBuilder out = new StringBuilder(source.length());
-    int at = 0;
-    while (at < source.length()) {
-      char c = source.charAt(at);
-      int end = at + 1;
-      boolean comment = false;
+    StringBuilder result = new StringBuilder(source.length());
+    int offset = 0;
+    while (offset < source.length()) {
+      char c = source.charAt(offset);
+      int end = offset + 1;
+      boolean isComment = false;
       if (c == '\'' || c == '"') {
-        end = stringEnd(source, at);
-      } else if (source.startsWith("//", at)) {
-        end = source.indexOf('\n', at) < 0 ? source.length() : source.indexOf('\n', at);
-        comment = true;
-      } else if (source.startsWith("/*", at)) {
-        int close = source.indexOf("*/", at + 2);
+        end = stringEnd(source, offset);
+      } else if (source.startsWith("//", offset)) {
+        end = source.indexOf('\n', offset) < 0 ? source.length() : source.indexOf('\n', offset);
+        isComment = true;
+      } else if (source.startsWith("/*", offset)) {
+        int close = source.indexOf("*/", offset + 2);
         end = close < 0 ? source.length() : close + 2;
-        comment = true;
+        isComment = true;
       }
-      String part = source.substring(at, end);
-      out.append(comment ? blanked(part) : part);
-      at = end;
+      String part = source.substring(offset, end);
+      result.append(isComment ? blanked(part) : part);
+      offset = end;
     }
-    return out.toString();
+    return result.toString();
   }
 }

@@ -10,25 +10,44 @@ import java.util.regex.Pattern;
 
 /** A settings file of Gradle: which projects a build has, what they are called, and where. */
 final class GradleSettings {
+
+  /** Matches {@code include 'a', ':libs:b'}. Group 1 holds all the quoted paths. */
   private static final Pattern INCLUDE =
       Pattern.compile("\\binclude\\b\\s*\\(?((?:\\s*['\"][^'\"]+['\"]\\s*,?)+)");
+
   private static final Pattern QUOTED = Pattern.compile("['\"]([^'\"]+)['\"]");
 
-  /** An include of what a loop or a variable gives. */
+  /**
+   * Matches an include of a computed name, such as {@code include(name)} or {@code include
+   * ":$name"}.
+   */
   private static final Pattern COMPUTED =
       Pattern.compile("\\binclude(?:\\s*\\(\\s*|[ \\t]+)(?:[*\\w]|['\"][^'\"\\n]*\\$)");
 
+  /** Matches {@code rootProject.name = 'shop'}. */
   private static final Pattern ROOT_NAME =
       Pattern.compile("rootProject\\.name\\s*=\\s*['\"]([^'\"$]+)['\"]");
+
+  /** Matches {@code project(':a').}, with the project path as a group. */
   private static final String PROJECT = "project\\(\\s*['\"]([^'\"]+)['\"]\\s*\\)\\.";
+
+  /**
+   * Matches {@code project(':a').projectDir = file('libs/a')}. The groups are the project path and
+   * the folder.
+   */
   private static final Pattern MOVED =
       Pattern.compile(
           PROJECT
               + "projectDir\\s*=[^'\"\\n]*['\"](?:\\$\\{?(?:rootDir|settingsDir)}?/)?([^'\"$]+)['\"]");
+
+  /** Matches {@code project(':a').name = 'b'}. The groups are the project path and the new name. */
   private static final Pattern RENAMED =
       Pattern.compile(PROJECT + "name\\s*=\\s*['\"]([^'\"$]+)['\"]");
 
-  /** In a loop over the projects below the root: {@code it.name = "shop-${it.name}"}. */
+  /**
+   * Matches {@code it.name = "shop-${it.name}"} in a loop over the root's children. Groups 2 and 3
+   * are the added prefix and suffix.
+   */
   private static final Pattern ALL_RENAMED =
       Pattern.compile(
           "\\b(\\w+)\\.name\\s*=\\s*\"([^\"$\\n]*)\\$(?:\\{\\1\\.name}|\\1\\.name)([^\"$\\n]*)\"");
@@ -36,79 +55,90 @@ final class GradleSettings {
   private final String folder;
   private final String text;
   private final Optional<String> rootName;
-  private final Map<String, String> renamed;
-  private final String prefix;
-  private final String suffix;
+  private final Map<String, String> newNamesByPath;
 
-  /** Paths of projects without the first colon, by folder, and the other way round. */
-  private final TreeMap<String, String> paths = new TreeMap<>();
+  /**
+   * The text that a loop puts before the name of each child of the root; see {@link #ALL_RENAMED}.
+   */
+  private final String namePrefix;
 
-  private final TreeMap<String, String> folders = new TreeMap<>();
-  private final TreeMap<String, String> accessors = new TreeMap<>();
+  private final String nameSuffix;
+
+  /** The path of each project without the first colon, such as {@code libs:common}. */
+  private final TreeMap<String, String> pathsByFolder = new TreeMap<>();
+
+  private final TreeMap<String, String> foldersByPath = new TreeMap<>();
+  private final TreeMap<String, String> foldersByAccessor = new TreeMap<>();
 
   GradleSettings(SourceFile file) {
     this.folder = file.folder();
     this.text = new GradleScript(file.path(), file.text().orElse("")).text();
     Matcher name = ROOT_NAME.matcher(text);
     this.rootName = name.find() ? Optional.of(name.group(1)) : Optional.empty();
-    this.renamed = pairs(RENAMED);
-    Matcher all = ALL_RENAMED.matcher(text);
-    boolean renamesAll = all.find();
-    this.prefix = renamesAll ? all.group(2) : "";
-    this.suffix = renamesAll ? all.group(3) : "";
-    Map<String, String> moved = pairs(MOVED);
+    this.newNamesByPath = valuesByProjectPath(RENAMED);
+    Matcher renameLoop = ALL_RENAMED.matcher(text);
+    boolean renamesAll = renameLoop.find();
+    this.namePrefix = renamesAll ? renameLoop.group(2) : "";
+    this.nameSuffix = renamesAll ? renameLoop.group(3) : "";
+    Map<String, String> movedFoldersByPath = valuesByProjectPath(MOVED);
     Matcher matcher = INCLUDE.matcher(text);
     while (matcher.find()) {
       Matcher quoted = QUOTED.matcher(matcher.group(1));
       while (quoted.find()) {
-        String path = normal(quoted.group(1));
-        BuildPaths.resolve(folder, moved.getOrDefault(path, path.replace(':', '/')))
-            .ifPresent(found -> add(found, path));
+        String path = withoutLeadingColon(quoted.group(1));
+        BuildPaths.resolve(folder, movedFoldersByPath.getOrDefault(path, path.replace(':', '/')))
+            .ifPresent(projectFolder -> add(projectFolder, path));
       }
     }
   }
 
-  private Map<String, String> pairs(Pattern pattern) {
-    Map<String, String> found = new TreeMap<>();
+  private Map<String, String> valuesByProjectPath(Pattern pattern) {
+    Map<String, String> values = new TreeMap<>();
     Matcher matcher = pattern.matcher(text);
     while (matcher.find()) {
-      found.put(normal(matcher.group(1)), matcher.group(2));
+      values.put(withoutLeadingColon(matcher.group(1)), matcher.group(2));
     }
-    return found;
+    return values;
   }
 
-  private void add(String in, String written) {
-    String path = path(written);
-    paths.put(in, path);
-    folders.put(path, in);
-    accessors.put(accessor(path), in);
-    rootName.ifPresent(root -> accessors.putIfAbsent(accessor(root + ":" + path), in));
+  private void add(String projectFolder, String includedPath) {
+    String path = path(includedPath);
+    pathsByFolder.put(projectFolder, path);
+    foldersByPath.put(path, projectFolder);
+    foldersByAccessor.put(accessor(path), projectFolder);
+    rootName.ifPresent(
+        root -> foldersByAccessor.putIfAbsent(accessor(root + ":" + path), projectFolder));
   }
 
   /** The path after renames: of the project, and of those above it. */
-  private String path(String written) {
-    int colon = written.lastIndexOf(':');
-    String last = written.substring(colon + 1);
-    String name = renamed.getOrDefault(written, colon < 0 ? prefix + last + suffix : last);
-    return colon < 0 ? name : path(written.substring(0, colon)) + ":" + name;
+  private String path(String includedPath) {
+    int colon = includedPath.lastIndexOf(':');
+    String lastSegment = includedPath.substring(colon + 1);
+    String name =
+        newNamesByPath.getOrDefault(
+            includedPath, colon < 0 ? namePrefix + lastSegment + nameSuffix : lastSegment);
+    return colon < 0 ? name : path(includedPath.substring(0, colon)) + ":" + name;
   }
 
-  private static String normal(String projectPath) {
+  private static String withoutLeadingColon(String projectPath) {
     return projectPath.startsWith(":") ? projectPath.substring(1) : projectPath;
   }
 
+  /**
+   * Returns Gradle's type-safe accessor of a path: {@code libs:core-util} is {@code libs.coreUtil}.
+   */
   private static String accessor(String path) {
-    StringBuilder out = new StringBuilder();
-    boolean upper = false;
-    for (int at = 0; at < path.length(); at++) {
-      char c = path.charAt(at);
-      boolean joins = c == '-' || c == '_' || c == '.';
-      if (!joins) {
-        out.append(c == ':' ? '.' : upper ? Character.toUpperCase(c) : c);
+    StringBuilder accessor = new StringBuilder();
+    boolean followsSeparator = false;
+    for (int i = 0; i < path.length(); i++) {
+      char c = path.charAt(i);
+      boolean isWordSeparator = c == '-' || c == '_' || c == '.';
+      if (!isWordSeparator) {
+        accessor.append(c == ':' ? '.' : followsSeparator ? Character.toUpperCase(c) : c);
       }
-      upper = joins;
+      followsSeparator = isWordSeparator;
     }
-    return out.toString();
+    return accessor.toString();
   }
 
   /** Whether it computes its includes, so that only the folders reveal them. */
@@ -117,10 +147,10 @@ final class GradleSettings {
   }
 
   /** Treats a subfolder as a computed project. */
-  void include(String below) {
-    if (!paths.containsKey(below)) {
-      String relative = folder.isEmpty() ? below : below.substring(folder.length() + 1);
-      add(below, relative.replace('/', ':'));
+  void include(String subfolder) {
+    if (!pathsByFolder.containsKey(subfolder)) {
+      String relative = folder.isEmpty() ? subfolder : subfolder.substring(folder.length() + 1);
+      add(subfolder, relative.replace('/', ':'));
     }
   }
 
@@ -131,27 +161,28 @@ final class GradleSettings {
 
   /** The folders of the projects below the root, sorted. */
   List<String> folders() {
-    return List.copyOf(paths.keySet());
+    return List.copyOf(pathsByFolder.keySet());
   }
 
-  boolean includes(String below) {
-    return paths.containsKey(below);
+  boolean includes(String subfolder) {
+    return pathsByFolder.containsKey(subfolder);
   }
 
   /** What the project in a folder is called, the root included. */
-  Optional<String> name(String in) {
-    return in.equals(folder)
+  Optional<String> name(String projectFolder) {
+    return projectFolder.equals(folder)
         ? rootName
-        : Optional.ofNullable(paths.get(in)).map(path -> path.substring(path.lastIndexOf(':') + 1));
+        : Optional.ofNullable(pathsByFolder.get(projectFolder))
+            .map(path -> path.substring(path.lastIndexOf(':') + 1));
   }
 
   /** The folder of a project by its path: {@code :libs:common}. */
   Optional<String> folder(String projectPath) {
-    return Optional.ofNullable(folders.get(normal(projectPath)));
+    return Optional.ofNullable(foldersByPath.get(withoutLeadingColon(projectPath)));
   }
 
   /** The folder of what {@code projects.<accessor>} stands for: {@code libs.coreUtil}. */
   Optional<String> folderOfAccessor(String accessor) {
-    return Optional.ofNullable(accessors.get(accessor));
+    return Optional.ofNullable(foldersByAccessor.get(accessor));
   }
 }

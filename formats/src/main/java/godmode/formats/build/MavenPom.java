@@ -15,11 +15,26 @@ import java.util.stream.Stream;
  * One pom.xml with its parents inside the repository. External parents and {@code settings.xml} are
  * not read.
  *
+ * <p>Some methods take a {@code module}: the POM whose build is being described, which is this POM
+ * or a descendant. As in Maven, inherited declarations are resolved with the properties of that
+ * module.
+ *
+ * @param project the root element of the file
  * @param parent the parent, where the repository has it
  */
 record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
+
+  /** Matches an innermost expression, such as {@code ${kafka.version}}. */
   private static final Pattern EXPRESSION = Pattern.compile("\\$\\{([^${}]+)}");
+
   private static final int SUBSTITUTIONS_MAX = 100;
+
+  /**
+   * Properties that refer to each other can grow exponentially, so resolving stops at this length.
+   */
+  private static final int RESOLVED_LENGTH_MAX = 10_000;
+
+  /** Matches the tag of an image, such as {@code :1.0}, but not the port of a registry. */
   private static final Pattern TAG = Pattern.compile("(?::[^/]*)?$");
 
   /** Where plugins that build images have their names. */
@@ -33,8 +48,8 @@ record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
           "executions/execution/configuration/images/image/name");
 
   String groupId() {
-    String own = project.textAt("groupId");
-    return resolved(own.isEmpty() ? project.textAt("parent/groupId") : own);
+    String declaredGroup = project.textAt("groupId");
+    return resolved(declaredGroup.isEmpty() ? project.textAt("parent/groupId") : declaredGroup);
   }
 
   String artifactId() {
@@ -46,24 +61,24 @@ record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
   }
 
   String packaging() {
-    String own = resolved(project.textAt("packaging"));
-    return own.isEmpty() ? "jar" : own;
+    String declaredPackaging = resolved(project.textAt("packaging"));
+    return declaredPackaging.isEmpty() ? "jar" : declaredPackaging;
   }
 
   /** Its parents, the nearest first. */
   List<MavenPom> ancestors() {
-    List<MavenPom> found = new ArrayList<>();
+    List<MavenPom> ancestors = new ArrayList<>();
     for (Optional<MavenPom> next = parent; next.isPresent(); next = next.get().parent()) {
-      found.add(next.get());
+      ancestors.add(next.get());
     }
-    return found;
+    return ancestors;
   }
 
   /** Itself and its parents, the nearest first. */
   private List<MavenPom> lineage() {
-    List<MavenPom> found = new ArrayList<>(List.of(this));
-    found.addAll(ancestors());
-    return found;
+    List<MavenPom> lineage = new ArrayList<>(List.of(this));
+    lineage.addAll(ancestors());
+    return lineage;
   }
 
   /** A text with its expressions replaced, as far as the repository knows their values. */
@@ -72,16 +87,16 @@ record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
     if (!current.contains("${")) {
       return current;
     }
-    Set<String> seen = new HashSet<>();
-    for (int i = 0; i < SUBSTITUTIONS_MAX && seen.add(current); i++) {
+    Set<String> earlierTexts = new HashSet<>();
+    for (int i = 0; i < SUBSTITUTIONS_MAX && earlierTexts.add(current); i++) {
       Matcher matcher = EXPRESSION.matcher(current);
-      StringBuilder out = new StringBuilder();
+      StringBuilder substituted = new StringBuilder();
       while (matcher.find()) {
         String value = property(matcher.group(1)).orElse(matcher.group());
-        matcher.appendReplacement(out, Matcher.quoteReplacement(value));
+        matcher.appendReplacement(substituted, Matcher.quoteReplacement(value));
       }
-      current = matcher.appendTail(out).toString();
-      if (current.length() > 10_000) {
+      current = matcher.appendTail(substituted).toString();
+      if (current.length() > RESOLVED_LENGTH_MAX) {
         return text;
       }
     }
@@ -90,7 +105,8 @@ record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
 
   private Optional<String> property(String name) {
     for (MavenPom pom : lineage()) {
-      Optional<XmlElement> own =
+      // The properties of an active profile override those of the project.
+      Optional<XmlElement> definition =
           Stream.concat(
                   pom.project.all("profiles/profile").stream()
                       .filter(
@@ -99,18 +115,20 @@ record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
                   pom.project.all("properties").stream())
               .flatMap(properties -> properties.child(name).stream())
               .findFirst();
-      if (own.isPresent()) {
-        return own.map(XmlElement::text);
+      if (definition.isPresent()) {
+        return definition.map(XmlElement::text);
       }
     }
-    String plain = name.startsWith("pom.") ? "project." + name.substring(4) : name;
+    // "pom." is the deprecated spelling of "project.".
+    String canonicalName =
+        name.startsWith("pom.") ? "project." + name.substring("pom.".length()) : name;
     String value =
-        switch (plain) {
+        switch (canonicalName) {
           case "project.groupId" ->
-              first(project.textAt("groupId"), project.textAt("parent/groupId"));
+              firstNonEmpty(project.textAt("groupId"), project.textAt("parent/groupId"));
           case "project.artifactId" -> project.textAt("artifactId");
           case "project.version" ->
-              first(project.textAt("version"), project.textAt("parent/version"));
+              firstNonEmpty(project.textAt("version"), project.textAt("parent/version"));
           case "project.parent.version" -> project.textAt("parent/version");
           case "project.parent.groupId" -> project.textAt("parent/groupId");
           default -> "";
@@ -118,130 +136,134 @@ record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
     return value.isEmpty() ? Optional.empty() : Optional.of(value);
   }
 
-  private static String first(String one, String other) {
-    return one.isEmpty() ? other : one;
+  private static String firstNonEmpty(String preferred, String fallback) {
+    return preferred.isEmpty() ? fallback : preferred;
   }
 
-  /** Its own {@code dependencies}, with versions and scopes managed by {@code user}. */
-  List<Dependency> dependencies(MavenPom user) {
-    List<Dependency> found = new ArrayList<>();
-    List<XmlElement> written = new ArrayList<>(project.all("dependencies/dependency"));
+  /** Its own {@code dependencies}, with versions and scopes managed by {@code module}. */
+  List<Dependency> dependencies(MavenPom module) {
+    List<Dependency> dependencies = new ArrayList<>();
+    List<XmlElement> declarations = new ArrayList<>(project.all("dependencies/dependency"));
     for (XmlElement profile : project.all("profiles/profile")) {
       if (profile.textAt("activation/activeByDefault").equals("true")) {
-        written.addAll(profile.all("dependencies/dependency"));
+        declarations.addAll(profile.all("dependencies/dependency"));
       }
     }
-    for (XmlElement dependency : written) {
-      String coordinate = user.coordinate(dependency, "");
-      Optional<XmlElement> managed = user.managed(coordinate);
-      found.add(
+    for (XmlElement dependency : declarations) {
+      String coordinate = module.coordinate(dependency, "");
+      Optional<XmlElement> managed = module.managed(coordinate);
+      dependencies.add(
           new Dependency(
               coordinate,
-              user.known(first(dependency.textAt("version"), textOf(managed, "version"))),
-              scope(user.resolved(first(dependency.textAt("scope"), textOf(managed, "scope")))),
-              inherits(user),
+              module.resolvedVersion(
+                  firstNonEmpty(dependency.textAt("version"), textOf(managed, "version"))),
+              scope(
+                  module.resolved(
+                      firstNonEmpty(dependency.textAt("scope"), textOf(managed, "scope")))),
+              isInheritedBy(module),
               dependency.place()));
     }
-    return found;
+    return dependencies;
   }
 
   /** The BOMs that it imports, and its parent if that is external. */
-  List<Dependency> releases(MavenPom user) {
-    List<XmlElement> written = new ArrayList<>();
+  List<Dependency> releases(MavenPom module) {
+    List<XmlElement> declarations = new ArrayList<>();
     for (XmlElement managed : project.all("dependencyManagement/dependencies/dependency")) {
       if (managed.textAt("scope").equals("import")) {
-        written.add(managed);
+        declarations.add(managed);
       }
     }
     if (parent.isEmpty()) {
-      project.child("parent").ifPresent(written::add);
+      project.child("parent").ifPresent(declarations::add);
     }
-    return written.stream()
+    return declarations.stream()
         .map(
-            list ->
+            declaration ->
                 new Dependency(
-                    user.coordinate(list, ""),
-                    user.known(list.textAt("version")),
+                    module.coordinate(declaration, ""),
+                    module.resolvedVersion(declaration.textAt("version")),
                     Dependency.Scope.BUILD,
-                    inherits(user),
-                    list.place()))
-        .filter(list -> list.version().isPresent())
+                    isInheritedBy(module),
+                    declaration.place()))
+        .filter(release -> release.version().isPresent())
         .toList();
   }
 
   /** Its own {@code build/plugins}, except skipped ones. */
-  List<Dependency> plugins(MavenPom user) {
-    List<Dependency> found = new ArrayList<>();
+  List<Dependency> plugins(MavenPom module) {
+    List<Dependency> plugins = new ArrayList<>();
     for (XmlElement plugin : project.all("build/plugins/plugin")) {
-      boolean skipped = user.resolved(plugin.textAt("configuration/skip")).equals("true");
-      boolean kept = !inherits(user) || !plugin.textAt("inherited").equals("false");
-      if (!skipped && kept) {
-        found.add(
+      boolean isSkipped = module.resolved(plugin.textAt("configuration/skip")).equals("true");
+      boolean appliesToModule =
+          !isInheritedBy(module) || !plugin.textAt("inherited").equals("false");
+      if (!isSkipped && appliesToModule) {
+        plugins.add(
             new Dependency(
-                user.coordinate(plugin, "org.apache.maven.plugins"),
-                user.known(plugin.textAt("version")),
+                module.coordinate(plugin, "org.apache.maven.plugins"),
+                module.resolvedVersion(plugin.textAt("version")),
                 Dependency.Scope.BUILD,
-                inherits(user),
+                isInheritedBy(module),
                 plugin.place()));
       }
     }
-    return found;
+    return plugins;
   }
 
   /** The images that its own and its parents' plugins build, tags left out. */
   List<String> images() {
-    List<String> found = new ArrayList<>();
+    List<String> images = new ArrayList<>();
     for (MavenPom pom : lineage()) {
       for (XmlElement plugin : pom.project.all("build/plugins/plugin")) {
         for (String path : IMAGE_NAMES) {
           plugin.all(path).stream()
               .map(element -> TAG.matcher(resolved(element.text())).replaceFirst(""))
-              .filter(name -> !name.isBlank() && !name.contains("$") && !found.contains(name))
-              .forEach(found::add);
+              .filter(name -> !name.isBlank() && !name.contains("$") && !images.contains(name))
+              .forEach(images::add);
         }
       }
     }
-    return found;
+    return images;
   }
 
   private Optional<XmlElement> managed(String coordinate) {
     return lineage().stream()
         .flatMap(pom -> pom.project.all("dependencyManagement/dependencies/dependency").stream())
-        .filter(candidate -> mayBe(candidate, coordinate))
+        .filter(candidate -> mayHaveCoordinate(candidate, coordinate))
         .filter(candidate -> coordinate(candidate, "").equals(coordinate))
         .findFirst();
   }
 
   /** Filters by name first, because most managed dependencies need not be resolved. */
-  private static boolean mayBe(XmlElement candidate, String coordinate) {
+  private static boolean mayHaveCoordinate(XmlElement candidate, String coordinate) {
     String artifact = candidate.textAt("artifactId");
     return artifact.contains("${") || coordinate.endsWith(artifact.strip());
   }
 
-  private String coordinate(XmlElement element, String standardGroup) {
-    return resolved(first(element.textAt("groupId"), standardGroup))
+  private String coordinate(XmlElement element, String defaultGroup) {
+    return resolved(firstNonEmpty(element.textAt("groupId"), defaultGroup))
         + ":"
         + resolved(element.textAt("artifactId"));
   }
 
-  private Optional<String> known(String version) {
+  private Optional<String> resolvedVersion(String version) {
     String text = resolved(version);
     return text.isEmpty() || text.contains("${") ? Optional.empty() : Optional.of(text);
   }
 
   private static String textOf(Optional<XmlElement> element, String path) {
-    return element.map(found -> found.textAt(path)).orElse("");
+    return element.map(parentElement -> parentElement.textAt(path)).orElse("");
   }
 
-  private static Dependency.Scope scope(String written) {
-    return switch (written) {
+  private static Dependency.Scope scope(String scopeName) {
+    return switch (scopeName) {
       case "test" -> Dependency.Scope.TEST;
       case "provided", "system", "import" -> Dependency.Scope.BUILD;
       default -> Dependency.Scope.RUNTIME;
     };
   }
 
-  private boolean inherits(MavenPom user) {
-    return !user.folder.equals(folder);
+  private boolean isInheritedBy(MavenPom module) {
+    return !module.folder.equals(folder);
   }
 }

@@ -17,21 +17,21 @@ import java.util.TreeMap;
 
 /** Reads every pom.xml of a repository, and joins them with the parents that are in it. */
 final class MavenReader {
-  private final TreeMap<String, XmlElement> projects = new TreeMap<>();
-  private final TreeMap<String, List<String>> byArtifact = new TreeMap<>();
-  private final Map<String, MavenPom> poms = new HashMap<>();
+  private final TreeMap<String, XmlElement> projectsByFolder = new TreeMap<>();
+  private final TreeMap<String, List<String>> foldersByArtifactId = new TreeMap<>();
+  private final Map<String, MavenPom> pomsByFolder = new HashMap<>();
 
   MavenReader(RepositorySnapshot snapshot, ProblemSink problems) {
     for (SourceFile file : snapshot.files()) {
       if (file.name().equals("pom.xml") && !BuildPaths.holdsNoModule(file.folder())) {
         XmlReader.read(file, problems)
             .filter(root -> root.name().equals("project"))
-            .ifPresent(root -> projects.put(file.folder(), root));
+            .ifPresent(root -> projectsByFolder.put(file.folder(), root));
       }
     }
-    projects.forEach(
+    projectsByFolder.forEach(
         (folder, root) ->
-            byArtifact
+            foldersByArtifactId
                 .computeIfAbsent(root.textAt("artifactId"), unused -> new ArrayList<>())
                 .add(folder));
   }
@@ -39,32 +39,32 @@ final class MavenReader {
   /** The modules, sorted by folder. */
   static List<BuildModule> read(RepositorySnapshot snapshot, ProblemSink problems) {
     MavenReader reader = new MavenReader(snapshot, problems);
-    return reader.projects.keySet().stream()
+    return reader.projectsByFolder.keySet().stream()
         .map(folder -> reader.module(reader.pom(folder, new HashSet<>())))
         .toList();
   }
 
   /** The build file of a folder. */
   Optional<MavenPom> pom(String folder) {
-    return projects.containsKey(folder)
+    return projectsByFolder.containsKey(folder)
         ? Optional.of(pom(folder, new HashSet<>()))
         : Optional.empty();
   }
 
-  private MavenPom pom(String folder, Set<String> children) {
-    MavenPom known = poms.get(folder);
-    if (known != null) {
-      return known;
+  private MavenPom pom(String folder, Set<String> descendantFolders) {
+    MavenPom cachedPom = pomsByFolder.get(folder);
+    if (cachedPom != null) {
+      return cachedPom;
     }
-    XmlElement project = Optional.ofNullable(projects.get(folder)).orElseThrow();
-    children.add(folder);
+    XmlElement project = Optional.ofNullable(projectsByFolder.get(folder)).orElseThrow();
+    descendantFolders.add(folder);
     // A parent that is its own descendant is left out, so that the chain ends.
     Optional<MavenPom> parent =
         parentFolder(folder, project)
-            .filter(found -> !children.contains(found))
-            .map(found -> pom(found, children));
+            .filter(parentPath -> !descendantFolders.contains(parentPath))
+            .map(parentPath -> pom(parentPath, descendantFolders));
     MavenPom pom = new MavenPom(folder, project, parent);
-    poms.put(folder, pom);
+    pomsByFolder.put(folder, pom);
     return pom;
   }
 
@@ -74,16 +74,21 @@ final class MavenReader {
     if (parent.isEmpty()) {
       return Optional.empty();
     }
+    // An absent relativePath defaults to ../pom.xml, while an empty one switches the lookup by path
+    // off.
     String relative = parent.get().child("relativePath").map(XmlElement::text).orElse("../pom.xml");
-    Optional<String> there =
+    Optional<String> folderAtRelativePath =
         relative.isEmpty() ? Optional.empty() : BuildPaths.resolve(folder, relative);
-    there = there.map(MavenReader::withoutPom).filter(found -> is(found, parent.get()));
-    if (there.isPresent()) {
-      return there;
+    folderAtRelativePath =
+        folderAtRelativePath
+            .map(MavenReader::withoutPom)
+            .filter(candidate -> holdsParent(candidate, parent.get()));
+    if (folderAtRelativePath.isPresent()) {
+      return folderAtRelativePath;
     }
     List<String> candidates =
-        byArtifact.getOrDefault(parent.get().textAt("artifactId"), List.of()).stream()
-            .filter(found -> !found.equals(folder) && is(found, parent.get()))
+        foldersByArtifactId.getOrDefault(parent.get().textAt("artifactId"), List.of()).stream()
+            .filter(candidate -> !candidate.equals(folder) && holdsParent(candidate, parent.get()))
             .toList();
     return candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty();
   }
@@ -91,16 +96,18 @@ final class MavenReader {
   private static String withoutPom(String path) {
     return path.equals("pom.xml")
         ? ""
-        : path.endsWith("/pom.xml") ? path.substring(0, path.length() - 8) : path;
+        : path.endsWith("/pom.xml") ? path.substring(0, path.length() - "/pom.xml".length()) : path;
   }
 
-  private boolean is(String folder, XmlElement parent) {
-    XmlElement candidate = projects.get(folder);
+  private boolean holdsParent(String folder, XmlElement parent) {
+    XmlElement candidate = projectsByFolder.get(folder);
     if (candidate == null || !candidate.textAt("artifactId").equals(parent.textAt("artifactId"))) {
       return false;
     }
     String group = candidate.textAt("groupId");
     group = group.isEmpty() ? candidate.textAt("parent/groupId") : group;
+    // An expression cannot be resolved before the parents are known, so the artifact id has to
+    // suffice.
     return group.contains("${") || group.equals(parent.textAt("groupId"));
   }
 
@@ -129,20 +136,20 @@ final class MavenReader {
   }
 
   /** The BOMs that a POM imports, including their imports within the repository. */
-  private List<Dependency> releases(MavenPom pom, MavenPom user, Set<String> seen) {
-    List<Dependency> found = new ArrayList<>(pom.releases(user));
-    for (Dependency list : pom.releases(user)) {
-      for (String folder : imported(list.coordinate())) {
-        if (seen.add(folder)) {
-          MavenPom next = pom(folder, new HashSet<>());
-          addNew(found, asInherited(releases(next, next, seen)));
-          for (MavenPom ancestor : next.ancestors()) {
-            addNew(found, asInherited(releases(ancestor, next, seen)));
+  private List<Dependency> releases(MavenPom pom, MavenPom module, Set<String> visitedFolders) {
+    List<Dependency> releases = new ArrayList<>(pom.releases(module));
+    for (Dependency release : pom.releases(module)) {
+      for (String folder : imported(release.coordinate())) {
+        if (visitedFolders.add(folder)) {
+          MavenPom importedPom = pom(folder, new HashSet<>());
+          addNew(releases, asInherited(releases(importedPom, importedPom, visitedFolders)));
+          for (MavenPom ancestor : importedPom.ancestors()) {
+            addNew(releases, asInherited(releases(ancestor, importedPom, visitedFolders)));
           }
         }
       }
     }
-    return found;
+    return releases;
   }
 
   private static List<Dependency> asInherited(List<Dependency> releases) {
@@ -152,20 +159,21 @@ final class MavenReader {
   /** The folder of a pom of the repository, if only one has that coordinate. */
   private List<String> imported(String coordinate) {
     String artifact = coordinate.substring(coordinate.indexOf(':') + 1);
-    List<String> found =
-        byArtifact.getOrDefault(artifact, List.of()).stream()
+    List<String> folders =
+        foldersByArtifactId.getOrDefault(artifact, List.of()).stream()
             .filter(
                 folder ->
                     coordinate.equals(pom(folder, new HashSet<>()).groupId() + ":" + artifact))
             .toList();
-    return found.size() == 1 ? found : List.of();
+    return folders.size() == 1 ? folders : List.of();
   }
 
   /** A child's declaration of a dependency hides those of its parents. */
-  private static void addNew(List<Dependency> own, List<Dependency> inherited) {
+  private static void addNew(List<Dependency> dependencies, List<Dependency> inherited) {
     for (Dependency candidate : inherited) {
-      if (own.stream().noneMatch(seen -> seen.coordinate().equals(candidate.coordinate()))) {
-        own.add(candidate);
+      if (dependencies.stream()
+          .noneMatch(existing -> existing.coordinate().equals(candidate.coordinate()))) {
+        dependencies.add(candidate);
       }
     }
   }
@@ -173,13 +181,13 @@ final class MavenReader {
   private List<String> modules(MavenPom pom) {
     List<XmlElement> listed = new ArrayList<>(pom.project().all("modules/module"));
     listed.addAll(pom.project().all("profiles/profile/modules/module"));
-    Set<String> found = new LinkedHashSet<>();
+    Set<String> moduleFolders = new LinkedHashSet<>();
     for (XmlElement module : listed) {
       BuildPaths.resolve(pom.folder(), pom.resolved(module.text()))
           .map(MavenReader::withoutPom)
-          .filter(projects::containsKey)
-          .ifPresent(found::add);
+          .filter(projectsByFolder::containsKey)
+          .ifPresent(moduleFolders::add);
     }
-    return List.copyOf(found);
+    return List.copyOf(moduleFolders);
   }
 }

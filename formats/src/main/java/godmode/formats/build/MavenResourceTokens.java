@@ -12,10 +12,12 @@ import org.jspecify.annotations.Nullable;
  * parent POM. Build files are read on the first lookup.
  */
 public final class MavenResourceTokens {
+
+  /** Matches a token such as {@code @project.version@}. */
   private static final Pattern TOKEN = Pattern.compile("@([\\w.-]+)@");
 
   private final RepositorySnapshot snapshot;
-  private @Nullable MavenReader maven;
+  private @Nullable MavenReader cachedReader;
 
   public MavenResourceTokens(RepositorySnapshot snapshot) {
     this.snapshot = snapshot;
@@ -27,15 +29,15 @@ public final class MavenResourceTokens {
     if (!tokens.find()) {
       return text;
     }
-    MavenReader reader = maven;
+    MavenReader reader = cachedReader;
     if (reader == null) {
       reader = new MavenReader(snapshot, problem -> {});
-      maven = reader;
+      cachedReader = reader;
     }
     Optional<MavenPom> pom = reader.pom(folder);
-    for (String at = folder; pom.isEmpty() && !at.isEmpty(); ) {
-      at = RepositoryPath.folder(at);
-      pom = reader.pom(at);
+    for (String ancestor = folder; pom.isEmpty() && !ancestor.isEmpty(); ) {
+      ancestor = RepositoryPath.folder(ancestor);
+      pom = reader.pom(ancestor);
     }
     return pom.isEmpty() ? text : replaced(tokens, pom.get());
   }

@@ -18,64 +18,87 @@ import java.util.regex.Pattern;
 
 /** Reads only names and dependencies from the build files of other languages. */
 final class NonJvmBuildFileReader {
+
+  /**
+   * Matches {@code github.com/lib/pq v1.10.9 // indirect}. The groups are the module, its version
+   * and the rest of the line.
+   */
   private static final Pattern GO_REQUIRE =
       Pattern.compile("^\\s*(?:require\\s+)?([\\w.-]+\\.[\\w.-]+/?\\S*|\\S+/\\S+)\\s+(v\\S+)(.*)$");
+
+  /**
+   * Matches {@code celery[redis]==5.3}. The groups are the name and the version, if it is pinned
+   * with {@code ==}.
+   */
   private static final Pattern PYTHON_REQUIREMENT =
       Pattern.compile(
           "^\\s*([A-Za-z0-9][A-Za-z0-9._-]*)(?:\\[[^]]*])?\\s*(?:==\\s*([^\\s;,#]+))?.*$");
+
+  /** Matches {@code gem 'sidekiq', '~> 7.0'}. The groups are the name and the optional version. */
   private static final Pattern GEM =
       Pattern.compile("^\\s*gem\\s*\\(?\\s*['\"]([^'\"]+)['\"](?:\\s*,\\s*['\"]([^'\"]+)['\"])?");
+
+  /** Matches the index at the end of a list item's key, such as {@code [2]}. */
   private static final Pattern LIST_POSITION = Pattern.compile("\\[\\d+]$");
 
   private NonJvmBuildFileReader() {}
 
   static BuildModule go(SourceFile file) {
     Lines lines = new Lines(file);
-    List<Dependency> found = new ArrayList<>();
+    List<Dependency> dependencies = new ArrayList<>();
     String name = "";
     SourceLocation nameAt = SourceLocation.startOf(file.path());
-    String block = "";
+    String openBlockKeyword = "";
     for (int i = 0; i < lines.count(); i++) {
       String line = lines.line(i).strip();
       if (line.startsWith("module ")) {
         name = line.substring("module ".length()).replaceFirst("//.*", "").strip();
         nameAt = lines.place(i);
-      } else if (line.endsWith("(") && block.isEmpty()) {
-        block = line.substring(0, line.length() - 1).strip();
+      } else if (line.endsWith("(") && openBlockKeyword.isEmpty()) {
+        openBlockKeyword = line.substring(0, line.length() - 1).strip();
       } else if (line.startsWith(")")) {
-        block = "";
-      } else if (block.equals("require") || (block.isEmpty() && line.startsWith("require "))) {
+        openBlockKeyword = "";
+      } else if (openBlockKeyword.equals("require")
+          || (openBlockKeyword.isEmpty() && line.startsWith("require "))) {
         Matcher matcher = GO_REQUIRE.matcher(lines.line(i));
+        // An indirect requirement is used by another dependency, not by this module's code.
         if (matcher.matches() && !matcher.group(3).contains("// indirect")) {
-          found.add(runtime(matcher.group(1), Optional.of(matcher.group(2)), lines.place(i)));
+          dependencies.add(
+              runtime(matcher.group(1), Optional.of(matcher.group(2)), lines.place(i)));
         }
       }
     }
-    return module(BuildTool.GO, file, name, nameAt, "module", found);
+    return module(BuildTool.GO, file, name, nameAt, "module", dependencies);
   }
 
   static BuildModule requirements(SourceFile file) {
     Lines lines = new Lines(file);
-    List<Dependency> found = new ArrayList<>();
+    List<Dependency> dependencies = new ArrayList<>();
     for (int i = 0; i < lines.count(); i++) {
       Matcher matcher = PYTHON_REQUIREMENT.matcher(lines.line(i));
       if (matcher.matches()) {
-        found.add(runtime(matcher.group(1), Optional.ofNullable(matcher.group(2)), lines.place(i)));
+        dependencies.add(
+            runtime(matcher.group(1), Optional.ofNullable(matcher.group(2)), lines.place(i)));
       }
     }
     return module(
-        BuildTool.PYTHON, file, "", SourceLocation.startOf(file.path()), "requirements", found);
+        BuildTool.PYTHON,
+        file,
+        "",
+        SourceLocation.startOf(file.path()),
+        "requirements",
+        dependencies);
   }
 
   static BuildModule pyproject(SourceFile file) {
-    List<Dependency> found = new ArrayList<>();
+    List<Dependency> dependencies = new ArrayList<>();
     List<Property> settings = TomlFile.read(file);
     for (Property property : settings) {
       String key = property.key();
       if (LIST_POSITION.matcher(key).replaceFirst("").equals("project.dependencies")) {
         Matcher matcher = PYTHON_REQUIREMENT.matcher(property.value().written());
         if (matcher.matches()) {
-          found.add(
+          dependencies.add(
               runtime(
                   matcher.group(1),
                   Optional.ofNullable(matcher.group(2)),
@@ -83,34 +106,37 @@ final class NonJvmBuildFileReader {
         }
       }
     }
-    addTable(found, settings, "tool.poetry.dependencies.", Dependency.Scope.RUNTIME);
-    found.removeIf(dependency -> dependency.coordinate().equals("python"));
+    addTable(dependencies, settings, "tool.poetry.dependencies.", Dependency.Scope.RUNTIME);
+    // Poetry lists the interpreter's version among the dependencies.
+    dependencies.removeIf(dependency -> dependency.coordinate().equals("python"));
     Optional<Property> name = named(settings, "project.name");
     name = name.or(() -> named(settings, "tool.poetry.name"));
-    return module(BuildTool.PYTHON, file, text(name), at(name, file), "project", found);
+    return module(
+        BuildTool.PYTHON, file, text(name), locationOf(name, file), "project", dependencies);
   }
 
   static BuildModule cargo(SourceFile file) {
-    List<Dependency> found = new ArrayList<>();
+    List<Dependency> dependencies = new ArrayList<>();
     List<Property> settings = TomlFile.read(file);
-    addTable(found, settings, "dependencies.", Dependency.Scope.RUNTIME);
-    addTable(found, settings, "dev-dependencies.", Dependency.Scope.TEST);
-    addTable(found, settings, "build-dependencies.", Dependency.Scope.BUILD);
+    addTable(dependencies, settings, "dependencies.", Dependency.Scope.RUNTIME);
+    addTable(dependencies, settings, "dev-dependencies.", Dependency.Scope.TEST);
+    addTable(dependencies, settings, "build-dependencies.", Dependency.Scope.BUILD);
     Optional<Property> name = named(settings, "package.name");
-    return module(BuildTool.CARGO, file, text(name), at(name, file), "crate", found);
+    return module(BuildTool.CARGO, file, text(name), locationOf(name, file), "crate", dependencies);
   }
 
   static BuildModule gemfile(SourceFile file) {
     Lines lines = new Lines(file);
-    List<Dependency> found = new ArrayList<>();
+    List<Dependency> dependencies = new ArrayList<>();
     for (int i = 0; i < lines.count(); i++) {
       Matcher matcher = GEM.matcher(lines.line(i));
       if (matcher.find()) {
-        found.add(runtime(matcher.group(1), Optional.ofNullable(matcher.group(2)), lines.place(i)));
+        dependencies.add(
+            runtime(matcher.group(1), Optional.ofNullable(matcher.group(2)), lines.place(i)));
       }
     }
     return module(
-        BuildTool.BUNDLER, file, "", SourceLocation.startOf(file.path()), "bundle", found);
+        BuildTool.BUNDLER, file, "", SourceLocation.startOf(file.path()), "bundle", dependencies);
   }
 
   static Optional<BuildModule> dotnet(SourceFile file, ProblemSink problems) {
@@ -120,12 +146,14 @@ final class NonJvmBuildFileReader {
   }
 
   private static BuildModule project(SourceFile file, XmlElement root) {
-    List<Dependency> found = new ArrayList<>();
+    List<Dependency> dependencies = new ArrayList<>();
     for (XmlElement reference : root.all("ItemGroup/PackageReference")) {
       reference
           .attribute("Include")
           .ifPresent(
-              name -> found.add(runtime(name, reference.attribute("Version"), reference.place())));
+              name ->
+                  dependencies.add(
+                      runtime(name, reference.attribute("Version"), reference.place())));
     }
     List<String> libraries =
         root.all("ItemGroup/ProjectReference").stream()
@@ -145,33 +173,42 @@ final class NonJvmBuildFileReader {
         BuildTool.DOTNET,
         file.folder(),
         "",
+        // The project is named after its file, without the extension.
         file.name().replaceFirst("\\.[^.]+$", ""),
         SourceLocation.startOf(file.path()),
         packaging,
         List.of(),
-        found,
+        dependencies,
         List.of(),
         Optional.empty(),
         List.of(),
         libraries);
   }
 
-  /** Both {@code name = "1.0"} and {@code name.version = "1.0"}. */
+  /**
+   * Adds the dependencies of a TOML table, written as {@code name = "1.0"} or {@code name.version =
+   * "1.0"}.
+   */
   private static void addTable(
-      List<Dependency> found, List<Property> settings, String table, Dependency.Scope scope) {
+      List<Dependency> dependencies,
+      List<Property> settings,
+      String table,
+      Dependency.Scope scope) {
     Map<String, Dependency> byName = new LinkedHashMap<>();
     for (Property property : settings) {
       if (property.key().startsWith(table)) {
-        String[] rest = property.key().substring(table.length()).split("\\.", 2);
-        boolean versioned = rest.length == 1 || rest[1].equals("version");
-        Optional<String> version = versioned ? property.value().text() : Optional.empty();
-        Dependency known = byName.get(rest[0]);
-        if (known == null || known.version().isEmpty()) {
-          byName.put(rest[0], new Dependency(rest[0], version, scope, false, property.keyPlace()));
+        String[] nameAndField = property.key().substring(table.length()).split("\\.", 2);
+        boolean isVersion = nameAndField.length == 1 || nameAndField[1].equals("version");
+        Optional<String> version = isVersion ? property.value().text() : Optional.empty();
+        Dependency earlierEntry = byName.get(nameAndField[0]);
+        if (earlierEntry == null || earlierEntry.version().isEmpty()) {
+          byName.put(
+              nameAndField[0],
+              new Dependency(nameAndField[0], version, scope, false, property.keyPlace()));
         }
       }
     }
-    found.addAll(byName.values());
+    dependencies.addAll(byName.values());
   }
 
   private static Optional<Property> named(List<Property> settings, String key) {
@@ -179,15 +216,18 @@ final class NonJvmBuildFileReader {
   }
 
   private static String text(Optional<Property> setting) {
-    return setting.flatMap(found -> found.value().text()).orElse("");
+    return setting.flatMap(property -> property.value().text()).orElse("");
   }
 
-  private static SourceLocation at(Optional<Property> setting, SourceFile file) {
-    return setting.map(found -> found.value().place()).orElse(SourceLocation.startOf(file.path()));
+  private static SourceLocation locationOf(Optional<Property> setting, SourceFile file) {
+    return setting
+        .map(property -> property.value().place())
+        .orElse(SourceLocation.startOf(file.path()));
   }
 
-  private static Dependency runtime(String name, Optional<String> version, SourceLocation at) {
-    return new Dependency(name, version, Dependency.Scope.RUNTIME, false, at);
+  private static Dependency runtime(
+      String name, Optional<String> version, SourceLocation location) {
+    return new Dependency(name, version, Dependency.Scope.RUNTIME, false, location);
   }
 
   private static BuildModule module(

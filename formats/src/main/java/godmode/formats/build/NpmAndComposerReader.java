@@ -18,16 +18,17 @@ final class NpmAndComposerReader {
     return root(file, problems)
         .map(
             root -> {
-              List<Dependency> found = new ArrayList<>();
-              add(found, root, "dependencies", Dependency.Scope.RUNTIME);
-              add(found, root, "optionalDependencies", Dependency.Scope.RUNTIME);
-              add(found, root, "devDependencies", Dependency.Scope.TEST);
+              List<Dependency> dependencies = new ArrayList<>();
+              add(dependencies, root, "dependencies", Dependency.Scope.RUNTIME);
+              add(dependencies, root, "optionalDependencies", Dependency.Scope.RUNTIME);
+              add(dependencies, root, "devDependencies", Dependency.Scope.TEST);
               return module(
                   BuildTool.NPM,
                   file,
                   root,
+                  // The root of a monorepo is private and only groups its workspaces.
                   root.at("private").isPresent() && hasWorkspaces(root) ? "workspaces" : "package",
-                  found,
+                  dependencies,
                   root.at("scripts").flatMap(scripts -> scripts.entry("start")));
             });
   }
@@ -36,15 +37,15 @@ final class NpmAndComposerReader {
     return root(file, problems)
         .map(
             root -> {
-              List<Dependency> found = new ArrayList<>();
-              add(found, root, "require", Dependency.Scope.RUNTIME);
-              add(found, root, "require-dev", Dependency.Scope.TEST);
+              List<Dependency> dependencies = new ArrayList<>();
+              add(dependencies, root, "require", Dependency.Scope.RUNTIME);
+              add(dependencies, root, "require-dev", Dependency.Scope.TEST);
               return module(
                   BuildTool.COMPOSER,
                   file,
                   root,
                   root.text("type").orElse("package"),
-                  found,
+                  dependencies,
                   Optional.empty());
             });
   }
@@ -59,7 +60,7 @@ final class NpmAndComposerReader {
       ConfigNode root,
       String packaging,
       List<Dependency> dependencies,
-      Optional<ConfigNode.Entry> start) {
+      Optional<ConfigNode.Entry> startScript) {
     return new BuildModule(
         tool,
         file.folder(),
@@ -69,16 +70,16 @@ final class NpmAndComposerReader {
         List.of(),
         dependencies,
         List.of(),
-        start.map(ConfigNode.Entry::keyPlace));
+        startScript.map(ConfigNode.Entry::keyPlace));
   }
 
   private static void add(
-      List<Dependency> found, ConfigNode root, String section, Dependency.Scope scope) {
+      List<Dependency> dependencies, ConfigNode root, String section, Dependency.Scope scope) {
     root.at(section).map(ConfigNode::entries).orElse(List.of()).stream()
         .map(
             entry ->
                 new Dependency(entry.key(), entry.value().text(), scope, false, entry.keyPlace()))
-        .forEach(found::add);
+        .forEach(dependencies::add);
   }
 
   private static Optional<ConfigNode> root(SourceFile file, ProblemSink problems) {

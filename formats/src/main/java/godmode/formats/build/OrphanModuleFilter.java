@@ -21,29 +21,36 @@ import java.util.stream.Stream;
  * missing, so they never run.
  */
 public final class OrphanModuleFilter implements RepositorySnapshot {
+
+  /**
+   * Matches a source file such as {@code orders/src/main/java/A.java}. Group 1 is the module's
+   * folder.
+   */
   private static final Pattern SOURCE = Pattern.compile("(.+?)/src/main/(?:java|kotlin)/.*");
+
+  /** Matches the names of the build files of Gradle, Bazel, Ant and sbt. */
   private static final Pattern OTHER_BUILD =
       Pattern.compile(
           "(build|settings)\\.gradle(\\.kts)?|(BUILD|WORKSPACE|MODULE)(\\.bazel)?|build\\.(xml|sbt)");
 
   private final RepositorySnapshot snapshot;
   private final List<SourceFile> files;
-  private final Set<String> left;
+  private final Set<String> orphanFolders;
 
-  private OrphanModuleFilter(RepositorySnapshot snapshot, Set<String> left) {
+  private OrphanModuleFilter(RepositorySnapshot snapshot, Set<String> orphanFolders) {
     this.snapshot = snapshot;
-    this.left = left;
+    this.orphanFolders = orphanFolders;
     this.files = snapshot.files().stream().filter(file -> isBuilt(file.path())).toList();
   }
 
   /** Returns the snapshot without orphaned modules, or unchanged if there are none. */
   public static RepositorySnapshot of(RepositorySnapshot snapshot) {
-    Set<String> left = new Search(snapshot).left();
-    return left.isEmpty() ? snapshot : new OrphanModuleFilter(snapshot, left);
+    Set<String> orphanFolders = new Search(snapshot).orphanFolders();
+    return orphanFolders.isEmpty() ? snapshot : new OrphanModuleFilter(snapshot, orphanFolders);
   }
 
   private boolean isBuilt(String path) {
-    return left.stream().noneMatch(folder -> path.startsWith(folder + "/"));
+    return orphanFolders.stream().noneMatch(folder -> path.startsWith(folder + "/"));
   }
 
   @Override
@@ -78,49 +85,53 @@ public final class OrphanModuleFilter implements RepositorySnapshot {
 
   /** Searches for orphaned modules, reading only the relevant build files. */
   private static final class Search {
-    private final TreeMap<String, SourceFile> poms = new TreeMap<>();
-    private final TreeSet<String> modules = new TreeSet<>();
-    private final Set<String> withFiles = new HashSet<>();
-    private final Set<String> otherBuilds = new HashSet<>();
+    private final TreeMap<String, SourceFile> pomsByFolder = new TreeMap<>();
+    private final TreeSet<String> foldersWithSources = new TreeSet<>();
+    private final Set<String> foldersWithFiles = new HashSet<>();
+    private final Set<String> foldersWithOtherBuild = new HashSet<>();
 
     Search(RepositorySnapshot snapshot) {
       for (SourceFile file : snapshot.files()) {
-        withFiles.add(file.folder());
+        foldersWithFiles.add(file.folder());
         if (file.name().equals("pom.xml")) {
-          poms.put(file.folder(), file);
+          pomsByFolder.put(file.folder(), file);
         } else if (OTHER_BUILD.matcher(file.name()).matches()) {
-          otherBuilds.add(file.folder());
+          foldersWithOtherBuild.add(file.folder());
         } else if (file.path().contains("/src/main/")) {
           Optional.of(SOURCE.matcher(file.path()))
               .filter(Matcher::matches)
-              .ifPresent(path -> modules.add(path.group(1)));
+              .ifPresent(path -> foldersWithSources.add(path.group(1)));
         }
       }
     }
 
-    Set<String> left() {
-      Set<String> found = new TreeSet<>();
-      for (String folder : modules) {
-        Optional<String> above = above(folder);
-        boolean alone = above.isEmpty() || BuildPaths.holdsNoModule(folder);
-        if (!alone && (poms.containsKey(folder) ? isOrphan(folder, above.get()) : isBare(folder))) {
-          found.add(folder);
+    Set<String> orphanFolders() {
+      Set<String> orphans = new TreeSet<>();
+      for (String folder : foldersWithSources) {
+        Optional<String> enclosingPomFolder = nearestPomAbove(folder);
+        boolean isOutsideMavenBuild =
+            enclosingPomFolder.isEmpty() || BuildPaths.holdsNoModule(folder);
+        if (!isOutsideMavenBuild
+            && (pomsByFolder.containsKey(folder)
+                ? isOrphan(folder, enclosingPomFolder.get())
+                : isBare(folder))) {
+          orphans.add(folder);
         }
       }
-      return found;
+      return orphans;
     }
 
-    private static String outer(String folder) {
+    private static String parentFolder(String folder) {
       return folder.substring(0, Math.max(0, folder.lastIndexOf('/')));
     }
 
     /** The nearest folder above with a pom.xml. */
-    private Optional<String> above(String folder) {
-      String at = folder;
-      while (!at.isEmpty()) {
-        at = outer(at);
-        if (poms.containsKey(at)) {
-          return Optional.of(at);
+    private Optional<String> nearestPomAbove(String folder) {
+      String ancestor = folder;
+      while (!ancestor.isEmpty()) {
+        ancestor = parentFolder(ancestor);
+        if (pomsByFolder.containsKey(ancestor)) {
+          return Optional.of(ancestor);
         }
       }
       return Optional.empty();
@@ -128,14 +139,15 @@ public final class OrphanModuleFilter implements RepositorySnapshot {
 
     /** Whether a folder below a module list has sources but no build file. */
     private boolean isBare(String folder) {
-      for (String at = folder; !at.isEmpty(); ) {
-        at = outer(at);
-        if (otherBuilds.contains(at)) {
+      for (String ancestor = folder; !ancestor.isEmpty(); ) {
+        ancestor = parentFolder(ancestor);
+        if (foldersWithOtherBuild.contains(ancestor)) {
           return false;
         }
       }
-      return !withFiles.contains(folder)
-          && above(folder)
+      // Any file directly in the folder could be the build file of an unknown tool.
+      return !foldersWithFiles.contains(folder)
+          && nearestPomAbove(folder)
               .flatMap(this::project)
               .filter(project -> project.textAt("packaging").equals("pom"))
               .filter(project -> !project.all("modules/module").isEmpty())
@@ -143,49 +155,57 @@ public final class OrphanModuleFilter implements RepositorySnapshot {
     }
 
     /** Whether a module is unlisted and its parent belonged to this repository. */
-    private boolean isOrphan(String folder, String above) {
-      if (above.equals(outer(folder))) {
+    private boolean isOrphan(String folder, String enclosingPomFolder) {
+      if (enclosingPomFolder.equals(parentFolder(folder))) {
         return false; // the parent, or a POM that lists the module
       }
       Optional<XmlElement> parent = project(folder).flatMap(project -> project.child("parent"));
-      if (parent.isEmpty() || !isOfThisRepository(parent.get(), above)) {
+      if (parent.isEmpty() || !isOfThisRepository(parent.get(), enclosingPomFolder)) {
         return false;
       }
-      String wanted = parent.get().textAt("artifactId");
-      return poms.keySet().stream()
+      String parentArtifactId = parent.get().textAt("artifactId");
+      return pomsByFolder.keySet().stream()
           .flatMap(
-              other -> project(other).stream().filter(pom -> lists(other, pom, folder, wanted)))
+              pomFolder ->
+                  project(pomFolder).stream()
+                      .filter(
+                          pom -> isParentOrListsModule(pomFolder, pom, folder, parentArtifactId)))
           .findFirst()
           .isEmpty();
     }
 
     /** Whether a pom.xml is the wanted parent, or lists the module. */
-    private static boolean lists(String at, XmlElement pom, String folder, String parent) {
-      return pom.textAt("artifactId").equals(parent)
+    private static boolean isParentOrListsModule(
+        String pomFolder, XmlElement pom, String folder, String parentArtifactId) {
+      return pom.textAt("artifactId").equals(parentArtifactId)
           || Stream.of("modules/module", "profiles/profile/modules/module")
               .flatMap(path -> pom.all(path).stream())
-              .flatMap(module -> BuildPaths.resolve(at, module.text().strip()).stream())
+              .flatMap(module -> BuildPaths.resolve(pomFolder, module.text().strip()).stream())
               .anyMatch(listed -> listed.equals(folder) || listed.equals(folder + "/pom.xml"));
     }
 
     /** A parent with an empty path comes from elsewhere, and so do those of other groups. */
-    private boolean isOfThisRepository(XmlElement parent, String above) {
-      boolean elsewhere =
+    private boolean isOfThisRepository(XmlElement parent, String enclosingPomFolder) {
+      boolean isExternal =
           parent.child("relativePath").filter(path -> path.text().isBlank()).isPresent();
-      return !elsewhere
-          && project(above)
-              .filter(project -> own(project, "groupId").equals(parent.textAt("groupId")))
-              .filter(project -> own(project, "version").equals(parent.textAt("version")))
+      return !isExternal
+          && project(enclosingPomFolder)
+              .filter(
+                  project ->
+                      declaredOrInherited(project, "groupId").equals(parent.textAt("groupId")))
+              .filter(
+                  project ->
+                      declaredOrInherited(project, "version").equals(parent.textAt("version")))
               .isPresent();
     }
 
-    private static String own(XmlElement project, String name) {
-      String written = project.textAt(name);
-      return written.isEmpty() ? project.textAt("parent/" + name) : written;
+    private static String declaredOrInherited(XmlElement project, String name) {
+      String declared = project.textAt(name);
+      return declared.isEmpty() ? project.textAt("parent/" + name) : declared;
     }
 
     private Optional<XmlElement> project(String folder) {
-      return Optional.ofNullable(poms.get(folder))
+      return Optional.ofNullable(pomsByFolder.get(folder))
           .flatMap(file -> XmlReader.read(file, problem -> {}));
     }
   }

@@ -17,6 +17,10 @@ final class VersionCatalog {
   /** What a short name stands for. */
   record Library(String coordinate, Optional<String> version) {}
 
+  /**
+   * Matches keys such as {@code libraries.kafka-clients.version.ref} and {@code bundles.web[0]}.
+   * The groups are the table, the short name and the optional field.
+   */
   private static final Pattern KEY =
       Pattern.compile("(libraries|bundles|plugins)\\.([\\w-]+)(?:\\.([\\w.]+)|\\[\\d+])?");
 
@@ -44,8 +48,11 @@ final class VersionCatalog {
           .flatMap(name -> Optional.ofNullable(libraries.get(name)).stream())
           .toList();
     }
+    // Scripts unwrap the accessor's provider with libs.kafka.get().
     String name =
-        accessor.endsWith(".get") ? accessor.substring(0, accessor.length() - 4) : accessor;
+        accessor.endsWith(".get")
+            ? accessor.substring(0, accessor.length() - ".get".length())
+            : accessor;
     return Optional.ofNullable(libraries.get(name)).map(List::of).orElse(List.of());
   }
 
@@ -55,7 +62,7 @@ final class VersionCatalog {
   }
 
   private void add(List<Property> settings) {
-    TreeMap<String, TreeMap<String, String>> parts = new TreeMap<>();
+    TreeMap<String, TreeMap<String, String>> fieldsByEntry = new TreeMap<>();
     TreeMap<String, String> versions = new TreeMap<>();
     for (Property property : settings) {
       String value = property.value().written();
@@ -67,28 +74,36 @@ final class VersionCatalog {
         if (matcher.group(1).equals("bundles")) {
           bundles.computeIfAbsent(name, unused -> new ArrayList<>()).add(accessor(value));
         } else {
-          String part = Optional.ofNullable(matcher.group(3)).orElse("");
-          parts
+          String field = Optional.ofNullable(matcher.group(3)).orElse("");
+          fieldsByEntry
               .computeIfAbsent(matcher.group(1) + "." + name, unused -> new TreeMap<>())
-              .put(part, value);
+              .put(field, value);
         }
       }
     }
-    parts.forEach((name, values) -> entry(name, values, versions));
+    fieldsByEntry.forEach((name, values) -> addEntry(name, values, versions));
     bundles.replaceAll((name, members) -> Collections.unmodifiableList(members));
   }
 
-  private void entry(String key, Map<String, String> values, Map<String, String> versions) {
+  /**
+   * Adds a library or a plugin.
+   *
+   * @param key the table and the accessor, such as {@code libraries.kafka.clients}
+   * @param fields the entry's fields; an entry that is a plain string has the empty field name
+   */
+  private void addEntry(String key, Map<String, String> fields, Map<String, String> versions) {
     String name = key.substring(key.indexOf('.') + 1);
-    String whole = values.getOrDefault("", values.getOrDefault("module", ""));
+    String notation = fields.getOrDefault("", fields.getOrDefault("module", ""));
     if (key.startsWith("plugins.")) {
-      plugins.put(name, values.getOrDefault("id", whole.replaceFirst(":.*", "")));
+      // A plugin that is a plain string has the form "id:version".
+      plugins.put(name, fields.getOrDefault("id", notation.replaceFirst(":.*", "")));
       return;
     }
     String coordinate =
-        whole.isEmpty()
-            ? values.getOrDefault("group", "") + ":" + values.getOrDefault("name", "")
-            : whole;
+        notation.isEmpty()
+            ? fields.getOrDefault("group", "") + ":" + fields.getOrDefault("name", "")
+            : notation;
+    // The segments are the group, the name and the optional version.
     String[] segments = coordinate.split(":", 3);
     if (segments.length < 2) {
       return;
@@ -96,14 +111,18 @@ final class VersionCatalog {
     Optional<String> version =
         segments.length == 3
             ? Optional.of(segments[2])
-            : Optional.ofNullable(values.get("version"))
+            : Optional.ofNullable(fields.get("version"))
                 .or(
                     () ->
-                        Optional.ofNullable(values.get("version.ref"))
+                        Optional.ofNullable(fields.get("version.ref"))
                             .flatMap(reference -> Optional.ofNullable(versions.get(reference))));
     libraries.put(name, new Library(segments[0] + ":" + segments[1], version));
   }
 
+  /**
+   * Gradle turns the separators of a short name into dots: {@code kafka-clients} is {@code
+   * libs.kafka.clients}.
+   */
   private static String accessor(String name) {
     return name.replace('-', '.').replace('_', '.');
   }

@@ -25,7 +25,10 @@ import java.util.regex.Pattern;
 @AutoService(FormatReader.class)
 @SuppressWarnings("rawtypes")
 public final class CloudFormationReader implements FormatReader<TemplateStack> {
-  private static final Pattern NAME = Pattern.compile("(?i)\\.(ya?ml|json|template|cfn?)$");
+  private static final Pattern TEMPLATE_EXTENSION =
+      Pattern.compile("(?i)\\.(ya?ml|json|template|cfn?)$");
+
+  /** Matches the key of the {@code Resources} section in YAML or JSON. */
   private static final Pattern RESOURCES = Pattern.compile("(?m)^Resources\\s*:|\"Resources\"");
 
   @Override
@@ -39,28 +42,29 @@ public final class CloudFormationReader implements FormatReader<TemplateStack> {
     for (SourceFile file : snapshot.files()) {
       template(file).ifPresent(root -> templates.add(file.path(), root));
     }
-    Set<String> nested = new HashSet<>();
-    templates.all().forEach((path, root) -> nested.addAll(templates.nestedIn(path, root)));
+    Set<String> nestedPaths = new HashSet<>();
+    templates.all().forEach((path, root) -> nestedPaths.addAll(templates.nestedIn(path, root)));
     StackEvaluationBudgets budgets = new StackEvaluationBudgets(problems);
     List<TemplateStack> stacks = new ArrayList<>();
     for (Map.Entry<String, ConfigNode> template : templates.all().entrySet()) {
       String path = template.getKey();
-      if (!nested.contains(path)) {
+      if (!nestedPaths.contains(path)) {
         budgets
             .evaluate(
                 SourceLocation.startOf(path),
                 budget -> {
                   List<Resource> resources = new ArrayList<>();
-                  List<StateHandling.Address> undetermined = new ArrayList<>();
+                  List<StateHandling.Address> undeterminedResources = new ArrayList<>();
                   new TemplateInstance(
-                          new TemplateInstance.Run(templates, budget, resources, undetermined),
+                          new TemplateInstance.Run(
+                              templates, budget, resources, undeterminedResources),
                           template.getValue())
                       .evaluateAll();
                   return new Stack(
                       path,
                       EnvironmentFromStackPath.environment(path),
                       resources,
-                      StateHandling.ofTemplate(path, undetermined));
+                      StateHandling.ofTemplate(path, undeterminedResources));
                 })
             .ifPresent(stack -> stacks.add(new TemplateStack(stack)));
       }
@@ -71,9 +75,10 @@ public final class CloudFormationReader implements FormatReader<TemplateStack> {
   private static Optional<ConfigNode> template(SourceFile file) {
     boolean isCandidate =
         file.isExplicit()
-            || (NAME.matcher(file.name()).find()
+            || (TEMPLATE_EXTENSION.matcher(file.name()).find()
                 && EnvironmentFromStackPath.isDeployed(file.folder()));
     String text = isCandidate ? file.text().orElse("") : "";
+    // Searching the text first avoids parsing every YAML and JSON file of the repository.
     if (!text.contains("AWS::") || !RESOURCES.matcher(text).find()) {
       return Optional.empty();
     }

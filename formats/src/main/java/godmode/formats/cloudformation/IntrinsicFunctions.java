@@ -16,6 +16,11 @@ import java.util.regex.Pattern;
 
 /** Evaluates values with intrinsic functions, in their long and short forms. */
 final class IntrinsicFunctions {
+
+  /**
+   * Matches a placeholder of {@code Fn::Sub}, such as {@code ${AWS::Region}} or {@code
+   * ${Db.Endpoint.Address}}.
+   */
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([\\w:.]++)}");
 
   private final TemplateInstance template;
@@ -27,141 +32,159 @@ final class IntrinsicFunctions {
   }
 
   Value evaluate(ConfigNode node) {
-    Span at = Span.at(node.place());
-    return budget.nested(at, () -> evaluate(node, at));
+    Span span = Span.at(node.place());
+    return budget.nested(span, () -> evaluate(node, span));
   }
 
-  private Value evaluate(ConfigNode node, Span at) {
+  private Value evaluate(ConfigNode node, Span span) {
+    // Long texts cost more to process, so every 16 characters count against the budget.
     budget.spend(node.written().length() / 16);
+    // The short form of a function is a YAML tag, such as !Ref.
     if (node.tag().matches("![A-Z]\\w*")) {
-      return function(node.tag().substring(1), node.withTag(""), at);
+      return function(node.tag().substring(1), node.withTag(""), span);
     } else if (node.isSequence()) {
       return Value.list(
-          at, node.items().stream().map(this::evaluate).filter(item -> !item.isNull()).toList());
+          span, node.items().stream().map(this::evaluate).filter(item -> !item.isNull()).toList());
     } else if (node.written().contains("{{resolve:")) {
-      return Value.unknown(at, "it is a dynamic reference");
+      return Value.unknown(span, "it is a dynamic reference");
     } else if (!node.isMapping()) {
       return YamlValueConverter.value(node);
     }
-    List<ConfigNode.Entry> all = node.entries();
-    if (all.size() == 1 && isFunction(all.get(0))) {
-      return function(all.get(0).key().replace("Fn::", ""), all.get(0).value(), at);
+    List<ConfigNode.Entry> entryNodes = node.entries();
+    if (entryNodes.size() == 1 && isFunction(entryNodes.get(0))) {
+      return function(entryNodes.get(0).key().replace("Fn::", ""), entryNodes.get(0).value(), span);
     }
     Map<String, Value> entries = new LinkedHashMap<>();
-    all.forEach(entry -> entries.put(entry.key(), evaluate(entry.value())));
-    return Value.map(at, entries);
+    entryNodes.forEach(entry -> entries.put(entry.key(), evaluate(entry.value())));
+    return Value.map(span, entries);
   }
 
   private static boolean isFunction(ConfigNode.Entry entry) {
     return entry.key().startsWith("Fn::")
         || entry.key().equals("Ref")
+        // The Condition of an IAM statement is a mapping, whereas the function takes a name.
         || (entry.key().equals("Condition") && entry.value().isScalar());
   }
 
-  private Value function(String name, ConfigNode argument, Span at) {
+  private Value function(String name, ConfigNode argument, Span span) {
     List<ConfigNode> nodes = argument.isSequence() ? argument.items() : List.of(argument);
-    String first = nodes.isEmpty() ? "" : nodes.get(0).written();
+    String firstArgument = nodes.isEmpty() ? "" : nodes.get(0).written();
     return switch (name) {
-      case "Ref" -> template.reference(first, at);
-      case "Condition" -> template.condition(first, at);
+      case "Ref" -> template.reference(firstArgument, span);
+      case "Condition" -> template.condition(firstArgument, span);
       case "GetAtt" ->
-          attribute(String.join(".", nodes.stream().map(ConfigNode::written).toList()), at);
-      case "If" -> nodes.size() == 3 ? choose(first, nodes, at) : malformed(name, at);
-      case "Sub" -> nodes.isEmpty() ? malformed(name, at) : substitute(nodes);
-      default -> apply(name, nodes.stream().map(this::evaluate).toList(), at);
+          attribute(String.join(".", nodes.stream().map(ConfigNode::written).toList()), span);
+      // The arguments are the condition's name, the value if true and the value if false.
+      case "If" -> nodes.size() == 3 ? choose(firstArgument, nodes, span) : malformed(name, span);
+      case "Sub" -> nodes.isEmpty() ? malformed(name, span) : substitute(nodes);
+      default -> apply(name, nodes.stream().map(this::evaluate).toList(), span);
     };
   }
 
-  private static Value malformed(String name, Span at) {
-    return Value.unknown(at, "Fn::" + name + " is not evaluated");
+  private static Value malformed(String name, Span span) {
+    return Value.unknown(span, "Fn::" + name + " is not evaluated");
   }
 
-  private Value apply(String name, List<Value> arguments, Span at) {
+  private Value apply(String name, List<Value> arguments, Span span) {
+    // The cases are "name/number of arguments", where 3 stands for three or more.
     return switch (name + "/" + Math.min(arguments.size(), 3)) {
-      case "Equals/2" -> call("==", arguments, at);
-      case "Not/1" -> call("!", arguments, at);
-      case "And/1", "And/2", "And/3" -> call("&&", arguments, at);
-      case "Or/1", "Or/2", "Or/3" -> call("||", arguments, at);
-      case "Join/2" -> call("join", arguments, at);
-      case "Select/2" -> call("element", List.of(arguments.get(1), arguments.get(0)), at);
+      case "Equals/2" -> call("==", arguments, span);
+      case "Not/1" -> call("!", arguments, span);
+      case "And/1", "And/2", "And/3" -> call("&&", arguments, span);
+      case "Or/1", "Or/2", "Or/3" -> call("||", arguments, span);
+      case "Join/2" -> call("join", arguments, span);
+      // Fn::Select takes the index first, and element takes the list first.
+      case "Select/2" -> call("element", List.of(arguments.get(1), arguments.get(0)), span);
       case "Split/2" -> split(arguments.get(0).partialText(), arguments.get(1));
-      case "FindInMap/3" -> findInMap(arguments, at);
-      default -> malformed(name, at).derivedFrom(arguments);
+      case "FindInMap/3" -> findInMap(arguments, span);
+      default -> malformed(name, span).derivedFrom(arguments);
     };
   }
 
-  private Value call(String function, List<Value> arguments, Span at) {
-    return Functions.call(function, arguments, at, budget);
+  private Value call(String function, List<Value> arguments, Span span) {
+    return Functions.call(function, arguments, span, budget);
   }
 
-  /** A list of unknown ids that was joined for a nested stack keeps its length. */
+  /**
+   * Splits a text into a list. The unknown parts of a partly known text become unknown items, so a
+   * list of unknown ids that was joined for a nested stack keeps its length.
+   */
   Value split(String separator, Value text) {
-    Span at = text.span();
+    Span span = text.span();
     if (text.isList() || (!text.isKnown() && !text.partialText().contains(separator))) {
       return text;
     }
     Value parts =
-        call("split", List.of(Value.of(at, separator), Value.of(at, text.partialText())), at);
+        call("split", List.of(Value.of(span, separator), Value.of(span, text.partialText())), span);
     return Value.list(
-        at,
+        span,
         parts.items().stream()
             .map(Value::partialText)
             .map(
                 part ->
                     part.contains(Value.GAP)
-                        ? Value.unknown(at, text.reason()).derivedFrom(List.of(text))
-                        : Value.of(at, part.strip()))
+                        ? Value.unknown(span, text.reason()).derivedFrom(List.of(text))
+                        : Value.of(span, part.strip()))
             .toList());
   }
 
-  private Value findInMap(List<Value> arguments, Span at) {
-    Value found = template.mappings(at);
+  /**
+   * Evaluates {@code Fn::FindInMap}, whose arguments are the map's name, two keys and, optionally,
+   * a mapping with a {@code DefaultValue}.
+   */
+  private Value findInMap(List<Value> arguments, Span span) {
+    Value mappedValue = template.mappings(span);
     for (Value key : arguments.subList(0, 3)) {
       if (!key.isKnown()) {
         return key;
       }
-      found = found.get(key.partialText(), at);
+      mappedValue = mappedValue.get(key.partialText(), span);
     }
-    return found.isKnown() || arguments.size() == 3
-        ? found
-        : arguments.get(3).get("DefaultValue", at);
+    return mappedValue.isKnown() || arguments.size() == 3
+        ? mappedValue
+        : arguments.get(3).get("DefaultValue", span);
   }
 
-  private Value attribute(String path, Span at) {
+  private Value attribute(String path, Span span) {
     int dot = path.indexOf('.');
     return dot < 0
-        ? template.reference(path, at)
-        : template.attribute(path.substring(0, dot), path.substring(dot + 1), at);
+        ? template.reference(path, span)
+        : template.attribute(path.substring(0, dot), path.substring(dot + 1), span);
   }
 
-  private Value choose(String condition, List<ConfigNode> nodes, Span at) {
-    Value holds = template.condition(condition, at);
-    return holds
+  private Value choose(String condition, List<ConfigNode> nodes, Span span) {
+    Value conditionValue = template.condition(condition, span);
+    return conditionValue
         .flag()
-        .map(yes -> evaluate(nodes.get(yes ? 1 : 2)))
+        .map(isTrue -> evaluate(nodes.get(isTrue ? 1 : 2)))
         .orElseGet(
             () ->
-                Value.unknown(at, holds.reason())
+                Value.unknown(span, conditionValue.reason())
                     .derivedFrom(List.of(evaluate(nodes.get(1)), evaluate(nodes.get(2)))));
   }
 
+  /**
+   * Evaluates {@code Fn::Sub}, whose arguments are the text and, optionally, a mapping of
+   * variables.
+   */
   private Value substitute(List<ConfigNode> nodes) {
-    Span at = Span.at(nodes.get(0).textPlace());
-    Map<String, Value> own = nodes.size() > 1 ? evaluate(nodes.get(1)).entries() : Map.of();
+    Span span = Span.at(nodes.get(0).textPlace());
+    Map<String, Value> variables = nodes.size() > 1 ? evaluate(nodes.get(1)).entries() : Map.of();
     String text = nodes.get(0).written();
     List<Value> parts = new ArrayList<>();
     Matcher placeholder = PLACEHOLDER.matcher(text);
-    int end = 0;
+    int previousEnd = 0;
     while (placeholder.find()) {
       String name = placeholder.group(1);
-      parts.add(Value.of(at, text.substring(end, placeholder.start())));
-      parts.add(Optional.ofNullable(own.get(name)).orElseGet(() -> attribute(name, at)));
-      end = placeholder.end();
+      parts.add(Value.of(span, text.substring(previousEnd, placeholder.start())));
+      parts.add(Optional.ofNullable(variables.get(name)).orElseGet(() -> attribute(name, span)));
+      previousEnd = placeholder.end();
     }
-    parts.add(Value.of(at, text.substring(end)));
-    Value joined = call("join", List.of(Value.of(at, ""), Value.list(at, parts)), at);
+    parts.add(Value.of(span, text.substring(previousEnd)));
+    Value joined = call("join", List.of(Value.of(span, ""), Value.list(span, parts)), span);
+    // CloudFormation looks up {{resolve:...}} in SSM or Secrets Manager during the deployment.
     return text.contains("{{resolve:") || !nodes.get(0).isScalar()
-        ? Value.unknown(at, "it is a dynamic reference").derivedFrom(parts)
+        ? Value.unknown(span, "it is a dynamic reference").derivedFrom(parts)
         : joined;
   }
 }

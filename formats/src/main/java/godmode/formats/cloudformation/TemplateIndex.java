@@ -13,25 +13,35 @@ import java.util.stream.Stream;
 
 /** The templates of a repository; resolves the references of nested stacks. */
 final class TemplateIndex {
+
+  /**
+   * A CloudFormation stack names its template with {@code TemplateURL}, and a SAM application with
+   * {@code Location}.
+   */
   private static final List<String> URL_PROPERTIES = List.of("TemplateURL", "Location");
 
-  private final Map<String, ConfigNode> byPath = new LinkedHashMap<>();
+  private final Map<String, ConfigNode> templatesByPath = new LinkedHashMap<>();
 
   /** Paths by each of their endings: {@code db.yaml}, {@code stacks/db.yaml}. */
-  private final Map<String, List<String>> byEnding = new HashMap<>();
+  private final Map<String, List<String>> pathsByEnding = new HashMap<>();
 
   void add(String path, ConfigNode root) {
-    byPath.put(path, root);
-    endings(path).forEach(end -> byEnding.computeIfAbsent(end, k -> new ArrayList<>()).add(path));
+    templatesByPath.put(path, root);
+    endings(path)
+        .forEach(end -> pathsByEnding.computeIfAbsent(end, k -> new ArrayList<>()).add(path));
   }
 
   Map<String, ConfigNode> all() {
-    return byPath;
+    return templatesByPath;
   }
 
-  /** The longest first. What follows a placeholder counts as an ending, too. */
+  /**
+   * Returns a path and its suffixes, the longest first. A suffix starts after a slash or after a
+   * placeholder, as in {@code ${Prefix}db.yaml}.
+   */
   private static List<String> endings(String path) {
     List<String> endings = new ArrayList<>(List.of(path));
+    // Looking at only the last 300 characters bounds the work for very long texts.
     for (int i = Math.max(0, path.length() - 300); i < path.length(); i++) {
       if (path.charAt(i) == '/' || path.charAt(i) == '}') {
         endings.add(path.substring(i + 1));
@@ -67,11 +77,11 @@ final class TemplateIndex {
   /** A template by its relative path, or the only one that a URL ends with. */
   private Optional<String> find(ConfigNode resource, String url) {
     return RepositoryPath.resolve(RepositoryPath.folder(resource.place().file()), url)
-        .filter(byPath::containsKey)
+        .filter(templatesByPath::containsKey)
         .or(
             () ->
                 endings(url).stream()
-                    .map(ending -> byEnding.getOrDefault(ending, List.of()))
+                    .map(ending -> pathsByEnding.getOrDefault(ending, List.of()))
                     .filter(paths -> paths.size() == 1)
                     .map(paths -> paths.get(0))
                     .findFirst());

@@ -19,7 +19,14 @@ import java.util.stream.Stream;
 
 /** One use of a template: its parameters, conditions, resources and outputs. */
 final class TemplateInstance {
-  /** What a template shares with its nested stacks. */
+
+  /**
+   * What a template shares with its nested stacks.
+   *
+   * @param resources collects the evaluated resources
+   * @param undetermined collects the addresses at which the deployed stack may have resources that
+   *     the evaluation did not create
+   */
   record Run(
       TemplateIndex templates,
       EvaluationBudget budget,
@@ -28,12 +35,20 @@ final class TemplateInstance {
 
   private final Run run;
   private final ConfigNode template;
-  private final Map<String, Value> given;
-  private final String prefix;
+
+  /** The parameter values that the enclosing stack passes. */
+  private final Map<String, Value> passedParameters;
+
+  /** The names of the enclosing stacks, such as {@code Data.Db.}; empty for the root template. */
+  private final String addressPrefix;
+
   private final int depth;
-  private final Set<String> conditions;
+
+  /** The conditions of enclosing stacks whose values are unknown. */
+  private final Set<String> undecidedConditions;
+
   private final IntrinsicFunctions intrinsics;
-  private final Map<String, Value> values = new HashMap<>();
+  private final Map<String, Value> evaluatedByKey = new HashMap<>();
 
   /** The policy of an enclosing stack that is retained with all its resources. */
   private Optional<Value> retention = Optional.empty();
@@ -45,16 +60,16 @@ final class TemplateInstance {
   private TemplateInstance(
       Run run,
       ConfigNode template,
-      Map<String, Value> given,
-      String prefix,
+      Map<String, Value> passedParameters,
+      String addressPrefix,
       int depth,
-      Set<String> conditions) {
+      Set<String> undecidedConditions) {
     this.run = run;
     this.template = template;
-    this.given = given;
-    this.prefix = prefix;
+    this.passedParameters = passedParameters;
+    this.addressPrefix = addressPrefix;
     this.depth = depth;
-    this.conditions = conditions;
+    this.undecidedConditions = undecidedConditions;
     this.intrinsics = new IntrinsicFunctions(this, run.budget());
   }
 
@@ -69,123 +84,134 @@ final class TemplateInstance {
   }
 
   private Optional<ConfigNode.Entry> declared(String section, String name) {
-    return template.at(section).flatMap(all -> all.entry(name));
+    return template.at(section).flatMap(sectionNode -> sectionNode.entry(name));
   }
 
-  private Value once(String key, Span at, Supplier<Value> evaluation) {
-    Value value = values.get(key);
+  private Value evaluateOnce(String key, Span span, Supplier<Value> evaluation) {
+    Value value = evaluatedByKey.get(key);
     if (value == null) {
-      values.put(key, Value.unknown(at, key + " refers to itself"));
-      value = run.budget().nested(at, evaluation);
+      // A cyclic reference finds this placeholder, and so does not recurse forever.
+      evaluatedByKey.put(key, Value.unknown(span, key + " refers to itself"));
+      value = run.budget().nested(span, evaluation);
       run.budget().spend(value.weight());
-      values.put(key, value);
+      evaluatedByKey.put(key, value);
     }
     return value;
   }
 
   /** {@code Ref}: the value of a parameter, or a reference to a resource. */
-  Value reference(String name, Span at) {
+  Value reference(String name, Span span) {
     if (name.equals("AWS::NoValue")) {
-      return Value.nothing(at);
+      return Value.nothing(span);
     }
     return declared("Parameters", name)
-        .map(entry -> once("parameter " + name, at, () -> parameter(entry, at)))
-        .orElseGet(() -> attribute(name, "", at));
+        .map(entry -> evaluateOnce("parameter " + name, span, () -> parameter(entry, span)))
+        .orElseGet(() -> attribute(name, "", span));
   }
 
-  private Value parameter(ConfigNode.Entry entry, Span at) {
+  private Value parameter(ConfigNode.Entry entry, Span span) {
     String type = entry.value().text("Type").orElse("");
     Optional<Value> value =
-        Optional.ofNullable(given.get(entry.key()))
-            .filter(one -> !one.isNull())
+        Optional.ofNullable(passedParameters.get(entry.key()))
+            .filter(passedValue -> !passedValue.isNull())
             .or(() -> entry.value().at("Default").map(YamlValueConverter::value));
     boolean isSecret = entry.value().text("NoEcho").filter("true"::equalsIgnoreCase).isPresent();
+    // For an SSM type, the value is only the name of a parameter in Parameter Store.
     if (value.isEmpty() || isSecret || type.startsWith("AWS::SSM::Parameter::Value")) {
-      String why = isSecret ? " is sensitive" : " has no value";
-      String reason = "parameter " + entry.key() + why;
-      return value.map(it -> it.concealed(at, reason)).orElseGet(() -> Value.unknown(at, reason));
+      String reasonSuffix = isSecret ? " is sensitive" : " has no value";
+      String reason = "parameter " + entry.key() + reasonSuffix;
+      return value
+          .map(it -> it.concealed(span, reason))
+          .orElseGet(() -> Value.unknown(span, reason));
     }
     boolean isList = type.startsWith("List<") || type.equals("CommaDelimitedList");
     return isList ? intrinsics.split(",", value.get()) : value.get();
   }
 
   /** {@code Fn::GetAtt}: an output of a nested stack, or a reference to a resource. */
-  Value attribute(String name, String attribute, Span at) {
+  Value attribute(String name, String attribute, Span span) {
     Optional<ConfigNode.Entry> resource = declared("Resources", name);
     if (resource.isEmpty()) {
-      return Value.unknown(at, name + " has no value");
+      return Value.unknown(span, name + " has no value");
     }
     if (attribute.startsWith("Outputs.")) {
-      return resource(resource.get()).get(attribute.substring("Outputs.".length()), at);
+      return resource(resource.get()).get(attribute.substring("Outputs.".length()), span);
     }
-    return Value.unknown(at, "it is known only after " + name + " is created")
-        .ofResource(prefix + name);
+    return Value.unknown(span, "it is known only after " + name + " is created")
+        .ofResource(addressPrefix + name);
   }
 
-  Value condition(String name, Span at) {
+  Value condition(String name, Span span) {
     return declared("Conditions", name)
-        .map(entry -> once("condition " + name, at, () -> intrinsics.evaluate(entry.value())))
-        .orElseGet(() -> Value.unknown(at, "condition " + name + " is not declared"));
+        .map(
+            entry ->
+                evaluateOnce("condition " + name, span, () -> intrinsics.evaluate(entry.value())))
+        .orElseGet(() -> Value.unknown(span, "condition " + name + " is not declared"));
   }
 
-  Value mappings(Span at) {
-    return once(
+  Value mappings(Span span) {
+    return evaluateOnce(
         "mappings",
-        at,
-        () -> template.at("Mappings").map(YamlValueConverter::value).orElse(Value.nothing(at)));
+        span,
+        () -> template.at("Mappings").map(YamlValueConverter::value).orElse(Value.nothing(span)));
   }
 
   /** Adds a resource to the run, once. Its value is the outputs, if it is a nested stack. */
   private Value resource(ConfigNode.Entry entry) {
-    Span at = Span.at(entry.keyPlace());
-    return once("resource " + entry.key(), at, () -> create(entry, at));
+    Span span = Span.at(entry.keyPlace());
+    return evaluateOnce("resource " + entry.key(), span, () -> create(entry, span));
   }
 
-  private Value create(ConfigNode.Entry entry, Span at) {
+  private Value create(ConfigNode.Entry entry, Span span) {
     ConfigNode resource = entry.value();
+    // The result is empty if the value of the resource's condition is unknown.
     Optional<Boolean> exists =
         resource
             .text("Condition")
-            .map(name -> condition(name, at).flag())
+            .map(name -> condition(name, span).flag())
             .orElse(Optional.of(true));
-    Value noOutputs = Value.unknown(at, "the template of " + entry.key() + " is unknown");
+    Value noOutputs = Value.unknown(span, "the template of " + entry.key() + " is unknown");
     if (entry.key().startsWith("Fn::")) {
       // A loop or a macro can make any resource of its stack.
-      run.undetermined().add(new Address(prefix.replaceFirst("\\.$", ""), at.start()));
+      run.undetermined().add(new Address(addressPrefix.replaceFirst("\\.$", ""), span.start()));
     } else if (!exists.orElse(true)) {
       // The stack that is deployed can have other parameters than the defaults.
-      run.undetermined().add(new Address(prefix + entry.key(), at.start()));
+      run.undetermined().add(new Address(addressPrefix + entry.key(), span.start()));
       return noOutputs;
     }
-    Set<String> open =
+    Set<String> resourceConditions =
         exists.isPresent()
-            ? conditions
-            : Resource.with(conditions, prefix + resource.text("Condition").orElse(""));
+            ? undecidedConditions
+            : Resource.with(
+                undecidedConditions, addressPrefix + resource.text("Condition").orElse(""));
     String type = resource.text("Type").orElse("");
     Value properties =
         Stream.of(globals(type), resource.at("Properties"))
             .flatMap(Optional::stream)
             .map(intrinsics::evaluate)
             .reduce(TemplateInstance::merged)
-            .orElse(Value.map(at, Map.of()));
-    Optional<ConfigNode> nested =
+            .orElse(Value.map(span, Map.of()));
+    Optional<ConfigNode> nestedTemplate =
         run.templates()
             .nested(resource, properties)
             .filter(path -> depth < Stack.NESTING_MAX)
             .map(run.templates().all()::get);
-    if (nested.isPresent()) {
-      Map<String, Value> parameters = properties.get("Parameters", at).entries();
-      String inner = prefix + entry.key() + ".";
-      Value policy = policies(resource).getOrDefault("deletion_policy", Value.nothing(at));
+    if (nestedTemplate.isPresent()) {
+      Map<String, Value> parameters = properties.get("Parameters", span).entries();
+      String nestedPrefix = addressPrefix + entry.key() + ".";
+      Value policy = policies(resource).getOrDefault("deletion_policy", Value.nothing(span));
       TemplateInstance stack =
-          new TemplateInstance(run, nested.get(), parameters, inner, depth + 1, open);
+          new TemplateInstance(
+              run, nestedTemplate.get(), parameters, nestedPrefix, depth + 1, resourceConditions);
+      // Both Retain and RetainExceptOnCreate keep the resources when the stack is deleted.
       stack.retention = Optional.of(policy).filter(it -> it.partialText().startsWith("Retain"));
-      return stack.outputs(at);
+      return stack.outputs(span);
     }
     Map<String, Value> attributes = inSnakeCase(properties).entries();
     run.resources()
         .add(
-            new Resource(type, prefix + entry.key(), at.start(), attributes, open)
+            new Resource(
+                    type, addressPrefix + entry.key(), span.start(), attributes, resourceConditions)
                 .withLifecycle(policies(resource)));
     return noOutputs;
   }
@@ -195,22 +221,24 @@ final class TemplateInstance {
     for (String name : List.of("DeletionPolicy", "UpdateReplacePolicy")) {
       resource
           .at(name)
-          .ifPresent(it -> policies.put(TemplateStack.inSnakeCase(name), intrinsics.evaluate(it)));
+          .ifPresent(
+              policyNode ->
+                  policies.put(TemplateStack.inSnakeCase(name), intrinsics.evaluate(policyNode)));
     }
     retention.ifPresent(policy -> policies.put("deletion_policy", policy));
     return policies;
   }
 
-  private Value outputs(Span at) {
+  private Value outputs(Span span) {
     evaluateAll();
     Map<String, Value> outputs = new LinkedHashMap<>();
     for (ConfigNode.Entry output : section("Outputs")) {
       output
           .value()
           .at("Value")
-          .ifPresent(one -> outputs.put(output.key(), intrinsics.evaluate(one)));
+          .ifPresent(valueNode -> outputs.put(output.key(), intrinsics.evaluate(valueNode)));
     }
-    return Value.map(at, outputs);
+    return Value.map(span, outputs);
   }
 
   /** The properties that SAM gives to all resources of a type. */
@@ -221,13 +249,13 @@ final class TemplateInstance {
         : Optional.empty();
   }
 
-  private static Value merged(Value base, Value own) {
-    if (!base.isMap() || !own.isMap()) {
-      return own;
+  private static Value merged(Value base, Value override) {
+    if (!base.isMap() || !override.isMap()) {
+      return override;
     }
     Map<String, Value> entries = new LinkedHashMap<>(base.entries());
-    own.entries().forEach((key, value) -> entries.merge(key, value, TemplateInstance::merged));
-    return Value.map(own.span(), entries);
+    override.entries().forEach((key, value) -> entries.merge(key, value, TemplateInstance::merged));
+    return Value.map(override.span(), entries);
   }
 
   private Value inSnakeCase(Value value) {

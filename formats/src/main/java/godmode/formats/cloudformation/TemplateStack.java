@@ -9,6 +9,11 @@ import java.util.regex.Pattern;
  * properties are in snake case, as in Terraform: {@code MultiAZ} is {@code multi_az}.
  */
 public record TemplateStack(Stack stack) {
+
+  /**
+   * Matches between the words of {@code MultiAZ} or {@code DBName}. It needs two lower-case letters
+   * after an acronym, so that a plural such as {@code ARNs} stays one word.
+   */
   private static final Pattern WORD_BREAK =
       Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})");
 
