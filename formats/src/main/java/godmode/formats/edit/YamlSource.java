@@ -33,20 +33,34 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  * list of keys and indexes.
  */
 public final class YamlSource {
+
+  /** A Helm action, such as <code>{{ .Values.replicas }}</code>. */
   private static final Pattern ACTION = Pattern.compile("(?s)\\{\\{.{0,2000}?}}");
-  private static final Pattern NAME = Pattern.compile("(?i).*\\.(ya?ml|json)|(.*/)?mongod\\.conf");
+
+  /**
+   * Matches {@code *.yaml}, {@code *.yml}, {@code *.json} and {@code mongod.conf}, which is YAML
+   * too.
+   */
+  private static final Pattern YAML_FILE_NAME =
+      Pattern.compile("(?i).*\\.(ya?ml|json)|(.*/)?mongod\\.conf");
+
+  /** The start of a JSON object: a brace and then the quote of the first key. */
   private static final Pattern JSON_OBJECT = Pattern.compile("\\s*+\\{\\s*+\"");
 
   /** The style of a file shows in its first lines. */
   private static final int STYLE_CHARACTERS_MAX = 8_000;
 
-  /** The documents of a text by their start. An entry goes when its text does. */
-  private static final Map<String, Map<Integer, Node>> PARSED =
+  /**
+   * Caches the parsed documents by the text of their file and their start offset. An entry is
+   * dropped when its text is garbage collected.
+   */
+  private static final Map<String, Map<Integer, Node>> PARSED_DOCUMENTS =
       Collections.synchronizedMap(new WeakHashMap<>());
 
   /**
-   * Where a document stands in the text that it was taken from.
+   * The range that a document occupies in the text of its file.
    *
+   * @param whole the text of the whole file
    * @param isItem whether it is an item of a Kubernetes {@code List}
    * @param firstEdit the text before this offset is that of the file as it was opened
    */
@@ -91,7 +105,7 @@ public final class YamlSource {
 
   /** Whether the name of a file says that it is YAML or JSON. */
   public static boolean isYaml(String file) {
-    return NAME.matcher(file).matches();
+    return YAML_FILE_NAME.matcher(file).matches();
   }
 
   /** Whether a file is JSON. Tools such as kubectl go by the first character, not by the name. */
@@ -104,31 +118,35 @@ public final class YamlSource {
    *
    * @throws EditRefused if the text cannot be parsed
    */
-  public static YamlSource at(String text, SourceLocation at) {
-    int offset = Lines.offset(text, at);
+  public static YamlSource at(String text, SourceLocation location) {
+    int offset = Lines.offset(text, location);
     int[] separators = Lines.separators(text);
-    int found = Arrays.binarySearch(separators, offset);
-    int next = found < 0 ? -found - 1 : found + 1;
-    int start = next == 0 ? 0 : separators[next - 1];
-    while (next < separators.length && isBlank(text.substring(start, separators[next]))) {
-      start = separators[next++];
+    int searchResult = Arrays.binarySearch(separators, offset);
+    int nextSeparator = searchResult < 0 ? -searchResult - 1 : searchResult + 1;
+    int start = nextSeparator == 0 ? 0 : separators[nextSeparator - 1];
+    // A part with only comments, such as a license header, is no document, so the next one is
+    // taken.
+    while (nextSeparator < separators.length
+        && isBlank(text.substring(start, separators[nextSeparator]))) {
+      start = separators[nextSeparator++];
     }
-    int end = next < separators.length ? separators[next] : text.length();
+    int end = nextSeparator < separators.length ? separators[nextSeparator] : text.length();
     YamlSource document =
-        of(new Frame(at.file(), text, start, end, false, isJson(at.file(), text)));
+        of(new Frame(location.file(), text, start, end, false, isJson(location.file(), text)));
     boolean isList = document.scalar(path("kind")).filter(it -> it.endsWith("List")).isPresent();
-    return isList && !document.isTemplate() ? document.itemAt(at) : document;
+    return isList && !document.isTemplate() ? document.itemAt(location) : document;
   }
 
-  private YamlSource itemAt(SourceLocation at) {
-    List<String> path = pathAt(at);
+  private YamlSource itemAt(SourceLocation location) {
+    List<String> path = pathAt(location);
+    // The path of an item starts with "items" and its index.
     if (path.size() < 2 || !path.get(0).equals("items")) {
       return this;
     }
-    List<String> item = path.subList(0, 2);
-    boolean inBrackets = isFlow(path("items"));
-    Span span = inBrackets ? span(item) : lines(item);
-    int end = inBrackets ? span.end() : Lines.next(frame.whole(), span.end());
+    List<String> itemPath = path.subList(0, 2);
+    boolean isFlowList = isFlow(path("items"));
+    Span span = isFlowList ? span(itemPath) : lines(itemPath);
+    int end = isFlowList ? span.end() : Lines.next(frame.whole(), span.end());
     return of(new Frame(file, frame.whole(), span.start(), end, true, isJson()));
   }
 
@@ -141,7 +159,7 @@ public final class YamlSource {
       root =
           isEdited || frame.isItem()
               ? parse()
-              : PARSED
+              : PARSED_DOCUMENTS
                   .computeIfAbsent(frame.whole(), it -> new ConcurrentHashMap<>())
                   .computeIfAbsent(frame.start(), it -> parse());
     }
@@ -149,6 +167,8 @@ public final class YamlSource {
   }
 
   private Node parse() {
+    // The dash of a list item becomes a blank, so that the item parses as a mapping at the same
+    // offsets.
     String yaml = parsable(file, frame.isItem() ? text.replaceFirst("^( *)-", "$1 ") : text);
     Node parsed;
     try {
@@ -171,8 +191,8 @@ public final class YamlSource {
 
   /** A text of the same length without what YAML forbids: Helm's actions and JSON's tabs. */
   static String parsable(String file, String text) {
-    String plain = isTemplate(file, text) ? withoutActions(text) : text;
-    return isJson(file, text) ? plain.replace('\t', ' ') : plain;
+    String masked = isTemplate(file, text) ? withoutActions(text) : text;
+    return isJson(file, text) ? masked.replace('\t', ' ') : masked;
   }
 
   private static boolean isTemplate(String file, String text) {
@@ -183,12 +203,13 @@ public final class YamlSource {
   private static String withoutActions(String text) {
     StringBuilder masked = new StringBuilder(text);
     for (Matcher action = ACTION.matcher(text); action.find(); ) {
-      boolean alone = masked.substring(Lines.start(text, action.start()), action.start()).isBlank();
+      boolean startsLine =
+          masked.substring(Lines.start(text, action.start()), action.start()).isBlank();
       for (int i = action.start(); i < action.end(); i++) {
         char c = text.charAt(i);
-        alone |= c == '\n';
+        startsLine |= c == '\n';
         if (c != '\n' && c != '\r') {
-          masked.setCharAt(i, alone ? ' ' : 'x');
+          masked.setCharAt(i, startsLine ? ' ' : 'x');
         }
       }
     }
@@ -214,9 +235,9 @@ public final class YamlSource {
 
   /** The text of the file that was opened, followed by that of a new file if there is one. */
   public List<NewText> texts() {
-    NewText own =
+    NewText ownText =
         new NewText(file, text(), frame.firstEdit(), frame.whole().length() - frame.end());
-    return Stream.concat(otherFiles.stream(), Stream.of(own)).toList();
+    return Stream.concat(otherFiles.stream(), Stream.of(ownText)).toList();
   }
 
   /** The text of this document. */
@@ -238,20 +259,24 @@ public final class YamlSource {
   }
 
   /** The path of the innermost value that contains a place, or whose key does. */
-  public List<String> pathAt(SourceLocation at) {
-    int offset = Lines.offset(text(), at) - frame.start();
-    int index = text.codePointCount(0, Math.max(0, Math.min(offset, text.length())));
+  public List<String> pathAt(SourceLocation location) {
+    int offset = Lines.offset(text(), location) - frame.start();
+    // SnakeYAML counts positions in code points.
+    int codePointIndex = text.codePointCount(0, Math.max(0, Math.min(offset, text.length())));
     List<String> path = new ArrayList<>();
-    Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-    for (Optional<Node> here = Optional.of(root()); here.isPresent() && seen.add(here.get()); ) {
-      Optional<String> name = nameAt(here.get(), index);
+    Set<Node> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+    // An alias can refer to a collection that contains it, which would make the loop endless.
+    for (Optional<Node> current = Optional.of(root());
+        current.isPresent() && visited.add(current.get()); ) {
+      Optional<String> name = nameAt(current.get(), codePointIndex);
       name.ifPresent(path::add);
-      Node parent = here.get();
-      here = name.flatMap(it -> YamlEditor.child(parent, it));
+      Node parent = current.get();
+      current = name.flatMap(it -> YamlEditor.child(parent, it));
     }
     return path;
   }
 
+  /** The key or index of the last child that starts at or before a position, in code points. */
   private static Optional<String> nameAt(Node node, int index) {
     String name = null;
     if (node instanceof MappingNode mapping) {
@@ -261,6 +286,7 @@ public final class YamlSource {
     } else if (node instanceof SequenceNode sequence) {
       for (int i = 0; i < sequence.getValue().size(); i++) {
         int start = sequence.getValue().get(i).getStartMark().getIndex();
+        // An item that starts before its list is an alias, whose position is that of its anchor.
         name = start <= index && start >= node.getStartMark().getIndex() ? "" + i : name;
       }
     }
@@ -308,7 +334,7 @@ public final class YamlSource {
         frame.start() + YamlEditor.index(text, node.getEndMark()));
   }
 
-  private String written(List<String> path) {
+  private String sourceText(List<String> path) {
     Span span = span(path);
     return text.substring(span.start() - frame.start(), span.end() - frame.start());
   }
@@ -352,22 +378,25 @@ public final class YamlSource {
    * @throws EditRefused if that would change an anchor or hide what a merge key supplies
    */
   public YamlSource set(List<String> path, String value) {
-    Node here = root();
+    Node current = root();
     for (int i = 0; i < path.size(); i++) {
-      Optional<Node> next = YamlEditor.child(here, path.get(i));
+      Optional<Node> next = YamlEditor.child(current, path.get(i));
       if (next.isEmpty()) {
-        if (i < path.size() - 1 && isMerged(here, path.get(i), 0)) {
-          throw shared(path.get(i));
+        if (i < path.size() - 1 && isMerged(current, path.get(i), 0)) {
+          throw sharedAnchorRefusal(path.get(i));
         }
-        if (here instanceof ScalarNode && (isTemplate() || !YamlEditor.isNull(here))) {
+        // A scalar in place of a collection is a masked Helm action or another value that must not
+        // be overwritten.
+        if (current instanceof ScalarNode && (isTemplate() || !YamlEditor.isNull(current))) {
           throw new EditRefused(path.get(Math.max(0, i - 1)) + " in " + file + " is computed");
         }
         break;
       }
-      if (next.get().getStartMark().getIndex() < here.getStartMark().getIndex()) {
-        throw shared(path.get(i));
+      // A child that starts before its parent is an alias of an earlier anchor.
+      if (next.get().getStartMark().getIndex() < current.getStartMark().getIndex()) {
+        throw sharedAnchorRefusal(path.get(i));
       }
-      here = next.get();
+      current = next.get();
     }
     return with(
         editor()
@@ -377,7 +406,7 @@ public final class YamlSource {
   /** Adds items to a list that has some. */
   YamlSource append(List<String> list, List<String> items) {
     Node node = node(list).orElseThrow();
-    String between =
+    String separator =
         isFlow(list)
             ? ", "
             : Lines.ending(text) + " ".repeat(node.getStartMark().getColumn()) + "- ";
@@ -385,13 +414,17 @@ public final class YamlSource {
         nextItem(list),
         items.stream()
             .map(it -> isJson() ? Literals.json(it) : it)
-            .collect(Collectors.joining(between)));
+            .collect(Collectors.joining(separator)));
   }
 
-  private EditRefused shared(String key) {
+  private EditRefused sharedAnchorRefusal(String key) {
     return new EditRefused(key + " in " + file + " comes from an anchor that others may share");
   }
 
+  /**
+   * Whether a merge key ({@code <<}) of a mapping supplies a key. The depth is limited because
+   * merges can be cyclic.
+   */
   private static boolean isMerged(Node node, String key, int depth) {
     Node merged = depth < 8 ? YamlEditor.child(node, "<<").orElse(null) : null;
     List<Node> sources =
@@ -405,14 +438,16 @@ public final class YamlSource {
   /** Copies a tree of this document to a path of another document, or of the same. */
   public YamlSource copy(List<String> from, YamlSource into, List<String> to) {
     if (scalar(from).isPresent()) {
-      String written = written(from);
-      if (written.contains("\n") || written.startsWith("&")) {
+      String scalarText = sourceText(from);
+      // Several lines would need a new indentation, and a copied anchor would be defined twice.
+      if (scalarText.contains("\n") || scalarText.startsWith("&")) {
         throw new EditRefused(String.join(".", from) + " in " + file + " cannot be copied");
       }
-      return into.set(to, written);
+      return into.set(to, scalarText);
     }
-    if (isFlow(from) && !items(from).isEmpty() && !written(from).matches("(?s)&.*|.*\\n.*")) {
-      return into.set(to, written(from));
+    // A list in brackets is copied as written, unless it has an anchor or spans several lines.
+    if (isFlow(from) && !items(from).isEmpty() && !sourceText(from).matches("(?s)&.*|.*\\n.*")) {
+      return into.set(to, sourceText(from));
     }
     YamlSource copied = into;
     for (String key : keys(from)) {
@@ -432,8 +467,8 @@ public final class YamlSource {
   /** Removes an entry or an item, and the collection that it leaves empty. */
   YamlSource prune(List<String> path) {
     List<String> parent = path.subList(0, path.size() - 1);
-    boolean only = keys(parent).size() + items(parent).size() == 1;
-    return remove(only && !parent.isEmpty() ? parent : path);
+    boolean isOnlyChild = keys(parent).size() + items(parent).size() == 1;
+    return remove(isOnlyChild && !parent.isEmpty() ? parent : path);
   }
 
   /** Renames the last key of a path. */
@@ -447,60 +482,77 @@ public final class YamlSource {
    */
   public YamlSource addObject(String apiVersion, String kind) {
     String whole = text();
-    String end = Lines.ending(whole);
-    boolean inBraces = frame.isItem() && isFlow(path()) && !text.stripLeading().startsWith("-");
+    String lineEnding = Lines.ending(whole);
+    boolean isFlowItem = frame.isItem() && isFlow(path()) && !text.stripLeading().startsWith("-");
     int column = ((MappingNode) root()).getValue().get(0).getKeyNode().getStartMark().getColumn();
-    int at = frame.start() + text.length();
-    Frame after = new Frame(file, whole, at, at, frame.isItem(), isJson());
+    int documentEnd = frame.start() + text.length();
+    Frame emptyFrame = new Frame(file, whole, documentEnd, documentEnd, frame.isItem(), isJson());
     YamlSource added;
-    if (inBraces) {
+    if (isFlowItem) {
       String margin = " ".repeat(Lines.indent(Lines.at(whole, frame.start())));
-      String inner = " ".repeat(Math.max(column, margin.length() + 2));
-      added = inserted(after, "," + end + margin, jsonObject(apiVersion, inner, margin, end));
+      String innerIndent = " ".repeat(Math.max(column, margin.length() + 2));
+      added =
+          inserted(
+              emptyFrame,
+              "," + lineEnding + margin,
+              jsonObject(apiVersion, innerIndent, margin, lineEnding));
     } else if (frame.isItem()) {
       String dash = " ".repeat(Lines.indent(text)) + "- ";
       added =
-          inserted(after, text.endsWith("\n") ? "" : end, dash + "apiVersion: " + apiVersion + end);
+          inserted(
+              emptyFrame,
+              text.endsWith("\n") ? "" : lineEnding,
+              dash + "apiVersion: " + apiVersion + lineEnding);
     } else if (isJson()) {
       String initials = kind.replaceAll("[a-z]", "").toLowerCase(Locale.ROOT);
-      Frame own =
+      // The initials of the kind go before the extension: db.json becomes db-pvc.json.
+      Frame newFileFrame =
           new Frame(file.replaceFirst("\\.\\w+$", "-" + initials + "$0"), "", 0, 0, false, true);
-      String inner = text.stripLeading().startsWith("{" + end) ? " ".repeat(column) : "  ";
-      added = new YamlSource(own, jsonObject(apiVersion, inner, "", end) + end, true, texts());
+      String innerIndent =
+          text.stripLeading().startsWith("{" + lineEnding) ? " ".repeat(column) : "  ";
+      added =
+          new YamlSource(
+              newFileFrame,
+              jsonObject(apiVersion, innerIndent, "", lineEnding) + lineEnding,
+              true,
+              texts());
     } else {
       added =
           inserted(
-              after,
-              text.endsWith("\n") ? "" : end,
-              "---" + end + "apiVersion: " + apiVersion + end);
+              emptyFrame,
+              text.endsWith("\n") ? "" : lineEnding,
+              "---" + lineEnding + "apiVersion: " + apiVersion + lineEnding);
     }
     return added.set(path("kind"), kind);
   }
 
-  private static String jsonObject(String apiVersion, String inner, String margin, String end) {
+  private static String jsonObject(
+      String apiVersion, String innerIndent, String margin, String lineEnding) {
     return "{"
-        + end
-        + inner
+        + lineEnding
+        + innerIndent
         + "\"apiVersion\": "
         + Literals.quoted(apiVersion)
-        + end
+        + lineEnding
         + margin
         + "}";
   }
 
   /** A new document at an empty frame, after a gap. */
-  private YamlSource inserted(Frame at, String gap, String document) {
-    String whole = new Span(file, at.start(), at.end()).replace(at.whole(), gap);
-    int start = at.start() + gap.length();
+  private YamlSource inserted(Frame emptyFrame, String gap, String document) {
+    String whole =
+        new Span(file, emptyFrame.start(), emptyFrame.end()).replace(emptyFrame.whole(), gap);
+    int start = emptyFrame.start() + gap.length();
     return new YamlSource(
-        new Frame(file, whole, start, start, at.isItem(), at.isJson(), frame.firstEdit()),
+        new Frame(
+            file, whole, start, start, emptyFrame.isItem(), emptyFrame.isJson(), frame.firstEdit()),
         document,
         true,
         otherFiles);
   }
 
-  private YamlSource with(String changed) {
-    return new YamlSource(frame, changed, true, otherFiles);
+  private YamlSource with(String changedText) {
+    return new YamlSource(frame, changedText, true, otherFiles);
   }
 
   boolean isJson() {
@@ -508,18 +560,23 @@ public final class YamlSource {
   }
 
   private YamlEditor editor() {
-    String sample = head(text, text.length()) + head(frame.whole(), frame.start());
+    String styleSample = head(text, text.length()) + head(frame.whole(), frame.start());
     return new YamlEditor(
-        text, Optional.of(root()), new AnyShape(), YamlStyle.of(sample, isJson()));
+        text, Optional.of(root()), new AnyShape(), YamlStyle.of(styleSample, isJson()));
   }
 
   private static String head(String text, int length) {
     return text.substring(0, Math.min(length, STYLE_CHARACTERS_MAX));
   }
 
-  /** Numbers are indexes. In a template, a line above a required key is outside all conditions. */
+  /** The shape of a document without a schema, in which names that are numbers are list indexes. */
   private static final class AnyShape implements YamlShape {
-    private static final Map<String, String> ABOVE =
+
+    /**
+     * The key above which a new Kubernetes key is inserted. In a Helm template, the line above a
+     * required key is outside all conditions.
+     */
+    private static final Map<String, String> NEXT_KEY_BY_ADDED_KEY =
         Map.of(
             "replicas",
             "selector",
@@ -550,7 +607,7 @@ public final class YamlSource {
 
     @Override
     public boolean precedes(String added, String existing) {
-      return existing.equals(ABOVE.get(added));
+      return existing.equals(NEXT_KEY_BY_ADDED_KEY.get(added));
     }
   }
 }

@@ -12,24 +12,30 @@ import java.util.regex.Pattern;
  */
 public record YamlStyle(
     int indent, boolean indentsLists, boolean json, UnaryOperator<String> keys) {
-  /** A key without a value (group 1 is its indentation), and the start of the next line. */
+
+  /**
+   * A key without a value. Group 1 is its indentation, group 2 that of the next line, and group 3
+   * the first character of that line.
+   */
   private static final Pattern NESTING =
       Pattern.compile("(?m)^( *+)[\\w.-]++: *+\\r?\\n(?=( *+)(\\S))");
 
   /** The style of the first nested mapping and the first list of a text. */
   static YamlStyle of(String text, boolean json) {
     int indent = 0;
-    int list = -1;
-    for (Matcher it = NESTING.matcher(text); (indent == 0 || list < 0) && it.find(); ) {
-      int step = it.group(2).length() - it.group(1).length();
-      if (it.group(3).equals("-")) {
-        list = list < 0 ? step : list;
-      } else if (indent == 0 && step > 0 && !it.group(3).equals("#")) {
+    // Negative until a list is seen; without any list, new lists are indented.
+    int listIndent = -1;
+    for (Matcher nesting = NESTING.matcher(text);
+        (indent == 0 || listIndent < 0) && nesting.find(); ) {
+      int step = nesting.group(2).length() - nesting.group(1).length();
+      if (nesting.group(3).equals("-")) {
+        listIndent = listIndent < 0 ? step : listIndent;
+      } else if (indent == 0 && step > 0 && !nesting.group(3).equals("#")) {
         indent = step;
       }
     }
     return new YamlStyle(
-        indent == 0 ? 2 : indent, list != 0, json, key -> json ? Literals.quoted(key) : key);
+        indent == 0 ? 2 : indent, listIndent != 0, json, key -> json ? Literals.quoted(key) : key);
   }
 
   String key(String name) {

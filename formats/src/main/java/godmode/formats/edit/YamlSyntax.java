@@ -15,11 +15,11 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /** Counts the errors of a YAML text, without the repairs that the reader of a review makes. */
 public final class YamlSyntax {
-  private final ToIntBiFunction<String, String> embedded;
-  private final Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final ToIntBiFunction<String, String> embeddedErrorCounter;
+  private final Set<Node> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private YamlSyntax(ToIntBiFunction<String, String> embedded) {
-    this.embedded = embedded;
+    this.embeddedErrorCounter = embedded;
   }
 
   /**
@@ -30,6 +30,8 @@ public final class YamlSyntax {
    */
   public static int errors(String file, String text, ToIntBiFunction<String, String> embedded) {
     int errors = 0;
+    // Each document is parsed on its own, from its "---" line, so that one error does not hide the
+    // next.
     for (String document : YamlSource.parsable(file, text).split("(?m)^(?=---(\\s|$))", -1)) {
       try {
         for (Node root : YamlSource.parser().composeAll(new StringReader(document))) {
@@ -43,7 +45,8 @@ public final class YamlSyntax {
   }
 
   private int errors(Node node) {
-    if (node instanceof ScalarNode || !seen.add(node)) {
+    // Aliases lead to the same node several times, and can form cycles.
+    if (node instanceof ScalarNode || !visited.add(node)) {
       return 0;
     }
     if (node instanceof SequenceNode list) {
@@ -54,9 +57,10 @@ public final class YamlSyntax {
     for (NodeTuple entry : ((MappingNode) node).getValue()) {
       String key = YamlEditor.key(entry);
       errors += keys.add(key) ? 0 : 1;
+      // A scalar of several lines may be an embedded file, as in a ConfigMap.
       errors +=
           entry.getValueNode() instanceof ScalarNode value && value.getValue().contains("\n")
-              ? embedded.applyAsInt(key, value.getValue())
+              ? embeddedErrorCounter.applyAsInt(key, value.getValue())
               : errors(entry.getValueNode());
     }
     return errors;

@@ -4,7 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The arguments of a function call. A typed accessor ends the call if the type does not fit. */
+/**
+ * The arguments of a call to a Terraform function. A typed accessor throws {@link Unusable} if the
+ * type does not fit.
+ *
+ * @param all the evaluated arguments, in order
+ * @param at the range of the whole call, which becomes the position of its result
+ */
 record Arguments(List<Value> all, Span at, EvaluationBudget budget, Typing typing) {
   /** Ends a call because an argument is unknown, missing or of another type. */
   static final class Unusable extends RuntimeException {
@@ -78,6 +84,7 @@ record Arguments(List<Value> all, Span at, EvaluationBudget budget, Typing typin
     if (typing == Typing.STRICT) {
       return conversion().convert(parts, Type.collection(kind, element));
     }
+    // Textual typing converts no elements, but a set is still sorted and free of duplicates.
     return kind == Type.Kind.SET ? Value.set(at, SetOrder.distinctAndSorted(parts.items())) : parts;
   }
 

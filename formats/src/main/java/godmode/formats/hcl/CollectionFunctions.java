@@ -39,11 +39,12 @@ final class CollectionFunctions {
           case "sort" -> sort(arguments);
           case "reverse" -> reverse(arguments);
           case "keys" -> keys(arguments);
-          case "values" -> like(arguments, arguments.get(0), parts(arguments, Element::value));
+          case "values" ->
+              sequenceLike(arguments, arguments.get(0), parts(arguments, Element::value));
           case "concat" -> concat(arguments);
           case "setunion" -> set(arguments, concatenated(arguments));
-          case "setsubtract" -> filtered(arguments, false);
-          case "setintersection" -> filtered(arguments, true);
+          case "setsubtract" -> filteredByOtherSets(arguments, false);
+          case "setintersection" -> filteredByOtherSets(arguments, true);
           case "setproduct" -> product(arguments);
           case "flatten" -> arguments.result(flattened(arguments.list(0), new ArrayList<>()));
           case "compact" -> compact(arguments);
@@ -60,7 +61,9 @@ final class CollectionFunctions {
 
   private static Value length(Arguments arguments) {
     Value value = arguments.get(0);
+    // Counting the characters of a text costs one step for every 16.
     arguments.budget().spend(value.partialText().length() / 16);
+    // Terraform's length() rejects numbers and booleans, although they convert to text.
     require(
         arguments.typing() == Typing.TEXTUAL
             || value.text().isEmpty()
@@ -71,12 +74,14 @@ final class CollectionFunctions {
   }
 
   private static Value lookup(Arguments arguments) {
-    boolean present =
+    // A resource has more attributes than its block sets, so the default does not apply to it.
+    boolean hasKey =
         arguments.map(0).containsKey(arguments.text(1)) || arguments.get(0).isOfResource();
-    if (present || arguments.size() < 3) {
+    if (hasKey || arguments.size() < 3) {
       return arguments.get(0).get(arguments.text(1), arguments.at());
     }
     Type type = arguments.get(0).type();
+    // Terraform converts the default, the third argument, to the element type of a map.
     return arguments.typing() == Typing.TEXTUAL || type.kind() == Type.Kind.OBJECT
         ? arguments.get(2)
         : arguments.conversion().convert(arguments.get(2), type.element());
@@ -101,12 +106,12 @@ final class CollectionFunctions {
 
   private static Value converted(Arguments arguments, Type.Kind kind) {
     Value value = arguments.get(0);
-    boolean fits = kind == Type.Kind.MAP ? value.isMap() : value.isList();
-    require(fits || value.isNull() || !value.isKnown());
-    if (!fits) {
-      Value absent =
+    boolean hasFittingKind = kind == Type.Kind.MAP ? value.isMap() : value.isList();
+    require(hasFittingKind || value.isNull() || !value.isKnown());
+    if (!hasFittingKind) {
+      Value nullOrUnknown =
           value.isNull() ? value : Functions.undetermined(arguments.at(), arguments.all());
-      return arguments.conversion().convert(absent, Type.collection(kind, Type.ANY));
+      return arguments.conversion().convert(nullOrUnknown, Type.collection(kind, Type.ANY));
     }
     return arguments.collection(kind, elementType(value), value);
   }
@@ -134,7 +139,7 @@ final class CollectionFunctions {
   }
 
   /** A tuple if the source is a tuple or object, and otherwise a list. */
-  private static Value like(Arguments arguments, Value source, List<Value> items) {
+  private static Value sequenceLike(Arguments arguments, Value source, List<Value> items) {
     Type type = source.type();
     if (type.kind() == Type.Kind.UNKNOWN) {
       return arguments.result(items).withType(type);
@@ -144,7 +149,7 @@ final class CollectionFunctions {
 
   private static Value distinct(Arguments arguments) {
     Value list = arguments.listOf(elementType(arguments.get(0)), arguments.list(0));
-    return list.isList() ? like(arguments, list, SetOrder.distinct(list.items())) : list;
+    return list.isList() ? sequenceLike(arguments, list, SetOrder.distinct(list.items())) : list;
   }
 
   private static Value sort(Arguments arguments) {
@@ -156,14 +161,14 @@ final class CollectionFunctions {
   private static Value reverse(Arguments arguments) {
     List<Value> items = new ArrayList<>(arguments.list(0));
     Collections.reverse(items);
-    return like(arguments, arguments.get(0), items);
+    return sequenceLike(arguments, arguments.get(0), items);
   }
 
   private static Value keys(Arguments arguments) {
     List<Value> keys = parts(arguments, Element::key);
     return arguments.get(0).type().isCollection()
         ? arguments.listOf(Type.STRING, keys)
-        : like(arguments, arguments.get(0), keys);
+        : sequenceLike(arguments, arguments.get(0), keys);
   }
 
   private static List<Value> parts(Arguments arguments, Function<Element, Value> part) {
@@ -173,10 +178,12 @@ final class CollectionFunctions {
 
   /** Only lists of a common type give a list. */
   private static Value concat(Arguments arguments) {
+    // Ends the call if an argument is a set.
     IntStream.range(0, arguments.size()).forEach(i -> ordered(arguments, i));
     Value tuple = arguments.result(concatenated(arguments));
     if (arguments.typing() == Typing.TEXTUAL
-        || arguments.all().stream().anyMatch(one -> one.type().kind() == Type.Kind.TUPLE)) {
+        || arguments.all().stream()
+            .anyMatch(argument -> argument.type().kind() == Type.Kind.TUPLE)) {
       return tuple;
     }
     return arguments
@@ -194,14 +201,18 @@ final class CollectionFunctions {
         .toList();
   }
 
-  private static Value filtered(Arguments arguments, boolean keepsShared) {
+  /**
+   * The items of the first set that are in all other sets if {@code keepsShared}, and otherwise in
+   * none of them.
+   */
+  private static Value filteredByOtherSets(Arguments arguments, boolean keepsShared) {
     List<Value> items = arguments.list(0);
     for (int i = 1; i < arguments.size(); i++) {
-      Set<String> other =
+      Set<String> otherIdentities =
           arguments.list(i).stream().map(Equality::identity).collect(Collectors.toSet());
       items =
           items.stream()
-              .filter(item -> other.contains(Equality.identity(item)) == keepsShared)
+              .filter(item -> otherIdentities.contains(Equality.identity(item)) == keepsShared)
               .toList();
     }
     return set(arguments, items);
@@ -209,45 +220,48 @@ final class CollectionFunctions {
 
   private static Value product(Arguments arguments) {
     List<List<Value>> rows = List.of(List.of());
-    List<Type> columns = new ArrayList<>();
+    List<Type> columnTypes = new ArrayList<>();
     for (int i = 0; i < arguments.size(); i++) {
+      // The next rows are paid for before they are built; each has i + 1 items.
       arguments.budget().spend((i + 1L) * rows.size() * arguments.list(i).size());
       Value column = arguments.listOf(elementType(arguments.get(i)), arguments.list(i));
       if (!column.isList()) {
         return column;
       }
-      columns.add(column.type().element());
-      List<List<Value>> longer = new ArrayList<>();
+      columnTypes.add(column.type().element());
+      List<List<Value>> extendedRows = new ArrayList<>();
       for (List<Value> row : rows) {
         for (Value item : column.items()) {
-          List<Value> copy = new ArrayList<>(row);
-          copy.add(item);
-          longer.add(copy);
+          List<Value> extendedRow = new ArrayList<>(row);
+          extendedRow.add(item);
+          extendedRows.add(extendedRow);
         }
       }
-      rows = longer;
+      rows = extendedRows;
     }
-    boolean isSet = arguments.all().stream().anyMatch(one -> one.kind() == Value.Kind.SET);
+    boolean isSet =
+        arguments.all().stream().anyMatch(argument -> argument.kind() == Value.Kind.SET);
     return arguments.collection(
         isSet ? Type.Kind.SET : Type.Kind.LIST,
-        Type.tuple(columns),
+        Type.tuple(columnTypes),
         arguments.result(rows.stream().map(arguments::result).toList()));
   }
 
   /** An unknown item may be a list, unless a part of its text is known. */
-  private static List<Value> flattened(List<Value> items, List<Value> into) {
+  private static List<Value> flattened(List<Value> items, List<Value> result) {
     for (Value item : items) {
       if (item.isList()) {
-        flattened(item.items(), into);
+        flattened(item.items(), result);
       } else {
         require(item.isKnown() || !item.partialText().equals(Value.GAP));
-        into.add(item);
+        result.add(item);
       }
     }
-    return into;
+    return result;
   }
 
   private static Value compact(Arguments arguments) {
+    // A wholly unknown item may be empty, so the length of the result would be unknown.
     arguments
         .list(0)
         .forEach(
@@ -258,11 +272,11 @@ final class CollectionFunctions {
   }
 
   private static Value coalesceList(Arguments arguments) {
-    int first = 0;
-    while (arguments.get(first).isNull() || ordered(arguments, first).isEmpty()) {
-      first++;
+    int index = 0;
+    while (arguments.get(index).isNull() || ordered(arguments, index).isEmpty()) {
+      index++;
     }
-    return arguments.get(first);
+    return arguments.get(index);
   }
 
   /** One equal item decides, although others are unknown. */
@@ -279,6 +293,7 @@ final class CollectionFunctions {
   private static Value index(Arguments arguments) {
     List<Optional<Boolean>> matches = matches(arguments, ordered(arguments, 0));
     for (int i = 0; i < matches.size(); i++) {
+      // An undecided comparison stops the search too, because it may be the first match.
       if (matches.get(i).orElse(true)) {
         return matches.get(i).isPresent() ? arguments.result(i) : Functions.undecided(arguments);
       }
@@ -305,10 +320,11 @@ final class CollectionFunctions {
               .toList());
     }
     require(to <= ordered(arguments, 0).size());
-    return like(arguments, arguments.get(0), arguments.list(0).subList(from, to));
+    return sequenceLike(arguments, arguments.get(0), arguments.list(0).subList(from, to));
   }
 
   private static Value range(Arguments arguments) {
+    // The forms are range(limit), range(start, limit) and range(start, limit, step).
     double from = arguments.size() > 1 ? arguments.number(0) : 0;
     double to = arguments.number(arguments.size() > 1 ? 1 : 0);
     double step = arguments.size() > 2 ? arguments.number(2) : to < from ? -1 : 1;
@@ -343,10 +359,10 @@ final class CollectionFunctions {
       entries.put(required(arguments.list(0).get(i).text()), arguments.list(1).get(i));
     }
     Value object = Value.map(arguments.at(), entries);
-    Type values = arguments.get(1).type();
-    return switch (values.kind()) {
+    Type valuesType = arguments.get(1).type();
+    return switch (valuesType.kind()) {
       case TUPLE -> object;
-      case LIST -> object.withType(Type.collection(Type.Kind.MAP, values.element()));
+      case LIST -> object.withType(Type.collection(Type.Kind.MAP, valuesType.element()));
       default -> object.withType(Type.UNKNOWN);
     };
   }

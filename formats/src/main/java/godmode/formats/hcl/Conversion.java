@@ -31,14 +31,15 @@ public final class Conversion {
     } else if (value.type().equals(type)) {
       return value;
     }
-    return budget.nested(value.span(), () -> known(value, type).orElseGet(() -> misfit(value)));
+    return budget.nested(
+        value.span(), () -> convertKnown(value, type).orElseGet(() -> typeMismatch(value)));
   }
 
-  private static Value misfit(Value value) {
+  private static Value typeMismatch(Value value) {
     return Value.unknown(value.span(), "a value does not fit its type").derivedFrom(List.of(value));
   }
 
-  private Optional<Value> known(Value value, Type type) {
+  private Optional<Value> convertKnown(Value value, Type type) {
     Span at = value.span();
     return switch (type.kind()) {
       case STRING -> value.text().map(text -> value.withContentOf(Value.of(at, text)));
@@ -62,18 +63,19 @@ public final class Conversion {
 
   private Optional<Value> collection(Value value, Type type) {
     Value converted = withParts(value, part -> convert(part, type.element()));
+    // For a type such as list(any), Terraform infers one element type from the elements.
     if (value.parts().isEmpty() || !type.element().contains(Kind.ANY)) {
-      return Optional.of(finished(converted, type.resolved(Type.ANY)));
+      return Optional.of(asCollection(converted, type.resolved(Type.ANY)));
     }
     return commonType(converted.parts())
         .map(
             element ->
-                finished(
+                asCollection(
                     withParts(converted, part -> convert(part, element)),
                     Type.collection(type.kind(), element)));
   }
 
-  private static Value finished(Value value, Type type) {
+  private static Value asCollection(Value value, Type type) {
     return type.kind() == Kind.SET
         ? Value.set(value.span(), SetOrder.distinctAndSorted(value.items())).withType(type)
         : value.withType(type);
@@ -88,19 +90,21 @@ public final class Conversion {
   }
 
   private Value object(Value value, Type type) {
+    // Four attributes cost one step.
     budget.spend(type.attributes().size() / 4);
     Map<String, Value> entries = new LinkedHashMap<>();
     type.attributes()
         .forEach(
             (name, attribute) -> {
-              Value given = value.entries().get(name);
-              Value fallback = type.optional().get(name);
-              if (fallback != null && (given == null || given.isNull())) {
-                given = fallback;
-              } else if (given == null) {
-                given = Value.unknown(value.span(), "the attribute " + name + " has no value");
+              Value attributeValue = value.entries().get(name);
+              Value defaultValue = type.optional().get(name);
+              if (defaultValue != null && (attributeValue == null || attributeValue.isNull())) {
+                attributeValue = defaultValue;
+              } else if (attributeValue == null) {
+                attributeValue =
+                    Value.unknown(value.span(), "the attribute " + name + " has no value");
               }
-              entries.put(name, convert(given, attribute));
+              entries.put(name, convert(attributeValue, attribute));
             });
     return Value.map(value.span(), entries);
   }
@@ -125,6 +129,7 @@ public final class Conversion {
 
   /** A tuple or object of the changed parts; any other value stays as it is. */
   private Value withParts(Value value, UnaryOperator<Value> change) {
+    // Four parts cost one step.
     budget.spend(value.parts().size() / 4);
     if (value.isList()) {
       List<Value> items = new ArrayList<>();
@@ -140,6 +145,7 @@ public final class Conversion {
 
   /** The type that all of these values convert to; empty if there is none. */
   Optional<Type> commonType(List<Value> values) {
+    // Comparing types is cheap, so only a fraction of the weight of a value is charged.
     values.forEach(value -> budget.spend(value.weight() / 32));
     return Unification.of(values.stream().map(Value::type).toList(), budget);
   }

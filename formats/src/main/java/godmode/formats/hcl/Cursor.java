@@ -36,11 +36,12 @@ final class Cursor {
             .toArray();
   }
 
-  SourceLocation place(int at) {
-    int found = Arrays.binarySearch(lineStarts, at);
-    int line = found >= 0 ? found : -found - 2;
+  SourceLocation place(int textOffset) {
+    int searchResult = Arrays.binarySearch(lineStarts, textOffset);
+    // A miss returns -(insertion point) - 1, and the line is the one before that point.
+    int line = searchResult >= 0 ? searchResult : -searchResult - 2;
     return new SourceLocation(
-        start.file(), start.line() + line, start.column() + at - lineStarts[line]);
+        start.file(), start.line() + line, start.column() + textOffset - lineStarts[line]);
   }
 
   /** The range from an earlier offset to here. */
@@ -66,9 +67,9 @@ final class Cursor {
   }
 
   boolean take(String sign) {
-    boolean found = sees(sign);
-    offset += found ? sign.length() : 0;
-    return found;
+    boolean isPresent = sees(sign);
+    offset += isPresent ? sign.length() : 0;
+    return isPresent;
   }
 
   boolean takeWord(String word) {
@@ -110,6 +111,7 @@ final class Cursor {
   void skip(boolean lineBreaks) {
     while (!atEnd()) {
       char c = peek();
+      // U+FEFF is the byte order mark, which some editors put at the start of a file.
       if (c == ' ' || c == '\t' || c == '\r' || c == '\uFEFF' || (lineBreaks && c == '\n')) {
         offset++;
       } else if (c == '#' || sees("//")) {

@@ -11,12 +11,20 @@ import java.util.regex.Pattern;
 
 /** Gives JSON and YAML the types that Terraform reads from them. */
 public final class DocumentDecoder {
+
+  /** Terraform reads these words as booleans, as YAML 1.1 does. */
   private static final Pattern TRUE = Pattern.compile("y|Y|yes|Yes|YES|true|True|TRUE|on|On|ON");
+
   private static final Pattern FALSE =
       Pattern.compile("n|N|no|No|NO|false|False|FALSE|off|Off|OFF");
   private static final Pattern NULL = Pattern.compile("|~|null|Null|NULL");
-  private static final Pattern OTHER_BASE = Pattern.compile("0o[0-7]{1,20}|0x\\p{XDigit}{1,16}");
+  private static final Pattern OCTAL_OR_HEXADECIMAL =
+      Pattern.compile("0o[0-7]{1,20}|0x\\p{XDigit}{1,16}");
+
+  /** A YAML timestamp, such as {@code 2024-01-31} or {@code 2024-01-31T10:00:00Z}. */
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?([Tt ]\\d.*)?");
+
+  /** {@code .inf}, {@code -.inf} or {@code .nan}. */
   private static final Pattern NOT_FINITE = Pattern.compile("(?i)[-+]?\\.(inf|nan)");
 
   /** How every JSON text begins. */
@@ -42,6 +50,7 @@ public final class DocumentDecoder {
       return arguments.conversion().withoutCollectionTypes(source.decoded().get());
     }
     String text = arguments.text(0);
+    // The YAML reader parses JSON too, but would also accept YAML that jsondecode rejects.
     if (isJson && !JSON_START.matcher(text).lookingAt()) {
       return Value.error(arguments.at(), "the text is not JSON");
     }
@@ -56,10 +65,10 @@ public final class DocumentDecoder {
 
   private Value value(ConfigNode node) {
     Span span = YamlValueConverter.span(node);
-    boolean isText = node.tag().matches("(!!|tag:yaml.org,2002:)str");
+    boolean hasStringTag = node.tag().matches("(!!|tag:yaml.org,2002:)str");
     if (node.isUnresolved()) {
       return Value.unknown(span, node.reason());
-    } else if (!node.tag().isEmpty() && !isText) {
+    } else if (!node.tag().isEmpty() && !hasStringTag) {
       return Value.unknown(span, "a YAML tag is not evaluated");
     } else if (node.isMapping()) {
       Map<String, Value> entries = new LinkedHashMap<>();
@@ -69,32 +78,37 @@ public final class DocumentDecoder {
       return Value.list(span, node.items().stream().map(this::value).toList());
     }
     Value scalar =
-        node.quoted() || isText ? Value.of(span, node.written()) : plain(node.written(), span);
+        node.quoted() || hasStringTag
+            ? Value.of(span, node.written())
+            : unquotedScalar(node.written(), span);
+    // With an empty range, there is no place in a file where the value is written out.
     return span.start().equals(span.end()) ? scalar : scalar.asLiteral();
   }
 
   /** A key without quotes is a scalar like any other: {@code on} becomes {@code "true"}. */
-  private String key(String written, Span span) {
-    String resolved = yaml.isEmpty() ? written : plain(written, span).text().orElse(written);
-    return resolved.equals(written)
-            || yaml.contains('"' + written + '"')
-            || yaml.contains("'" + written + "'")
-        ? written
+  private String key(String keyText, Span span) {
+    String resolved =
+        yaml.isEmpty() ? keyText : unquotedScalar(keyText, span).text().orElse(keyText);
+    // The parsed key does not say whether it was quoted, so the source is searched for quotes.
+    return resolved.equals(keyText)
+            || yaml.contains('"' + keyText + '"')
+            || yaml.contains("'" + keyText + "'")
+        ? keyText
         : resolved;
   }
 
-  private static Value plain(String written, Span span) {
-    if (NULL.matcher(written).matches()) {
+  private static Value unquotedScalar(String scalarText, Span span) {
+    if (NULL.matcher(scalarText).matches()) {
       return Value.nothing(span);
-    } else if (TRUE.matcher(written).matches() || FALSE.matcher(written).matches()) {
-      return Value.of(span, TRUE.matcher(written).matches());
-    } else if (OTHER_BASE.matcher(written).matches()) {
-      int radix = written.charAt(1) == 'x' ? 16 : 8;
-      return Value.of(span, new BigInteger(written.substring(2), radix).doubleValue());
-    } else if (DATE.matcher(written).matches() || NOT_FINITE.matcher(written).matches()) {
+    } else if (TRUE.matcher(scalarText).matches() || FALSE.matcher(scalarText).matches()) {
+      return Value.of(span, TRUE.matcher(scalarText).matches());
+    } else if (OCTAL_OR_HEXADECIMAL.matcher(scalarText).matches()) {
+      int radix = scalarText.charAt(1) == 'x' ? 16 : 8;
+      return Value.of(span, new BigInteger(scalarText.substring(2), radix).doubleValue());
+    } else if (DATE.matcher(scalarText).matches() || NOT_FINITE.matcher(scalarText).matches()) {
       return Value.unknown(span, "a date or an infinite number in YAML is not evaluated");
     }
-    Value text = Value.of(span, written);
-    return text.number().map(number -> Value.of(span, number)).orElse(text);
+    Value stringValue = Value.of(span, scalarText);
+    return stringValue.number().map(number -> Value.of(span, number)).orElse(stringValue);
   }
 }

@@ -13,6 +13,7 @@ final class Equality {
   /** Empty if that depends on a value or a type that is unknown. */
   static Optional<Boolean> of(Value left, Value right, Arguments arguments) {
     boolean testsAbsence = left.isNull() || right.isNull() || isEmpty(left) || isEmpty(right);
+    // A test such as aws_kms_key.main.arn != "" is decided although the value is unknown.
     if (testsAbsence && (exists(left) || exists(right))) {
       return Optional.of(false);
     } else if (!left.isKnown() || !right.isKnown()) {
@@ -25,11 +26,13 @@ final class Equality {
     } else if (!left.isFullyKnown() || !right.isFullyKnown()) {
       return Optional.empty();
     }
+    // Comparing costs one step for every four units of weight.
     arguments.budget().spend((left.weight() + right.weight()) / 4);
-    boolean looksEqual = identity(left).equals(identity(right));
-    if (!looksEqual || arguments.typing() == Typing.TEXTUAL) {
-      return Optional.of(looksEqual);
+    boolean hasEqualText = identity(left).equals(identity(right));
+    if (!hasEqualText || arguments.typing() == Typing.TEXTUAL) {
+      return Optional.of(hasEqualText);
     }
+    // In Terraform, equal values also have equal types: "1" differs from 1.
     return left.type().contains(Type.Kind.UNKNOWN) || right.type().contains(Type.Kind.UNKNOWN)
         ? Optional.empty()
         : Optional.of(left.type().equals(right.type()));

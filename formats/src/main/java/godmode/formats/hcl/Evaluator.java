@@ -17,7 +17,7 @@ public final class Evaluator {
   private final Scope scope;
   private final EvaluationBudget budget;
   private final Typing typing;
-  private final Map<String, Value> bound;
+  private final Map<String, Value> boundVariables;
 
   /** An evaluator with {@link Typing#TEXTUAL} types. */
   public Evaluator(Scope scope, EvaluationBudget budget) {
@@ -28,24 +28,25 @@ public final class Evaluator {
     this(scope, budget, typing, Map.of());
   }
 
-  private Evaluator(Scope scope, EvaluationBudget budget, Typing typing, Map<String, Value> bound) {
+  private Evaluator(
+      Scope scope, EvaluationBudget budget, Typing typing, Map<String, Value> boundVariables) {
     this.scope = scope;
     this.budget = budget;
     this.typing = typing;
-    this.bound = bound;
+    this.boundVariables = boundVariables;
   }
 
   /** An evaluator in which a name has a value, such as {@code each} or a loop variable. */
   public Evaluator with(String name, Value value) {
-    Map<String, Value> more = new HashMap<>(bound);
-    more.put(name, value);
-    return new Evaluator(scope, budget, typing, more);
+    Map<String, Value> extendedVariables = new HashMap<>(boundVariables);
+    extendedVariables.put(name, value);
+    return new Evaluator(scope, budget, typing, extendedVariables);
   }
 
   /**
    * The value of an expression.
    *
-   * @throws Budget.Exceeded if the budget is used up
+   * @throws EvaluationBudget.Exceeded if the budget is used up
    */
   public Value evaluate(Expression expression) {
     return budget.nested(expression.span(), () -> dispatch(expression));
@@ -62,7 +63,7 @@ public final class Evaluator {
     } else if (expression instanceof Expression.Template template) {
       return template(template);
     } else if (expression instanceof Expression.Tuple tuple) {
-      return Value.list(tuple.span(), all(tuple.items()));
+      return Value.list(tuple.span(), evaluateAll(tuple.items()));
     } else if (expression instanceof Expression.Mapping mapping) {
       return mapping(mapping);
     } else if (expression instanceof Expression.Traversal traversal) {
@@ -77,7 +78,7 @@ public final class Evaluator {
     return traversal(expression, List.of(), expression.span());
   }
 
-  private List<Value> all(List<Expression> expressions) {
+  private List<Value> evaluateAll(List<Expression> expressions) {
     List<Value> values = new ArrayList<>();
     for (Expression expression : expressions) {
       values.add(evaluate(expression));
@@ -86,27 +87,28 @@ public final class Evaluator {
   }
 
   private Value template(Expression.Template template) {
-    List<Value> parts = all(template.parts());
+    List<Value> parts = evaluateAll(template.parts());
     if (parts.size() == 1) {
       return parts.get(0); // "${x}" keeps the type of x
     }
+    // Joining costs one step for every 16 characters.
     parts.forEach(part -> budget.spend(part.partialText().length() / 16));
     return TextFunctions.join("", parts, template.span());
   }
 
   private Value mapping(Expression.Mapping mapping) {
     Map<String, Value> entries = new LinkedHashMap<>();
-    List<Value> unkeyed = new ArrayList<>();
+    List<Value> valuesWithUnknownKey = new ArrayList<>();
     for (Expression.Pair pair : mapping.pairs()) {
       Optional<String> key = evaluate(pair.key()).text();
       Value value = evaluate(pair.value());
-      key.ifPresentOrElse(name -> entries.put(name, value), () -> unkeyed.add(value));
+      key.ifPresentOrElse(name -> entries.put(name, value), () -> valuesWithUnknownKey.add(value));
     }
-    return unkeyed.isEmpty()
+    return valuesWithUnknownKey.isEmpty()
         ? Value.map(mapping.span(), entries)
         : Value.unknown(mapping.span(), "a key of the map is unknown")
             .derivedFrom(entries.values())
-            .derivedFrom(unkeyed);
+            .derivedFrom(valuesWithUnknownKey);
   }
 
   private Value traversal(Expression base, List<Step> steps, Span at) {
@@ -114,9 +116,9 @@ public final class Evaluator {
     if (!(base instanceof Expression.Variable variable)) {
       return follow(evaluate(base), steps, at);
     }
-    Value local = bound.get(variable.name());
-    if (local != null) {
-      return follow(local, steps, at);
+    Value boundValue = boundVariables.get(variable.name());
+    if (boundValue != null) {
+      return follow(boundValue, steps, at);
     }
     List<String> path = new ArrayList<>(List.of(variable.name()));
     for (Step step : steps) {
@@ -128,8 +130,9 @@ public final class Evaluator {
         path.add(name.value().partialText()); // var["size"]
       }
     }
-    Scope.Found found = scope.resolve(path, at);
-    return follow(found.value(), steps.subList(found.names() - 1, steps.size()), at);
+    Scope.Found resolved = scope.resolve(path, at);
+    // The first name of the path is the base, which is not a step.
+    return follow(resolved.value(), steps.subList(resolved.names() - 1, steps.size()), at);
   }
 
   private Value follow(Value start, List<Step> steps, Span at) {
@@ -143,13 +146,16 @@ public final class Evaluator {
       } else if (!value.isKnown()) {
         value = value.withType(Type.UNKNOWN);
       } else {
+        // A splat applies the following steps to each item: [*] all of them, and .* only the
+        // fields.
         boolean fieldsOnly = ((Expression.Splat) step).fieldsOnly();
-        int end = i + 1;
-        while (end < steps.size() && (!fieldsOnly || steps.get(end) instanceof Expression.Field)) {
-          end++;
+        int splatEnd = i + 1;
+        while (splatEnd < steps.size()
+            && (!fieldsOnly || steps.get(splatEnd) instanceof Expression.Field)) {
+          splatEnd++;
         }
-        value = splat(value, steps.subList(i + 1, end), at);
-        i = end - 1;
+        value = splat(value, steps.subList(i + 1, splatEnd), at);
+        i = splatEnd - 1;
       }
     }
     return value;
@@ -171,6 +177,7 @@ public final class Evaluator {
     if (owner.isNull() && typing == Typing.STRICT && owner.type().isSequence()) {
       return Value.error(at, "a splat is applied to a list that is null");
     }
+    // A splat treats null as an empty list, and any other single value as a list of one item.
     List<Value> items = owner.isNull() || owner.isList() ? owner.items() : List.of(owner);
     budget.spend((long) items.size() * steps.size());
     List<Value> results = new ArrayList<>();
@@ -178,6 +185,7 @@ public final class Evaluator {
       results.add(budget.nested(at, () -> follow(item, steps, at)));
     }
     Value tuple = Value.list(at, results);
+    // In Terraform, a splat of a list or set gives a list, and any other splat gives a tuple.
     if (typing == Typing.TEXTUAL || !owner.isList() || owner.type().kind() == Type.Kind.TUPLE) {
       return tuple;
     }
@@ -188,19 +196,21 @@ public final class Evaluator {
 
   private Value conditional(Expression.Conditional conditional) {
     Value condition = evaluate(conditional.condition());
-    Optional<Boolean> holds = condition.flag().or(() -> legacyFlag(condition));
-    if (holds.isPresent()) {
-      Value chosen = evaluate(holds.get() ? conditional.then() : conditional.otherwise());
+    Optional<Boolean> isTrue = condition.flag().or(() -> legacyFlag(condition));
+    if (isTrue.isPresent()) {
+      Value chosen = evaluate(isTrue.get() ? conditional.then() : conditional.otherwise());
       // No other result changes a string, so it need not be evaluated.
       return typing == Typing.TEXTUAL || !chosen.isKnown() || chosen.kind() == Value.Kind.STRING
           ? chosen
-          : unified(chosen, holds.get() ? conditional.otherwise() : conditional.then());
+          : unified(chosen, isTrue.get() ? conditional.otherwise() : conditional.then());
     }
     if (condition.kind() == Value.Kind.ERROR) {
       return condition;
     }
     Value then = evaluate(conditional.then());
     Value otherwise = evaluate(conditional.otherwise());
+    // Equal results make the condition irrelevant. If one is a string, Terraform converts the
+    // other.
     if (then.text().isPresent() && then.text().equals(otherwise.text())) {
       return otherwise.kind() == Value.Kind.STRING && then.kind() != Value.Kind.STRING
           ? otherwise
@@ -213,16 +223,17 @@ public final class Evaluator {
 
   /** The result of a conditional has a type that the other result fits, too. */
   private Value unified(Value chosen, Expression alternative) {
-    Value other = evaluate(alternative);
+    Value alternativeValue = evaluate(alternative);
+    // A reference that fails, such as list[0] of an empty list, has no type to unify with.
     boolean failsWithoutType =
-        other.kind() == Value.Kind.ERROR && alternative instanceof Expression.Traversal;
-    if (failsWithoutType || other.type().equals(Type.ANY)) {
+        alternativeValue.kind() == Value.Kind.ERROR && alternative instanceof Expression.Traversal;
+    if (failsWithoutType || alternativeValue.type().equals(Type.ANY)) {
       return chosen;
     }
     Conversion conversion = new Conversion(budget);
     return chosen.type().equals(Type.ANY)
-        ? conversion.convert(chosen, other.type())
-        : conversion.unified(chosen, List.of(chosen, other));
+        ? conversion.convert(chosen, alternativeValue.type())
+        : conversion.unified(chosen, List.of(chosen, alternativeValue));
   }
 
   /** Terraform 0.11 accepted 1 and 0 as booleans. */
@@ -246,6 +257,7 @@ public final class Evaluator {
   private Value loop(Expression.For loop) {
     Value collection = evaluate(loop.collection());
     if (!collection.isList() && !collection.isMap()) {
+      // The body is evaluated once, so that the unknown result keeps what the body refers to.
       Value body =
           with(loop.keyName(), collection)
               .with(loop.valueName(), collection)
@@ -254,18 +266,19 @@ public final class Evaluator {
     }
     List<Value> values = new ArrayList<>();
     List<Value> undecided = new ArrayList<>();
-    Map<String, List<Value>> byKey = new LinkedHashMap<>();
+    Map<String, List<Value>> valuesByKey = new LinkedHashMap<>();
     for (Element element : elements(collection)) {
       Evaluator inner = with(loop.keyName(), element.key()).with(loop.valueName(), element.value());
       Optional<Value> condition = loop.condition().map(inner::evaluate);
       if (condition.flatMap(Value::flag).orElse(true)) {
-        condition.filter(one -> one.flag().isEmpty()).ifPresent(undecided::add);
+        condition.filter(test -> test.flag().isEmpty()).ifPresent(undecided::add);
         Value value = inner.evaluate(loop.value());
         values.add(value);
         Optional<Value> key = loop.key().map(inner::evaluate);
-        key.filter(one -> one.text().isEmpty()).ifPresent(undecided::add);
+        key.filter(keyValue -> keyValue.text().isEmpty()).ifPresent(undecided::add);
         key.flatMap(Value::text)
-            .ifPresent(name -> byKey.computeIfAbsent(name, unused -> new ArrayList<>()).add(value));
+            .ifPresent(
+                name -> valuesByKey.computeIfAbsent(name, unused -> new ArrayList<>()).add(value));
       }
     }
     if (!undecided.isEmpty()) {
@@ -274,18 +287,21 @@ public final class Evaluator {
     if (loop.key().isEmpty()) {
       return Value.list(loop.span(), values);
     }
-    if (!loop.groups() && byKey.size() < values.size() && typing == Typing.STRICT) {
+    if (!loop.groups() && valuesByKey.size() < values.size() && typing == Typing.STRICT) {
       return Value.error(loop.span(), "two items have the same key").derivedFrom(values);
     }
     Map<String, Value> entries = new LinkedHashMap<>();
-    byKey.forEach(
-        (key, same) ->
-            entries.put(key, loop.groups() ? Value.list(loop.span(), same) : same.get(0)));
+    valuesByKey.forEach(
+        (key, groupedValues) ->
+            entries.put(
+                key,
+                loop.groups() ? Value.list(loop.span(), groupedValues) : groupedValues.get(0)));
     return Value.map(loop.span(), entries);
   }
 
   private Value call(Expression.Call call) {
     Span at = call.span();
+    // try() and can() must see the errors of their arguments, so they are no ordinary functions.
     if (call.name().equals("try")) {
       for (Expression candidate : call.arguments()) {
         Value value = evaluate(candidate);
@@ -297,7 +313,7 @@ public final class Evaluator {
     } else if (call.name().equals("can") && call.arguments().size() == 1) {
       return can(call.arguments().get(0), at);
     }
-    List<Value> arguments = all(call.arguments());
+    List<Value> arguments = evaluateAll(call.arguments());
     if (call.expands()) {
       Value last = arguments.get(arguments.size() - 1);
       if (!last.isList()) {
@@ -323,6 +339,7 @@ public final class Evaluator {
     if (fails(expression, value)) {
       return Value.of(at, false);
     }
+    // A reference succeeds although parts of its value are unknown; a computed part may yet fail.
     return (isReference(expression) ? value.isKnown() : value.isFullyKnown())
         ? Value.of(at, true)
         : Functions.undetermined(at, List.of(value));

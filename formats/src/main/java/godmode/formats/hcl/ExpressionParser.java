@@ -47,9 +47,9 @@ final class ExpressionParser {
     return new Expression.Conditional(between(condition, otherwise), condition, then, otherwise);
   }
 
-  private Expression binary(int weakest, boolean multiline) {
+  private Expression binary(int weakestLevel, boolean multiline) {
     Expression left = unary(multiline);
-    for (int level = OPERATORS.size() - 1; level >= weakest; level--) {
+    for (int level = OPERATORS.size() - 1; level >= weakestLevel; level--) {
       cursor.skip(multiline);
       for (String sign : OPERATORS.get(level)) {
         if (cursor.take(sign)) {
@@ -72,6 +72,7 @@ final class ExpressionParser {
     cursor.skip(multiline);
     int from = cursor.offset;
     char sign = cursor.peek();
+    // A minus before a digit is part of a number literal.
     if (sign == '!' || (sign == '-' && !Cursor.isDigit(cursor.peek(1)))) {
       cursor.offset++;
       Expression operand = cursor.nested(() -> unary(multiline));
@@ -90,6 +91,7 @@ final class ExpressionParser {
   }
 
   private boolean step(List<Expression.Step> steps) {
+    // The "..." that expands an argument or groups values is no attribute access.
     if (cursor.take("[")) {
       cursor.skip(true);
       steps.add(
@@ -134,6 +136,7 @@ final class ExpressionParser {
 
   private Expression named(int from) {
     cursor.name();
+    // Functions of providers have names such as provider::aws::arn_parse.
     while (cursor.take("::")) {
       cursor.name();
     }
@@ -178,9 +181,10 @@ final class ExpressionParser {
       cursor.offset++;
       digits();
     }
-    int sign = cursor.peek(1) == '+' || cursor.peek(1) == '-' ? 1 : 0;
-    if ((cursor.peek() == 'e' || cursor.peek() == 'E') && Cursor.isDigit(cursor.peek(1 + sign))) {
-      cursor.offset += 1 + sign;
+    int exponentSignLength = cursor.peek(1) == '+' || cursor.peek(1) == '-' ? 1 : 0;
+    if ((cursor.peek() == 'e' || cursor.peek() == 'E')
+        && Cursor.isDigit(cursor.peek(1 + exponentSignLength))) {
+      cursor.offset += 1 + exponentSignLength;
       digits();
     }
     return numberSince(from);
@@ -218,9 +222,10 @@ final class ExpressionParser {
     }
     List<Expression.Pair> pairs = new ArrayList<>();
     for (; !cursor.take("}"); cursor.skip(true)) {
-      boolean bare = cursor.seesName();
+      boolean startsWithName = cursor.seesName();
       Expression key = expression(false);
-      if (bare && key instanceof Expression.Variable name) {
+      // A bare key is the name itself; only a key in parentheses refers to a variable.
+      if (startsWithName && key instanceof Expression.Variable name) {
         key = literal(Value.of(name.span(), name.name()));
       }
       if (!cursor.take("=") && !cursor.take(":")) {
@@ -252,9 +257,10 @@ final class ExpressionParser {
   private Expression forExpression(int from, String closing) {
     Loop loop = loop();
     cursor.expect(":");
-    Optional<Expression> key = Optional.empty();
+    Optional<Expression> keyExpression = Optional.empty();
+    // Braces build a map, whose entries are written as key => value.
     if (closing.equals("}")) {
-      key = Optional.of(expression(true));
+      keyExpression = Optional.of(expression(true));
       cursor.expect("=>");
     }
     Expression value = expression(true);
@@ -268,7 +274,7 @@ final class ExpressionParser {
         loop.keyName(),
         loop.valueName(),
         loop.collection(),
-        key,
+        keyExpression,
         value,
         groups,
         condition);

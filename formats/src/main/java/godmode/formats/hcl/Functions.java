@@ -20,6 +20,7 @@ public final class Functions {
   /** An operand that fails does not matter to these if another one decides, as in OpenTofu. */
   private static final Set<String> TOLERATE_ERRORS = Set.of("&&", "||");
 
+  /** A double holds 15 decimal digits exactly. */
   private static final MathContext RELIABLE_DIGITS = new MathContext(15);
 
   private Functions() {}
@@ -32,6 +33,7 @@ public final class Functions {
   /** The result is unknown if the function is not supported. */
   static Value call(String name, Arguments arguments) {
     if (!CONSTANT_TIME.contains(name)) {
+      // Other functions visit their arguments, at one step for every four units of weight.
       arguments.all().forEach(argument -> arguments.budget().spend(argument.weight() / 4));
     }
     if (!TOLERATE_ERRORS.contains(name) && arguments.all().stream().anyMatch(Functions::isError)) {
@@ -59,9 +61,9 @@ public final class Functions {
         .or(
             () ->
                 operands.stream()
-                    .filter(one -> !one.isFullyKnown())
+                    .filter(operand -> !operand.isFullyKnown())
                     .findFirst()
-                    .map(one -> Value.unknown(at, one.reason())))
+                    .map(operand -> Value.unknown(at, operand.reason())))
         .orElseGet(() -> Value.error(at, "an argument has the wrong type"))
         .derivedFrom(operands);
   }
@@ -81,12 +83,12 @@ public final class Functions {
       case "!=" -> compare(arguments, false);
       case "negate" -> arguments.result(-arguments.number(0));
       case "!" -> arguments.result(!required(arguments.flag(arguments.get(0))));
-      case "&&" -> arguments.result(!any(arguments, operands(arguments), false));
-      case "||" -> arguments.result(any(arguments, operands(arguments), true));
+      case "&&" -> arguments.result(!anyEquals(arguments, operands(arguments), false));
+      case "||" -> arguments.result(anyEquals(arguments, operands(arguments), true));
       case "alltrue" ->
-          arguments.result(!any(arguments, nullAsFalse(arguments, arguments.list(0)), false));
+          arguments.result(!anyEquals(arguments, nullAsFalse(arguments, arguments.list(0)), false));
       case "anytrue" ->
-          arguments.result(any(arguments, nullAsFalse(arguments, arguments.list(0)), true));
+          arguments.result(anyEquals(arguments, nullAsFalse(arguments, arguments.list(0)), true));
       case "abs" -> arguments.result(Math.abs(arguments.number(0)));
       case "ceil" -> arguments.result(Math.ceil(arguments.number(0)));
       case "floor" -> arguments.result(Math.floor(arguments.number(0)));
@@ -102,6 +104,7 @@ public final class Functions {
       case "tobool" -> scalar(arguments, Type.BOOL, () -> toBool(arguments));
       case "tostring" -> scalar(arguments, Type.STRING, () -> arguments.result(arguments.text(0)));
       case "nonsensitive" -> arguments.get(0);
+      // A sensitive value is treated as unknown, so that it cannot appear in a report.
       case "sensitive" ->
           Value.unknown(arguments.at(), "it is sensitive").derivedFrom(arguments.all());
       case "coalesce" -> coalesce(arguments);
@@ -124,6 +127,7 @@ public final class Functions {
   }
 
   private static Comparator<Value> byNumber(Arguments arguments) {
+    // Ends the call if the first argument is no number: a single item is never compared.
     arguments.number(0);
     return Comparator.comparingDouble(Functions::number);
   }
@@ -140,6 +144,7 @@ public final class Functions {
   }
 
   private static Value sum(Arguments arguments) {
+    // Terraform refuses to sum an empty list.
     require(!arguments.list(0).isEmpty() || arguments.typing() == Typing.TEXTUAL);
     return arguments.result(
         rounded(arguments.list(0).stream().mapToDouble(Functions::number).sum()));
@@ -164,11 +169,12 @@ public final class Functions {
   }
 
   /** One operand can decide, although others are unknown. */
-  private static boolean any(Arguments arguments, List<Value> operands, boolean wanted) {
-    boolean found =
-        operands.stream().anyMatch(one -> arguments.flag(one).equals(Optional.of(wanted)));
-    require(found || operands.stream().allMatch(one -> arguments.flag(one).isPresent()));
-    return found;
+  private static boolean anyEquals(Arguments arguments, List<Value> operands, boolean wanted) {
+    boolean hasWanted =
+        operands.stream().anyMatch(operand -> arguments.flag(operand).equals(Optional.of(wanted)));
+    require(
+        hasWanted || operands.stream().allMatch(operand -> arguments.flag(operand).isPresent()));
+    return hasWanted;
   }
 
   private static Value compare(Arguments arguments, boolean wantsEqual) {
@@ -188,7 +194,7 @@ public final class Functions {
     Value first =
         required(
             arguments.all().stream()
-                .filter(one -> !one.isNull() && !Equality.isEmpty(one))
+                .filter(argument -> !argument.isNull() && !Equality.isEmpty(argument))
                 .findFirst());
     return arguments.typing() == Typing.STRICT && first.isKnown()
         ? arguments.conversion().unified(first, arguments.all())
