@@ -24,7 +24,7 @@ public final class HclParser {
    * reported.
    */
   public static Body parse(SourceLocation start, String text, ProblemSink problems) {
-    return new HclParser(start, text).file(problems);
+    return new HclParser(start, text).parseFile(problems);
   }
 
   /** Parses the text of a template file or of a JSON string; unknown if it is malformed. */
@@ -48,27 +48,29 @@ public final class HclParser {
     }
   }
 
-  private Body file(ProblemSink problems) {
+  private Body parseFile(ProblemSink problems) {
     List<Body.Attribute> attributes = new ArrayList<>();
     List<Body.Block> blocks = new ArrayList<>();
-    boolean reported = false;
+    boolean isErrorReported = false;
     for (cursor.skip(true); !cursor.atEnd(); cursor.skip(true)) {
-      int from = cursor.offset;
+      int itemStart = cursor.offset;
       try {
-        item(attributes, blocks);
+        parseAttributeOrBlock(attributes, blocks);
       } catch (Cursor.SyntaxError e) {
-        if (!reported) {
-          String what = "invalid HCL (" + e.getMessage() + "); the enclosing block is skipped";
-          problems.accept(new ReadProblem(cursor.place(e.offset), what));
+        if (!isErrorReported) {
+          String message = "invalid HCL (" + e.getMessage() + "); the enclosing block is skipped";
+          problems.accept(new ReadProblem(cursor.place(e.offset), message));
         }
-        reported = true;
-        cursor.offset = Math.max(cursor.offset, from + 1);
+        isErrorReported = true;
+        // Advance by at least one character, or the same error would repeat indefinitely.
+        cursor.offset = Math.max(cursor.offset, itemStart + 1);
         skipToTopLevel();
       }
     }
     return new Body(attributes, blocks);
   }
 
+  /** Resumes at the next name in the first column, where formatted files start a top-level item. */
   private void skipToTopLevel() {
     while (!cursor.atEnd()
         && !(cursor.text.charAt(cursor.offset - 1) == '\n' && cursor.seesName())) {
@@ -76,24 +78,24 @@ public final class HclParser {
     }
   }
 
-  private Body body() {
+  private Body parseBlockBody() {
     List<Body.Attribute> attributes = new ArrayList<>();
     List<Body.Block> blocks = new ArrayList<>();
     for (cursor.skip(true); !cursor.take("}"); cursor.skip(true)) {
       if (cursor.atEnd()) {
         throw cursor.error("expected '}'");
       }
-      item(attributes, blocks);
+      parseAttributeOrBlock(attributes, blocks);
     }
     return new Body(attributes, blocks);
   }
 
-  private void item(List<Body.Attribute> attributes, List<Body.Block> blocks) {
-    SourceLocation at = cursor.place(cursor.offset);
+  private void parseAttributeOrBlock(List<Body.Attribute> attributes, List<Body.Block> blocks) {
+    SourceLocation location = cursor.place(cursor.offset);
     String name = label();
     cursor.skip(false);
     if (cursor.take("=")) {
-      attributes.add(new Body.Attribute(name, at, expressions.expression(false)));
+      attributes.add(new Body.Attribute(name, location, expressions.expression(false)));
       cursor.skip(false);
       cursor.take(","); // Terraform 0.11 allowed it
       return;
@@ -106,7 +108,7 @@ public final class HclParser {
       labels.add(label());
       cursor.skip(false);
     }
-    blocks.add(new Body.Block(name, labels, at, cursor.nested(this::body)));
+    blocks.add(new Body.Block(name, labels, location, cursor.nested(this::parseBlockBody)));
   }
 
   private String label() {

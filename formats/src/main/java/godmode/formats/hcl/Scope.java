@@ -10,9 +10,10 @@ public interface Scope {
   Scope EMPTY = (path, at) -> new Found(Value.unknown(at, path.get(0) + " has no value"), 1);
 
   /**
-   * What a reference begins with.
+   * The value that the beginning of a reference resolves to.
    *
-   * @param names how many leading names of the path stand for the value
+   * @param names how many leading names of the path stand for the value, such as 2 for {@code
+   *     var.db} in {@code var.db.host}
    */
   record Found(Value value, int names) {}
 
@@ -21,23 +22,23 @@ public interface Scope {
    *
    * @param path its names without indexes: {@code [module, db, host]} for {@code module.db[0].host}
    */
-  Found resolve(List<String> path, Span at);
+  Found resolve(List<String> path, Span span);
 
-  /** A function that only this scope has. */
-  default Optional<Value> call(String function, List<Value> arguments, Span at) {
+  /** Calls a function that only this scope defines; empty if it has none of that name. */
+  default Optional<Value> call(String function, List<Value> arguments, Span span) {
     return Optional.empty();
   }
 
   /**
-   * Learns of an operation that has an unknown result.
+   * Notifies the scope of an operation whose result is unknown.
    *
    * @param operation a function or operator; {@code []} with a collection and a key; or {@code ?:}
    *     with the two results
    */
-  default void undecided(String operation, List<Value> operands, Span at) {}
+  default void undecided(String operation, List<Value> operands, Span span) {}
 
-  /** {@code owner.name}. */
-  default Value field(Value owner, String name, Span at) {
-    return owner.get(name, at);
+  /** Evaluates the attribute access {@code owner.name}. */
+  default Value field(Value owner, String name, Span span) {
+    return owner.get(name, span);
   }
 }

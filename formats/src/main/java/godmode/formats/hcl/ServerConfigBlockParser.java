@@ -30,7 +30,8 @@ public final class ServerConfigBlockParser {
     List<Body.Block> blocks = new ArrayList<>();
     for (cursor.skip(true); !cursor.atEnd() && (isFile || !cursor.take("}")); cursor.skip(true)) {
       if (cursor.seesName() || cursor.peek() == '"') {
-        item(attributes, blocks);
+        parseAttributeOrBlock(attributes, blocks);
+        // Any other line, such as a template directive, is skipped.
       } else if (!cursor.take(",") && !cursor.take(";")) {
         cursor.offset = cursor.lineEnd();
       }
@@ -38,88 +39,93 @@ public final class ServerConfigBlockParser {
     return new Body(attributes, blocks);
   }
 
-  private void item(List<Body.Attribute> attributes, List<Body.Block> blocks) {
-    SourceLocation at = cursor.place(cursor.offset);
+  private void parseAttributeOrBlock(List<Body.Attribute> attributes, List<Body.Block> blocks) {
+    SourceLocation location = cursor.place(cursor.offset);
     String name = cursor.peek() == '"' ? quoted() : key();
     cursor.skip(false);
-    boolean assigned = cursor.take("=") || cursor.take(":");
+    boolean hasAssignmentSign = cursor.take("=") || cursor.take(":");
     List<String> labels = new ArrayList<>();
     cursor.skip(false);
-    int from = cursor.offset;
-    for (; !assigned && cursor.peek() == '"'; cursor.skip(false)) {
+    int valueStart = cursor.offset;
+    for (; !hasAssignmentSign && cursor.peek() == '"'; cursor.skip(false)) {
       labels.add(quoted());
     }
     if (opensBlock()) {
-      blocks.add(new Body.Block(name, labels, at, cursor.nested(() -> body(false))));
+      blocks.add(new Body.Block(name, labels, location, cursor.nested(() -> body(false))));
     } else if (!labels.isEmpty()) {
-      attributes.add(new Body.Attribute(name, at, text(from, labels.get(0))));
+      // Without a block, the quoted text is a value whose "=" was omitted.
+      attributes.add(new Body.Attribute(name, location, text(valueStart, labels.get(0))));
     } else if (cursor.take("[")) {
-      attributes.add(new Body.Attribute(name, at, list(from, name, blocks)));
+      attributes.add(new Body.Attribute(name, location, list(valueStart, name, blocks)));
     } else {
-      attributes.add(new Body.Attribute(name, at, scalar()));
+      attributes.add(new Body.Attribute(name, location, scalar()));
     }
   }
 
   private boolean opensBlock() {
+    // "{{" and "{%" start an expression of a Go or Jinja template.
     return !cursor.sees("{{") && !cursor.sees("{%") && cursor.take("{");
   }
 
   /** Objects in a list become blocks of the list's name. */
-  private Expression list(int from, String name, List<Body.Block> blocks) {
+  private Expression list(int listStart, String name, List<Body.Block> blocks) {
     List<Expression> items = new ArrayList<>();
     for (cursor.skip(true);
         !cursor.atEnd() && !cursor.take("]") && !cursor.sees("}");
         cursor.skip(true)) {
-      SourceLocation at = cursor.place(cursor.offset);
+      SourceLocation location = cursor.place(cursor.offset);
       if (opensBlock()) {
-        blocks.add(new Body.Block(name, List.of(), at, cursor.nested(() -> body(false))));
+        blocks.add(new Body.Block(name, List.of(), location, cursor.nested(() -> body(false))));
       } else if (!cursor.take(",") && !cursor.take(";")) {
         items.add(scalar());
       }
     }
-    return new Expression.Tuple(cursor.since(from), items);
+    return new Expression.Tuple(cursor.since(listStart), items);
   }
 
   private Expression scalar() {
-    int from = cursor.offset;
+    int valueStart = cursor.offset;
     if (cursor.peek() == '"' || cursor.peek() == '\'') {
-      return text(from, quoted());
+      return text(valueStart, quoted());
     }
-    for (int open = 0;
+    // An unquoted value ends at a comment, at the end of the line, or at a separator outside
+    // brackets.
+    for (int openBrackets = 0;
         !cursor.atEnd() && cursor.peek() != '\n' && !cursor.sees(" #");
         cursor.offset++) {
       char c = cursor.peek();
-      if (open == 0 && ",;]}".indexOf(c) >= 0) {
+      if (openBrackets == 0 && ",;]}".indexOf(c) >= 0) {
         break;
       }
-      open += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
+      openBrackets += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
     }
-    return text(from, cursor.text.substring(from, cursor.offset).strip());
+    return text(valueStart, cursor.text.substring(valueStart, cursor.offset).strip());
   }
 
-  private Expression text(int from, String text) {
-    Span span = cursor.since(from);
-    return new Expression.Literal(span, Value.of(span, text).asLiteral());
+  private Expression text(int valueStart, String textLiteral) {
+    Span span = cursor.since(valueStart);
+    return new Expression.Literal(span, Value.of(span, textLiteral).asLiteral());
   }
 
   private String key() {
-    int from = cursor.offset;
+    int keyStart = cursor.offset;
     while (Cursor.isNamePart(cursor.peek()) || cursor.peek() == '.') {
       cursor.offset++;
     }
-    return cursor.text.substring(from, cursor.offset);
+    return cursor.text.substring(keyStart, cursor.offset);
   }
 
   /** Quotes inside of <code>{{ }}</code> belong to the template and do not end the text. */
   private String quoted() {
     char quote = cursor.peek();
-    int from = ++cursor.offset;
+    int textStart = ++cursor.offset;
     boolean inTemplate = false;
     while (!cursor.atEnd() && cursor.peek() != '\n' && (inTemplate || cursor.peek() != quote)) {
       inTemplate = cursor.sees("{{") || (inTemplate && !cursor.sees("}}"));
+      // An escaped quote does not end the text.
       cursor.offset += cursor.peek() == '\\' && cursor.peek(1) == quote ? 2 : 1;
     }
-    String text = cursor.text.substring(from, cursor.offset);
+    String text = cursor.text.substring(textStart, cursor.offset);
     cursor.take(String.valueOf(quote));
     return text;
   }

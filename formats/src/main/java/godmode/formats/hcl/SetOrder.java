@@ -16,17 +16,18 @@ final class SetOrder {
   static final Comparator<String> TEXT =
       Comparator.comparing(text -> text.codePoints().toArray(), Arrays::compare);
 
+  /** Terraform prints a number with ten significant digits in the text that it hashes. */
   private static final MathContext PRINTED_DIGITS = new MathContext(10);
 
   private SetOrder() {}
 
-  /** Items that are not known are taken to differ, as the ids of resources do. */
+  /** Removes duplicates. Unknown items are assumed to differ, as the ids of resources do. */
   static List<Value> distinct(List<Value> items) {
-    Map<Object, Value> first = new LinkedHashMap<>();
+    Map<Object, Value> firstItemByIdentity = new LinkedHashMap<>();
     for (Value item : items) {
-      first.putIfAbsent(item.isFullyKnown() ? Equality.identity(item) : item, item);
+      firstItemByIdentity.putIfAbsent(item.isFullyKnown() ? Equality.identity(item) : item, item);
     }
-    return List.copyOf(first.values());
+    return List.copyOf(firstItemByIdentity.values());
   }
 
   /** Numbers are in numerical order, and null is last. With unknown items the order is kept. */

@@ -11,7 +11,7 @@ import java.util.Optional;
 final class TemplateParser {
   private final Cursor cursor;
   private final ExpressionParser expressions;
-  private final boolean quoted;
+  private final boolean isQuoted;
 
   /** The offset at which the text of a heredoc or file ends. */
   private final int limit;
@@ -20,7 +20,7 @@ final class TemplateParser {
   private final int indent;
 
   /** The directive that ended the last run of parts; empty at the end of the template. */
-  private String closer = "";
+  private String closingKeyword = "";
 
   /** Whether the last interpolation or directive ended with a tilde. */
   private boolean trimsNext;
@@ -29,24 +29,25 @@ final class TemplateParser {
       Cursor cursor, ExpressionParser expressions, boolean quoted, int limit, int indent) {
     this.cursor = cursor;
     this.expressions = expressions;
-    this.quoted = quoted;
+    this.isQuoted = quoted;
     this.limit = limit;
     this.indent = indent;
   }
 
   static Expression quoted(Cursor cursor, ExpressionParser expressions) {
-    int from = cursor.offset++;
+    int quoteOffset = cursor.offset++;
     List<Expression> parts =
-        new TemplateParser(cursor, expressions, true, cursor.text.length(), 0).all();
+        new TemplateParser(cursor, expressions, true, cursor.text.length(), 0).partsUntilEnd();
     if (!cursor.take("\"")) {
       throw cursor.error("the string is not closed");
     }
-    return joined(cursor.since(from), parts, true);
+    return joined(cursor.since(quoteOffset), parts, true);
   }
 
+  /** Parses the entire text of the cursor as a template, as {@code templatefile} does. */
   static Expression whole(Cursor cursor, ExpressionParser expressions) {
     List<Expression> parts =
-        new TemplateParser(cursor, expressions, false, cursor.text.length(), 0).all();
+        new TemplateParser(cursor, expressions, false, cursor.text.length(), 0).partsUntilEnd();
     return joined(cursor.since(0), parts, false);
   }
 
@@ -55,15 +56,19 @@ final class TemplateParser {
    */
   static Expression heredoc(Cursor cursor, ExpressionParser expressions) {
     cursor.take("<<");
-    boolean indented = cursor.take("-");
+    boolean stripsIndent = cursor.take("-");
     String marker = cursor.name();
-    int first = cursor.lineEnd() + 1;
+    int textStart = cursor.lineEnd() + 1;
+    // The smallest indent of the lines that are not blank; MAX_VALUE until there is one.
     int indent = Integer.MAX_VALUE;
-    for (cursor.offset = first; !cursor.atEnd(); cursor.offset = cursor.lineEnd() + 1) {
+    for (cursor.offset = textStart; !cursor.atEnd(); cursor.offset = cursor.lineEnd() + 1) {
       String line = cursor.text.substring(cursor.offset, cursor.lineEnd());
       if (line.strip().equals(marker)) {
         return heredoc(
-            cursor, expressions, first, indented && indent < Integer.MAX_VALUE ? indent : 0);
+            cursor,
+            expressions,
+            textStart,
+            stripsIndent && indent < Integer.MAX_VALUE ? indent : 0);
       } else if (!line.isBlank()) {
         indent = Math.min(indent, line.length() - line.stripLeading().length());
       }
@@ -73,20 +78,26 @@ final class TemplateParser {
   }
 
   private static Expression heredoc(
-      Cursor cursor, ExpressionParser expressions, int first, int indent) {
+      Cursor cursor, ExpressionParser expressions, int textStart, int indent) {
     int limit = cursor.offset;
-    int end = cursor.lineEnd();
-    cursor.offset = first;
+    int markerLineEnd = cursor.lineEnd();
+    cursor.offset = textStart;
     try {
-      List<Expression> parts = new TemplateParser(cursor, expressions, false, limit, indent).all();
-      SourceLocation start = cursor.place(first);
+      List<Expression> parts =
+          new TemplateParser(cursor, expressions, false, limit, indent).partsUntilEnd();
+      SourceLocation start = cursor.place(textStart);
       start = new SourceLocation(start.file(), start.line(), start.column() + indent);
       return joined(new Span(start, cursor.place(limit)), parts, false);
     } finally {
-      cursor.offset = Math.max(cursor.offset, end);
+      cursor.offset = Math.max(cursor.offset, markerLineEnd);
     }
   }
 
+  /**
+   * Combines parts into one expression: a literal if there is only text, otherwise a template.
+   *
+   * @param isLiteral whether the span holds the text itself, so that a fix can edit it there
+   */
   private static Expression joined(Span span, List<Expression> parts, boolean isLiteral) {
     if (parts.size() > 1 || !parts.stream().allMatch(TemplateParser::isText)) {
       return new Expression.Template(span, parts);
@@ -100,9 +111,9 @@ final class TemplateParser {
     return part instanceof Literal literal && literal.value().kind() == Value.Kind.STRING;
   }
 
-  private List<Expression> all() {
+  private List<Expression> partsUntilEnd() {
     List<Expression> parts = parts();
-    if (!closer.isEmpty()) {
+    if (!closingKeyword.isEmpty()) {
       throw cursor.error("a template directive has no beginning");
     }
     return parts;
@@ -111,49 +122,54 @@ final class TemplateParser {
   private List<Expression> parts() {
     List<Expression> parts = new ArrayList<>();
     while (true) {
-      int from = cursor.offset;
+      int textStart = cursor.offset;
       String text = text();
+      // A tilde, as in ${~ x ~}, removes the whitespace on that side.
       text = trimsNext ? text.stripLeading() : text;
-      boolean interpolation = cursor.offset < limit && cursor.take("${");
-      boolean directive = !interpolation && cursor.offset < limit && cursor.take("%{");
-      text = (interpolation || directive) && cursor.take("~") ? text.stripTrailing() : text;
+      boolean opensInterpolation = cursor.offset < limit && cursor.take("${");
+      boolean opensDirective = !opensInterpolation && cursor.offset < limit && cursor.take("%{");
+      text =
+          (opensInterpolation || opensDirective) && cursor.take("~") ? text.stripTrailing() : text;
       if (!text.isEmpty()) {
-        Span span = cursor.since(from);
+        Span span = cursor.since(textStart);
         parts.add(new Literal(span, Value.of(span, text)));
       }
-      closer = "";
-      if (interpolation) {
+      closingKeyword = "";
+      if (opensInterpolation) {
         parts.add(expressions.expression(true));
-        close();
-      } else if (!directive || !directive(parts)) {
+        readClosingBrace();
+      } else if (!opensDirective || !parseDirective(parts)) {
         return parts;
       }
     }
   }
 
-  private void close() {
+  private void readClosingBrace() {
     cursor.skip(true);
     trimsNext = cursor.take("~");
     cursor.expect("}");
   }
 
   /** Adds a conditional or a loop; false if the directive ends one instead. */
-  private boolean directive(List<Expression> parts) {
+  private boolean parseDirective(List<Expression> parts) {
     cursor.skip(true);
-    int from = cursor.offset;
+    int keywordStart = cursor.offset;
     String keyword = cursor.name();
     if (keyword.equals("if")) {
       Expression condition = expressions.expression(true);
       Expression then = branch();
       Expression otherwise =
-          closer.equals("else") ? rest() : joined(cursor.since(from), List.of(), false);
-      require("endif");
-      parts.add(new Expression.Conditional(cursor.since(from), condition, then, otherwise));
+          closingKeyword.equals("else")
+              ? partsUntilDirective()
+              : joined(cursor.since(keywordStart), List.of(), false);
+      requireClosingKeyword("endif");
+      parts.add(new Expression.Conditional(cursor.since(keywordStart), condition, then, otherwise));
     } else if (keyword.equals("for")) {
       ExpressionParser.Loop loop = expressions.loop();
-      Expression each = branch();
-      require("endfor");
-      Span span = cursor.since(from);
+      Expression loopBody = branch();
+      requireClosingKeyword("endfor");
+      Span span = cursor.since(keywordStart);
+      // A for directive is equivalent to join("", [for ... : body]).
       Expression items =
           new Expression.For(
               span,
@@ -161,36 +177,36 @@ final class TemplateParser {
               loop.valueName(),
               loop.collection(),
               Optional.empty(),
-              each,
+              loopBody,
               false,
               Optional.empty());
       Expression separator = joined(span, List.of(), false);
       parts.add(new Expression.Call(span, "join", List.of(separator, items), false));
     } else {
-      close();
-      closer = keyword;
+      readClosingBrace();
+      closingKeyword = keyword;
       return false;
     }
     return true;
   }
 
   private Expression branch() {
-    close();
-    return rest();
+    readClosingBrace();
+    return partsUntilDirective();
   }
 
-  private Expression rest() {
-    int from = cursor.offset;
+  private Expression partsUntilDirective() {
+    int branchStart = cursor.offset;
     List<Expression> parts = cursor.nested(this::parts);
-    Span span = cursor.since(from);
+    Span span = cursor.since(branchStart);
     if (parts.size() == 1 && !isText(parts.get(0))) {
       parts.add(joined(span, List.of(), false)); // Unlike "${x}", a branch is always text.
     }
     return joined(span, parts, false);
   }
 
-  private void require(String keyword) {
-    if (!closer.equals(keyword)) {
+  private void requireClosingKeyword(String keyword) {
+    if (!closingKeyword.equals(keyword)) {
       throw cursor.error("expected '" + keyword + "'");
     }
   }
@@ -205,11 +221,12 @@ final class TemplateParser {
         }
       }
       char c = cursor.peek();
+      // "$${" and "%%{" are the escapes for a literal "${" and "%{".
       if (cursor.take("$${") || cursor.take("%%{")) {
         text.append(c).append('{');
-      } else if (cursor.sees("${") || cursor.sees("%{") || (quoted && (c == '"' || c == '\n'))) {
+      } else if (cursor.sees("${") || cursor.sees("%{") || (isQuoted && (c == '"' || c == '\n'))) {
         break;
-      } else if (quoted && c == '\\') {
+      } else if (isQuoted && c == '\\') {
         escape(text);
       } else {
         text.append(cursor.sees("\r\n") ? "" : String.valueOf(c));
@@ -222,15 +239,15 @@ final class TemplateParser {
   private void escape(StringBuilder text) {
     char c = cursor.peek(1);
     cursor.offset = Math.min(cursor.offset + 2, limit);
-    int digits = c == 'u' ? 4 : c == 'U' ? 8 : 0;
-    if (digits == 0) {
+    int hexDigitCount = c == 'u' ? 4 : c == 'U' ? 8 : 0;
+    if (hexDigitCount == 0) {
       text.append(c == 'n' ? '\n' : c == 't' ? '\t' : c == 'r' ? '\r' : c);
       return;
     }
     try {
       text.appendCodePoint(
-          HexFormat.fromHexDigits(cursor.text, cursor.offset, cursor.offset + digits));
-      cursor.offset += digits;
+          HexFormat.fromHexDigits(cursor.text, cursor.offset, cursor.offset + hexDigitCount));
+      cursor.offset += hexDigitCount;
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw cursor.error("invalid Unicode escape");
     }

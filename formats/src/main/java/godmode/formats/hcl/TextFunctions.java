@@ -17,9 +17,21 @@ import java.util.stream.Stream;
 
 /** Terraform's functions on strings. */
 final class TextFunctions {
-  private static final Pattern VERB = Pattern.compile("%(?:%|(0?)(\\d{0,2})[sdv]|)");
+
+  /**
+   * Matches {@code %%}, a verb such as {@code %03d}, or the bare {@code %} of any other verb. Group
+   * 1 is the flag for zero padding, and group 2 is the width.
+   */
+  private static final Pattern FORMAT_VERB = Pattern.compile("%(?:%|(0?)(\\d{0,2})[sdv]|)");
+
+  /** Matches {@code $1}, {@code ${name}} or {@code $$} in a replacement. */
   private static final Pattern GROUP_REFERENCE = Pattern.compile("\\$(\\$|\\w++|\\{\\w++})");
+
+  /** Matches a lower-case letter at the start of a word. */
   private static final Pattern WORD_START = Pattern.compile("\\b\\p{Ll}");
+
+  /** How many copied characters cost one unit of the evaluation budget. */
+  private static final int CHARACTERS_PER_BUDGET_UNIT = 16;
 
   /** The longest regular expression, and the longest text that one is applied to. */
   private static final int REGEX_TEXT_MAX = 500;
@@ -40,7 +52,8 @@ final class TextFunctions {
           case "trimspace" -> arguments.result(arguments.text(0).strip());
           case "chomp" -> arguments.result(trimmed(arguments.text(0), "", "\r\n"));
           case "trim" ->
-              arguments.result(trimmed(searched(arguments), arguments.text(1), arguments.text(1)));
+              arguments.result(
+                  trimmed(chargeSearchAndGetText(arguments), arguments.text(1), arguments.text(1)));
           case "trimprefix" ->
               arguments.result(
                   arguments
@@ -52,7 +65,8 @@ final class TextFunctions {
           case "trimsuffix" -> trimSuffix(arguments);
           case "startswith" -> arguments.result(arguments.text(0).startsWith(arguments.text(1)));
           case "endswith" -> arguments.result(arguments.text(0).endsWith(arguments.text(1)));
-          case "strcontains" -> arguments.result(searched(arguments).contains(arguments.text(1)));
+          case "strcontains" ->
+              arguments.result(chargeSearchAndGetText(arguments).contains(arguments.text(1)));
           case "basename" -> arguments.result(baseName(arguments.text(0)));
           case "dirname" -> arguments.result(directoryName(arguments.text(0)));
           case "substr" -> substring(arguments);
@@ -66,29 +80,33 @@ final class TextFunctions {
   }
 
   /** Joins values; the result keeps the known text around unknown parts. */
-  static Value join(String separator, List<Value> parts, Span at) {
+  static Value join(String separator, List<Value> parts, Span span) {
     String text = String.join(separator, parts.stream().map(Value::partialText).toList());
-    Optional<Value> missing = parts.stream().filter(part -> part.text().isEmpty()).findFirst();
-    if (missing.isEmpty()) {
-      return Value.of(at, text).derivedFrom(parts);
+    Optional<Value> firstNonText = parts.stream().filter(part -> part.text().isEmpty()).findFirst();
+    if (firstNonText.isEmpty()) {
+      return Value.of(span, text).derivedFrom(parts);
     }
-    return missing.get().kind() == Value.Kind.UNKNOWN
-        ? Value.partial(at, text, missing.get().reason()).derivedFrom(parts)
-        : Value.error(at, "a part of a string is not text").derivedFrom(parts);
+    return firstNonText.get().kind() == Value.Kind.UNKNOWN
+        ? Value.partial(span, text, firstNonText.get().reason()).derivedFrom(parts)
+        : Value.error(span, "a part of a string is not text").derivedFrom(parts);
   }
 
   private static Value join(Arguments arguments) {
+    // Terraform's join(separator, list...) needs at least one list, so argument 1 is always read.
     List<Value> items =
         IntStream.range(1, Math.max(2, arguments.size()))
             .boxed()
             .flatMap(i -> arguments.list(i).stream())
             .toList();
-    arguments.budget().spend((long) arguments.text(0).length() * items.size() / 16);
+    arguments
+        .budget()
+        .spend((long) arguments.text(0).length() * items.size() / CHARACTERS_PER_BUDGET_UNIT);
     return join(arguments.text(0), items, arguments.at());
   }
 
-  /** The first argument, after paying for a search of the second in it. */
-  private static String searched(Arguments arguments) {
+  /** Returns the first argument, after charging the budget for a search of the second one in it. */
+  private static String chargeSearchAndGetText(Arguments arguments) {
+    // The worst case compares every pair of characters; 256 comparisons cost one unit.
     arguments.budget().spend((long) arguments.text(0).length() * arguments.text(1).length() / 256);
     return arguments.text(0);
   }
@@ -118,6 +136,8 @@ final class TextFunctions {
     boolean isAbsolute = path.startsWith("/");
     Deque<String> segments = new ArrayDeque<>();
     for (String segment : path.substring(0, path.lastIndexOf('/') + 1).split("/", -1)) {
+      // A leading ".." stays in a relative path, but cannot climb above the root of an absolute
+      // one.
       if (segment.equals("..")
           && (isAbsolute || !(segments.isEmpty() || segments.getLast().equals("..")))) {
         segments.pollLast();
@@ -131,21 +151,28 @@ final class TextFunctions {
 
   private static Value trimSuffix(Arguments arguments) {
     String text = arguments.text(0);
-    int cut = text.endsWith(arguments.text(1)) ? arguments.text(1).length() : 0;
-    return arguments.result(text.substring(0, text.length() - cut));
+    int suffixLength = text.endsWith(arguments.text(1)) ? arguments.text(1).length() : 0;
+    return arguments.result(text.substring(0, text.length() - suffixLength));
   }
 
   private static Value substring(Arguments arguments) {
     String text = arguments.text(0);
     int offset = arguments.integer(1);
+    // In substr(text, offset, length), a negative offset counts from the end, and a negative length
+    // takes the rest.
     int from = Math.max(0, Math.min(text.length(), offset < 0 ? text.length() + offset : offset));
-    int rest = text.length() - from;
-    int length = arguments.integer(2) < 0 ? rest : Math.min(rest, arguments.integer(2));
+    int remainingLength = text.length() - from;
+    int length =
+        arguments.integer(2) < 0
+            ? remainingLength
+            : Math.min(remainingLength, arguments.integer(2));
     return arguments.result(text.substring(from, from + length));
   }
 
   private static Value split(Arguments arguments) {
-    searched(arguments);
+    chargeSearchAndGetText(arguments);
+    // Terraform keeps trailing empty parts, except that an empty separator yields only the
+    // characters.
     String[] parts =
         arguments
             .text(1)
@@ -154,81 +181,99 @@ final class TextFunctions {
     return arguments.listOf(Type.STRING, Stream.of(parts).map(arguments::result).toList());
   }
 
-  /** Knows the verbs {@code %s}, {@code %d} and {@code %v}, with a width. */
-  private static Value format(Arguments in, List<Value> arguments) {
-    String pattern = in.text(0);
-    in.budget().spend(pattern.length() / 4);
+  /**
+   * Evaluates {@code format} for the verbs {@code %s}, {@code %d} and {@code %v}, with a width.
+   *
+   * @param values the format string, followed by the values for its verbs
+   */
+  private static Value format(Arguments call, List<Value> values) {
+    String pattern = call.text(0);
+    call.budget().spend(pattern.length() / 4);
     List<Value> parts = new ArrayList<>();
-    Matcher verb = VERB.matcher(pattern);
-    int end = 0;
-    int next = 1;
+    Matcher verb = FORMAT_VERB.matcher(pattern);
+    int previousVerbEnd = 0;
+    int nextValueIndex = 1;
     while (verb.find()) {
-      parts.add(Value.of(in.at(), pattern.substring(end, verb.start())));
-      end = verb.end();
+      parts.add(Value.of(call.at(), pattern.substring(previousVerbEnd, verb.start())));
+      previousVerbEnd = verb.end();
       if (verb.group().equals("%")) {
-        return Value.unknown(in.at(), "this format is not evaluated").derivedFrom(arguments);
+        return Value.unknown(call.at(), "this format is not evaluated").derivedFrom(values);
       } else if (verb.group().equals("%%")) {
-        parts.add(Value.of(in.at(), "%"));
+        parts.add(Value.of(call.at(), "%"));
       } else {
-        require(next < arguments.size());
-        Value argument = arguments.get(next++);
-        in.budget().spend(argument.weight());
+        require(nextValueIndex < values.size());
+        Value argument = values.get(nextValueIndex++);
+        call.budget().spend(argument.weight());
         if (verb.group().endsWith("d") && argument.isKnown()) {
-          argument = in.result(required(argument.number().filter(n -> n == Math.rint(n))));
+          argument = call.result(required(argument.number().filter(n -> n == Math.rint(n))));
         }
+        // Terraform prints a structure as JSON with %v, and pads a negative number after its sign.
+        // Neither is implemented.
         boolean printsJson = verb.group().endsWith("v") && argument.text().isEmpty();
         if (argument.isKnown()
             && (printsJson
                 || (!verb.group(1).isEmpty() && argument.partialText().startsWith("-")))) {
-          return Value.unknown(in.at(), "this format is not evaluated").derivedFrom(arguments);
+          return Value.unknown(call.at(), "this format is not evaluated").derivedFrom(values);
         }
         int width = verb.group(2).isEmpty() ? 0 : Integer.parseInt(verb.group(2));
         int padding = Math.max(0, width - argument.partialText().length());
-        parts.add(Value.of(in.at(), (verb.group(1).isEmpty() ? " " : "0").repeat(padding)));
+        parts.add(Value.of(call.at(), (verb.group(1).isEmpty() ? " " : "0").repeat(padding)));
         parts.add(argument);
       }
     }
-    parts.add(Value.of(in.at(), pattern.substring(end)));
-    return join("", parts, in.at());
+    parts.add(Value.of(call.at(), pattern.substring(previousVerbEnd)));
+    return join("", parts, call.at());
   }
 
   private static Value formatList(Arguments arguments) {
     arguments.all().forEach(argument -> require(argument.isKnown()));
-    List<Integer> sizes =
+    List<Integer> listSizes =
         arguments.all().stream()
             .filter(Value::isList)
-            .map(one -> one.items().size())
+            .map(list -> list.items().size())
             .distinct()
             .toList();
-    require(sizes.size() < 2);
+    // Terraform requires all lists to have the same length, and repeats the other arguments for
+    // each row.
+    require(listSizes.size() < 2);
     List<Value> results = new ArrayList<>();
-    for (int i = 0; i < (sizes.isEmpty() ? 1 : sizes.get(0)); i++) {
+    for (int i = 0; i < (listSizes.isEmpty() ? 1 : listSizes.get(0)); i++) {
       int row = i;
       arguments.budget().spend(arguments.size());
       results.add(
           format(
               arguments,
               arguments.all().stream()
-                  .map(one -> one.isList() ? one.items().get(row) : one)
+                  .map(argument -> argument.isList() ? argument.items().get(row) : argument)
                   .toList()));
     }
     return arguments.listOf(Type.STRING, results);
   }
 
+  /**
+   * Evaluates {@code replace(text, pattern, replacement)}, {@code regex(pattern, text)} or {@code
+   * regexall(pattern, text)}.
+   */
   private static Value search(String name, Arguments arguments) {
-    boolean replaces = name.equals("replace");
-    String text = arguments.text(replaces ? 0 : 1);
-    String pattern = arguments.text(replaces ? 1 : 0);
-    if (replaces) {
-      arguments.budget().spend((text.length() + 1L) * arguments.text(2).length() / 16);
+    boolean isReplace = name.equals("replace");
+    String text = arguments.text(isReplace ? 0 : 1);
+    String pattern = arguments.text(isReplace ? 1 : 0);
+    if (isReplace) {
+      arguments
+          .budget()
+          .spend((text.length() + 1L) * arguments.text(2).length() / CHARACTERS_PER_BUDGET_UNIT);
+      // For replace, the pattern is a regular expression only between slashes.
       if (pattern.length() < 2 || !pattern.startsWith("/") || !pattern.endsWith("/")) {
-        return arguments.result(searched(arguments).replace(pattern, arguments.text(2)));
+        return arguments.result(
+            chargeSearchAndGetText(arguments).replace(pattern, arguments.text(2)));
       }
       pattern = pattern.substring(1, pattern.length() - 1);
     }
     Value unsupported =
         Value.unknown(arguments.at(), "this regular expression is not evaluated")
             .derivedFrom(arguments.all());
+    // Java reads POSIX classes such as [[:alpha:]] differently, and named groups would make the
+    // result a map.
     if (Math.max(text.length(), pattern.length()) > REGEX_TEXT_MAX
         || pattern.contains("[:")
         || pattern.contains("(?<")) {
@@ -236,12 +281,13 @@ final class TextFunctions {
     }
     try {
       Matcher matcher = Pattern.compile(pattern).matcher(new MeteredText(text, arguments.budget()));
-      if (replaces) {
-        return arguments.result(matcher.replaceAll(match -> expanded(arguments.text(2), match)));
+      if (isReplace) {
+        return arguments.result(
+            matcher.replaceAll(match -> expandedReplacement(arguments.text(2), match)));
       }
       List<Value> matches = new ArrayList<>();
       while (matcher.find()) {
-        matches.add(match(arguments, matcher));
+        matches.add(matchValue(arguments, matcher));
       }
       return name.equals("regex")
           ? required(matches.stream().findFirst())
@@ -252,23 +298,27 @@ final class TextFunctions {
   }
 
   /** In Go, the name of a group is as long as possible, and a group that is missing is empty. */
-  private static String expanded(String replacement, MatchResult match) {
+  private static String expandedReplacement(String replacement, MatchResult match) {
     String text =
         GROUP_REFERENCE
             .matcher(replacement)
             .replaceAll(
                 reference -> {
+                  // Strips the "$" and the braces: ${1} becomes 1.
                   String name = reference.group().replaceAll("^\\$\\{?|}$", "");
-                  boolean exists =
+                  boolean isExistingGroup =
                       name.matches("0|[1-9]\\d?") && Integer.parseInt(name) <= match.groupCount();
                   String group =
-                      exists ? match.group(Integer.parseInt(name)) : name.equals("$") ? name : "";
+                      isExistingGroup
+                          ? match.group(Integer.parseInt(name))
+                          : name.equals("$") ? name : "";
                   return group == null ? "" : Matcher.quoteReplacement(group);
                 });
     return Matcher.quoteReplacement(text);
   }
 
-  private static Value match(Arguments arguments, Matcher matcher) {
+  /** Terraform returns the matched text, or the list of groups if the pattern has any. */
+  private static Value matchValue(Arguments arguments, Matcher matcher) {
     return matcher.groupCount() == 0
         ? arguments.result(matcher.group())
         : arguments.result(

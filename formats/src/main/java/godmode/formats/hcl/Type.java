@@ -10,6 +10,7 @@ import java.util.Optional;
  * The type of a value, or the type constraint of a variable.
  *
  * @param items the types of a tuple's items, or the one element type of a list, set or map
+ * @param attributes the types of an object's attributes, by name
  * @param optional the defaults of the attributes that a constraint does not require
  */
 public record Type(
@@ -59,6 +60,7 @@ public record Type(
         case "string" -> STRING;
         case "number" -> NUMBER;
         case "bool" -> BOOL;
+        // Terraform accepts a bare list or map as short for list(any) or map(any).
         case "list" -> collection(Kind.LIST, ANY);
         case "map" -> collection(Kind.MAP, ANY);
         default -> ANY;
@@ -67,36 +69,38 @@ public record Type(
     if (!(constraint instanceof Expression.Call call) || call.arguments().isEmpty()) {
       return ANY;
     }
-    Expression inner = call.arguments().get(0);
+    Expression firstArgument = call.arguments().get(0);
     return switch (call.name()) {
-      case "list" -> collection(Kind.LIST, of(inner, evaluator));
-      case "set" -> collection(Kind.SET, of(inner, evaluator));
-      case "map" -> collection(Kind.MAP, of(inner, evaluator));
-      case "optional" -> of(inner, evaluator);
+      case "list" -> collection(Kind.LIST, of(firstArgument, evaluator));
+      case "set" -> collection(Kind.SET, of(firstArgument, evaluator));
+      case "map" -> collection(Kind.MAP, of(firstArgument, evaluator));
+      case "optional" -> of(firstArgument, evaluator);
       case "tuple" ->
-          inner instanceof Expression.Tuple tuple
+          firstArgument instanceof Expression.Tuple tuple
               ? tuple(tuple.items().stream().map(item -> of(item, evaluator)).toList())
               : ANY;
-      case "object" -> inner instanceof Expression.Mapping fields ? object(fields, evaluator) : ANY;
+      case "object" ->
+          firstArgument instanceof Expression.Mapping fields ? object(fields, evaluator) : ANY;
       default -> ANY;
     };
   }
 
   private static Type object(Expression.Mapping fields, Evaluator evaluator) {
     Map<String, Type> attributes = new LinkedHashMap<>();
-    Map<String, Value> optional = new LinkedHashMap<>();
+    Map<String, Value> defaultsByOptionalName = new LinkedHashMap<>();
     for (Expression.Pair field : fields.pairs()) {
       String name = evaluator.evaluate(field.key()).partialText();
       attributes.put(name, of(field.value(), evaluator));
+      // In optional(type, default), the default is null if it is omitted.
       if (field.value() instanceof Expression.Call call && call.name().equals("optional")) {
-        optional.put(
+        defaultsByOptionalName.put(
             name,
             call.arguments().size() > 1
                 ? evaluator.evaluate(call.arguments().get(1))
                 : Value.nothing(call.span()));
       }
     }
-    return new Type(Kind.OBJECT, List.of(), attributes, optional);
+    return new Type(Kind.OBJECT, List.of(), attributes, defaultsByOptionalName);
   }
 
   boolean isScalar() {
@@ -133,15 +137,19 @@ public record Type(
   /**
    * The type of the values that meet this constraint.
    *
-   * @param forAny what takes the place of {@code any}
+   * @param replacementForAny what takes the place of {@code any}
    */
-  Type resolved(Type forAny) {
+  Type resolved(Type replacementForAny) {
     if (items.isEmpty() && attributes.isEmpty()) {
-      return kind == Kind.ANY ? forAny : this;
+      return kind == Kind.ANY ? replacementForAny : this;
     }
-    Map<String, Type> plain = new LinkedHashMap<>();
-    attributes.forEach((name, type) -> plain.put(name, type.resolved(forAny)));
+    Map<String, Type> resolvedAttributes = new LinkedHashMap<>();
+    attributes.forEach(
+        (name, type) -> resolvedAttributes.put(name, type.resolved(replacementForAny)));
     return new Type(
-        kind, items.stream().map(item -> item.resolved(forAny)).toList(), plain, Map.of());
+        kind,
+        items.stream().map(item -> item.resolved(replacementForAny)).toList(),
+        resolvedAttributes,
+        Map.of());
   }
 }

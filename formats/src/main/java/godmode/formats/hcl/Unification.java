@@ -19,6 +19,7 @@ final class Unification {
 
   /** Empty if there is no common type. */
   static Optional<Type> of(List<Type> types, EvaluationBudget budget) {
+    // Comparing four types costs one unit of the budget.
     budget.spend(types.size() / 4);
     if (types.stream().allMatch(type -> type.equals(types.get(0)))) {
       return Optional.of(types.isEmpty() ? Type.ANY : types.get(0));
@@ -28,65 +29,72 @@ final class Unification {
     boolean hasScalar = types.stream().anyMatch(Type::isScalar);
     boolean hasStructure =
         kinds.stream().anyMatch(kind -> SEQUENCES.contains(kind) || MAPPINGS.contains(kind));
+    // Terraform converts numbers and booleans to strings if one of the values is a string.
     if (kinds.contains(Kind.STRING) && !hasStructure) {
       return Optional.of(Type.STRING);
     } else if (kinds.contains(Kind.UNKNOWN)) {
       return Optional.of(Type.UNKNOWN);
     } else if (kinds.contains(Kind.ANY)) {
-      // Beside anything but one kind of scalar, Terraform settles the type only when it converts.
+      // With "any", only a single kind of scalar decides the type. Otherwise Terraform settles it
+      // when it converts the values.
       return hasScalar && kinds.size() == 2
           ? types.stream().filter(Type::isScalar).findFirst()
           : Optional.of(Type.UNKNOWN);
     } else if (SEQUENCES.containsAll(kinds)) {
-      return sequence(types, kinds, budget);
+      return commonSequenceType(types, kinds, budget);
     } else if (MAPPINGS.containsAll(kinds)) {
-      return mapping(types, kinds, budget);
+      return commonMappingType(types, kinds, budget);
     }
     return Optional.empty();
   }
 
-  private static Optional<Type> sequence(
+  private static Optional<Type> commonSequenceType(
       List<Type> types, Set<Kind> kinds, EvaluationBudget budget) {
     // Which side of a set and a list is converted depends on more than their kinds.
     if (kinds.contains(Kind.SET) && kinds.size() > 1) {
-      Set<Type> elements = new HashSet<>();
-      types.forEach(type -> elements.addAll(type.parts()));
-      elements.removeAll(List.of(Type.ANY, Type.UNKNOWN));
-      if (elements.size() > 1) {
+      Set<Type> elementTypes = new HashSet<>();
+      types.forEach(type -> elementTypes.addAll(type.parts()));
+      elementTypes.removeAll(List.of(Type.ANY, Type.UNKNOWN));
+      if (elementTypes.size() > 1) {
         return Optional.empty();
       }
     }
-    int length = types.get(0).items().size();
-    if (!types.stream().allMatch(one -> one.kind() == Kind.TUPLE && one.items().size() == length)) {
+    int tupleLength = types.get(0).items().size();
+    // Only tuples of equal length remain a tuple; other sequences become a list or a set.
+    if (!types.stream()
+        .allMatch(type -> type.kind() == Kind.TUPLE && type.items().size() == tupleLength)) {
       boolean isSet = kinds.contains(Kind.SET) && !kinds.contains(Kind.LIST);
-      return collection(isSet ? Kind.SET : Kind.LIST, types, budget);
+      return commonCollectionType(isSet ? Kind.SET : Kind.LIST, types, budget);
     }
     List<Type> items = new ArrayList<>();
-    for (int i = 0; i < length; i++) {
+    for (int i = 0; i < tupleLength; i++) {
       int index = i;
-      of(types.stream().map(one -> one.items().get(index)).toList(), budget).ifPresent(items::add);
+      of(types.stream().map(tuple -> tuple.items().get(index)).toList(), budget)
+          .ifPresent(items::add);
     }
-    return items.size() == length ? Optional.of(Type.tuple(items)) : Optional.empty();
+    return items.size() == tupleLength ? Optional.of(Type.tuple(items)) : Optional.empty();
   }
 
-  private static Optional<Type> mapping(
+  private static Optional<Type> commonMappingType(
       List<Type> types, Set<Kind> kinds, EvaluationBudget budget) {
-    Set<String> names = types.get(0).attributes().keySet();
+    Set<String> attributeNames = types.get(0).attributes().keySet();
+    // Only objects with the same attributes remain an object; other mappings become a map.
     if (kinds.contains(Kind.MAP)
-        || !types.stream().allMatch(one -> one.attributes().keySet().equals(names))) {
-      return collection(Kind.MAP, types, budget);
+        || !types.stream().allMatch(type -> type.attributes().keySet().equals(attributeNames))) {
+      return commonCollectionType(Kind.MAP, types, budget);
     }
     Map<String, Type> attributes = new LinkedHashMap<>();
-    for (String name : names) {
-      of(types.stream().map(one -> one.at(name)).toList(), budget)
+    for (String name : attributeNames) {
+      of(types.stream().map(object -> object.at(name)).toList(), budget)
           .ifPresent(type -> attributes.put(name, type));
     }
-    return attributes.size() == names.size()
+    return attributes.size() == attributeNames.size()
         ? Optional.of(Type.object(attributes))
         : Optional.empty();
   }
 
-  private static Optional<Type> collection(Kind kind, List<Type> types, EvaluationBudget budget) {
+  private static Optional<Type> commonCollectionType(
+      Kind kind, List<Type> types, EvaluationBudget budget) {
     return of(types.stream().flatMap(type -> type.parts().stream()).toList(), budget)
         .map(element -> Type.collection(kind, element));
   }

@@ -32,7 +32,8 @@ public final class Value {
   /** Stands for each unknown part in {@link #partialText}. */
   public static final String GAP = "${unknown}";
 
-  private static final Pattern NUMBER =
+  /** Matches a number of bounded length, such as {@code 3}, {@code -.5} or {@code 1.5e3}. */
+  private static final Pattern DECIMAL_NUMBER =
       Pattern.compile("[-+]?(\\d{1,30}(\\.\\d{0,200})?|\\.\\d{1,200})([eE][-+]?\\d{1,3})?");
 
   /** Beyond this, a double cannot hold every whole number. */
@@ -54,10 +55,14 @@ public final class Value {
   }
 
   /**
-   * What does not depend on where the value stands.
+   * The part of a value that does not depend on its location.
    *
    * @param text a scalar's value, or the partial text of an unknown one
    * @param reason why it or its first unknown part is not known; empty if all of it is known
+   * @param items the items of a list or set; for an encoded value, the one structure that it
+   *     encodes
+   * @param weight its size, as {@link #WEIGHT_MAX} defines it
+   * @param depth its levels of nesting; 1 for a scalar
    * @param type null for a tuple or object, whose type follows from its parts
    */
   private record Content(
@@ -72,9 +77,14 @@ public final class Value {
 
   private final Content content;
   private final Span span;
-  private final boolean literal;
+  private final boolean isLiteral;
+
+  /** The addresses of the resources that the value is made from. */
   private final Set<String> references;
-  private final boolean ofResource;
+
+  private final boolean isOfResource;
+
+  /** The hash codes of the concealed secrets that the value is made from. */
   private final Set<Integer> secretHashes;
 
   /** The type of a tuple or object, once it was needed. */
@@ -83,16 +93,16 @@ public final class Value {
   private Value(
       Content content,
       Span span,
-      boolean literal,
+      boolean isLiteral,
       Set<String> references,
-      boolean ofResource,
+      boolean isOfResource,
       Set<Integer> secretHashes) {
     this.secretHashes = secretHashes;
     this.content = content;
     this.span = span;
-    this.literal = literal;
+    this.isLiteral = isLiteral;
     this.references = references;
-    this.ofResource = ofResource;
+    this.isOfResource = isOfResource;
   }
 
   private static Value leaf(Kind kind, Span span, String text, String reason) {
@@ -118,6 +128,7 @@ public final class Value {
     };
   }
 
+  /** Creates a list, set or map, or with {@link Kind#UNKNOWN} the encoded text of a structure. */
   private static Value parent(Kind kind, Span span, List<Value> items, Map<String, Value> entries) {
     Collection<Value> children = kind == Kind.MAP ? entries.values() : items;
     long weight = 1;
@@ -147,6 +158,7 @@ public final class Value {
   }
 
   public static Value of(Span span, double number) {
+    // The negated comparison also rejects NaN.
     if (!(Math.abs(number) < NUMBER_MAX)) {
       return unknown(span, "the number is out of range");
     }
@@ -208,29 +220,29 @@ public final class Value {
             weight(),
             content.depth,
             type);
-    return new Value(typed, span, literal, references, ofResource, secretHashes);
+    return new Value(typed, span, isLiteral, references, isOfResource, secretHashes);
   }
 
   /** Another scalar with the place and the references of this one. */
   Value withContentOf(Value scalar) {
-    return new Value(scalar.content, span, literal, references, false, secretHashes);
+    return new Value(scalar.content, span, isLiteral, references, false, secretHashes);
   }
 
   /** The same value, marked as written out at its span. */
   public Value asLiteral() {
-    return new Value(content, span, true, references, ofResource, secretHashes);
+    return new Value(content, span, true, references, isOfResource, secretHashes);
   }
 
   /** The same value, marked as generated: an edit at its span would not change its source. */
   public Value asComputed() {
-    return new Value(content, span, false, references, ofResource, secretHashes);
+    return new Value(content, span, false, references, isOfResource, secretHashes);
   }
 
   /** The same value, in which each part that comes from certain places is located elsewhere. */
   public Value relocated(Predicate<Span> isMoved, Span target) {
     Map<String, Value> entries = new LinkedHashMap<>(entries());
     entries.replaceAll((key, entry) -> entry.relocated(isMoved, target));
-    Content moved =
+    Content relocatedContent =
         new Content(
             kind(),
             content.text,
@@ -240,46 +252,55 @@ public final class Value {
             weight(),
             content.depth,
             content.type);
-    boolean stays = !isMoved.test(span);
+    boolean keepsSpan = !isMoved.test(span);
     return new Value(
-        moved, stays ? span : target, literal && stays, references, ofResource, secretHashes);
+        relocatedContent,
+        keepsSpan ? span : target,
+        isLiteral && keepsSpan,
+        references,
+        isOfResource,
+        secretHashes);
   }
 
   /** The same value as a resource or one of its attributes: it refers to that resource alone. */
   public Value ofResource(String address) {
-    return new Value(content, span, literal, Set.of(address), true, Set.of());
+    return new Value(content, span, isLiteral, Set.of(address), true, Set.of());
   }
 
-  /** The same value, also referring to all that these values refer to. */
+  /** The same value, with the references and secret hashes of the sources added to its own. */
   public Value derivedFrom(Collection<Value> sources) {
-    Set<String> all = references;
-    boolean copied = false;
-    Set<Integer> hashes = secretHashes;
+    // The sets are shared between values, so they are copied before they change.
+    Set<String> mergedReferences = references;
+    boolean ownsMergedReferences = false;
+    Set<Integer> mergedHashes = secretHashes;
     for (Value source : sources) {
-      if (hashes.size() < REFERENCES_MAX && !hashes.containsAll(source.secretHashes)) {
-        hashes = new HashSet<>(hashes);
-        hashes.addAll(source.secretHashes);
+      if (mergedHashes.size() < REFERENCES_MAX && !mergedHashes.containsAll(source.secretHashes)) {
+        mergedHashes = new HashSet<>(mergedHashes);
+        mergedHashes.addAll(source.secretHashes);
       }
-      if (all.isEmpty()) {
-        all = source.references;
-      } else if (all.size() < REFERENCES_MAX && !all.containsAll(source.references)) {
-        all = copied ? all : new LinkedHashSet<>(all);
-        copied = true;
-        all.addAll(source.references);
+      if (mergedReferences.isEmpty()) {
+        mergedReferences = source.references;
+      } else if (mergedReferences.size() < REFERENCES_MAX
+          && !mergedReferences.containsAll(source.references)) {
+        mergedReferences =
+            ownsMergedReferences ? mergedReferences : new LinkedHashSet<>(mergedReferences);
+        ownsMergedReferences = true;
+        mergedReferences.addAll(source.references);
       }
     }
-    if (all.size() != references.size()) {
-      return new Value(content, span, literal, all, false, hashes);
+    if (mergedReferences.size() != references.size()) {
+      // With further references, the value does not stand for a single resource.
+      return new Value(content, span, isLiteral, mergedReferences, false, mergedHashes);
     }
-    return hashes.size() == secretHashes.size()
+    return mergedHashes.size() == secretHashes.size()
         ? this
-        : new Value(content, span, literal, references, ofResource, hashes);
+        : new Value(content, span, isLiteral, references, isOfResource, mergedHashes);
   }
 
   /** An unknown value in place of this secret one. It keeps only enough to notice a change. */
-  public Value concealed(Span at, String reason) {
+  public Value concealed(Span location, String reason) {
     Set<Integer> hash = isKnown() ? Set.of(toString().hashCode()) : Set.of();
-    return new Value(unknown(at, reason).content, at, false, Set.of(), false, hash)
+    return new Value(unknown(location, reason).content, location, false, Set.of(), false, hash)
         .derivedFrom(List.of(this));
   }
 
@@ -297,7 +318,7 @@ public final class Value {
    * so only text that can be nothing else keeps its type there.
    */
   Type type() {
-    if (ofResource) {
+    if (isOfResource) {
       boolean isOnlyText = kind() == Kind.STRING && number().isEmpty() && flag().isEmpty();
       return isOnlyText ? Type.STRING : Type.UNKNOWN;
     } else if (content.type != null) {
@@ -326,7 +347,7 @@ public final class Value {
 
   /** Whether the text at the span is this scalar itself, so that an edit there changes it. */
   public boolean isLiteral() {
-    return literal;
+    return isLiteral;
   }
 
   /** The addresses of the resources that it is made from. */
@@ -336,7 +357,7 @@ public final class Value {
 
   /** Whether it is a resource or one of its attributes. */
   public boolean isOfResource() {
-    return ofResource;
+    return isOfResource;
   }
 
   /** Whether the value itself is known; its items may not be. */
@@ -382,7 +403,7 @@ public final class Value {
   /** A number, also from a string, as Terraform converts it. */
   public Optional<Double> number() {
     return text()
-        .filter(text -> kind() == Kind.NUMBER || NUMBER.matcher(text).matches())
+        .filter(text -> kind() == Kind.NUMBER || DECIMAL_NUMBER.matcher(text).matches())
         .map(Double::valueOf);
   }
 
@@ -415,26 +436,30 @@ public final class Value {
    * An entry of a map or an item of a list. An attribute that a resource does not set is unknown,
    * because the provider may compute it.
    */
-  public Value get(String key, Span at) {
+  public Value get(String key, Span accessSpan) {
     if (!isKnown()) {
+      // An encoded structure is a string, so its items cannot be accessed.
       return content.items.isEmpty()
           ? withType(type().at(key))
-          : unknown(at, reason()).derivedFrom(List.of(this));
+          : unknown(accessSpan, reason()).derivedFrom(List.of(this));
     }
-    Value found = isList() && key.matches("\\d{1,9}") ? item(key, at) : entries().get(key);
-    if (!ofResource) {
-      return found == null ? error(at, "a key or attribute is missing") : found;
+    // An index of at most nine digits fits in an int.
+    Value member = isList() && key.matches("\\d{1,9}") ? item(key, accessSpan) : entries().get(key);
+    if (!isOfResource) {
+      return member == null ? error(accessSpan, "a key or attribute is missing") : member;
     }
     String address = references.iterator().next();
-    if (found == null || found.isNull()) {
-      found = unknown(at, "it is known only after " + address + " is created");
+    if (member == null || member.isNull()) {
+      member = unknown(accessSpan, "it is known only after " + address + " is created");
     }
-    return found.ofResource(address);
+    return member.ofResource(address);
   }
 
-  private Value item(String index, Span at) {
-    int number = Integer.parseInt(index);
-    return number < items().size() ? items().get(number) : error(at, "an index is out of range");
+  private Value item(String index, Span accessSpan) {
+    int position = Integer.parseInt(index);
+    return position < items().size()
+        ? items().get(position)
+        : error(accessSpan, "an index is out of range");
   }
 
   /** The cost of visiting all of it. */

@@ -26,6 +26,7 @@ public final class YamlValueConverter {
       return Value.unknown(span, node.reason());
     }
     Value scalar = scalar(node, span);
+    // Without a known end, a fix cannot replace the text of the scalar.
     return span.start().equals(span.end()) ? scalar : scalar.asLiteral();
   }
 
@@ -42,22 +43,24 @@ public final class YamlValueConverter {
 
   /** The range of a node. Only a scalar on one line and without escapes has a known end. */
   public static Span span(ConfigNode node) {
-    SourceLocation text = node.textPlace();
-    String written = node.written();
-    if (written.chars().anyMatch(c -> c < ' ' || c == '"' || c == '\'' || c == '\\')
-        || text.line() != node.place().line()) {
-      return Span.at(text);
+    SourceLocation textStart = node.textPlace();
+    String scalarText = node.written();
+    // These characters may be escaped in the file, so the length there may differ.
+    if (scalarText.chars().anyMatch(c -> c < ' ' || c == '"' || c == '\'' || c == '\\')
+        || textStart.line() != node.place().line()) {
+      return Span.at(textStart);
     }
-    int end = text.column() + written.length() + (node.quoted() ? 1 : 0);
-    return new Span(node.place(), new SourceLocation(text.file(), text.line(), end));
+    int endColumn = textStart.column() + scalarText.length() + (node.quoted() ? 1 : 0);
+    return new Span(
+        node.place(), new SourceLocation(textStart.file(), textStart.line(), endColumn));
   }
 
   /** A value as a node of a document; a string with unknown parts is unresolved. */
   public static ConfigNode node(Value value) {
-    SourceLocation at = value.span().start();
+    SourceLocation location = value.span().start();
     if (value.isMap()) {
       return ConfigNode.mapping(
-          at,
+          location,
           value.entries().entrySet().stream()
               .map(
                   entry ->
@@ -65,14 +68,15 @@ public final class YamlValueConverter {
                           entry.getKey(), entry.getValue().span().start(), node(entry.getValue())))
               .toList());
     } else if (value.isList()) {
-      return ConfigNode.sequence(at, value.items().stream().map(YamlValueConverter::node).toList());
+      return ConfigNode.sequence(
+          location, value.items().stream().map(YamlValueConverter::node).toList());
     } else if (!value.isKnown()) {
       return value
           .decoded()
           .map(YamlValueConverter::node)
-          .orElseGet(() -> ConfigNode.unresolved(at, "", value.reason()));
+          .orElseGet(() -> ConfigNode.unresolved(location, "", value.reason()));
     }
-    return ConfigNode.scalar(at, value.partialText(), value.kind() == Value.Kind.STRING);
+    return ConfigNode.scalar(location, value.partialText(), value.kind() == Value.Kind.STRING);
   }
 
   /** The structure in a JSON or YAML string; empty if the string is unknown or malformed. */

@@ -13,9 +13,9 @@ import java.util.TreeSet;
 final class Capabilities {
   private static final String VERSION = "v1.36.0";
 
-  /** Groups and their versions, as Helm 4.2 lists them. */
-  private static final Set<String> INTERFACES =
-      interfaces(
+  /** The built-in API versions. Each line has a group and its versions, as Helm 4.2 lists them. */
+  private static final Set<String> API_VERSIONS =
+      apiVersions(
           "admissionregistration.k8s.io v1 v1alpha1 v1beta1",
           "apiextensions.k8s.io v1 v1beta1",
           "apps v1 v1beta1 v1beta2",
@@ -39,11 +39,12 @@ final class Capabilities {
 
   private Capabilities() {}
 
+  /** The value of {@code .Capabilities} in templates. */
   static Map<String, Object> described() {
-    Renderer.Methods interfaces =
+    Renderer.Methods apiVersionMethods =
         (name, arguments) ->
             name.equals("Has") && !arguments.isEmpty()
-                ? (Object) INTERFACES.contains(TemplateValueOperations.text(arguments.get(0)))
+                ? (Object) API_VERSIONS.contains(TemplateValueOperations.text(arguments.get(0)))
                 : new TemplateValueOperations.Unknown(
                     ".Capabilities.APIVersions." + name + " needs a cluster");
     return CollectionFunctions.dict(
@@ -52,19 +53,20 @@ final class Capabilities {
             CollectionFunctions.dict(
                 List.of("Version", VERSION, "GitVersion", VERSION, "Major", "1", "Minor", "36")),
             "APIVersions",
-            interfaces,
+            apiVersionMethods,
             "HelmVersion",
             CollectionFunctions.dict(List.of("Version", "v4.2.0"))));
   }
 
-  private static Set<String> interfaces(String... groups) {
-    Set<String> all = new TreeSet<>(Set.of("v1"));
-    for (String group : groups) {
-      String[] words = group.split(" ", -1);
-      for (int i = 1; i < words.length; i++) {
-        all.add(words[0] + "/" + words[i]);
+  private static Set<String> apiVersions(String... groupLines) {
+    // The core group has no name, so its API version is plain "v1".
+    Set<String> apiVersions = new TreeSet<>(Set.of("v1"));
+    for (String groupLine : groupLines) {
+      String[] groupAndVersions = groupLine.split(" ", -1);
+      for (int i = 1; i < groupAndVersions.length; i++) {
+        apiVersions.add(groupAndVersions[0] + "/" + groupAndVersions[i]);
       }
     }
-    return Collections.unmodifiableSet(all);
+    return Collections.unmodifiableSet(apiVersions);
   }
 }

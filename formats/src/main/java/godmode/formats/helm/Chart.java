@@ -45,18 +45,19 @@ record Chart(
 
   /** The value of {@code .Chart} in templates. */
   Map<String, Object> described() {
-    Map<String, Object> described = new TreeMap<>();
+    Map<String, Object> fieldsByName = new TreeMap<>();
     root.entries()
         .forEach(
             entry -> {
               String key = entry.key();
+              // Templates use the names of Helm's Go struct, which start with a capital letter.
               String field = key.substring(0, 1).toUpperCase(Locale.ROOT) + key.substring(1);
               // Helm treats versions as strings, but YAML has already turned an unquoted 1.10 into
               // 1.1.
               Object value = TemplateValueOperations.of(entry.value());
               value = value instanceof Double number ? TemplateValueOperations.text(number) : value;
-              described.put(key.equals("apiVersion") ? "APIVersion" : field, value);
+              fieldsByName.put(key.equals("apiVersion") ? "APIVersion" : field, value);
             });
-    return described;
+    return fieldsByName;
   }
 }

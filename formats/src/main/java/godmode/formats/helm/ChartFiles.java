@@ -32,70 +32,75 @@ final class ChartFiles extends AbstractMap<String, Object> implements Renderer.M
     return switch (name) {
       case "Get", "GetBytes" -> text(argument);
       case "Lines" -> List.<Object>copyOf(text(argument).lines().toList());
-      case "Glob" -> matching(pattern(argument));
-      case "AsConfig" -> contents(false);
-      case "AsSecrets" -> contents(true);
+      case "Glob" -> matching(globPattern(argument));
+      case "AsConfig" -> contentsAsYaml(false);
+      case "AsSecrets" -> contentsAsYaml(true);
       default -> new TemplateValueOperations.Unknown(".Files." + name + " is not computed");
     };
   }
 
   private String text(String path) {
     return RepositoryPath.resolve("", path)
-        .flatMap(found -> Optional.ofNullable(files.get(found)))
+        .flatMap(normalizedPath -> Optional.ofNullable(files.get(normalizedPath)))
         .map(reader)
         .orElse("");
   }
 
   private ChartFiles matching(Pattern pattern) {
-    Map<String, SourceFile> found = new TreeMap<>(files);
-    found.keySet().removeIf(path -> !pattern.matcher(path).matches());
-    return new ChartFiles(found, reader);
+    Map<String, SourceFile> matchingFiles = new TreeMap<>(files);
+    matchingFiles.keySet().removeIf(path -> !pattern.matcher(path).matches());
+    return new ChartFiles(matchingFiles, reader);
   }
 
-  private String contents(boolean encoded) {
-    Map<String, Object> contents = new TreeMap<>();
+  private String contentsAsYaml(boolean isBase64Encoded) {
+    Map<String, Object> contentsByFileName = new TreeMap<>();
     files.forEach(
         (path, file) -> {
           String text = reader.apply(file);
-          contents.put(
+          contentsByFileName.put(
               file.name(),
-              encoded
+              isBase64Encoded
                   ? Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))
                   : text);
         });
-    return TemplateValueOperations.text(YamlAndJsonConversion.yaml(contents));
+    return TemplateValueOperations.text(YamlAndJsonConversion.yaml(contentsByFileName));
   }
 
-  /** {@code **} crosses folders; {@code {a,b}} and {@code [ab]} are alternatives. */
-  private static Pattern pattern(String glob) {
+  /**
+   * Translates a glob: {@code **} crosses folders; {@code {a,b}} and {@code [ab]} are alternatives.
+   */
+  private static Pattern globPattern(String glob) {
     StringBuilder pattern = new StringBuilder();
-    int braces = 0;
+    int openBraces = 0;
     for (int i = 0; i < glob.length(); i++) {
       char c = glob.charAt(i);
       if (c == '*') {
-        boolean folders = glob.startsWith("**", i);
-        pattern.append(folders ? ".*" : "[^/]*");
-        i += folders ? 1 : 0;
+        boolean crossesFolders = glob.startsWith("**", i);
+        pattern.append(crossesFolders ? ".*" : "[^/]*");
+        i += crossesFolders ? 1 : 0;
       } else if (c == '?') {
         pattern.append("[^/]");
       } else if (c == '{') {
-        braces++;
+        openBraces++;
         pattern.append("(?:");
-      } else if (c == '}' && braces > 0) {
-        braces--;
+      } else if (c == '}' && openBraces > 0) {
+        openBraces--;
         pattern.append(')');
-      } else if (c == ',' && braces > 0) {
+      } else if (c == ',' && openBraces > 0) {
         pattern.append('|');
       } else if (c == '[' && glob.indexOf(']', i) > i + 1) {
-        int end = glob.indexOf(']', i);
-        String set = glob.substring(i + 1, end).replace("\\", "").replace("[", "\\[");
-        pattern.append('[').append(set.replaceFirst("^!", "^")).append(']');
-        i = end;
+        int closingBracket = glob.indexOf(']', i);
+        String characterClass =
+            glob.substring(i + 1, closingBracket).replace("\\", "").replace("[", "\\[");
+        // A glob negates a class with "!", a regular expression with "^".
+        pattern.append('[').append(characterClass.replaceFirst("^!", "^")).append(']');
+        i = closingBracket;
       } else {
         pattern.append(Pattern.quote(String.valueOf(c)));
       }
     }
-    return Pattern.compile(pattern + ")".repeat(braces));
+    // Unclosed braces are closed, so that the pattern compiles.
+    return Pattern.compile(pattern + ")".repeat(openBraces));
   }
 
   @Override

@@ -27,14 +27,21 @@ import java.util.stream.Stream;
 
 /** Finds the charts of a repository and their subcharts. */
 final class ChartFinder {
-  /** How the reason of an unreadable file ends. The file itself is already reported. */
+
+  /**
+   * The ending of the reason that an unreadable file's unresolved content has. The file itself is
+   * already reported.
+   */
   static final String UNREADABLE = " could not be read";
 
   /** The files that define a chart are not part of its {@code .Files}. */
-  private static final Pattern DEFINITION =
+  private static final Pattern DEFINITION_FILE =
       Pattern.compile("(templates|charts)/.*|Chart\\.(yaml|lock)|values\\.(yaml|schema\\.json)");
 
-  /** Publishers of charts for everyone, whose names a repository's own charts often share. */
+  /**
+   * Matches the repositories of public charts, such as {@code https://charts.bitnami.com/bitnami}.
+   * A repository's own charts often have the same names as theirs.
+   */
   private static final Pattern PUBLIC_REPOSITORY =
       Pattern.compile(
           "(?i)(.*[./])?(stable|incubator|(bitnami|prometheus-community|grafana|hashicorp|elastic"
@@ -44,26 +51,26 @@ final class ChartFinder {
 
   private final DownloadedCharts snapshot;
   private final FileIndex files;
-  private final Map<String, Map<String, SourceFile>> ownFiles = new HashMap<>();
-  private final SortedMap<String, Chart> byFolder = new TreeMap<>();
+  private final Map<String, Map<String, SourceFile>> ownFilesByFolder = new HashMap<>();
+  private final SortedMap<String, Chart> deployedByFolder = new TreeMap<>();
 
   /** The downloaded charts and their subcharts that have been asked for, by folder. */
   private final SortedMap<String, Chart> downloaded = new TreeMap<>();
 
-  /** The unread charts in folders that are named like tests or documentation. */
-  private final SortedMap<String, SourceFile> setAside = new TreeMap<>();
+  /** The {@code Chart.yaml} of each chart in a folder that is named like tests or documentation. */
+  private final SortedMap<String, SourceFile> unreadDefinitionsByFolder = new TreeMap<>();
 
-  /** Those of them that a path has named, and their subcharts. */
+  /** The charts in such folders that a path has named, and their subcharts, by folder. */
   private final SortedMap<String, Chart> referenced = new TreeMap<>();
 
-  ChartFinder(DownloadedCharts snapshot, Predicate<String> deployed) {
+  ChartFinder(DownloadedCharts snapshot, Predicate<String> isDeployedPath) {
     this.snapshot = snapshot;
     this.files = new FileIndex(snapshot.files());
     for (SourceFile file : snapshot.files()) {
-      if (file.name().equals("Chart.yaml") && deployed.test(file.path())) {
-        add(file, byFolder);
+      if (file.name().equals("Chart.yaml") && isDeployedPath.test(file.path())) {
+        add(file, deployedByFolder);
       } else if (file.name().equals("Chart.yaml")) {
-        setAside.put(file.folder(), file);
+        unreadDefinitionsByFolder.put(file.folder(), file);
       }
     }
   }
@@ -75,41 +82,47 @@ final class ChartFinder {
   }
 
   private Chart chart(String folder, ConfigNode root) {
-    String start = RepositoryPath.join(folder, "templates/");
-    Collection<SourceFile> inTemplates = below(RepositoryPath.join(folder, "templates"));
+    String templatesPrefix = RepositoryPath.join(folder, "templates/");
+    Collection<SourceFile> templateFiles = below(RepositoryPath.join(folder, "templates"));
     List<String> templates =
-        inTemplates.stream().filter(file -> !isTest(file, start)).map(SourceFile::path).toList();
-    inTemplates.forEach(SourceFile::markRead);
-    for (String misnamed : List.of("values.yml", "values.YAML", "values.YML", "Values.yaml")) {
+        templateFiles.stream()
+            .filter(file -> !isTestHook(file, templatesPrefix))
+            .map(SourceFile::path)
+            .toList();
+    templateFiles.forEach(SourceFile::markRead);
+    for (String wrongValuesName :
+        List.of("values.yml", "values.YAML", "values.YML", "Values.yaml")) {
       snapshot
-          .file(RepositoryPath.join(folder, misnamed))
+          .file(RepositoryPath.join(folder, wrongValuesName))
           .filter(
-              file -> file.name().equals(misnamed) && !snapshot.valuesFiles().contains(file.path()))
+              file ->
+                  file.name().equals(wrongValuesName)
+                      && !snapshot.valuesFiles().contains(file.path()))
           .ifPresent(
               file ->
                   file.reportProblem(
                       SourceLocation.startOf(file.path()),
                       "was skipped, because Helm looks for values.yaml; rename it, or pass it with --values"));
     }
-    List<ConfigNode> dependencies = new ArrayList<>(items(root));
+    List<ConfigNode> dependencies = new ArrayList<>(declaredDependencies(root));
     read(RepositoryPath.join(folder, "requirements.yaml"))
-        .ifPresent(old -> dependencies.addAll(items(old)));
-    String values = RepositoryPath.join(folder, "values.yaml");
+        .ifPresent(requirements -> dependencies.addAll(declaredDependencies(requirements)));
+    String valuesPath = RepositoryPath.join(folder, "values.yaml");
     return new Chart(
         folder,
         root,
-        read(values).orElse(ConfigTreeCopier.empty(SourceLocation.startOf(values))),
+        read(valuesPath).orElse(ConfigTreeCopier.empty(SourceLocation.startOf(valuesPath))),
         dependencies,
         templates);
   }
 
   /** Helm also installs templates in the tests folder, unless they are hooks. */
-  private static boolean isTest(SourceFile template, String templates) {
-    return template.path().startsWith(templates + "tests/")
+  private static boolean isTestHook(SourceFile template, String templatesPrefix) {
+    return template.path().startsWith(templatesPrefix + "tests/")
         && template.text().orElse("").contains("helm.sh/hook");
   }
 
-  private static List<ConfigNode> items(ConfigNode root) {
+  private static List<ConfigNode> declaredDependencies(ConfigNode root) {
     return root.at("dependencies").map(ConfigNode::items).orElse(List.of());
   }
 
@@ -124,14 +137,15 @@ final class ChartFinder {
   private static Optional<ConfigNode> read(SourceFile file) {
     YamlFile yaml = YamlReader.probe(file);
     file.markRead();
-    boolean template = yaml.templated() && !FileTypes.isYaml(file.path());
-    for (ReadProblem problem : template ? yaml.problems() : yaml.problemsAndNotices()) {
+    boolean isHelmfileTemplate = yaml.templated() && !FileTypes.isYaml(file.path());
+    for (ReadProblem problem : isHelmfileTemplate ? yaml.problems() : yaml.problemsAndNotices()) {
       file.reportProblem(
           problem.at(),
-          template
+          isHelmfileTemplate
               ? "is a template and was skipped; review the output of `helmfile template`"
               : problem.what());
     }
+    // Later documents of the file override earlier ones.
     Optional<ConfigNode> root =
         yaml.roots().stream().reduce((first, later) -> ConfigTreeCopier.over(later, first));
     if (root.filter(node -> !node.isMapping()).isPresent()) {
@@ -146,50 +160,56 @@ final class ChartFinder {
 
   /** The content of a chart's {@code .Files}, sorted by the path within the chart. */
   Map<String, SourceFile> ownFiles(Chart chart) {
-    return ownFiles.computeIfAbsent(chart.folder(), this::listOwnFiles);
+    return ownFilesByFolder.computeIfAbsent(chart.folder(), this::listOwnFiles);
   }
 
   private Map<String, SourceFile> listOwnFiles(String folder) {
-    Map<String, SourceFile> own = new TreeMap<>();
+    Map<String, SourceFile> filesByChartPath = new TreeMap<>();
     for (SourceFile file : below(folder)) {
       String path = file.path().substring(folder.isEmpty() ? 0 : folder.length() + 1);
-      if (!DEFINITION.matcher(path).matches()) {
-        own.put(path, file);
+      if (!DEFINITION_FILE.matcher(path).matches()) {
+        filesByChartPath.put(path, file);
       }
     }
-    return own;
-  }
-
-  /** The chart that a path names. It counts wherever it lies: an application may be called docs. */
-  Optional<Chart> in(String folder) {
-    SourceFile unread = setAside.remove(folder);
-    if (unread != null) {
-      add(unread, referenced);
-      Map<String, SourceFile> subcharts = setAside.subMap(folder + "/", folder + "0");
-      subcharts.values().forEach(file -> add(file, referenced));
-      subcharts.clear();
-    }
-    return Optional.ofNullable(byFolder.getOrDefault(folder, referenced.get(folder)));
-  }
-
-  /** Whether a folder holds a chart, which is not read for this. */
-  boolean has(String folder) {
-    return byFolder.containsKey(folder)
-        || referenced.containsKey(folder)
-        || setAside.containsKey(folder);
+    return filesByChartPath;
   }
 
   /**
-   * The chart that is published from here under a name: the only one of that name and version,
-   * unless the name is that of a public chart or of one that this chart wraps.
+   * The chart in a folder that a path names. It counts even in a folder that is named like tests or
+   * documentation, because an application may be called docs.
+   */
+  Optional<Chart> in(String folder) {
+    SourceFile unreadDefinition = unreadDefinitionsByFolder.remove(folder);
+    if (unreadDefinition != null) {
+      add(unreadDefinition, referenced);
+      // '0' follows '/', so this range holds all folders below.
+      Map<String, SourceFile> subcharts =
+          unreadDefinitionsByFolder.subMap(folder + "/", folder + "0");
+      subcharts.values().forEach(file -> add(file, referenced));
+      subcharts.clear();
+    }
+    return Optional.ofNullable(deployedByFolder.getOrDefault(folder, referenced.get(folder)));
+  }
+
+  /** Whether a folder holds a chart. This does not read the chart. */
+  boolean has(String folder) {
+    return deployedByFolder.containsKey(folder)
+        || referenced.containsKey(folder)
+        || unreadDefinitionsByFolder.containsKey(folder);
+  }
+
+  /**
+   * The chart that this repository publishes under a name: the only one of that name and version.
+   * Empty if the name is that of a public chart, or of one that the local chart wraps as a
+   * dependency.
    */
   Optional<Chart> own(ChartName name) {
     if (name.repository().filter(PUBLIC_REPOSITORY.asMatchPredicate().negate()).isEmpty()) {
       return Optional.empty();
     }
     String version = name.version().orElse("");
-    List<Chart> named =
-        byFolder.values().stream()
+    List<Chart> candidates =
+        deployedByFolder.values().stream()
             .filter(chart -> chart.name().equals(name.name()) && !chart.isLibrary())
             .filter(chart -> !isInChart(chart.folder()))
             .filter(chart -> version.isEmpty() || SemanticVersions.fits(version, chart.version()))
@@ -198,7 +218,7 @@ final class ChartFinder {
                     chart.dependencies().stream()
                         .noneMatch(wrapped -> wrapped.text("name").orElse("").equals(name.name())))
             .toList();
-    return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
+    return candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty();
   }
 
   private Collection<SourceFile> below(String folder) {
@@ -206,8 +226,8 @@ final class ChartFinder {
   }
 
   /** A chart that the lock file names, if the cache has it. */
-  Optional<Chart> downloaded(ChartName name, SourceLocation at) {
-    Optional<String> folder = snapshot.mount(name, at);
+  Optional<Chart> downloaded(ChartName name, SourceLocation location) {
+    Optional<String> folder = snapshot.mount(name, location);
     if (folder.isPresent() && !downloaded.containsKey(folder.get())) {
       for (SourceFile file : snapshot.below(folder.get())) {
         if (file.name().equals("Chart.yaml")) {
@@ -218,7 +238,7 @@ final class ChartFinder {
         snapshot.reportInvalid(folder.get());
       }
     }
-    return folder.flatMap(found -> Optional.ofNullable(downloaded.get(found)));
+    return folder.flatMap(mountedFolder -> Optional.ofNullable(downloaded.get(mountedFolder)));
   }
 
   /** Whether the lock file names a dependency, so that the catalog must not stand in for it. */
@@ -239,50 +259,54 @@ final class ChartFinder {
   }
 
   /** The direct subcharts that a chart holds. */
-  private List<Chart> inside(Chart chart) {
+  private List<Chart> directSubcharts(Chart chart) {
     String folder = RepositoryPath.join(chart.folder(), "charts");
-    SortedMap<String, Chart> own = referenced.containsKey(chart.folder()) ? referenced : byFolder;
-    return (downloaded.containsKey(chart.folder()) ? downloaded : own)
+    SortedMap<String, Chart> localCharts =
+        referenced.containsKey(chart.folder()) ? referenced : deployedByFolder;
+    return (downloaded.containsKey(chart.folder()) ? downloaded : localCharts)
             .subMap(folder + "/", folder + "0") // '0' follows '/'
             .values()
             .stream()
-            .filter(other -> RepositoryPath.folder(other.folder()).equals(folder))
+            .filter(subchart -> RepositoryPath.folder(subchart.folder()).equals(folder))
             .toList();
   }
 
   /** The top-level charts, which are not subcharts of another. */
   List<Chart> released() {
-    Set<String> parts = new HashSet<>();
-    for (Chart chart : byFolder.values()) {
-      for (Chart other : byFolder.values()) {
-        if (other.folder().startsWith(RepositoryPath.join(chart.folder(), "charts/"))) {
-          parts.add(other.folder());
+    Set<String> subchartFolders = new HashSet<>();
+    for (Chart chart : deployedByFolder.values()) {
+      for (Chart candidate : deployedByFolder.values()) {
+        if (candidate.folder().startsWith(RepositoryPath.join(chart.folder(), "charts/"))) {
+          subchartFolders.add(candidate.folder());
         }
       }
       for (ConfigNode dependency : chart.dependencies()) {
-        beside(chart, dependency).ifPresent(other -> parts.add(other.folder()));
+        chartAtFilePath(chart, dependency)
+            .ifPresent(subchart -> subchartFolders.add(subchart.folder()));
       }
     }
-    return byFolder.values().stream()
-        .filter(chart -> !parts.contains(chart.folder()) && !chart.isLibrary())
+    return deployedByFolder.values().stream()
+        .filter(chart -> !subchartFolders.contains(chart.folder()) && !chart.isLibrary())
         .toList();
   }
 
   /** Identifies a dependency, using its locked version if there is one. */
   ChartName name(Chart chart, ConfigNode dependency) {
     String name = dependency.text("name").orElse("");
-    Optional<String> locked =
+    Optional<String> lockedVersion =
         Stream.of("Chart.lock", "requirements.lock")
-            .flatMap(lock -> read(RepositoryPath.join(chart.folder(), lock)).stream())
-            .flatMap(lock -> items(lock).stream())
-            .filter(one -> one.text("name").filter(name::equals).isPresent())
-            .flatMap(one -> one.text("version").stream())
+            .flatMap(
+                lockFileName -> read(RepositoryPath.join(chart.folder(), lockFileName)).stream())
+            .flatMap(lock -> declaredDependencies(lock).stream())
+            .filter(lockEntry -> lockEntry.text("name").filter(name::equals).isPresent())
+            .flatMap(lockEntry -> lockEntry.text("version").stream())
             .findFirst();
     return ChartName.of(
-        name, dependency.text("repository"), locked.or(() -> dependency.text("version")));
+        name, dependency.text("repository"), lockedVersion.or(() -> dependency.text("version")));
   }
 
-  private Optional<Chart> beside(Chart chart, ConfigNode dependency) {
+  /** The chart that a dependency names with a {@code file://} path. */
+  private Optional<Chart> chartAtFilePath(Chart chart, ConfigNode dependency) {
     return dependency
         .text("repository")
         .filter(repository -> repository.startsWith("file://"))
@@ -290,7 +314,7 @@ final class ChartFinder {
             repository ->
                 RepositoryPath.resolve(chart.folder(), repository.substring("file://".length())))
         .flatMap(this::in)
-        .filter(other -> !other.folder().equals(chart.folder()));
+        .filter(target -> !target.folder().equals(chart.folder()));
   }
 
   /**
@@ -300,8 +324,8 @@ final class ChartFinder {
   Optional<Chart> dependency(Chart chart, ConfigNode dependency) {
     String name = dependency.text("name").orElse("");
     String version = dependency.text("version").orElse("");
-    return packed(chart, name, version)
-        .or(() -> beside(chart, dependency))
+    return bundledSubchart(chart, name, version)
+        .or(() -> chartAtFilePath(chart, dependency))
         .or(() -> elsewhereInRepository(chart, name, version))
         .or(
             () ->
@@ -311,49 +335,62 @@ final class ChartFinder {
   }
 
   private Optional<Chart> elsewhereInRepository(Chart chart, String name, String version) {
+    // A downloaded chart cannot depend on the reviewed repository, and without a version a name is
+    // too weak a match.
     if (version.isEmpty() || downloaded.containsKey(chart.folder())) {
       return Optional.empty();
     }
-    return byFolder.values().stream()
-        .filter(other -> other.name().equals(name))
-        .filter(other -> !other.folder().equals(chart.folder()))
-        .filter(other -> !other.folder().contains("/charts/"))
-        .filter(other -> SemanticVersions.fits(version, other.version()))
+    return deployedByFolder.values().stream()
+        .filter(candidate -> candidate.name().equals(name))
+        .filter(candidate -> !candidate.folder().equals(chart.folder()))
+        .filter(candidate -> !candidate.folder().contains("/charts/"))
+        .filter(candidate -> SemanticVersions.fits(version, candidate.version()))
         .findFirst();
   }
 
-  /** The chart in the folder of that name; else, of the packed ones, that of the right version. */
-  private Optional<Chart> packed(Chart chart, String name, String version) {
-    List<Chart> inside = inside(chart);
-    List<Chart> named = inside.stream().filter(other -> other.name().equals(name)).toList();
-    return inside.stream()
-        .filter(other -> RepositoryPath.name(other.folder()).equals(name))
+  /**
+   * The subchart for a dependency: the one in the folder of that name, else one of that name with a
+   * fitting version, else any of that name.
+   */
+  private Optional<Chart> bundledSubchart(Chart chart, String name, String version) {
+    List<Chart> subcharts = directSubcharts(chart);
+    List<Chart> sameNamed =
+        subcharts.stream().filter(subchart -> subchart.name().equals(name)).toList();
+    return subcharts.stream()
+        .filter(subchart -> RepositoryPath.name(subchart.folder()).equals(name))
         .findFirst()
         .or(
             () ->
-                named.stream()
+                sameNamed.stream()
                     .filter(
-                        other ->
-                            version.isEmpty() || SemanticVersions.fits(version, other.version()))
+                        subchart ->
+                            version.isEmpty() || SemanticVersions.fits(version, subchart.version()))
                     .findFirst())
-        .or(() -> named.stream().findFirst());
+        .or(() -> sameNamed.stream().findFirst());
   }
 
   /** The subcharts that no dependency lists. They also belong to the chart. */
   List<Chart> unlisted(Chart chart) {
-    Set<String> listed = new HashSet<>();
-    chart.dependencies().forEach(d -> listed.add(d.text("name").orElse("")));
-    return inside(chart).stream().filter(other -> !listed.contains(other.name())).toList();
+    Set<String> dependencyNames = new HashSet<>();
+    chart
+        .dependencies()
+        .forEach(dependency -> dependencyNames.add(dependency.text("name").orElse("")));
+    return directSubcharts(chart).stream()
+        .filter(subchart -> !dependencyNames.contains(subchart.name()))
+        .toList();
   }
 
-  /** Whether a file is a template of a chart or lies in a chart that is part of another. */
+  /**
+   * Whether a file belongs to a chart's templates, subcharts, custom resource definitions or values
+   * for chart tests ({@code ci/}).
+   */
   boolean isInChart(String path) {
     for (String folder = RepositoryPath.folder(path); ; folder = RepositoryPath.folder(folder)) {
-      String start = folder.isEmpty() ? "" : folder + "/";
-      if (byFolder.containsKey(folder)) {
-        String below = path.substring(start.length());
-        for (String part : List.of("templates/", "charts/", "crds/", "ci/")) {
-          if (below.startsWith(part)) {
+      String folderPrefix = folder.isEmpty() ? "" : folder + "/";
+      if (deployedByFolder.containsKey(folder)) {
+        String pathInChart = path.substring(folderPrefix.length());
+        for (String chartSubfolder : List.of("templates/", "charts/", "crds/", "ci/")) {
+          if (pathInChart.startsWith(chartSubfolder)) {
             return true;
           }
         }
