@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Limits the time and memory that one template file may use. */
+/**
+ * Limits the time and memory that rendering one Helm template file may use. A step is one evaluated
+ * node or expression. Where the template line is unknown, errors are reported at line 1.
+ */
 final class RenderBudget {
   /** Nodes and expressions evaluated for one template file. */
   static final int STEPS_MAX = 500_000;
 
-  /** The same over all charts of a repository. */
+  /** The limit on the steps of all charts of a repository together. */
   static final int STEPS_IN_ALL_MAX = 30_000_000;
 
   /** Characters in one string. A list or map entry counts as {@link #ENTRY_SIZE} characters. */
@@ -23,24 +26,24 @@ final class RenderBudget {
 
   private static final int DEPTH_MAX = 200;
 
-  private final AtomicLong stepsInAll;
-  private long steps;
+  private final AtomicLong repositorySteps;
+  private long fileSteps;
 
-  RenderBudget(AtomicLong stepsInAll) {
-    this.stepsInAll = stepsInAll;
+  RenderBudget(AtomicLong repositorySteps) {
+    this.repositorySteps = repositorySteps;
   }
 
   void startFile() {
-    steps = 0;
+    fileSteps = 0;
   }
 
-  void spend(long more, int line) {
-    steps += more;
-    if (steps > STEPS_MAX) {
+  void spend(long stepCount, int line) {
+    fileSteps += stepCount;
+    if (fileSteps > STEPS_MAX) {
       throw new InvalidTemplateException(
           "more than " + STEPS_MAX + " steps are needed to render it", line);
     }
-    if (stepsInAll.addAndGet(more) > STEPS_IN_ALL_MAX) {
+    if (repositorySteps.addAndGet(stepCount) > STEPS_IN_ALL_MAX) {
       throw new InvalidTemplateException(
           "the charts before it took " + STEPS_IN_ALL_MAX + " steps", line);
     }
@@ -52,8 +55,8 @@ final class RenderBudget {
     long size =
         value instanceof String text ? text.length() : (long) ENTRY_SIZE * children(value).size();
     checkSize(size);
-    int parts = traced instanceof Traced.Composed composed ? composed.parts().size() : 0;
-    spend((size + (long) ENTRY_SIZE * parts) / STEP_SIZE, 1);
+    int partCount = traced instanceof Traced.Composed composed ? composed.parts().size() : 0;
+    spend((size + (long) ENTRY_SIZE * partCount) / STEP_SIZE, 1);
   }
 
   /** Charges for visiting all of a value, which may contain itself or share its parts. */

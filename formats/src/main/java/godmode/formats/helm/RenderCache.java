@@ -14,11 +14,12 @@ import java.util.function.Function;
 /** Reuses the output of a chart's templates if nothing that they can see has changed. */
 final class RenderCache {
   private final RepositorySnapshot snapshot;
-  private final AtomicLong steps = new AtomicLong();
+  private final AtomicLong repositorySteps = new AtomicLong();
 
   /**
    * All that a rendering depends on, except the texts that it gets from {@code .Files}.
    *
+   * @param lacksValues whether some of the release's values are not available
    * @param values highest precedence first
    */
   record Input(
@@ -62,28 +63,30 @@ final class RenderCache {
   }
 
   /**
-   * A reused rendering costs the same steps, so that the limit skips the same charts.
+   * Returns the cached output, or renders it. A reused rendering costs the same steps, so that the
+   * limit skips the same charts.
    *
    * @param render gets the step counter that all renderings share
    */
   Output get(Input input, Function<AtomicLong, Output> render) {
-    long before = steps.get();
+    long stepsBefore = repositorySteps.get();
     Entry entry = snapshot.cache().find(Entry.class, input).filter(this::isValid).orElse(null);
     if (entry == null) {
-      entry = new Entry(render.apply(steps), steps.get() - before);
+      entry = new Entry(render.apply(repositorySteps), repositorySteps.get() - stepsBefore);
     } else {
-      steps.addAndGet(entry.steps());
+      repositorySteps.addAndGet(entry.steps());
     }
-    if (steps.get() <= RenderBudget.STEPS_IN_ALL_MAX) {
+    // A rendering that hit the repository's limit is incomplete, so it must not be reused.
+    if (repositorySteps.get() <= RenderBudget.STEPS_IN_ALL_MAX) {
       snapshot.cache().keep(Entry.class, input, entry, entry.output().characters());
     }
     return entry.output();
   }
 
   private boolean isValid(Entry entry) {
-    return steps.get() + entry.steps() <= RenderBudget.STEPS_IN_ALL_MAX
+    return repositorySteps.get() + entry.steps() <= RenderBudget.STEPS_IN_ALL_MAX
         && entry.output().filesRead().entrySet().stream()
-            .allMatch(read -> text(read.getKey()).equals(read.getValue()));
+            .allMatch(fileRead -> text(fileRead.getKey()).equals(fileRead.getValue()));
   }
 
   private String text(String path) {

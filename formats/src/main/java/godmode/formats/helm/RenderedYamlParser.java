@@ -15,23 +15,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Parses rendered output as YAML, locating each value at its template line, with its origins. */
+/**
+ * Parses the rendered output of a Helm template as YAML, and maps each value back to its template
+ * line and to its origins in the values files.
+ *
+ * <p>A <i>doubt</i> is the reason why a part of the output may be absent, because it was rendered
+ * under an unknown condition. An empty doubt means that the part is certain.
+ */
 final class RenderedYamlParser {
 
-  private static final Set<String> IDENTIFYING =
+  /** An unknown value under one of these keys can hide a whole component. */
+  private static final Set<String> IDENTIFYING_KEYS =
       Set.of("image", "kind", "apiVersion", "spec", "template", "containers");
 
-  private static final Set<String> METADATA = Set.of("labels", "annotations", "namespace");
+  /** Unknown values under these keys are not reported. */
+  private static final Set<String> METADATA_KEYS = Set.of("labels", "annotations", "namespace");
 
   /** The kind of the document being read. */
   private String kind = "";
 
-  /** Whether the output is values, of which an unknown key may set any. */
+  /** Whether the output is a values file, in which an unknown key could set any value. */
   private boolean isValues;
 
   private final String file;
   private final String text;
-  private final List<SourceMappedOutput.Segment> pieces;
+  private final List<SourceMappedOutput.Segment> segments;
   private final boolean hasDoubts;
   private final TracedYaml traced;
   private final DownloadedBranches branches;
@@ -40,8 +48,8 @@ final class RenderedYamlParser {
   RenderedYamlParser(String file, SourceMappedOutput output) {
     this.file = file;
     this.text = output.text();
-    this.pieces = output.pieces();
-    this.hasDoubts = pieces.stream().anyMatch(piece -> !piece.doubt().isEmpty());
+    this.segments = output.pieces();
+    this.hasDoubts = segments.stream().anyMatch(segment -> !segment.doubt().isEmpty());
     this.branches = new DownloadedBranches(file, text, output);
     this.traced = new TracedYaml(text, output.origins());
   }
@@ -49,25 +57,26 @@ final class RenderedYamlParser {
   /** Its documents; those whose existence is in doubt are left out. */
   List<ConfigNode> documents() {
     YamlFile yaml = YamlReader.read(SourceLocation.startOf(file), text);
-    List<ReadProblem> found = new ArrayList<>(yaml.problems());
+    List<ReadProblem> yamlProblems = new ArrayList<>(yaml.problems());
     // Helm takes the last of two equal keys, so only a forgotten separator is a problem.
     yaml.notices().stream()
         .filter(notice -> YamlReader.losesDocument(notice) && doubt(notice.at()).isEmpty())
-        .forEach(found::add);
-    for (ReadProblem problem : found) {
+        .forEach(yamlProblems::add);
+    for (ReadProblem problem : yamlProblems) {
       problems.add(
-          new ReadProblem(moved(problem.at()), "in the rendered template: " + problem.what()));
+          new ReadProblem(
+              templateLocation(problem.at()), "in the rendered template: " + problem.what()));
     }
     List<ConfigNode> documents = new ArrayList<>();
     for (ConfigNode root : yaml.roots()) {
       kind = root.text("kind").orElse("");
       String doubt = doubt(root.place());
       if (doubt.isEmpty()) {
-        ConfigNode known = known(root);
-        report(known, "");
-        documents.add(known);
+        ConfigNode document = toTemplateTree(root);
+        reportUnresolved(document, "");
+        documents.add(document);
       } else if (root.isMapping()) {
-        unknown(moved(root.place()), doubt, true);
+        reportUnknown(templateLocation(root.place()), doubt, true);
       }
     }
     return documents;
@@ -79,17 +88,18 @@ final class RenderedYamlParser {
     YamlFile yaml = YamlReader.read(SourceLocation.startOf(file), text);
     if (!yaml.problems().isEmpty()) {
       return ConfigNode.unresolved(
-          moved(yaml.problems().get(0).at()), "", "the template renders invalid YAML");
+          templateLocation(yaml.problems().get(0).at()), "", "the template renders invalid YAML");
     }
-    ConfigNode all = ConfigTreeCopier.empty(SourceLocation.startOf(file));
+    ConfigNode mergedValues = ConfigTreeCopier.empty(SourceLocation.startOf(file));
     for (ConfigNode root : yaml.roots()) {
-      ConfigNode known = known(root);
-      if (known.isUnresolved()) {
-        return known;
+      ConfigNode document = toTemplateTree(root);
+      if (document.isUnresolved()) {
+        return document;
       }
-      all = known.isNull() ? all : ConfigTreeCopier.over(known, all);
+      mergedValues =
+          document.isNull() ? mergedValues : ConfigTreeCopier.over(document, mergedValues);
     }
-    return all;
+    return mergedValues;
   }
 
   /** What could not be read or computed. */
@@ -97,25 +107,27 @@ final class RenderedYamlParser {
     return List.copyOf(problems);
   }
 
-  private void unknown(SourceLocation at, String reason, boolean canHideComponent) {
+  private void reportUnknown(SourceLocation location, String reason, boolean canHideComponent) {
+    // An unreadable file is a problem of its own, so the values that it lacks are not reported
+    // again.
     if (!reason.endsWith(ChartFinder.UNREADABLE)) {
       problems.add(
           new ReadProblem(
-              at,
+              location,
               "Helm expression with no value: " + reason,
               !canHideComponent || !RelevantKubernetesKinds.isRelevant(kind)));
     }
   }
 
   /** Maps a tree to template locations and marks its unknown values as unresolved. */
-  private ConfigNode known(ConfigNode node) {
+  private ConfigNode toTemplateTree(ConfigNode node) {
     if (node.isScalar() && UnknownValueMarkers.isIn(node.written())) {
       Optional<String> address = UnknownValueMarkers.withoutCredentials(node.written());
       if (address.isPresent()) {
-        return ConfigNode.scalar(moved(node.place()), address.get(), true);
+        return ConfigNode.scalar(templateLocation(node.place()), address.get(), true);
       }
       return ConfigNode.unresolved(
-              moved(node.place()),
+              templateLocation(node.place()),
               UnknownValueMarkers.shown(node.written()),
               UnknownValueMarkers.reason(node.written()).orElse("part of it is unknown"))
           .withTag(isValues && node.quoted() ? TemplateValueOperations.TEXT_TAG : "");
@@ -123,110 +135,128 @@ final class RenderedYamlParser {
     if (node.isSequence()) {
       List<ConfigNode> items = new ArrayList<>();
       for (ConfigNode item : node.items()) {
-        items.add(certain(item, item.place()));
+        items.add(convertUnlessInDoubt(item, item.place()));
       }
       return ConfigNode.sequence(located(node.place()), items);
     }
     if (!node.isMapping()) {
       List<Part> parts = node.isScalar() ? traced.partsOf(node) : List.of();
       if (parts.isEmpty()) {
-        return ConfigTreeCopier.moved(node, this::moved);
+        return ConfigTreeCopier.moved(node, this::templateLocation);
       }
       // Words are separate values in a script, a command line or a file of settings.
       boolean isOneValue = node.written().chars().noneMatch(Character::isWhitespace);
       ValueOrigins origins = new ValueOrigins(node.written().length(), isOneValue, parts);
-      return ConfigTreeCopier.moved(node, place -> moved(place).with(origins));
+      return ConfigTreeCopier.moved(node, place -> templateLocation(place).with(origins));
     }
     List<ConfigNode.Entry> entries = new ArrayList<>();
-    Optional<String> more = Optional.empty();
+    Optional<String> unknownKeyReason = Optional.empty();
     for (ConfigNode.Entry entry : node.entries()) {
       if (UnknownValueMarkers.isIn(entry.key())) {
-        more = UnknownValueMarkers.reason(entry.key());
-        unknown(moved(entry.keyPlace()), more.orElse(""), true);
+        unknownKeyReason = UnknownValueMarkers.reason(entry.key());
+        reportUnknown(templateLocation(entry.keyPlace()), unknownKeyReason.orElse(""), true);
       } else {
-        ConfigNode value = certain(entry.value(), entry.keyPlace());
-        SourceLocation at = located(entry.keyPlace());
+        ConfigNode value = convertUnlessInDoubt(entry.value(), entry.keyPlace());
+        SourceLocation keyLocation = located(entry.keyPlace());
         // Some readers report a setting at its key, which the template may write itself.
-        boolean inherits = value.isScalar() && at.origins().parts().isEmpty();
+        boolean keyTakesValueOrigins = value.isScalar() && keyLocation.origins().parts().isEmpty();
         entries.add(
             new ConfigNode.Entry(
-                entry.key(), inherits ? at.with(value.place().origins()) : at, value));
+                entry.key(),
+                keyTakesValueOrigins ? keyLocation.with(value.place().origins()) : keyLocation,
+                value));
       }
     }
-    SourceLocation here = moved(node.place());
-    if (more.isPresent() && isValues) {
-      return ConfigNode.unresolved(here, "", more.get());
+    SourceLocation mappingLocation = templateLocation(node.place());
+    if (unknownKeyReason.isPresent() && isValues) {
+      return ConfigNode.unresolved(mappingLocation, "", unknownKeyReason.get());
     }
-    if (more.isPresent() && node.at("replicas").isEmpty() && node.at("template").isPresent()) {
+    // A mapping with a template is the spec of a workload.
+    if (unknownKeyReason.isPresent()
+        && node.at("replicas").isEmpty()
+        && node.at("template").isPresent()) {
       // An unknown block may set the number, so its absence proves nothing.
       entries.add(
-          new ConfigNode.Entry("replicas", here, ConfigNode.unresolved(here, "", more.get())));
+          new ConfigNode.Entry(
+              "replicas",
+              mappingLocation,
+              ConfigNode.unresolved(mappingLocation, "", unknownKeyReason.get())));
     }
     return ConfigNode.mapping(located(node.place()), entries);
   }
 
-  private ConfigNode certain(ConfigNode value, SourceLocation at) {
-    String doubt = doubt(at);
+  /** Converts a value, or marks it as unresolved if the output at {@code place} is in doubt. */
+  private ConfigNode convertUnlessInDoubt(ConfigNode value, SourceLocation place) {
+    String doubt = doubt(place);
     return doubt.isEmpty()
-        ? known(value)
+        ? toTemplateTree(value)
         : ConfigNode.unresolved(
-            moved(value.place()), UnknownValueMarkers.shown(value.written()), doubt);
+            templateLocation(value.place()), UnknownValueMarkers.shown(value.written()), doubt);
   }
 
   /** Images and whole blocks can hide a component. Other unknown values are details. */
-  private void report(ConfigNode node, String key) {
-    boolean block = node.written().isEmpty();
+  private void reportUnresolved(ConfigNode node, String key) {
+    boolean isWholeBlock = node.written().isEmpty();
+    // A random value, such as a generated password, is unknown by design.
     if (node.isUnresolved() && !Functions.isOfChance(node.reason())) {
-      unknown(node.place(), node.reason(), block || IDENTIFYING.contains(key));
+      reportUnknown(node.place(), node.reason(), isWholeBlock || IDENTIFYING_KEYS.contains(key));
     }
-    node.items().forEach(item -> report(item, key));
+    node.items().forEach(item -> reportUnresolved(item, key));
     for (ConfigNode.Entry entry : node.entries()) {
-      boolean secret = kind.equals("Secret") && Set.of("data", "stringData").contains(entry.key());
-      if (!secret && !METADATA.contains(entry.key())) {
-        report(entry.value(), entry.key());
+      boolean isSecretData =
+          kind.equals("Secret") && Set.of("data", "stringData").contains(entry.key());
+      if (!isSecretData && !METADATA_KEYS.contains(entry.key())) {
+        reportUnresolved(entry.value(), entry.key());
       }
     }
   }
 
   private String doubt(SourceLocation place) {
     return hasDoubts
-        ? piece(traced.offset(place)).map(SourceMappedOutput.Segment::doubt).orElse("")
+        ? segmentAt(traced.offset(place)).map(SourceMappedOutput.Segment::doubt).orElse("")
         : "";
   }
 
-  private Optional<SourceMappedOutput.Segment> piece(int offset) {
+  /** Returns the last segment that starts at or before an offset of the output. */
+  private Optional<SourceMappedOutput.Segment> segmentAt(int offset) {
     int low = 0;
-    int high = pieces.size() - 1;
+    int high = segments.size() - 1;
     while (low < high) {
       int middle = (low + high + 1) >>> 1;
-      if (pieces.get(middle).start() <= offset) {
+      if (segments.get(middle).start() <= offset) {
         low = middle;
       } else {
         high = middle - 1;
       }
     }
-    return pieces.isEmpty() ? Optional.empty() : Optional.of(pieces.get(low));
+    return segments.isEmpty() ? Optional.empty() : Optional.of(segments.get(low));
   }
 
   /** The template location of a key, a mapping or a list, with its origin. */
   private SourceLocation located(SourceLocation place) {
-    SourceLocation at = moved(place);
-    return traced.originAt(place).map(origin -> at.with(ValueOrigins.whole(origin))).orElse(at);
+    SourceLocation location = templateLocation(place);
+    return traced
+        .originAt(place)
+        .map(origin -> location.with(ValueOrigins.whole(origin)))
+        .orElse(location);
   }
 
   /** The template location that produced an output location. */
-  private SourceLocation moved(SourceLocation place) {
+  private SourceLocation templateLocation(SourceLocation place) {
     int offset = traced.offset(place);
-    Optional<SourceMappedOutput.Segment> piece = piece(offset);
-    if (piece.isEmpty()) {
+    Optional<SourceMappedOutput.Segment> enclosingSegment = segmentAt(offset);
+    if (enclosingSegment.isEmpty()) {
       return SourceLocation.startOf(file);
     }
-    SourceMappedOutput.Segment found = piece.get();
-    if (!found.follows()) {
-      return new SourceLocation(file, found.line(), found.column());
+    SourceMappedOutput.Segment segment = enclosingSegment.get();
+    // The printed value of an expression maps to the expression as a whole.
+    if (!segment.follows()) {
+      return new SourceLocation(file, segment.line(), segment.column());
     }
-    int breaks = traced.line(offset) - traced.line(found.start());
-    int column = breaks == 0 ? found.column() + offset - found.start() : traced.column(offset);
-    return branches.attributed(new SourceLocation(file, found.line() + breaks, column), offset);
+    int lineBreaks = traced.line(offset) - traced.line(segment.start());
+    int column =
+        lineBreaks == 0 ? segment.column() + offset - segment.start() : traced.column(offset);
+    return branches.attributed(
+        new SourceLocation(file, segment.line() + lineBreaks, column), offset);
   }
 }

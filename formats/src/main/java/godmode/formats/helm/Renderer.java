@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Runs the templates of one chart. A value that is not in the repository is unknown, and so is all
- * that is computed from it.
+ * that is computed from it. As in Go templates, {@code dot} is the current value, written {@code
+ * .}.
  */
 final class Renderer {
 
@@ -23,30 +24,36 @@ final class Renderer {
 
   private static final Set<String> COMPARISONS = Set.of("not", "eq", "ne");
 
-  private final Map<String, List<TemplateNode>> named;
+  private final Map<String, List<TemplateNode>> namedTemplates;
   private final Functions functions;
   private final RenderBudget budget;
-  private int calls;
+  private int callDepth;
 
   /**
    * A renderer of one chart.
    *
-   * @param named its named templates and those of its subcharts; templated strings add their own
+   * @param namedTemplates its named templates and those of its subcharts; templated strings add
+   *     their own
    * @param stepsInAll the step counter that all renderers share
    */
-  Renderer(Map<String, List<TemplateNode>> named, AtomicLong stepsInAll) {
-    this(named, stepsInAll, (name, arguments) -> Optional.empty());
+  Renderer(Map<String, List<TemplateNode>> namedTemplates, AtomicLong stepsInAll) {
+    this(namedTemplates, stepsInAll, (name, arguments) -> Optional.empty());
   }
 
   /** A renderer with the functions of another tool. */
   Renderer(
-      Map<String, List<TemplateNode>> named, AtomicLong stepsInAll, Functions.Extension extension) {
-    this.named = named;
+      Map<String, List<TemplateNode>> namedTemplates,
+      AtomicLong stepsInAll,
+      Functions.Extension extension) {
+    this.namedTemplates = namedTemplates;
     this.budget = new RenderBudget(stepsInAll);
     this.functions = new Functions(this, budget, extension);
   }
 
-  /** The variables of a block, over those around it. */
+  /**
+   * The variables of a block, which hide those of the enclosing blocks. Names have no dollar sign,
+   * so {@code $} has the empty name.
+   */
   private static final class Scope {
     private final Map<String, Object> variables = new HashMap<>();
     private final Optional<Scope> outer;
@@ -68,14 +75,18 @@ final class Renderer {
     }
 
     Object get(String name) {
-      Object own = variables.get(name);
-      if (own != null) {
-        return own;
+      Object localValue = variables.get(name);
+      if (localValue != null) {
+        return localValue;
       }
       return outer.isPresent() ? outer.get().get(name) : TemplateValueOperations.NOTHING;
     }
   }
 
+  /**
+   * How the enclosing {@code range} proceeds after a node: with the next node, or as {@code break}
+   * or {@code continue} demands.
+   */
   private enum Flow {
     ON,
     BREAK,
@@ -85,10 +96,10 @@ final class Renderer {
   /** Renders a template file with a root such as {@code {Values: …, Release: …}}. */
   SourceMappedOutput render(List<TemplateNode> nodes, Map<String, Object> root) {
     budget.startFile();
-    calls = 0;
-    SourceMappedOutput out = new SourceMappedOutput();
-    run(nodes, root, rootScope(root), out);
-    return out;
+    callDepth = 0;
+    SourceMappedOutput output = new SourceMappedOutput();
+    run(nodes, root, rootScope(root), output);
+    return output;
   }
 
   private static Scope rootScope(Object root) {
@@ -99,7 +110,7 @@ final class Renderer {
 
   /** The text of a named template. */
   Object include(String name, Object dot) {
-    List<TemplateNode> nodes = named.get(name);
+    List<TemplateNode> nodes = namedTemplates.get(name);
     if (nodes == null) {
       return new Unknown("template " + name + " is not in the chart");
     }
@@ -114,27 +125,28 @@ final class Renderer {
       return Traced.of(text, origins);
     }
     TemplateParser.Parsed parsed = TemplateParser.parse(text);
-    named.putAll(parsed.defined());
+    namedTemplates.putAll(parsed.defined());
     return text(
         parsed.nodes(), dot, new SourceMappedOutput(Optional.of(new TracedYaml(text, origins))));
   }
 
-  private Object text(List<TemplateNode> nodes, Object dot, SourceMappedOutput out) {
-    if (++calls > CALLS_MAX) {
+  private Object text(List<TemplateNode> nodes, Object dot, SourceMappedOutput output) {
+    if (++callDepth > CALLS_MAX) {
       throw new InvalidTemplateException("named templates call each other endlessly", 1);
     }
-    run(nodes, dot, rootScope(dot), out);
-    calls--;
+    run(nodes, dot, rootScope(dot), output);
+    callDepth--;
     // A text holds both branches of an unknown condition, and no doubt about them.
     Optional<String> doubt =
-        out.pieces().stream()
+        output.pieces().stream()
             .map(SourceMappedOutput.Segment::doubt)
             .filter(reason -> !reason.isEmpty())
             .findFirst();
-    if (doubt.isPresent() && !out.text().strip().contains("\n")) {
+    // A single line is one value, which would be wrong with both branches joined.
+    if (doubt.isPresent() && !output.text().strip().contains("\n")) {
       return new Unknown(doubt.get());
     }
-    Object text = Traced.of(out.text(), out.origins());
+    Object text = Traced.of(output.text(), output.origins());
     budget.created(text);
     return text;
   }
@@ -143,9 +155,9 @@ final class Renderer {
     budget.spend(1, line);
   }
 
-  private Flow run(List<TemplateNode> nodes, Object dot, Scope scope, SourceMappedOutput out) {
+  private Flow run(List<TemplateNode> nodes, Object dot, Scope scope, SourceMappedOutput output) {
     for (TemplateNode node : nodes) {
-      Flow flow = run(node, dot, scope, out);
+      Flow flow = run(node, dot, scope, output);
       if (flow != Flow.ON) {
         return flow;
       }
@@ -153,14 +165,14 @@ final class Renderer {
     return Flow.ON;
   }
 
-  private Flow run(TemplateNode node, Object dot, Scope scope, SourceMappedOutput out) {
+  private Flow run(TemplateNode node, Object dot, Scope scope, SourceMappedOutput output) {
     if (node instanceof TemplateNode.Text text) {
       step(text.line());
-      out.write(text);
+      output.write(text);
     } else if (node instanceof TemplateNode.Print print) {
       step(print.line());
       Object value = value(print.value(), dot, scope);
-      out.write(printed(value, print.value()), value, print.line(), print.column());
+      output.write(printed(value, print.value()), value, print.line(), print.column());
     } else if (node instanceof TemplateNode.Assign assign) {
       step(assign.line());
       Object value = value(assign.value(), dot, scope);
@@ -170,15 +182,15 @@ final class Renderer {
         scope.assign(assign.name(), value);
       }
     } else if (node instanceof TemplateNode.If choice) {
-      return choose(choice, dot, scope, out);
+      return choose(choice, dot, scope, output);
     } else if (node instanceof TemplateNode.Range range) {
-      return repeat(range, dot, scope, out);
+      return repeat(range, dot, scope, output);
     } else if (node instanceof TemplateNode.With with) {
-      return with(with, dot, scope, out);
+      return with(with, dot, scope, output);
     } else if (node instanceof TemplateNode.Template call) {
       step(call.line());
-      Object written = include(call.name(), value(call.dot(), dot, scope));
-      out.write(printed(written, call.dot()), written, call.line(), call.column());
+      Object includedText = include(call.name(), value(call.dot(), dot, scope));
+      output.write(printed(includedText, call.dot()), includedText, call.line(), call.column());
     } else if (node instanceof TemplateNode.Jump jump) {
       return jump.ends() ? Flow.BREAK : Flow.CONTINUE;
     }
@@ -207,7 +219,7 @@ final class Renderer {
         : "it";
   }
 
-  private Flow choose(TemplateNode.If choice, Object dot, Scope scope, SourceMappedOutput out) {
+  private Flow choose(TemplateNode.If choice, Object dot, Scope scope, SourceMappedOutput output) {
     step(choice.line());
     Object condition = condition(choice.condition(), dot, scope);
     Scope inner = new Scope(Optional.of(scope));
@@ -215,30 +227,39 @@ final class Renderer {
       inner.declare(choice.name(), condition);
     }
     if (isDecided(condition)) {
-      int start = out.length();
+      int start = output.length();
       List<TemplateNode> branch =
           TemplateValueOperations.isTrue(condition) ? choice.body() : choice.otherwise();
-      Flow flow = run(branch, dot, inner, out);
-      if (calls == 0 && out.length() > start) {
+      Flow flow = run(branch, dot, inner, output);
+      // Only the file's own output is mapped to locations; a named template yields a plain text.
+      if (callDepth == 0 && output.length() > start) {
         decidingValue(choice.condition(), condition, dot, scope)
-            .ifPresent(value -> out.decidedBy(value, start));
+            .ifPresent(value -> output.decidedBy(value, start));
       }
       return flow;
     }
-    Unknown why = unknown(condition).orElseThrow();
+    Unknown unknownCondition = unknown(condition).orElseThrow();
+    // A branch within one line is part of a value, so that value becomes unknown.
     if (!hasLines(choice.body())) {
-      out.write(UnknownValueMarkers.of(why), why, choice.line(), choice.column());
+      output.write(
+          UnknownValueMarkers.of(unknownCondition),
+          unknownCondition,
+          choice.line(),
+          choice.column());
       return Flow.ON;
     }
     // Either body may be what is deployed, so nothing in them is certain.
-    String before = out.doubt(why.reason());
-    run(choice.body(), dot, inner, out);
-    run(choice.otherwise(), dot, new Scope(Optional.of(scope)), out);
-    out.restore(before);
+    String previousDoubt = output.doubt(unknownCondition.reason());
+    run(choice.body(), dot, inner, output);
+    run(choice.otherwise(), dot, new Scope(Optional.of(scope)), output);
+    output.restore(previousDoubt);
     return Flow.ON;
   }
 
-  /** Where the value is written that a condition is, negates or compares with a constant. */
+  /**
+   * Returns the location of the value that decides a condition of the form {@code .Values.a},
+   * {@code not .Values.a} or {@code eq .Values.a "x"}.
+   */
   private Optional<SourceLocation> decidingValue(
       Expression condition, Object result, Object dot, Scope scope) {
     Object value = result;
@@ -261,7 +282,7 @@ final class Renderer {
         .anyMatch(node -> !(node instanceof TemplateNode.Text text) || text.text().contains("\n"));
   }
 
-  private Flow with(TemplateNode.With with, Object dot, Scope scope, SourceMappedOutput out) {
+  private Flow with(TemplateNode.With with, Object dot, Scope scope, SourceMappedOutput output) {
     step(with.line());
     Object value = condition(with.value(), dot, scope);
     Scope inner = new Scope(Optional.of(scope));
@@ -269,23 +290,24 @@ final class Renderer {
       inner.declare(with.name(), value);
     }
     if (!isDecided(value)) {
-      String before = out.doubt(unknown(value).orElseThrow().reason());
-      run(with.body(), value, inner, out);
-      out.restore(before);
+      String previousDoubt = output.doubt(unknown(value).orElseThrow().reason());
+      run(with.body(), value, inner, output);
+      output.restore(previousDoubt);
       return Flow.ON;
     }
     return TemplateValueOperations.isTrue(value)
-        ? run(with.body(), value, inner, out)
-        : run(with.otherwise(), dot, inner, out);
+        ? run(with.body(), value, inner, output)
+        : run(with.otherwise(), dot, inner, output);
   }
 
-  private Flow repeat(TemplateNode.Range range, Object dot, Scope scope, SourceMappedOutput out) {
+  private Flow repeat(
+      TemplateNode.Range range, Object dot, Scope scope, SourceMappedOutput output) {
     step(range.line());
     Object value = Traced.plain(value(range.value(), dot, scope));
     if (unknown(value).isPresent()) {
-      String before = out.doubt(unknown(value).get().reason());
-      run(range.body(), value, new Scope(Optional.of(scope)), out);
-      out.restore(before);
+      String previousDoubt = output.doubt(unknown(value).get().reason());
+      run(range.body(), value, new Scope(Optional.of(scope)), output);
+      output.restore(previousDoubt);
       return Flow.ON;
     }
     Map<Object, Object> items = new LinkedHashMap<>();
@@ -304,29 +326,36 @@ final class Renderer {
     }
     budget.created(items);
     if (items.isEmpty()) {
-      return run(range.otherwise(), dot, new Scope(Optional.of(scope)), out);
+      return run(range.otherwise(), dot, new Scope(Optional.of(scope)), output);
     }
     for (Map.Entry<Object, Object> item : items.entrySet()) {
       step(range.line());
       Scope inner = new Scope(Optional.of(scope));
       inner.declare(range.key(), item.getKey());
       inner.declare(range.item(), item.getValue());
+      // A range that names no key or no item has just declared the empty name, which would hide $.
       inner.variables.remove("");
-      if (run(range.body(), item.getValue(), inner, out) == Flow.BREAK) {
+      if (run(range.body(), item.getValue(), inner, output) == Flow.BREAK) {
         break;
       }
     }
     return Flow.ON;
   }
 
-  /** Testing whether a variable of the environment is set gives it a default: it is not. */
+  /**
+   * Evaluates the condition of an {@code if} or {@code with}. A test of an environment variable
+   * shows that it is optional, so it counts as unset.
+   */
   private Object condition(Expression expression, Object dot, Scope scope) {
     return expression instanceof Expression.Call call && call.function().equals("env")
         ? ""
         : value(expression, dot, scope);
   }
 
-  /** Whether it is known if a value is empty. A text with a known part is not. */
+  /**
+   * Whether it is known if a value counts as true. A text with a known part is never empty, so it
+   * is decided.
+   */
   static boolean isDecided(Object value) {
     return unknown(value).isEmpty()
         || (Traced.plain(value) instanceof String text && UnknownValueMarkers.hasKnownPart(text));
@@ -368,15 +397,15 @@ final class Renderer {
   private Object piped(Expression.Piped piped, Object dot, Scope scope) {
     Object result = value(piped.stages().get(0), dot, scope);
     for (Expression stage : piped.stages().subList(1, piped.stages().size())) {
-      List<Object> last = List.of(result);
+      List<Object> pipedArguments = List.of(result);
       if (stage instanceof Expression.Call call) {
-        result = call(call.function(), call.arguments(), last, dot, scope);
+        result = call(call.function(), call.arguments(), pipedArguments, dot, scope);
       } else if (stage instanceof Expression.Method method) {
         List<Object> arguments = values(method.arguments(), dot, scope);
-        arguments.addAll(last);
+        arguments.addAll(pipedArguments);
         result = method(method.target(), arguments, dot, scope);
       } else if (stage instanceof Expression.Path path) {
-        result = method(path, last, dot, scope);
+        result = method(path, pipedArguments, dot, scope);
       } else {
         return new Unknown("a pipe ends without a function");
       }
@@ -385,39 +414,49 @@ final class Renderer {
   }
 
   private Object call(
-      String function, List<Expression> arguments, List<Object> last, Object dot, Scope scope) {
+      String function,
+      List<Expression> arguments,
+      List<Object> pipedArguments,
+      Object dot,
+      Scope scope) {
     if (function.equals("and") || function.equals("or")) {
-      return lazily(function.equals("and"), arguments, last, dot, scope);
+      return evaluateAndOr(function.equals("and"), arguments, pipedArguments, dot, scope);
     }
-    List<Object> all = values(arguments, dot, scope);
-    all.addAll(last);
+    List<Object> argumentValues = values(arguments, dot, scope);
+    argumentValues.addAll(pipedArguments);
     boolean hasMessage = function.equals("fail") || function.equals("required");
     if (hasMessage
-        && !all.isEmpty()
+        && !argumentValues.isEmpty()
         && (arguments.isEmpty() || !(arguments.get(0) instanceof Expression.Literal))) {
-      all.set(0, "see the message in the template"); // a computed message may quote a password
+      argumentValues.set(
+          0, "see the message in the template"); // a computed message may quote a password
     }
-    return functions.call(function, all);
+    return functions.call(function, argumentValues);
   }
 
   /** Short-circuits: arguments after the deciding one are not evaluated. */
-  private Object lazily(
-      boolean and, List<Expression> arguments, List<Object> last, Object dot, Scope scope) {
+  private Object evaluateAndOr(
+      boolean isAnd,
+      List<Expression> arguments,
+      List<Object> pipedArguments,
+      Object dot,
+      Scope scope) {
     Object result = TemplateValueOperations.NOTHING;
-    Optional<Object> doubtful = Optional.empty();
-    int count = arguments.size() + last.size();
+    Optional<Object> firstUndecided = Optional.empty();
+    int count = arguments.size() + pipedArguments.size();
     for (int i = 0; i < count; i++) {
       result =
           i < arguments.size()
               ? value(arguments.get(i), dot, scope)
-              : last.get(i - arguments.size());
+              : pipedArguments.get(i - arguments.size());
       if (!isDecided(result)) {
-        doubtful = doubtful.isPresent() ? doubtful : Optional.of(result);
-      } else if (TemplateValueOperations.isTrue(result) != and) {
+        firstUndecided = firstUndecided.isPresent() ? firstUndecided : Optional.of(result);
+        // A false argument decides "and", and a true one decides "or".
+      } else if (TemplateValueOperations.isTrue(result) != isAnd) {
         return result;
       }
     }
-    return doubtful.orElse(result);
+    return firstUndecided.orElse(result);
   }
 
   private List<Object> values(List<Expression> expressions, Object dot, Scope scope) {
@@ -438,22 +477,22 @@ final class Renderer {
   }
 
   private static Object field(Object value, List<String> fields) {
-    Object here = value;
+    Object current = value;
     for (String field : fields) {
-      here = Traced.plain(here);
-      if (here instanceof Unknown) {
-        return here;
+      current = Traced.plain(current);
+      if (current instanceof Unknown) {
+        return current;
       }
-      if (here instanceof Methods methods) {
-        here = methods.call(field, List.of());
-      } else if (here instanceof Map<?, ?> map) {
-        Object there = map.get(field);
-        here = there == null ? TemplateValueOperations.NOTHING : there;
+      if (current instanceof Methods methods) {
+        current = methods.call(field, List.of());
+      } else if (current instanceof Map<?, ?> map) {
+        Object entryValue = map.get(field);
+        current = entryValue == null ? TemplateValueOperations.NOTHING : entryValue;
       } else {
         return TemplateValueOperations.NOTHING;
       }
     }
-    return here;
+    return current;
   }
 
   /** An object with functions, such as {@code .Files}. */

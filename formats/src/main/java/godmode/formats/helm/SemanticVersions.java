@@ -8,8 +8,18 @@ import java.util.regex.Pattern;
 
 /** Semantic versions and the constraints that templates put on them. */
 final class SemanticVersions {
+
+  /**
+   * Matches {@code v1.2.3-rc1}, {@code 1.x} or {@code 2}. The groups are the major, minor and patch
+   * numbers.
+   */
   private static final Pattern VERSION =
       Pattern.compile("v?(\\d{1,6})(?:\\.(\\d{1,6}|x|\\*))?(?:\\.(\\d{1,6}|x|\\*))?.*");
+
+  /**
+   * Matches one term of a constraint, such as {@code >=1.19-0}. The groups are the optional
+   * operator and the version.
+   */
   private static final Pattern TERM = Pattern.compile("(>=|<=|!=|>|<|=|~|\\^)?\\s*(v?\\d\\S*)");
 
   private SemanticVersions() {}
@@ -21,6 +31,7 @@ final class SemanticVersions {
         List.of("Major", numbers[0], "Minor", numbers[1], "Patch", numbers[2]));
   }
 
+  /** Returns the major, minor and patch numbers. A missing number or a wildcard is 0. */
   private static long[] numbers(String version) {
     Matcher matcher = VERSION.matcher(version.strip());
     long[] numbers = new long[3];
@@ -37,37 +48,38 @@ final class SemanticVersions {
   static boolean fits(String constraint, String version) {
     long[] numbers = numbers(version);
     for (String alternative : constraint.split("\\|\\|", -1)) {
-      boolean all = true;
+      boolean allTermsHold = true;
       Matcher terms = TERM.matcher(alternative);
       while (terms.find()) {
-        String sign = terms.group(1) == null ? "=" : terms.group(1);
-        all &= holds(sign, numbers, terms.group(2));
+        String operator = terms.group(1) == null ? "=" : terms.group(1);
+        allTermsHold &= holds(operator, numbers, terms.group(2));
       }
-      if (all) {
+      if (allTermsHold) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean holds(String sign, long[] version, String written) {
-    long[] bound = numbers(written);
+  private static boolean holds(String operator, long[] version, String boundText) {
+    long[] bound = numbers(boundText);
     int order = Arrays.compare(version, bound);
-    return switch (sign) {
+    return switch (operator) {
       case ">=" -> order >= 0;
       case ">" -> order > 0;
       case "<=" -> order <= 0;
       case "<" -> order < 0;
       case "!=" -> order != 0;
+      // "~" allows only newer patches, and "^" also newer minor versions.
       case "~" -> order >= 0 && version[0] == bound[0] && version[1] == bound[1];
       case "^" -> order >= 0 && version[0] == bound[0];
-      default -> isWritten(written, version);
+      default -> matchesWithWildcards(boundText, version);
     };
   }
 
   /** {@code 2.x.x} and {@code 2} leave the rest open. */
-  private static boolean isWritten(String written, long[] version) {
-    Matcher matcher = VERSION.matcher(written.strip());
+  private static boolean matchesWithWildcards(String pattern, long[] version) {
+    Matcher matcher = VERSION.matcher(pattern.strip());
     for (int i = 0; matcher.matches() && i < 3; i++) {
       String part = matcher.group(i + 1);
       if (part != null && part.matches("\\d+") && Long.parseLong(part) != version[i]) {

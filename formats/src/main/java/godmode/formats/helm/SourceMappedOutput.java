@@ -22,9 +22,11 @@ final class SourceMappedOutput {
   record Segment(int start, int line, int column, boolean follows, String doubt) {}
 
   private final TracedTextBuilder output = new TracedTextBuilder();
-  private final Optional<TracedYaml> source;
-  private final List<Segment> pieces = new ArrayList<>();
+  private final Optional<TracedYaml> templateValue;
+  private final List<Segment> segments = new ArrayList<>();
   private final List<Part> branches = new ArrayList<>();
+
+  /** Why the output that is being written may be absent; empty if it is certain. */
   private String doubt = "";
 
   /** The output of a template in a file. */
@@ -38,11 +40,12 @@ final class SourceMappedOutput {
    * @param source the template, if it is a value itself
    */
   SourceMappedOutput(Optional<TracedYaml> source) {
-    this.source = source;
+    this.templateValue = source;
   }
 
   void write(TemplateNode.Text literal) {
-    List<Part> origins = source.isPresent() ? source.get().partsOf(literal) : List.of();
+    List<Part> origins =
+        templateValue.isPresent() ? templateValue.get().partsOf(literal) : List.of();
     write(literal.text(), origins, literal.line(), literal.column(), true);
   }
 
@@ -51,27 +54,28 @@ final class SourceMappedOutput {
     write(printed, Traced.parts(value, printed), line, column, false);
   }
 
-  private void write(String more, List<Part> origins, int line, int column, boolean follows) {
-    if (more.isEmpty()) {
+  private void write(String addedText, List<Part> origins, int line, int column, boolean follows) {
+    if (addedText.isEmpty()) {
       return;
     }
-    if (length() + more.length() > LENGTH_MAX) {
+    if (length() + addedText.length() > LENGTH_MAX) {
       throw new InvalidTemplateException(
           "what it renders to is longer than " + LENGTH_MAX + " characters", line);
     }
-    pieces.add(new Segment(length(), line, column, follows, doubt));
-    output.append(more, origins);
+    segments.add(new Segment(length(), line, column, follows, doubt));
+    output.append(addedText, origins);
   }
 
   /** Marks the following output as uncertain, and returns the previous reason. */
-  String doubt(String why) {
-    String before = doubt;
-    doubt = why.isEmpty() || before.isEmpty() ? why : before;
-    return before;
+  String doubt(String reason) {
+    String previousDoubt = doubt;
+    // In nested unknown conditions, the outermost reason is kept.
+    doubt = reason.isEmpty() || previousDoubt.isEmpty() ? reason : previousDoubt;
+    return previousDoubt;
   }
 
-  void restore(String before) {
-    doubt = before;
+  void restore(String previousDoubt) {
+    doubt = previousDoubt;
   }
 
   /** Records that the output since an offset is the branch that a value has selected. */
@@ -79,7 +83,9 @@ final class SourceMappedOutput {
     branches.add(new Part(start, length(), value));
   }
 
-  /** The branches and their values, each before those around it. */
+  /**
+   * The selected branches, each with the location of its deciding value. Inner branches come first.
+   */
   List<Part> branches() {
     return List.copyOf(branches);
   }
@@ -97,6 +103,6 @@ final class SourceMappedOutput {
   }
 
   List<Segment> pieces() {
-    return List.copyOf(pieces);
+    return List.copyOf(segments);
   }
 }

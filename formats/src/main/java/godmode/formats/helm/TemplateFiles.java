@@ -16,7 +16,7 @@ final class TemplateFiles {
   private final RepositorySnapshot snapshot;
   private final ProblemSink problems;
   private final Map<String, Optional<String>> templateTexts = new HashMap<>();
-  private final Map<String, Optional<TemplateParser.Parsed>> parsed = new HashMap<>();
+  private final Map<String, Optional<TemplateParser.Parsed>> parsedByPath = new HashMap<>();
 
   TemplateFiles(RepositorySnapshot snapshot, ProblemSink problems) {
     this.snapshot = snapshot;
@@ -24,13 +24,13 @@ final class TemplateFiles {
   }
 
   Optional<TemplateParser.Parsed> parse(String path) {
-    Optional<TemplateParser.Parsed> known = parsed.get(path);
-    if (known != null) {
-      return known;
+    Optional<TemplateParser.Parsed> cached = parsedByPath.get(path);
+    if (cached != null) {
+      return cached;
     }
-    Optional<TemplateParser.Parsed> read = Optional.empty();
+    Optional<TemplateParser.Parsed> template = Optional.empty();
     try {
-      read =
+      template =
           text(path)
               .map(
                   text ->
@@ -40,8 +40,8 @@ final class TemplateFiles {
     } catch (InvalidTemplateException e) {
       problems.accept(skipped(path, e));
     }
-    parsed.put(path, read);
-    return read;
+    parsedByPath.put(path, template);
+    return template;
   }
 
   Optional<String> text(String path) {

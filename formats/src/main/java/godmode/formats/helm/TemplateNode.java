@@ -15,11 +15,18 @@ sealed interface TemplateNode {
   /** An expression whose value is written. */
   record Print(Expression value, int line, int column) implements TemplateNode {}
 
-  /** {@code $name := value}, or with {@code =} for one that exists. */
+  /**
+   * {@code $name := value}, which declares a variable, or {@code $name = value}, which changes one.
+   */
   record Assign(String name, boolean declares, Expression value, int line)
       implements TemplateNode {}
 
-  /** The first body whose condition holds, else the last; the name is mostly empty. */
+  /**
+   * An {@code if} block.
+   *
+   * @param name the variable that {@code if $x := …} declares; empty if there is none
+   * @param otherwise the {@code else} branch, in which {@code else if} is a nested block
+   */
   record If(
       String name,
       Expression condition,
@@ -29,7 +36,13 @@ sealed interface TemplateNode {
       int column)
       implements TemplateNode {}
 
-  /** A body once for every item; the names are empty where none are given. */
+  /**
+   * A {@code range} block, which runs its body once for every item.
+   *
+   * @param key the variable for the key or index; empty if there is none
+   * @param item the variable for the item; empty if there is none
+   * @param otherwise the {@code else} branch, which runs if there are no items
+   */
   record Range(
       String key,
       String item,
@@ -39,7 +52,11 @@ sealed interface TemplateNode {
       int line)
       implements TemplateNode {}
 
-  /** A body with another dot, if that is not empty. */
+  /**
+   * A {@code with} block, which runs its body with the value as the dot, unless the value is empty.
+   *
+   * @param name the variable that {@code with $x := …} declares; empty if there is none
+   */
   record With(
       String name,
       Expression value,
@@ -52,6 +69,10 @@ sealed interface TemplateNode {
   /** {@code template} and {@code block}: a named template written in place. */
   record Template(String name, Expression dot, int line, int column) implements TemplateNode {}
 
-  /** {@code break} and {@code continue}. */
+  /**
+   * A jump within a {@code range}.
+   *
+   * @param ends true for {@code break}, false for {@code continue}
+   */
   record Jump(boolean ends) implements TemplateNode {}
 }

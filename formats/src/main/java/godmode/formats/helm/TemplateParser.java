@@ -11,17 +11,18 @@ final class TemplateParser {
   /** How deep blocks may be nested. */
   private static final int NESTING_MAX = 100;
 
-  /** An action, or the text between two. */
+  /** An action, which is the text inside double braces, or the literal text between two actions. */
   private record Piece(boolean action, String text, int line, int column) {}
 
   private final List<Piece> pieces = new ArrayList<>();
-  private final Map<String, List<TemplateNode>> defined = new TreeMap<>();
-  private int at;
-  private int nesting;
+  private final Map<String, List<TemplateNode>> namedTemplates = new TreeMap<>();
+  private int nextPieceIndex;
+  private int nestingDepth;
 
   /** What ended a block: {@code end} or {@code else} with what follows it. */
   private record Ending(String word, List<Token> rest, int line, int column) {}
 
+  /** The ending of the block that was parsed last. Its word is empty at the end of the file. */
   private Ending ending = new Ending("", List.of(), 1, 1);
 
   private TemplateParser(String text) {
@@ -43,59 +44,72 @@ final class TemplateParser {
       throw new InvalidTemplateException(
           "'" + parser.ending.word() + "' has no matching block", parser.ending.line());
     }
-    return new Parsed(nodes, parser.defined);
+    return new Parsed(nodes, parser.namedTemplates);
   }
 
   private void split(String text) {
     int line = 1;
     int column = 1;
     int from = 0;
-    boolean trim = false;
+    boolean trimsAfterAction = false;
     while (from < text.length()) {
       int open = text.indexOf("{{", from);
-      String between = text.substring(from, open < 0 ? text.length() : open);
-      boolean trimsEnd = open >= 0 && trimsBefore(text, open + 2);
-      int skipped = trim ? between.length() - between.stripLeading().length() : 0;
-      String kept =
-          trimsEnd ? between.substring(skipped).stripTrailing() : between.substring(skipped);
-      int[] start = advance(line, column, between.substring(0, skipped));
-      if (!kept.isEmpty()) {
-        pieces.add(new Piece(false, kept, start[0], start[1]));
+      String literalText = text.substring(from, open < 0 ? text.length() : open);
+      boolean trimsBeforeAction = open >= 0 && trimsBefore(text, open + 2);
+      int trimmedLength =
+          trimsAfterAction ? literalText.length() - literalText.stripLeading().length() : 0;
+      String keptText =
+          trimsBeforeAction
+              ? literalText.substring(trimmedLength).stripTrailing()
+              : literalText.substring(trimmedLength);
+      int[] keptPosition = advance(line, column, literalText.substring(0, trimmedLength));
+      if (!keptText.isEmpty()) {
+        pieces.add(new Piece(false, keptText, keptPosition[0], keptPosition[1]));
       }
-      int[] here = advance(line, column, between);
-      line = here[0];
-      column = here[1];
+      int[] position = advance(line, column, literalText);
+      line = position[0];
+      column = position[1];
       if (open < 0) {
         return;
       }
       int close = close(text, open, line);
-      String inside = text.substring(open + 2, close);
-      trim = inside.endsWith("-") && (inside.length() == 1 || isTrimmed(inside));
+      String actionSource = text.substring(open + 2, close);
+      // A dash is a trim marker only when set apart, as in {{ 1 -}}.
+      trimsAfterAction =
+          actionSource.endsWith("-")
+              && (actionSource.length() == 1 || endsWithTrimMarker(actionSource));
       String action =
-          inside.substring(
-              trimsEnd ? 1 : 0, Math.max(trimsEnd ? 1 : 0, inside.length() - (trim ? 1 : 0)));
+          actionSource.substring(
+              trimsBeforeAction ? 1 : 0,
+              Math.max(
+                  trimsBeforeAction ? 1 : 0, actionSource.length() - (trimsAfterAction ? 1 : 0)));
       if (!action.strip().startsWith("/*")) {
         pieces.add(new Piece(true, action.strip(), line, column));
       }
-      here = advance(line, column, text.substring(open, close + 2));
-      line = here[0];
-      column = here[1];
+      position = advance(line, column, text.substring(open, close + 2));
+      line = position[0];
+      column = position[1];
       from = close + 2;
     }
   }
 
   /** Whether an action takes away the white space before it: a dash and white space begin it. */
-  private static boolean trimsBefore(String text, int inside) {
-    String start = text.substring(inside, Math.min(text.length(), inside + 3));
+  private static boolean trimsBefore(String text, int contentOffset) {
+    String start = text.substring(contentOffset, Math.min(text.length(), contentOffset + 3));
     return start.startsWith("-")
         && (start.equals("-}}")
             || start.equals("-/*")
             || (start.length() > 1 && Character.isWhitespace(start.charAt(1))));
   }
 
-  private static boolean isTrimmed(String inside) {
-    String before = inside.substring(0, inside.length() - 1);
-    return before.endsWith("*/") || Character.isWhitespace(before.charAt(before.length() - 1));
+  /**
+   * Whether the dash that ends an action is a trim marker, because it follows white space or a
+   * comment.
+   */
+  private static boolean endsWithTrimMarker(String actionSource) {
+    String beforeDash = actionSource.substring(0, actionSource.length() - 1);
+    return beforeDash.endsWith("*/")
+        || Character.isWhitespace(beforeDash.charAt(beforeDash.length() - 1));
   }
 
   /** Where an action ends; braces in its texts and comments do not count. */
@@ -106,17 +120,18 @@ final class TemplateParser {
       i = text.indexOf("*/", i);
       i = i < 0 ? text.length() : i + 2;
     }
-    char quote = 0;
+    char openQuote = 0;
     for (; i < text.length(); i++) {
       char c = text.charAt(i);
-      if (quote != 0) {
-        if (c == '\\' && quote != '`') {
+      if (openQuote != 0) {
+        // A raw string in backticks has no escapes.
+        if (c == '\\' && openQuote != '`') {
           i++;
-        } else if (c == quote) {
-          quote = 0;
+        } else if (c == openQuote) {
+          openQuote = 0;
         }
       } else if (c == '"' || c == '`' || c == '\'') {
-        quote = c;
+        openQuote = c;
       } else if (c == '}' && text.startsWith("}}", i)) {
         return i;
       }
@@ -124,29 +139,37 @@ final class TemplateParser {
     throw new InvalidTemplateException("an action is not closed with '}}'", line);
   }
 
-  private static int[] advance(int line, int column, String over) {
-    int lines = line;
-    int columns = column;
-    for (int i = 0; i < over.length(); i++) {
-      if (over.charAt(i) == '\n') {
-        lines++;
-        columns = 1;
+  /**
+   * Returns the line (index 0) and the column (index 1) after a text that starts at the given
+   * position.
+   */
+  private static int[] advance(int line, int column, String text) {
+    int endLine = line;
+    int endColumn = column;
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) == '\n') {
+        endLine++;
+        endColumn = 1;
       } else {
-        columns++;
+        endColumn++;
       }
     }
-    return new int[] {lines, columns};
+    return new int[] {endLine, endColumn};
   }
 
-  /** Nodes up to {@code end} or {@code else}, or up to the end of the file. */
-  private List<TemplateNode> block(String of) {
-    if (++nesting > NESTING_MAX) {
+  /**
+   * Parses nodes up to {@code end} or {@code else}, or up to the end of the file.
+   *
+   * @param openingKeyword such as {@code if}; empty for the file itself
+   */
+  private List<TemplateNode> block(String openingKeyword) {
+    if (++nestingDepth > NESTING_MAX) {
       throw new InvalidTemplateException(
           "blocks are nested deeper than " + NESTING_MAX + " levels", line());
     }
     List<TemplateNode> nodes = new ArrayList<>();
-    while (at < pieces.size()) {
-      Piece piece = pieces.get(at++);
+    while (nextPieceIndex < pieces.size()) {
+      Piece piece = pieces.get(nextPieceIndex++);
       if (!piece.action()) {
         nodes.add(new TemplateNode.Text(piece.text(), piece.line(), piece.column()));
         continue;
@@ -157,40 +180,44 @@ final class TemplateParser {
         ending =
             new Ending(
                 first.text(), tokens.subList(1, tokens.size()), piece.line(), piece.column());
-        nesting--;
+        nestingDepth--;
         return nodes;
       }
       action(first, tokens, piece, nodes);
     }
-    if (!of.isEmpty()) {
-      throw new InvalidTemplateException("'" + of + "' has no 'end'", line());
+    if (!openingKeyword.isEmpty()) {
+      throw new InvalidTemplateException("'" + openingKeyword + "' has no 'end'", line());
     }
     ending = new Ending("", List.of(), line(), 1);
-    nesting--;
+    nestingDepth--;
     return nodes;
   }
 
+  /** The line of the piece that was consumed last. */
   private int line() {
-    return pieces.isEmpty() ? 1 : pieces.get(Math.min(at, pieces.size()) - (at > 0 ? 1 : 0)).line();
+    return pieces.isEmpty()
+        ? 1
+        : pieces.get(Math.min(nextPieceIndex, pieces.size()) - (nextPieceIndex > 0 ? 1 : 0)).line();
   }
 
-  private void action(Token first, List<Token> tokens, Piece piece, List<TemplateNode> into) {
+  private void action(Token first, List<Token> tokens, Piece piece, List<TemplateNode> nodes) {
     int line = piece.line();
     ExpressionParser rest = new ExpressionParser(tokens.subList(1, tokens.size()), line);
     String word = first.kind() == Kind.WORD ? first.text() : "";
     switch (word) {
-      case "if" -> into.add(conditional(rest, line, piece.column()));
-      case "range" -> into.add(range(rest, line));
-      case "with" -> into.add(with(rest, line, piece.column()));
+      case "if" -> nodes.add(conditional(rest, line, piece.column()));
+      case "range" -> nodes.add(range(rest, line));
+      case "with" -> nodes.add(with(rest, line, piece.column()));
       case "define" -> {
         String name = rest.next().text();
-        defined.put(name, block("define"));
+        namedTemplates.put(name, block("define"));
       }
       case "block" -> {
         String name = rest.next().text();
         Expression dot = rest.pipeline();
-        defined.putIfAbsent(name, block("block"));
-        into.add(new TemplateNode.Template(name, dot, line, piece.column()));
+        // The body of a block is only a default, which a define overrides.
+        namedTemplates.putIfAbsent(name, block("block"));
+        nodes.add(new TemplateNode.Template(name, dot, line, piece.column()));
       }
       case "template" -> {
         String name = rest.next().text();
@@ -198,24 +225,25 @@ final class TemplateParser {
             rest.peek().kind() == Kind.END
                 ? new Expression.Literal(TemplateValueOperations.NOTHING)
                 : rest.pipeline();
-        into.add(new TemplateNode.Template(name, dot, line, piece.column()));
+        nodes.add(new TemplateNode.Template(name, dot, line, piece.column()));
       }
-      case "break", "continue" -> into.add(new TemplateNode.Jump(word.equals("break")));
-      default -> plain(new ExpressionParser(tokens, line), piece, into);
+      case "break", "continue" -> nodes.add(new TemplateNode.Jump(word.equals("break")));
+      default -> addAssignmentOrPrint(new ExpressionParser(tokens, line), piece, nodes);
     }
   }
 
-  private static void plain(ExpressionParser parser, Piece piece, List<TemplateNode> into) {
+  private static void addAssignmentOrPrint(
+      ExpressionParser parser, Piece piece, List<TemplateNode> nodes) {
     if (parser.peek().kind() == Kind.END) {
       return;
     }
-    boolean declares = parser.peek(1).is(":=");
-    if (parser.peek().kind() == Kind.VARIABLE && (declares || parser.peek(1).is("="))) {
+    boolean isDeclaration = parser.peek(1).is(":=");
+    if (parser.peek().kind() == Kind.VARIABLE && (isDeclaration || parser.peek(1).is("="))) {
       String name = parser.next().text();
       parser.next();
-      into.add(new TemplateNode.Assign(name, declares, parser.pipeline(), piece.line()));
+      nodes.add(new TemplateNode.Assign(name, isDeclaration, parser.pipeline(), piece.line()));
     } else {
-      into.add(new TemplateNode.Print(parser.pipeline(), piece.line(), piece.column()));
+      nodes.add(new TemplateNode.Print(parser.pipeline(), piece.line(), piece.column()));
     }
     parser.end();
   }
@@ -246,6 +274,7 @@ final class TemplateParser {
     List<Token> rest = ending.rest();
     int line = ending.line();
     int column = ending.column();
+    // Skips the keyword after "else", but keeps the END token if nothing else follows.
     ExpressionParser chained =
         new ExpressionParser(rest.subList(Math.min(1, rest.size() - 1), rest.size()), line);
     if (rest.get(0).isWord("if")) {
@@ -264,6 +293,7 @@ final class TemplateParser {
   private TemplateNode range(ExpressionParser parser, int line) {
     String key = "";
     String item = "";
+    // The forms are "range $item := list" and "range $key, $item := list".
     if (parser.peek().kind() == Kind.VARIABLE
         && (parser.peek(1).is(",") || parser.peek(1).is(":="))) {
       item = parser.next().text();

@@ -70,6 +70,7 @@ final class TemplateValueOperations {
       if (text.startsWith("0x") || text.startsWith("0X")) {
         return Long.valueOf(text.substring(2), 16);
       }
+      // Up to 18 digits always fit into a long.
       return text.matches("[-+]?\\d{1,18}") ? (Object) Long.valueOf(text) : Double.valueOf(text);
     } catch (NumberFormatException e) {
       return 0L;
@@ -88,35 +89,37 @@ final class TemplateValueOperations {
     if (!(value instanceof Map<?, ?> || value instanceof List<?>)) {
       return value.toString();
     }
-    StringBuilder out = new StringBuilder();
-    print(value, 0, out);
-    return out.toString();
+    StringBuilder printed = new StringBuilder();
+    print(value, 0, printed);
+    return printed.toString();
   }
 
-  private static void print(Object traced, int depth, StringBuilder out) {
+  private static void print(Object traced, int depth, StringBuilder printed) {
     Object value = Traced.plain(traced);
     RenderBudget.checkDepth(depth);
-    RenderBudget.checkSize(out.length());
+    RenderBudget.checkSize(printed.length());
     String separator = "";
     if (value instanceof Map<?, ?>) {
-      out.append("map[");
+      printed.append("map[");
       for (Map.Entry<String, Object> entry : asMap(value).entrySet()) {
         print(
-            entry.getValue(), depth + 1, out.append(separator).append(entry.getKey()).append(':'));
+            entry.getValue(),
+            depth + 1,
+            printed.append(separator).append(entry.getKey()).append(':'));
         separator = " ";
       }
-      out.append(']');
+      printed.append(']');
     } else if (value instanceof List<?> list) {
-      out.append('[');
+      printed.append('[');
       for (Object item : list) {
-        print(item, depth + 1, out.append(separator));
+        print(item, depth + 1, printed.append(separator));
         separator = " ";
       }
-      out.append(']');
+      printed.append(']');
     } else if (value instanceof Unknown unknown) {
-      out.append(UnknownValueMarkers.of(unknown));
+      printed.append(UnknownValueMarkers.of(unknown));
     } else {
-      out.append(isNothing(value) ? "<nil>" : text(value));
+      printed.append(isNothing(value) ? "<nil>" : text(value));
     }
   }
 
@@ -161,8 +164,8 @@ final class TemplateValueOperations {
       return value.written();
     }
     // Helm reads YAML through JSON, which has one number type.
-    Optional<Object> flag = value.flag().map(known -> (Object) known);
-    return flag.or(() -> GoNumbers.read(value.written()).map(known -> (Object) known))
+    Optional<Object> flag = value.flag().map(isSet -> (Object) isSet);
+    return flag.or(() -> GoNumbers.read(value.written()).map(number -> (Object) number))
         .orElse(value.written());
   }
 
@@ -182,10 +185,11 @@ final class TemplateValueOperations {
     return map;
   }
 
-  private static Object traced(ConfigNode node, SourceLocation keyAt) {
+  private static Object traced(ConfigNode node, SourceLocation keyLocation) {
     if (node.isUnresolved() || node.isNull()) {
       return of(node);
     }
+    // The text of a block scalar starts on the line after its header.
     if (node.isScalar() && node.textPlace().line() > node.place().line()) {
       return Traced.of(node.written(), lines(node));
     }
@@ -197,23 +201,25 @@ final class TemplateValueOperations {
     } else {
       value = node.isMapping() ? values(node) : of(node);
     }
-    return new Traced.Written(value, node.place().cited(), keyAt.cited());
+    return new Traced.Written(value, node.place().cited(), keyLocation.cited());
   }
 
   /** Each line of a block scalar is written at its own place. */
   private static List<Part> lines(ConfigNode block) {
     List<Part> parts = new ArrayList<>();
     int start = 0;
-    int number = 0;
+    int lineIndex = 0;
     for (String line : block.written().split("\n", -1)) {
       int end = start + line.length();
       if (start < end) {
         parts.add(
             new Part(
-                start, end, block.textPlace().ofPart(block.written(), number, start, end).cited()));
+                start,
+                end,
+                block.textPlace().ofPart(block.written(), lineIndex, start, end).cited()));
       }
       start = end + 1;
-      number++;
+      lineIndex++;
     }
     return parts;
   }
@@ -221,8 +227,8 @@ final class TemplateValueOperations {
   /** A value as a map with texts as keys; empty for what is no map. */
   static Map<String, Object> asMap(Object value) {
     Map<String, Object> map = new TreeMap<>();
-    if (Traced.plain(value) instanceof Map<?, ?> other) {
-      other.forEach((key, item) -> map.put(String.valueOf(key), item));
+    if (Traced.plain(value) instanceof Map<?, ?> sourceMap) {
+      sourceMap.forEach((key, item) -> map.put(String.valueOf(key), item));
     }
     return map;
   }
@@ -236,15 +242,15 @@ final class TemplateValueOperations {
   }
 
   /** Values over others, as Helm merges them: maps by key, null removes, all else replaces. */
-  static Map<String, Object> over(Map<String, Object> over, Map<String, Object> below) {
-    Map<String, Object> merged = new TreeMap<>(below);
-    over.forEach(
+  static Map<String, Object> over(Map<String, Object> overrides, Map<String, Object> defaults) {
+    Map<String, Object> merged = new TreeMap<>(defaults);
+    overrides.forEach(
         (key, value) -> {
-          Object old = merged.getOrDefault(key, NOTHING);
+          Object defaultValue = merged.getOrDefault(key, NOTHING);
           if (isNothing(value)) {
             merged.remove(key);
-          } else if (isMap(value) && isMap(old)) {
-            merged.put(key, Traced.inPlaceOf(value, over(asMap(value), asMap(old))));
+          } else if (isMap(value) && isMap(defaultValue)) {
+            merged.put(key, Traced.inPlaceOf(value, over(asMap(value), asMap(defaultValue))));
           } else {
             merged.put(key, value);
           }

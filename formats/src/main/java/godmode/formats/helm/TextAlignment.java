@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class TextAlignment {
   /** What indentation, single quotes and the header of a block scalar add. */
-  private static final String ADDED = " \t\r\n'|-";
+  private static final String FORMATTING_CHARACTERS = " \t\r\n'|-";
 
   /** For each character of the text, its offset in the spelling; empty if they do not match. */
   private final int[] offsets;
@@ -30,25 +30,29 @@ final class TextAlignment {
   /** Aligns a text with a spelling whose opening quote, if any, is before the offset. */
   static TextAlignment of(String text, CharSequence spelling, int start, boolean hasEscapes) {
     int[] offsets = new int[text.length()];
-    int matched = 0;
-    for (int at = start; matched < offsets.length && at < spelling.length(); at++) {
-      char spelled = spelling.charAt(at);
-      char wanted = text.charAt(matched);
-      if (hasEscapes && spelled == '\\' && at + 1 < spelling.length()) {
-        char escape = spelling.charAt(at + 1);
+    int matchedCount = 0;
+    for (int offset = start;
+        matchedCount < offsets.length && offset < spelling.length();
+        offset++) {
+      char spelled = spelling.charAt(offset);
+      char expected = text.charAt(matchedCount);
+      if (hasEscapes && spelled == '\\' && offset + 1 < spelling.length()) {
+        char escape = spelling.charAt(offset + 1);
         if (escape != '\n') { // an escaped line break stands for nothing
-          offsets[matched++] = at;
+          offsets[matchedCount++] = offset;
         }
-        at += escape == 'u' ? 5 : escape == 'x' ? 3 : 1;
-      } else if (spelled == wanted || (spelled == '\n' && wanted == ' ')) {
-        offsets[matched++] = at;
-      } else if (ADDED.indexOf(spelled) < 0) {
+        // Skips the escape's letter, and the 4 hex digits of "u" or the 2 of "x".
+        offset += escape == 'u' ? 5 : escape == 'x' ? 3 : 1;
+      } else if (spelled == expected || (spelled == '\n' && expected == ' ')) {
+        // YAML folds a line break within a scalar into a space.
+        offsets[matchedCount++] = offset;
+      } else if (FORMATTING_CHARACTERS.indexOf(spelled) < 0) {
         break;
       }
     }
     // A block scalar at the end of a file gets a line break that is not written.
     return new TextAlignment(
-        text.substring(matched).isBlank() ? Arrays.copyOf(offsets, matched) : new int[0]);
+        text.substring(matchedCount).isBlank() ? Arrays.copyOf(offsets, matchedCount) : new int[0]);
   }
 
   /** Moves parts of the text to the spelling. */
@@ -67,11 +71,12 @@ final class TextAlignment {
     if (offsets.length == 0) {
       return List.of();
     }
-    int first = offsets[0];
+    int firstOffset = offsets[0];
     List<Part> moved = new ArrayList<>();
-    for (Part part : ValueOrigins.overlapping(parts, first, offsets[offsets.length - 1] + 1)) {
-      int start = index(first + part.start());
-      int end = index(first + part.end());
+    for (Part part :
+        ValueOrigins.overlapping(parts, firstOffset, offsets[offsets.length - 1] + 1)) {
+      int start = index(firstOffset + part.start());
+      int end = index(firstOffset + part.end());
       if (start < end) {
         moved.add(new Part(start, end, part.origin()));
       }
@@ -81,7 +86,8 @@ final class TextAlignment {
 
   /** The first character of the text that is spelled at an offset or after it. */
   private int index(int offset) {
-    int found = Arrays.binarySearch(offsets, offset);
-    return found >= 0 ? found : -found - 1;
+    int searchResult = Arrays.binarySearch(offsets, offset);
+    // Without an exact match, binarySearch returns -(insertion point) - 1.
+    return searchResult >= 0 ? searchResult : -searchResult - 1;
   }
 }

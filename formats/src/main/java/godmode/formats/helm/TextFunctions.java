@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** String template functions. */
+/**
+ * The string functions of Go templates and Sprig. Sprig takes the subject last, so that it can be
+ * piped: {@code trimSuffix "-" name}, {@code replace old new text}.
+ */
 final class TextFunctions {
   /** The maximum result length, in characters. */
   private static final int LENGTH_MAX = 100_000;
@@ -26,16 +29,25 @@ final class TextFunctions {
   /** The maximum length of a regular expression and its input, in characters. */
   private static final int PATTERN_MAX = 1_200;
 
+  /**
+   * Matches a verb of {@code printf}, such as {@code %-5.2f}. Group 1 holds the flags, width and
+   * precision, and group 2 the letter.
+   */
   private static final Pattern VERB = Pattern.compile("%([-+ #0]*\\d*(?:\\.\\d*)?)([a-zA-Z%])");
 
+  /**
+   * Matches a width such as {@code -5} or {@code 03}. The groups are the sign for left alignment,
+   * the zero for padding, and the number.
+   */
   private static final Pattern WIDTH = Pattern.compile("(-?)(0?)([1-9]\\d?)");
 
   private TextFunctions() {}
 
-  static Optional<Object> call(String name, List<Object> a) {
-    Optional<Object> result = simple(name, a).or(() -> patterns(name, a));
+  static Optional<Object> call(String name, List<Object> arguments) {
+    Optional<Object> result =
+        plainFunction(name, arguments).or(() -> regexFunction(name, arguments));
     // In Go, nil is not a string: these functions reject it or print it as nil.
-    return result.isPresent() && a.stream().anyMatch(TemplateValueOperations::isNothing)
+    return result.isPresent() && arguments.stream().anyMatch(TemplateValueOperations::isNothing)
         ? Optional.of(new Unknown(name + " is given a value that the chart does not set"))
         : result.map(TextFunctions::bounded);
   }
@@ -46,51 +58,65 @@ final class TextFunctions {
         : value;
   }
 
-  private static Optional<Object> simple(String name, List<Object> a) {
+  private static Optional<Object> plainFunction(String name, List<Object> arguments) {
     return switch (name) {
       case "print", "println", "cat" ->
-          Optional.of(TemplateValueOperations.join(name.equals("print") ? "" : " ", a));
-      case "urlquery" -> Optional.of(escaped(text(a, 0)));
-      case "printf" -> Optional.of(printf(text(a, 0), a.subList(1, a.size())));
-      case "toString", "trim" -> Optional.of(name.equals("trim") ? text(a, 0).strip() : text(a, 0));
-      case "upper" -> Optional.of(text(a, 0).toUpperCase(Locale.ROOT));
-      case "lower" -> Optional.of(text(a, 0).toLowerCase(Locale.ROOT));
-      case "title" -> Optional.of(title(text(a, 0)));
-      case "nospace" -> Optional.of(text(a, 0).replaceAll("\\s", ""));
-      case "trimSuffix" -> Optional.of(withoutEnd(text(a, 1), text(a, 0)));
+          Optional.of(TemplateValueOperations.join(name.equals("print") ? "" : " ", arguments));
+      case "urlquery" -> Optional.of(escaped(text(arguments, 0)));
+      case "printf" ->
+          Optional.of(printf(text(arguments, 0), arguments.subList(1, arguments.size())));
+      case "toString", "trim" ->
+          Optional.of(name.equals("trim") ? text(arguments, 0).strip() : text(arguments, 0));
+      case "upper" -> Optional.of(text(arguments, 0).toUpperCase(Locale.ROOT));
+      case "lower" -> Optional.of(text(arguments, 0).toLowerCase(Locale.ROOT));
+      case "title" -> Optional.of(title(text(arguments, 0)));
+      case "nospace" -> Optional.of(text(arguments, 0).replaceAll("\\s", ""));
+      case "trimSuffix" -> Optional.of(withoutEnd(text(arguments, 1), text(arguments, 0)));
       case "trimPrefix" ->
           Optional.of(
-              text(a, 1).startsWith(text(a, 0))
-                  ? text(a, 1).substring(text(a, 0).length())
-                  : text(a, 1));
-      case "trimAll" -> Optional.of(trimmed(text(a, 1), text(a, 0)));
-      case "trunc" -> Optional.of(truncated(text(a, 1), whole(a.get(0))));
-      case "substr" -> Optional.of(part(text(a, 2), whole(a.get(0)), whole(a.get(1))));
-      case "replace" -> Optional.of(replaced(text(a, 2), text(a, 0), text(a, 1)));
+              text(arguments, 1).startsWith(text(arguments, 0))
+                  ? text(arguments, 1).substring(text(arguments, 0).length())
+                  : text(arguments, 1));
+      case "trimAll" -> Optional.of(trimmed(text(arguments, 1), text(arguments, 0)));
+      case "trunc" -> Optional.of(truncated(text(arguments, 1), whole(arguments.get(0))));
+      case "substr" ->
+          Optional.of(part(text(arguments, 2), whole(arguments.get(0)), whole(arguments.get(1))));
+      case "replace" ->
+          Optional.of(replaced(text(arguments, 2), text(arguments, 0), text(arguments, 1)));
       case "repeat" ->
-          Optional.of(repeated(text(a, 1), (int) Math.max(0, Math.min(1_000, whole(a.get(0))))));
-      case "contains" -> Optional.of(text(a, 1).contains(text(a, 0)));
-      case "hasPrefix" -> Optional.of(text(a, 1).startsWith(text(a, 0)));
-      case "hasSuffix" -> Optional.of(text(a, 1).endsWith(text(a, 0)));
+          // The count is capped, so that a template cannot exhaust the memory.
+          Optional.of(
+              repeated(
+                  text(arguments, 1), (int) Math.max(0, Math.min(1_000, whole(arguments.get(0))))));
+      case "contains" -> Optional.of(text(arguments, 1).contains(text(arguments, 0)));
+      case "hasPrefix" -> Optional.of(text(arguments, 1).startsWith(text(arguments, 0)));
+      case "hasSuffix" -> Optional.of(text(arguments, 1).endsWith(text(arguments, 0)));
       case "b64enc" ->
           Optional.of(
-              Base64.getEncoder().encodeToString(text(a, 0).getBytes(StandardCharsets.UTF_8)));
-      case "b64dec" -> decoded(text(a, 0));
-      case "sha1sum" -> digest("SHA-1", text(a, 0));
-      case "sha256sum" -> digest("SHA-256", text(a, 0));
-      case "sha512sum" -> digest("SHA-512", text(a, 0));
-      case "md5sum" -> digest("MD5", text(a, 0));
-      case "base", "osBase" -> Optional.of(RepositoryPath.name(withoutEnd(text(a, 0), "/")));
+              Base64.getEncoder()
+                  .encodeToString(text(arguments, 0).getBytes(StandardCharsets.UTF_8)));
+      case "b64dec" -> decoded(text(arguments, 0));
+      case "sha1sum" -> digest("SHA-1", text(arguments, 0));
+      case "sha256sum" -> digest("SHA-256", text(arguments, 0));
+      case "sha512sum" -> digest("SHA-512", text(arguments, 0));
+      case "md5sum" -> digest("MD5", text(arguments, 0));
+      case "base", "osBase" ->
+          Optional.of(RepositoryPath.name(withoutEnd(text(arguments, 0), "/")));
       case "dir", "osDir" ->
-          Optional.of(text(a, 0).contains("/") ? RepositoryPath.folder(text(a, 0)) : ".");
-      case "ext", "osExt" -> Optional.of(text(a, 0).replaceFirst("^.*?(\\.[^./]*)?$", "$1"));
-      case "camelcase" -> Optional.of(title(text(a, 0).replaceAll("[-_]", " ")).replace(" ", ""));
-      case "untitle" -> Optional.of(untitled(text(a, 0)));
+          Optional.of(
+              text(arguments, 0).contains("/") ? RepositoryPath.folder(text(arguments, 0)) : ".");
+      // Keeps only the extension: "a/b.tar.gz" gives ".gz".
+      case "ext", "osExt" ->
+          Optional.of(text(arguments, 0).replaceFirst("^.*?(\\.[^./]*)?$", "$1"));
+      case "camelcase" ->
+          Optional.of(title(text(arguments, 0).replaceAll("[-_]", " ")).replace(" ", ""));
+      case "untitle" -> Optional.of(untitled(text(arguments, 0)));
+      // Puts a backslash before each special character of regular expressions.
       case "regexQuoteMeta" ->
-          Optional.of(text(a, 0).replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0"));
-      case "snakecase" -> Optional.of(words(text(a, 0), "_"));
-      case "kebabcase" -> Optional.of(words(text(a, 0), "-"));
-      case "splitList", "split" -> Optional.of(split(name, text(a, 1), text(a, 0)));
+          Optional.of(text(arguments, 0).replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0"));
+      case "snakecase" -> Optional.of(words(text(arguments, 0), "_"));
+      case "kebabcase" -> Optional.of(words(text(arguments, 0), "-"));
+      case "splitList", "split" -> Optional.of(split(name, text(arguments, 1), text(arguments, 0)));
       default -> Optional.empty();
     };
   }
@@ -116,9 +142,9 @@ final class TextFunctions {
 
   private static Optional<Object> digest(String algorithm, String text) {
     try {
-      byte[] sum =
+      byte[] hash =
           MessageDigest.getInstance(algorithm).digest(text.getBytes(StandardCharsets.UTF_8));
-      return Optional.of(HexFormat.of().formatHex(sum));
+      return Optional.of(HexFormat.of().formatHex(hash));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e); // every JDK has these
     }
@@ -127,18 +153,22 @@ final class TextFunctions {
   private static String untitled(String text) {
     return Pattern.compile("\\b\\w")
         .matcher(text)
-        .replaceAll(found -> found.group().toLowerCase(Locale.ROOT));
+        .replaceAll(initial -> initial.group().toLowerCase(Locale.ROOT));
   }
 
-  private static String withoutEnd(String text, String end) {
-    return text.endsWith(end) ? text.substring(0, text.length() - end.length()) : text;
+  private static String withoutEnd(String text, String suffix) {
+    return text.endsWith(suffix) ? text.substring(0, text.length() - suffix.length()) : text;
   }
 
   private static String title(String text) {
     Matcher words = Pattern.compile("\\b\\w").matcher(text);
-    return words.replaceAll(found -> found.group().toUpperCase(Locale.ROOT));
+    return words.replaceAll(initial -> initial.group().toUpperCase(Locale.ROOT));
   }
 
+  /**
+   * Joins the words in lower case: {@code myApp name} becomes {@code my_app_name} with an
+   * underscore.
+   */
   private static String words(String text, String separator) {
     return text.replaceAll("([a-z0-9])([A-Z])", "$1" + separator + "$2")
         .replaceAll("[-_\\s]+", separator)
@@ -157,6 +187,7 @@ final class TextFunctions {
     return text.substring(start, end);
   }
 
+  /** Keeps the first characters, or the last ones if the length is negative. */
   private static String truncated(String text, long length) {
     int size = text.length();
     return length >= 0
@@ -195,28 +226,30 @@ final class TextFunctions {
   private static Object printf(String format, List<Object> arguments) {
     TracedTextBuilder text = new TracedTextBuilder();
     Matcher verbs = VERB.matcher(format);
-    int next = 0;
-    int copied = 0;
+    int nextArgumentIndex = 0;
+    int copiedLength = 0;
     while (verbs.find()) {
-      text.text.append(format, copied, verbs.start());
-      copied = verbs.end();
+      text.text.append(format, copiedLength, verbs.start());
+      copiedLength = verbs.end();
       if (verbs.group(2).equals("%")) {
         text.text.append('%');
         continue;
       }
-      if (next >= arguments.size()) {
+      if (nextArgumentIndex >= arguments.size()) {
         return new Unknown("printf has too few arguments");
       }
-      Object argument = arguments.get(next++);
-      String written = formatted(verbs.group(1), verbs.group(2), argument);
-      RenderBudget.checkSize((long) text.text.length() + written.length());
+      Object argument = arguments.get(nextArgumentIndex++);
+      String formattedArgument = formatted(verbs.group(1), verbs.group(2), argument);
+      RenderBudget.checkSize((long) text.text.length() + formattedArgument.length());
       int start = text.text.length();
-      text.text.append(written);
-      if (verbs.group(2).equals("q") || written.equals(TemplateValueOperations.text(argument))) {
+      text.text.append(formattedArgument);
+      // The origin carries over only if the result still spells the argument, perhaps in quotes.
+      if (verbs.group(2).equals("q")
+          || formattedArgument.equals(TemplateValueOperations.text(argument))) {
         text.spelled(argument, start);
       }
     }
-    text.text.append(format, copied, format.length());
+    text.text.append(format, copiedLength, format.length());
     return text.value();
   }
 
@@ -236,12 +269,15 @@ final class TextFunctions {
     };
   }
 
-  /** {@code %.2f}; a point without a number means none, and no point means six. */
+  /**
+   * Formats a number for {@code %.2f}. As in Go, a point without digits means no decimals, and no
+   * point means six.
+   */
   private static String decimals(String flags, double number) {
     int point = flags.indexOf('.');
-    String wanted = point < 0 ? "6" : "0" + flags.substring(point + 1);
+    String precision = point < 0 ? "6" : "0" + flags.substring(point + 1);
     String text =
-        String.format(Locale.ROOT, "%." + Math.min(99, Integer.parseInt(wanted)) + "f", number);
+        String.format(Locale.ROOT, "%." + Math.min(99, Integer.parseInt(precision)) + "f", number);
     return padded(point < 0 ? flags : flags.substring(0, point), text);
   }
 
@@ -256,29 +292,33 @@ final class TextFunctions {
     return width.group(1).isEmpty() ? pad + text : text + pad;
   }
 
-  private static Optional<Object> patterns(String name, List<Object> a) {
+  private static Optional<Object> regexFunction(String name, List<Object> arguments) {
+    // The first letter is left out, so that both "regex" and "Regex" match.
     if (!name.contains("egex")) {
       return Optional.empty();
     }
-    String pattern = text(a, 0);
-    String in = text(a, 1);
-    if (pattern.length() > PATTERN_MAX || in.length() > PATTERN_MAX) {
+    String pattern = text(arguments, 0);
+    String input = text(arguments, 1);
+    if (pattern.length() > PATTERN_MAX || input.length() > PATTERN_MAX) {
       return Optional.of(new Unknown("its regular expression is too complex"));
     }
     try {
-      Matcher matcher = Pattern.compile(pattern).matcher(new BudgetedRegexInput(in));
-      RenderBudget.checkSize(a.size() > 2 ? (long) in.length() * text(a, 2).length() : 0);
+      Matcher matcher = Pattern.compile(pattern).matcher(new BudgetedRegexInput(input));
+      RenderBudget.checkSize(
+          arguments.size() > 2 ? (long) input.length() * text(arguments, 2).length() : 0);
       return switch (name) {
         case "regexMatch" -> Optional.of(matcher.find());
         case "regexFind" -> Optional.of(matcher.find() ? matcher.group() : "");
         case "regexReplaceAll" ->
-            Optional.of(matcher.replaceAll(text(a, 2).replaceAll("\\$\\{(\\d+)}", "\\$$1")));
+            // Go writes a group reference as ${1}, and Java as $1.
+            Optional.of(
+                matcher.replaceAll(text(arguments, 2).replaceAll("\\$\\{(\\d+)}", "\\$$1")));
         case "regexReplaceAllLiteral" ->
-            Optional.of(matcher.replaceAll(Matcher.quoteReplacement(text(a, 2))));
+            Optional.of(matcher.replaceAll(Matcher.quoteReplacement(text(arguments, 2))));
         case "regexSplit" ->
             Optional.of(
                 new ArrayList<Object>(
-                    List.of(matcher.pattern().split(new BudgetedRegexInput(in), -1))));
+                    List.of(matcher.pattern().split(new BudgetedRegexInput(input), -1))));
         default -> Optional.empty();
       };
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {

@@ -1,11 +1,10 @@
 package godmode.formats.helm;
 
 /**
- * A token of an action.
+ * A token of a template action, which is the text inside double braces.
  *
- * @param text a text literal's content, otherwise what is written
- * @param spaced whether white space stands before it, which separates {@code $a .b} from {@code
- *     $a.b}
+ * @param text a string literal's content, otherwise the token's source text
+ * @param spaced whether white space precedes it, which separates {@code $a .b} from {@code $a.b}
  */
 record Token(Kind kind, String text, boolean spaced) {
   /** What a token is. */

@@ -6,7 +6,11 @@ import java.util.Set;
 
 /** Decides which results of template functions keep the origin of an argument. */
 final class TracedFunctions {
-  /** These pass their arguments on, store them, or trace their own result. */
+
+  /**
+   * These functions get traced arguments, because they pass them on, store them, or trace their own
+   * result.
+   */
   private static final Set<String> TAKE_TRACED =
       Set.of(
           "include",
@@ -47,7 +51,7 @@ final class TracedFunctions {
   /** A result with the origin of the last argument, if it still spells that argument. */
   static Object result(String function, List<Object> arguments, Object result) {
     if (arguments.isEmpty()
-        || !(arguments.get(arguments.size() - 1) instanceof Traced last)
+        || !(arguments.get(arguments.size() - 1) instanceof Traced lastArgument)
         || !(result instanceof String || result instanceof Number)) {
       return result;
     }
@@ -65,19 +69,22 @@ final class TracedFunctions {
           "trimPrefix",
           "trimSuffix",
           "trimAll" -> {
-        String text = TemplateValueOperations.text(last);
+        String text = TemplateValueOperations.text(lastArgument);
         boolean isUnchanged = text.equals(TemplateValueOperations.text(result));
-        yield isUnchanged ? Traced.of(result, Traced.parts(last, text)) : result;
+        yield isUnchanged ? Traced.of(result, Traced.parts(lastArgument, text)) : result;
       }
       case "trim" -> {
-        String text = TemplateValueOperations.text(last);
+        String text = TemplateValueOperations.text(lastArgument);
         int start = text.length() - text.stripLeading().length();
         int end = start + result.toString().length();
-        yield Traced.of(result, Traced.parts(last, text, start, end));
+        yield Traced.of(result, Traced.parts(lastArgument, text, start, end));
       }
       case "quote", "squote" ->
-          arguments.size() == 1 ? aligned(last, result, 1, function.equals("quote")) : result;
-      case "indent", "nindent" -> aligned(last, result, 0, false);
+          // The alignment starts at 1, after the opening quote. Only double quotes use escapes.
+          arguments.size() == 1
+              ? aligned(lastArgument, result, 1, function.equals("quote"))
+              : result;
+      case "indent", "nindent" -> aligned(lastArgument, result, 0, false);
       default -> result;
     };
   }

@@ -11,18 +11,18 @@ final class TracedTextBuilder {
   private final List<Part> parts = new ArrayList<>();
 
   /** Appends a text whose origins are counted from its own start. */
-  void append(String more, List<Part> origins) {
+  void append(String addedText, List<Part> origins) {
     int start = text.length();
-    text.append(more);
+    text.append(addedText);
     for (Part part : origins) {
       parts.add(new Part(start + part.start(), start + part.end(), part.origin()));
     }
   }
 
   /** Appends a text that is written in one place. */
-  void append(String more, SourceLocation origin) {
-    parts.add(new Part(text.length(), text.length() + more.length(), origin));
-    text.append(more);
+  void append(String addedText, SourceLocation origin) {
+    parts.add(new Part(text.length(), text.length() + addedText.length(), origin));
+    text.append(addedText);
   }
 
   /** Records that the text since an offset spells a value, perhaps quoted or indented. */
@@ -30,8 +30,8 @@ final class TracedTextBuilder {
     if (value instanceof Traced.Written written) {
       parts.add(new Part(start, text.length(), written.at()));
     } else if (value instanceof Traced.Composed composed) {
-      String plain = TemplateValueOperations.text(composed);
-      parts.addAll(TextAlignment.of(plain, text, start).toSpelling(composed.parts()));
+      String valueText = TemplateValueOperations.text(composed);
+      parts.addAll(TextAlignment.of(valueText, text, start).toSpelling(composed.parts()));
     }
   }
 

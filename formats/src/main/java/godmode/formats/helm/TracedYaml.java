@@ -12,7 +12,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** YAML that a template has written: finds the origins of the nodes that are parsed from it. */
+/**
+ * Holds YAML that a template has rendered, and finds the origins of the nodes that are parsed from
+ * it. An origin is the place in a values file from which a range of the text, a {@code Part}, was
+ * copied.
+ */
 final class TracedYaml {
   private final String text;
   private final List<Part> parts;
@@ -40,8 +44,10 @@ final class TracedYaml {
 
   /** The line that a character stands in, from 0. */
   int line(int offset) {
-    int found = Arrays.binarySearch(lineStarts, offset);
-    return found >= 0 ? found : -found - 2;
+    int searchResult = Arrays.binarySearch(lineStarts, offset);
+    // Without an exact match, binarySearch returns -(insertion point) - 1, and the line is the one
+    // before that point.
+    return searchResult >= 0 ? searchResult : -searchResult - 2;
   }
 
   /** The column of a character, from 1. */
@@ -73,8 +79,10 @@ final class TracedYaml {
   /** The origin of the key, mapping or list that begins at a place. */
   Optional<SourceLocation> originAt(SourceLocation place) {
     int start = offset(place);
-    List<Part> found = ValueOrigins.overlapping(parts, start, start + 1);
-    return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0).origin());
+    List<Part> overlappingParts = ValueOrigins.overlapping(parts, start, start + 1);
+    return overlappingParts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(overlappingParts.get(0).origin());
   }
 
   /** Converts a node to a template value, as {@code fromYaml} does. */
@@ -95,12 +103,13 @@ final class TracedYaml {
     } else {
       return scalar(node, keyPlace);
     }
-    return originAt(node.place()).map(at -> written(value, at, keyPlace)).orElse(value);
+    return originAt(node.place()).map(origin -> written(value, origin, keyPlace)).orElse(value);
   }
 
   private Object scalar(ConfigNode node, SourceLocation keyPlace) {
     Object value = TemplateValueOperations.of(node);
     List<Part> origins = node.text().isPresent() ? partsOf(node) : List.of();
+    // One origin that covers the whole scalar means that the value was copied unchanged.
     if (origins.size() == 1
         && origins.get(0).end() - origins.get(0).start() == node.written().length()) {
       return written(value, origins.get(0).origin(), keyPlace);
@@ -108,7 +117,7 @@ final class TracedYaml {
     return value instanceof String ? Traced.of(value, origins) : value;
   }
 
-  private Object written(Object value, SourceLocation at, SourceLocation keyPlace) {
-    return new Traced.Written(value, at, originAt(keyPlace).orElse(at));
+  private Object written(Object value, SourceLocation origin, SourceLocation keyPlace) {
+    return new Traced.Written(value, origin, originAt(keyPlace).orElse(origin));
   }
 }

@@ -15,9 +15,14 @@ import java.util.stream.Collectors;
 
 /** Reports the charts that are installed, but are in neither the repository nor the catalog. */
 public final class UnknownCharts {
+
+  /** The number of charts that a combined message names. */
   private static final int NAMED_MAX = 5;
 
-  /** Cluster add-ons. They run no store of the system. */
+  /**
+   * Matches the names of cluster add-ons, such as {@code ingress-nginx} or {@code redis-operator}.
+   * They run no store of the system.
+   */
   private static final Pattern ADD_ON =
       Pattern.compile(
           "(.*-)?(operators?|exporter|controller|provisioner|crds?|csi|cni|webhook|plugins?|dashboard"
@@ -34,22 +39,24 @@ public final class UnknownCharts {
   /** One problem for each chart that may hold a store, and one for all others together. */
   public static List<ReadProblem> problems(List<ExternalChart> charts) {
     List<ReadProblem> problems = new ArrayList<>();
-    TreeMap<String, SourceLocation> others = new TreeMap<>();
-    Set<String> listed = new HashSet<>();
+    TreeMap<String, SourceLocation> storelessCharts = new TreeMap<>();
+    Set<String> reportedCharts = new HashSet<>();
     for (ExternalChart chart : charts) {
       if (isAddOn(chart)) {
         continue;
       }
       if (!mayHoldStore(chart)) {
-        others.putIfAbsent(chart.name(), chart.at());
-      } else if (listed.add(chart.name() + " " + chart.at())) {
-        problems.add(single(chart.name(), chart.at()));
+        storelessCharts.putIfAbsent(chart.name(), chart.at());
+      } else if (reportedCharts.add(chart.name() + " " + chart.at())) {
+        problems.add(problemForOne(chart.name(), chart.at()));
       }
     }
-    if (!others.isEmpty()) {
-      SourceLocation first = others.firstEntry().getValue();
+    if (!storelessCharts.isEmpty()) {
+      SourceLocation firstLocation = storelessCharts.firstEntry().getValue();
       problems.add(
-          others.size() == 1 ? single(others.firstKey(), first) : several(others.keySet(), first));
+          storelessCharts.size() == 1
+              ? problemForOne(storelessCharts.firstKey(), firstLocation)
+              : problemForSeveral(storelessCharts.keySet(), firstLocation));
     }
     return problems;
   }
@@ -65,6 +72,7 @@ public final class UnknownCharts {
         || chart.values().stream()
             .flatMap(values -> values.entries().stream())
             .anyMatch(
+                // Charts switch a bundled store on with a value such as redis.enabled.
                 entry ->
                     STORE.matcher(entry.key()).matches()
                         && entry.value().at("enabled").flatMap(ConfigNode::flag).orElse(false));
@@ -76,18 +84,18 @@ public final class UnknownCharts {
         || values.entries().stream().anyMatch(entry -> hasStoreImage(entry.value()));
   }
 
-  private static ReadProblem single(String name, SourceLocation at) {
+  private static ReadProblem problemForOne(String name, SourceLocation location) {
     return new ReadProblem(
-        at,
+        location,
         "chart "
             + name
             + " is not in the repository, so its components are unknown; run godmode download,"
             + " or add the chart");
   }
 
-  private static ReadProblem several(Set<String> names, SourceLocation at) {
+  private static ReadProblem problemForSeveral(Set<String> names, SourceLocation location) {
     return new ReadProblem(
-        at,
+        location,
         names.size()
             + " charts are not in the repository ("
             + names.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))

@@ -11,8 +11,13 @@ import java.util.regex.Pattern;
 final class UnknownValueMarkers {
   private static final char OPEN = '\uE0A0';
   private static final char CLOSE = '\uE0A1';
+
+  /** Matches one marker. Group 1 is its reason. */
   private static final Pattern MARK = Pattern.compile(OPEN + "([^" + CLOSE + "]*)" + CLOSE);
 
+  /**
+   * Matches the characters that could change the YAML around a marker, such as a colon or a quote.
+   */
   private static final Pattern UNSAFE = Pattern.compile("[^\\w ./$|()-]");
 
   /** The login in a URL, or a password among its parameters, after {@link #shown}. */
