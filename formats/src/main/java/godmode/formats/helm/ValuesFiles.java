@@ -14,10 +14,19 @@ import java.util.regex.Pattern;
 
 /** The values files of a chart beside {@code values.yaml}: each is an environment of its own. */
 final class ValuesFiles {
+
+  /**
+   * Matches {@code values-prod.yaml}. In all three patterns, the group {@code world} is the name of
+   * the environment.
+   */
   private static final Pattern SUFFIXED =
       Pattern.compile("values[-._](?<world>[\\w-]+)\\.(?i:ya?ml)");
+
+  /** Matches {@code prod-values.yaml}. */
   private static final Pattern PREFIXED =
       Pattern.compile("(?<world>[\\w-]+)[-._]values\\.(?i:ya?ml)");
+
+  /** Matches {@code env/prod.yaml} and {@code environments/prod/values.yaml}. */
   private static final Pattern FOLDER =
       Pattern.compile(
           "(?:values|env|envs|environments?)/(?<world>[\\w-]+)(?:/values)?\\.(?i:ya?ml)");
@@ -30,24 +39,30 @@ final class ValuesFiles {
 
   /** The paths by environment, in environment order. */
   static Map<Environment, String> of(Chart chart, RepositorySnapshot snapshot) {
-    Map<Environment, String> found = new TreeMap<>();
-    String start = chart.folder().isEmpty() ? "" : chart.folder() + "/";
+    Map<Environment, String> pathsByEnvironment = new TreeMap<>();
+    String chartPrefix = chart.folder().isEmpty() ? "" : chart.folder() + "/";
     for (SourceFile file : snapshot.files()) {
-      if (file.path().startsWith(start)) {
-        world(file.path().substring(start.length()))
-            .ifPresent(world -> found.putIfAbsent(Environment.named(world), file.path()));
+      if (file.path().startsWith(chartPrefix)) {
+        environmentNameOf(file.path().substring(chartPrefix.length()))
+            .ifPresent(
+                environmentName ->
+                    pathsByEnvironment.putIfAbsent(
+                        Environment.named(environmentName), file.path()));
       }
     }
-    found.remove(Environment.DEFAULT);
-    return found;
+    // The default environment is the chart's own values.yaml.
+    pathsByEnvironment.remove(Environment.DEFAULT);
+    return pathsByEnvironment;
   }
 
-  private static Optional<String> world(String below) {
-    String name = RepositoryPath.name(below);
+  private static Optional<String> environmentNameOf(String pathInChart) {
+    String name = RepositoryPath.name(pathInChart);
     for (Pattern pattern : List.of(SUFFIXED, PREFIXED, FOLDER)) {
-      Matcher matcher = pattern.matcher(pattern == FOLDER ? below : name);
-      boolean near = pattern == FOLDER || below.equals(name) || FOLDER.matcher(below).matches();
-      if (near && matcher.matches() && !EXAMPLES.contains(matcher.group("world"))) {
+      Matcher matcher = pattern.matcher(pattern == FOLDER ? pathInChart : name);
+      // A file in any other subfolder may belong to a subchart or a test.
+      boolean belongsToChart =
+          pattern == FOLDER || pathInChart.equals(name) || FOLDER.matcher(pathInChart).matches();
+      if (belongsToChart && matcher.matches() && !EXAMPLES.contains(matcher.group("world"))) {
         return Optional.of(matcher.group("world"));
       }
     }

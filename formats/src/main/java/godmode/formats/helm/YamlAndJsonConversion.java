@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Converts values to and from YAML and JSON. */
+/**
+ * Writes the values of Helm templates as YAML and JSON, and keeps track of where each part came
+ * from.
+ */
 final class YamlAndJsonConversion {
   /** The maximum output length, in characters. */
   private static final int LENGTH_MAX = 1_000_000;
@@ -16,15 +19,18 @@ final class YamlAndJsonConversion {
   /** Longer texts are quoted whatever they hold, in characters. */
   private static final int PLAIN_MAX = 300;
 
-  /** Texts that every version of YAML reads as texts without quotes. */
+  /**
+   * Texts that every version of YAML reads as texts without quotes, such as {@code nginx:1.25},
+   * {@code --verbose} and {@code 512Mi}, but not {@code 0x1F} or {@code 1e3}.
+   */
   private static final Pattern PLAIN =
       Pattern.compile(
           "(-{0,2}[A-Za-z_/]|(?!0[xob]|\\d+[eE])\\d+[A-Za-z])([\\w./@=+-]|[: ](?=[\\w./@=+-]))*+");
 
   /** Go double-quotes strings that would otherwise parse as another type. */
-  private static final Pattern NUMBER = Pattern.compile("|-?\\d+(\\.\\d+)?");
+  private static final Pattern EMPTY_OR_NUMBER = Pattern.compile("|-?\\d+(\\.\\d+)?");
 
-  private static final Pattern WORDS =
+  private static final Pattern RESERVED_WORDS =
       Pattern.compile("(?i)true|false|yes|no|on|off|y|n|null|~|\\.inf|\\.nan");
 
   private YamlAndJsonConversion() {}
@@ -35,68 +41,71 @@ final class YamlAndJsonConversion {
     if (isNested(value)) {
       yaml(value, 0, out);
     } else {
-      leaf(value, 0, out);
+      writeLeaf(value, 0, out);
     }
     String text = out.text.toString().stripTrailing();
     return Traced.of(text, ValueOrigins.overlapping(out.parts(), 0, text.length()));
   }
 
-  private static void yaml(Object collection, int depth, TracedTextBuilder text) {
-    check(depth, text.text);
+  private static void yaml(Object collection, int depth, TracedTextBuilder out) {
+    checkLimits(depth, out.text);
     String indent = " ".repeat(2 * depth);
     TemplateValueOperations.asMap(collection)
         .forEach(
             (key, item) -> {
-              text.text.append(indent);
-              key(scalar(key), item, text);
-              text.text.append(':');
-              below(item, depth, text);
+              out.text.append(indent);
+              key(scalar(key), item, out);
+              out.text.append(':');
+              writeAfterKey(item, depth, out);
             });
     for (Object item : TemplateValueOperations.asList(collection)) {
-      text.text.append(indent);
-      key("-", item, text);
+      out.text.append(indent);
+      key("-", item, out);
       if (isNested(item)) {
         // Its first line follows the dash.
         TracedTextBuilder nested = new TracedTextBuilder();
         yaml(item, depth + 1, nested);
         int start = indent.length() + 1;
-        text.append(
+        out.append(
             nested.text.substring(start),
             ValueOrigins.overlapping(nested.parts(), start, nested.text.length()));
-        check(depth, text.text);
+        checkLimits(depth, out.text);
       } else {
-        below(item, depth, text);
+        writeAfterKey(item, depth, out);
       }
     }
   }
 
   /** Writes what introduces a value: its key, or its dash. */
-  private static void key(String key, Object value, TracedTextBuilder text) {
+  private static void key(String writeKey, Object value, TracedTextBuilder text) {
     if (value instanceof Traced.Written written) {
-      text.append(key, written.keyAt());
+      text.append(writeKey, written.keyAt());
     } else {
-      text.text.append(key);
+      text.text.append(writeKey);
     }
   }
 
+  /**
+   * Whether a value is a collection with content. Empty ones are written inline, as {@code []} is.
+   */
   private static boolean isNested(Object traced) {
     Object item = Traced.plain(traced);
     return (item instanceof Map<?, ?> map && !map.isEmpty())
         || (item instanceof List<?> list && !list.isEmpty());
   }
 
-  private static void below(Object item, int depth, TracedTextBuilder text) {
+  private static void writeAfterKey(Object item, int depth, TracedTextBuilder text) {
     if (isNested(item)) {
       text.text.append('\n');
       // A list is not indented.
       yaml(item, TemplateValueOperations.isMap(item) ? depth + 1 : depth, text);
     } else {
       text.text.append(' ');
-      leaf(item, depth, text);
+      writeLeaf(item, depth, text);
     }
   }
 
-  private static void leaf(Object item, int depth, TracedTextBuilder out) {
+  private static void writeLeaf(Object item, int depth, TracedTextBuilder out) {
     int start = out.text.length();
     if (Traced.plain(item) instanceof String text) {
       text(text, depth, out.text);
@@ -106,21 +115,23 @@ final class YamlAndJsonConversion {
     out.spelled(item, start);
   }
 
-  private static void text(String text, int depth, StringBuilder out) {
-    if (!isBlock(text)) {
-      out.append(scalar(text)).append('\n');
+  private static void text(String value, int depth, StringBuilder out) {
+    if (!isBlock(value)) {
+      out.append(scalar(value)).append('\n');
       return;
     }
     String indent = "\n" + " ".repeat(2 * depth + 2);
-    boolean ends = text.endsWith("\n");
-    String lines = ends ? text.substring(0, text.length() - 1) : text;
-    out.append(ends ? "|" : "|-");
+    boolean endsWithLineBreak = value.endsWith("\n");
+    String lines = endsWithLineBreak ? value.substring(0, value.length() - 1) : value;
+    out.append(endsWithLineBreak ? "|" : "|-");
     lines.lines().forEach(line -> out.append(line.isEmpty() ? "\n" : indent + line));
     out.append('\n');
   }
 
   /** Whether a block scalar can hold a text of several lines. */
   private static boolean isBlock(String text) {
+    // Leading whitespace and trailing blank lines would need further indicators in the block
+    // header.
     return text.contains("\n")
         && !Character.isWhitespace(text.charAt(0))
         && !text.endsWith("\n\n")
@@ -129,12 +140,13 @@ final class YamlAndJsonConversion {
 
   /** Prefers single quotes, as Go does, so that a template inside a value stays intact. */
   private static String scalar(String text) {
-    if (WORDS.matcher(text).matches() || NUMBER.matcher(text).matches()) {
+    if (RESERVED_WORDS.matcher(text).matches() || EMPTY_OR_NUMBER.matcher(text).matches()) {
       return json(text).toString();
     }
     if (text.length() <= PLAIN_MAX && PLAIN.matcher(text).matches()) {
       return text;
     }
+    // Only double quotes can escape control characters.
     return text.chars().allMatch(c -> c >= ' ')
         ? "'" + text.replace("'", "''") + "'"
         : json(text).toString();
@@ -156,15 +168,15 @@ final class YamlAndJsonConversion {
 
   private static void lines(Object traced, int depth, TracedTextBuilder text) {
     Object value = Traced.plain(traced);
-    check(depth, text.text);
-    String inner = "\n" + "  ".repeat(depth + 1);
+    checkLimits(depth, text.text);
+    String itemLineStart = "\n" + "  ".repeat(depth + 1);
     if (value instanceof Map<?, ?> map && !map.isEmpty()) {
       text.text.append('{');
       TemplateValueOperations.asMap(map)
           .forEach(
               (key, item) -> {
-                separate(text.text, '{');
-                text.text.append(inner);
+                appendCommaUnlessFirst(text.text, '{');
+                text.text.append(itemLineStart);
                 quoted(key, text.text);
                 text.text.append(": ");
                 lines(item, depth + 1, text);
@@ -173,8 +185,8 @@ final class YamlAndJsonConversion {
     } else if (value instanceof List<?> list && !list.isEmpty()) {
       text.text.append('[');
       for (Object item : list) {
-        separate(text.text, '[');
-        text.text.append(inner);
+        appendCommaUnlessFirst(text.text, '[');
+        text.text.append(itemLineStart);
         lines(item, depth + 1, text);
       }
       text.text.append("\n").append("  ".repeat(depth)).append(']');
@@ -185,13 +197,13 @@ final class YamlAndJsonConversion {
 
   private static void json(Object traced, int depth, TracedTextBuilder out) {
     Object value = Traced.plain(traced);
-    check(depth, out.text);
+    checkLimits(depth, out.text);
     if (value instanceof Map<?, ?> map) {
       out.text.append('{');
       TemplateValueOperations.asMap(map)
           .forEach(
               (key, item) -> {
-                separate(out.text, '{');
+                appendCommaUnlessFirst(out.text, '{');
                 json(key, depth + 1, out);
                 out.text.append(':');
                 json(item, depth + 1, out);
@@ -200,7 +212,7 @@ final class YamlAndJsonConversion {
     } else if (value instanceof List<?> list) {
       out.text.append('[');
       for (Object item : list) {
-        separate(out.text, '[');
+        appendCommaUnlessFirst(out.text, '[');
         json(item, depth + 1, out);
       }
       out.text.append(']');
@@ -211,20 +223,21 @@ final class YamlAndJsonConversion {
       } else if (value instanceof TemplateValueOperations.Unknown unknown) {
         out.text.append(UnknownValueMarkers.of(unknown));
       } else {
-        out.text.append(TemplateValueOperations.isNothing(value) ? "null" : plain(value));
+        out.text.append(TemplateValueOperations.isNothing(value) ? "null" : scalarText(value));
       }
       out.spelled(traced, start);
     }
   }
 
   /** JSON prints integers without an exponent, unlike Go's default format. */
-  private static String plain(Object value) {
+  private static String scalarText(Object value) {
+    // Go's JSON encoder switches to an exponent at 1e21.
     return value instanceof Double number && Math.abs(number) < 1e21
         ? new BigDecimal(number.toString()).stripTrailingZeros().toPlainString()
         : TemplateValueOperations.text(value);
   }
 
-  private static void separate(StringBuilder out, char open) {
+  private static void appendCommaUnlessFirst(StringBuilder out, char open) {
     if (out.charAt(out.length() - 1) != open) {
       out.append(',');
     }
@@ -246,7 +259,7 @@ final class YamlAndJsonConversion {
     out.append('"');
   }
 
-  private static void check(int depth, StringBuilder out) {
+  private static void checkLimits(int depth, StringBuilder out) {
     if (depth > DEPTH_MAX || out.length() > LENGTH_MAX) {
       throw new InvalidTemplateException("a value is too large or too deep to be written", 1);
     }

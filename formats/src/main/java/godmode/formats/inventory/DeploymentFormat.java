@@ -5,7 +5,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The kinds of files that may describe a system, and what to tell users if one is not read. */
+/**
+ * The kinds of files that may describe a system, and what to tell users if one is not read. Each
+ * constant has a pattern for the file name, a pattern that the content must contain, and the
+ * advice.
+ */
 enum DeploymentFormat {
   TERRAGRUNT(
       "terragrunt(\\.stack)?\\.hcl",
@@ -68,28 +72,37 @@ enum DeploymentFormat {
       "(?m)^apiVersion:\\s*+[\"']?v[12]\\b",
       "was skipped, because Helm looks for Chart.yaml; rename it"),
   MISNAMED_SPRING(
+      // Matches names such as application-prod.YML, whose extension is not in lower case.
       "(application|bootstrap)(-[\\w-]+)?\\.(?!(?-i:ya?ml|properties)$)(ya?ml|properties)",
       "",
       "was skipped, because Spring looks for a lower-case extension; rename it"),
   TEMPLATE(
+      // Matches names such as compose.yaml.example and deployment.j2.
       ".+\\.(ya?ml[._-].+|j2|jinja2?|tpl|tmpl|tftpl|template|erb|gotmpl|envsubst)",
       Signatures.MANIFEST_OR_COMPOSE,
       "was skipped because of its extension; name it on the command line, or pipe its rendered output into `godmode distributed --validate -`");
 
   /** Patterns that several constants use. */
   static final class Signatures {
+
+    /**
+     * A line such as {@code kind: Deployment}, or {@code services:} with an {@code image} or {@code
+     * build} below it.
+     */
     static final String MANIFEST_OR_COMPOSE =
         "(?m)^[\\h-]*+[\"']?kind[\"']?:\\h*+[\"']?(Deployment|StatefulSet|DaemonSet|Pod|HelmRelease|Kafka|\\w{0,40}Cluster)\\b"
             + "|^services:(?s:.{0,2000}?)\\n\\h++(image|build):";
+
+    /** Words that show that code in a configuration language generates workloads. */
     static final String WORKLOAD_CODE =
         "[sS]tateful[sS]et|[dD]eployment|apps/v1|tanka\\.dev|helm\\.template";
 
     private Signatures() {}
   }
 
-  private final Pattern name;
+  private final Pattern namePattern;
   private final String marker;
-  private final Pattern content;
+  private final Pattern contentPattern;
   private final String advice;
 
   DeploymentFormat(String name, String content, String advice) {
@@ -101,21 +114,21 @@ enum DeploymentFormat {
    */
   DeploymentFormat(String name, String marker, String content, String advice) {
     this.marker = marker;
-    this.name = Pattern.compile(name, Pattern.CASE_INSENSITIVE);
-    this.content = Pattern.compile(content);
+    this.namePattern = Pattern.compile(name, Pattern.CASE_INSENSITIVE);
+    this.contentPattern = Pattern.compile(content);
     this.advice = advice;
   }
 
   /** The format of a file; empty if it does not describe a system, as far as one can tell. */
   static Optional<DeploymentFormat> of(SourceFile file) {
     return Stream.of(values())
-        .filter(format -> format.name.matcher(file.name()).matches())
+        .filter(format -> format.namePattern.matcher(file.name()).matches())
         .filter(format -> file.text().filter(format::matches).isPresent())
         .findFirst();
   }
 
   private boolean matches(String text) {
-    return text.contains(marker) && content.matcher(text).find();
+    return text.contains(marker) && contentPattern.matcher(text).find();
   }
 
   String advice() {

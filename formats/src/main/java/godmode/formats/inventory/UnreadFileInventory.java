@@ -19,13 +19,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Lists what may describe the system and was not read, so that it cannot pass as sound. */
+/**
+ * Lists the files that may describe the system but were not read, so that a review does not pass
+ * only because it missed them.
+ */
 public final class UnreadFileInventory {
   private static final Pattern MANIFEST_OR_COMPOSE =
       Pattern.compile(DeploymentFormat.Signatures.MANIFEST_OR_COMPOSE);
 
   /** Extensions that no deployment format has. Skipping them early saves time. */
-  private static final Set<String> OTHER_CONTENT =
+  private static final Set<String> IRRELEVANT_EXTENSIONS =
       Set.of(
           "java",
           "kt",
@@ -55,6 +58,7 @@ public final class UnreadFileInventory {
           "snap",
           "golden");
 
+  /** Matches generated files such as {@code Chart.lock} and {@code package-lock.json}. */
   private static final Pattern LOCK_FILE = Pattern.compile(".*[-.]lock(\\.(json|ya?ml))?");
 
   private final ReadTrackingSnapshot snapshot;
@@ -68,21 +72,22 @@ public final class UnreadFileInventory {
   /**
    * The problems of all readers, and one for each file that they passed over; sorted by place.
    *
-   * @param cited the files that evidence points at
+   * @param isCited the files that evidence points at
    */
-  public static List<ReadProblem> unread(ParsedRepository repository, Set<String> cited) {
-    UnreadFileInventory unread = new UnreadFileInventory(repository.snapshot());
-    unread.problems.addAll(repository.problems());
+  public static List<ReadProblem> unread(ParsedRepository repository, Set<String> isCited) {
+    UnreadFileInventory inventory = new UnreadFileInventory(repository.snapshot());
+    inventory.problems.addAll(repository.problems());
     repository.snapshot().problems().stream()
-        .filter(problem -> unread.matters(problem.at().file()))
-        .forEach(unread.problems::add);
-    unread.addPassedOver(cited);
+        .filter(problem -> inventory.isRelevant(problem.at().file()))
+        .forEach(inventory.problems::add);
+    inventory.addPassedOver(isCited);
     for (SkippedFile skipped : repository.snapshot().skipped()) {
-      if (unread.matters(skipped.path()) || isHiddenConfiguration(skipped.path())) {
-        unread.problems.add(new ReadProblem(SourceLocation.startOf(skipped.path()), skipped.why()));
+      if (inventory.isRelevant(skipped.path()) || isHiddenConfiguration(skipped.path())) {
+        inventory.problems.add(
+            new ReadProblem(SourceLocation.startOf(skipped.path()), skipped.why()));
       }
     }
-    return List.copyOf(unread.problems);
+    return List.copyOf(inventory.problems);
   }
 
   /** Whether a path is an {@code .env} file, or a folder such as {@code .k8s} or the root. */
@@ -92,31 +97,31 @@ public final class UnreadFileInventory {
     return name.startsWith(".") && DeployablePathFilter.isDeployed(folder + "/");
   }
 
-  private boolean matters(String path) {
+  private boolean isRelevant(String path) {
     return (DeployablePathFilter.isDeployed(path) && !LOCK_FILE.matcher(path).matches())
         || snapshot.file(path).filter(SourceFile::isExplicit).isPresent();
   }
 
-  private void addPassedOver(Set<String> cited) {
-    Set<String> listed = new HashSet<>();
-    problems.forEach(problem -> listed.add(problem.at().file()));
+  private void addPassedOver(Set<String> isCited) {
+    Set<String> reportedFiles = new HashSet<>();
+    problems.forEach(problem -> reportedFiles.add(problem.at().file()));
     for (SourceFile file : snapshot.files()) {
       String path = file.path();
       if (!snapshot.isRead(file.realPath())
-          && !listed.contains(path)
-          && !OTHER_CONTENT.contains(FileTypes.extension(path))) {
-        problem(file, cited.contains(path)).ifPresent(problems::add);
+          && !reportedFiles.contains(path)
+          && !IRRELEVANT_EXTENSIONS.contains(FileTypes.extension(path))) {
+        problem(file, isCited.contains(path)).ifPresent(problems::add);
       }
     }
   }
 
-  private Optional<ReadProblem> problem(SourceFile file, boolean cited) {
+  private Optional<ReadProblem> problem(SourceFile file, boolean isCited) {
     if (!DeployablePathFilter.isDeployed(file)) {
       return Optional.empty();
     }
-    Optional<ReadProblem> syntax = syntaxError(file, cited);
-    if (syntax.isPresent()) {
-      return syntax;
+    Optional<ReadProblem> syntaxProblem = syntaxError(file, isCited);
+    if (syntaxProblem.isPresent()) {
+      return syntaxProblem;
     }
     return DeploymentFormat.of(file)
         .filter(format -> format != DeploymentFormat.TEMPLATE || !isExample(file))
@@ -124,14 +129,15 @@ public final class UnreadFileInventory {
   }
 
   /** Readers that recognize their files by content cannot recognize a broken one. */
-  private static Optional<ReadProblem> syntaxError(SourceFile file, boolean cited) {
+  private static Optional<ReadProblem> syntaxError(SourceFile file, boolean isCited) {
     if (!FileTypes.mayBeYaml(file)) {
       return Optional.empty();
     }
     String text = file.text().orElse("");
-    boolean named = file.isExplicit() && FileTypes.isYaml(file.path());
-    boolean used = cited && !text.contains("{{") && !text.contains("{%");
-    if (!named && !used && !MANIFEST_OR_COMPOSE.matcher(text).find()) {
+    boolean isExplicitYaml = file.isExplicit() && FileTypes.isYaml(file.path());
+    // A Go or Jinja template need not be valid YAML before it is rendered.
+    boolean isCitedPlainYaml = isCited && !text.contains("{{") && !text.contains("{%");
+    if (!isExplicitYaml && !isCitedPlainYaml && !MANIFEST_OR_COMPOSE.matcher(text).find()) {
       return Optional.empty();
     }
     // The expressions of a template parse as odd keys, and its branches as duplicates.

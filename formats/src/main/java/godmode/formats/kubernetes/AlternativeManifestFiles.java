@@ -24,47 +24,55 @@ final class AlternativeManifestFiles {
   /** With fewer workloads than this, a file is a part and not a system. */
   private static final int WORKLOADS_MIN = 3;
 
-  private static final Set<String> PLAIN = Set.of("default", "all", "complete", "full", "base");
+  private static final Set<String> DEFAULT_VARIANT_NAMES =
+      Set.of("default", "all", "complete", "full", "base");
 
-  /** Matches the name of an archived file. */
-  private static final Pattern KEPT = Pattern.compile("(?i)(.*[-_. ])?(old|bak|backup|copy|orig)");
+  /** Matches the name of an archived file without its extension, such as {@code kafka-old}. */
+  private static final Pattern ARCHIVED_NAME =
+      Pattern.compile("(?i)(.*[-_. ])?(old|bak|backup|copy|orig)");
 
   private final Map<String, Environment> environments = new TreeMap<>();
 
   /** Finds the alternatives among files, given the workloads each defines. */
   AlternativeManifestFiles(Map<String, Set<String>> workloadsByFile) {
-    Map<String, List<String>> files = new TreeMap<>();
+    Map<String, List<String>> filesByFolder = new TreeMap<>();
     for (String path : workloadsByFile.keySet()) {
-      files
+      filesByFolder
           .computeIfAbsent(EnvironmentFromPath.folder(path), unused -> new ArrayList<>())
           .add(path);
     }
-    for (List<String> together : files.values()) {
-      name(together, alternatives(together, workloadsByFile));
-      twins(together, workloadsByFile);
+    for (List<String> siblingFiles : filesByFolder.values()) {
+      assignEnvironments(siblingFiles, alternatives(siblingFiles, workloadsByFile));
+      separateStatefulSetVariants(siblingFiles, workloadsByFile);
     }
   }
 
-  /** The first stays in its folder's environment, unless it is for development. */
-  private void twins(List<String> files, Map<String, Set<String>> workloadsByFile) {
-    Map<Set<String>, List<String>> alike = new HashMap<>();
+  /**
+   * Gives environments to sibling files that define the same StatefulSets and no other workload.
+   * The first of them stays in the environment of its folder, unless it is for development.
+   */
+  private void separateStatefulSetVariants(
+      List<String> files, Map<String, Set<String>> workloadsByFile) {
+    Map<Set<String>, List<String>> filesByWorkloads = new HashMap<>();
     for (String file : files) {
       Set<String> workloads = workloadsByFile.getOrDefault(file, Set.of());
       if (!environments.containsKey(file)
-          && !KEPT.matcher(EnvironmentFromPath.stem(file)).matches()
+          && !ARCHIVED_NAME.matcher(EnvironmentFromPath.stem(file)).matches()
           && !workloads.isEmpty()
           && workloads.stream().allMatch(workload -> workload.contains("StatefulSet"))) {
-        alike.computeIfAbsent(workloads, unused -> new ArrayList<>()).add(file);
+        filesByWorkloads.computeIfAbsent(workloads, unused -> new ArrayList<>()).add(file);
       }
     }
-    for (List<String> twins : alike.values()) {
-      String prefix = commonPrefix(twins);
-      twins.stream()
+    for (List<String> variants : filesByWorkloads.values()) {
+      String prefix = commonPrefix(variants);
+      variants.stream()
           .sorted(
               Comparator.comparing(
                       (String file) -> Environment.named(suffix(file, prefix)).isForDevelopment())
                   .thenComparing(
-                      file -> !prefix.isEmpty() && !PLAIN.contains(suffix(file, prefix))))
+                      file ->
+                          !prefix.isEmpty()
+                              && !DEFAULT_VARIANT_NAMES.contains(suffix(file, prefix))))
           .skip(1)
           .forEach(file -> environments.put(file, Environment.named(suffix(file, prefix))));
     }
@@ -77,43 +85,44 @@ final class AlternativeManifestFiles {
 
   private static List<String> alternatives(
       List<String> files, Map<String, Set<String>> workloadsByFile) {
-    List<String> whole = new ArrayList<>();
+    List<String> alternativeFiles = new ArrayList<>();
     for (String file : files) {
       Set<String> workloads = workloadsByFile.getOrDefault(file, Set.of());
-      boolean another =
+      boolean overlapsOtherSystem =
           files.stream()
               .filter(other -> !other.equals(file))
               .map(other -> workloadsByFile.getOrDefault(other, Set.of()))
               .filter(other -> other.size() >= WORKLOADS_MIN)
               .anyMatch(other -> sharesHalf(workloads, other));
-      if (workloads.size() >= WORKLOADS_MIN && another) {
-        whole.add(file);
+      if (workloads.size() >= WORKLOADS_MIN && overlapsOtherSystem) {
+        alternativeFiles.add(file);
       }
     }
-    return whole;
+    return alternativeFiles;
   }
 
-  private static boolean sharesHalf(Set<String> some, Set<String> others) {
-    long shared = some.stream().filter(others::contains).count();
-    return 2 * shared >= Math.min(some.size(), others.size());
+  private static boolean sharesHalf(Set<String> workloads, Set<String> otherWorkloads) {
+    long sharedCount = workloads.stream().filter(otherWorkloads::contains).count();
+    return 2 * sharedCount >= Math.min(workloads.size(), otherWorkloads.size());
   }
 
-  private void name(List<String> files, List<String> alternatives) {
+  private void assignEnvironments(List<String> files, List<String> alternatives) {
     if (alternatives.size() < 2) {
       return;
     }
     String prefix = commonPrefix(alternatives);
-    Optional<String> standard =
+    Optional<String> defaultFile =
         alternatives.stream()
             .min(
-                Comparator.<String, Boolean>comparing(file -> !PLAIN.contains(suffix(file, prefix)))
+                Comparator.<String, Boolean>comparing(
+                        file -> !DEFAULT_VARIANT_NAMES.contains(suffix(file, prefix)))
                     .thenComparing(file -> EnvironmentFromPath.stem(file).length())
                     .thenComparing(Comparator.naturalOrder()));
     for (String file : files) {
-      boolean goesBy = !prefix.isEmpty() && EnvironmentFromPath.stem(file).startsWith(prefix);
-      if (standard.filter(file::equals).isPresent()) {
+      boolean sharesPrefix = !prefix.isEmpty() && EnvironmentFromPath.stem(file).startsWith(prefix);
+      if (defaultFile.filter(file::equals).isPresent()) {
         environments.put(file, Environment.DEFAULT);
-      } else if (alternatives.contains(file) || goesBy) {
+      } else if (alternatives.contains(file) || sharesPrefix) {
         environments.put(file, Environment.named(suffix(file, prefix)));
       }
     }
@@ -122,9 +131,9 @@ final class AlternativeManifestFiles {
   /** What a file's name says beyond the prefix; the whole name where it says nothing. */
   private static String suffix(String file, String prefix) {
     String stem = EnvironmentFromPath.stem(file);
-    String rest = stem.startsWith(prefix) ? stem.substring(prefix.length()) : stem;
-    rest = rest.replaceFirst("^[-_.]+", "");
-    return rest.isEmpty() ? stem : rest;
+    String afterPrefix = stem.startsWith(prefix) ? stem.substring(prefix.length()) : stem;
+    afterPrefix = afterPrefix.replaceFirst("^[-_.]+", "");
+    return afterPrefix.isEmpty() ? stem : afterPrefix;
   }
 
   /** The common word prefix of all names, including the trailing separator. */
@@ -132,12 +141,12 @@ final class AlternativeManifestFiles {
     String prefix = EnvironmentFromPath.stem(files.get(0));
     for (String file : files) {
       String stem = EnvironmentFromPath.stem(file);
-      int same = 0;
-      while (same < Math.min(prefix.length(), stem.length())
-          && prefix.charAt(same) == stem.charAt(same)) {
-        same++;
+      int commonLength = 0;
+      while (commonLength < Math.min(prefix.length(), stem.length())
+          && prefix.charAt(commonLength) == stem.charAt(commonLength)) {
+        commonLength++;
       }
-      prefix = prefix.substring(0, same);
+      prefix = prefix.substring(0, commonLength);
     }
     int end = prefix.length();
     while (end > 0 && "-_.".indexOf(prefix.charAt(end - 1)) < 0) {

@@ -44,15 +44,19 @@ final class AlternativeManifestFolders {
     return Environment.DEFAULT;
   }
 
+  /**
+   * What the name of a variant folder adds to that of its main folder: {@code jaeger} for {@code
+   * manifests-jaeger}. Empty if the folder is no variant.
+   */
   private Optional<String> suffix(String folder) {
-    int start = folder.lastIndexOf('/') + 1;
-    for (int i = folder.length() - 2; i > start; i--) {
+    int nameStart = folder.lastIndexOf('/') + 1;
+    for (int i = folder.length() - 2; i > nameStart; i--) {
       if ("-_.".indexOf(folder.charAt(i)) >= 0) {
-        String plain = folder.substring(0, i);
-        Set<String> there = workloadsByFolder.get(plain);
-        if (there != null
-            && (DeployablePathFilter.isManifestFolder(plain.substring(start))
-                || shares(folder, there))) {
+        String mainFolder = folder.substring(0, i);
+        Set<String> mainWorkloads = workloadsByFolder.get(mainFolder);
+        if (mainWorkloads != null
+            && (DeployablePathFilter.isManifestFolder(mainFolder.substring(nameStart))
+                || sharesWorkload(folder, mainWorkloads))) {
           return Optional.of(folder.substring(i + 1));
         }
       }
@@ -60,7 +64,8 @@ final class AlternativeManifestFolders {
     return Optional.empty();
   }
 
-  private boolean shares(String folder, Set<String> there) {
-    return workloadsByFolder.getOrDefault(folder, Set.of()).stream().anyMatch(there::contains);
+  private boolean sharesWorkload(String folder, Set<String> mainWorkloads) {
+    return workloadsByFolder.getOrDefault(folder, Set.of()).stream()
+        .anyMatch(mainWorkloads::contains);
   }
 }

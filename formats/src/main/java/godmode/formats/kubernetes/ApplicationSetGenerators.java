@@ -19,8 +19,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Runs the generators of an ApplicationSet. Each gives mappings of parameters. One that queries a
- * cluster, a service or another repository gives one mapping, in which its parameters are unknown.
+ * Runs the generators of an Argo CD ApplicationSet. Each gives mappings of parameters, one for each
+ * Application. A generator that queries a cluster, a service or another repository gives one
+ * mapping, in which its parameters are unknown.
  */
 final class ApplicationSetGenerators {
   static final int APPLICATIONS_MAX = 1_000;
@@ -48,10 +49,13 @@ final class ApplicationSetGenerators {
         .findFirst();
   }
 
-  /** At most one more than {@link #APPLICATIONS_MAX}. */
+  /**
+   * The parameter mappings that a generator gives. There are at most {@link #APPLICATIONS_MAX} and
+   * one more, which lets the caller see that the limit is exceeded.
+   */
   List<ConfigNode> parameters(ConfigNode generator) {
     ConfigNode spec = kind(generator).map(ConfigNode.Entry::value).orElse(generator);
-    List<ConfigNode> found =
+    List<ConfigNode> parameterSets =
         switch (kind(generator).map(ConfigNode.Entry::key).orElse("")) {
           case "list" -> list(spec);
           case "git" -> git(spec);
@@ -60,10 +64,10 @@ final class ApplicationSetGenerators {
           case "clusters" -> List.of(cluster(spec.place()));
           default -> List.of(ConfigTreeCopier.empty(spec.place()));
         };
-    return found.stream()
+    return parameterSets.stream()
         .limit(APPLICATIONS_MAX + 1)
-        .map(one -> withValues(one, spec))
-        .filter(one -> isSelected(one, generator))
+        .map(parameters -> withValues(parameters, spec))
+        .filter(parameters -> isSelected(parameters, generator))
         .toList();
   }
 
@@ -86,39 +90,45 @@ final class ApplicationSetGenerators {
     return elements;
   }
 
-  private static ConfigNode cluster(SourceLocation at) {
-    ConfigNode unknown = ConfigNode.unresolved(at, "", "it depends on the clusters of Argo CD");
+  private static ConfigNode cluster(SourceLocation location) {
+    ConfigNode unknown =
+        ConfigNode.unresolved(location, "", "it depends on the clusters of Argo CD");
     return ConfigNode.mapping(
-        at,
-        CLUSTER_PARAMETERS.stream().map(key -> new ConfigNode.Entry(key, at, unknown)).toList());
+        location,
+        CLUSTER_PARAMETERS.stream()
+            .map(key -> new ConfigNode.Entry(key, location, unknown))
+            .toList());
   }
 
   private List<ConfigNode> git(ConfigNode spec) {
-    List<ConfigNode> found = new ArrayList<>();
+    List<ConfigNode> parameterSets = new ArrayList<>();
     Map<String, SourceFile> files = new TreeMap<>();
     paths(spec, "files", false)
         .flatMap(pattern -> files(pattern).stream())
         .forEach(file -> files.put(file.path(), file));
     for (SourceFile file : files.values()) {
       if (!isExcluded(spec, "files", file.path())) {
-        ConfigNode path = path(spec, file.folder(), Optional.of(file.name()));
-        contents(file).forEach(content -> found.add(ConfigTreeCopier.over(path, content)));
+        ConfigNode pathParameters = parametersOfPath(spec, file.folder(), Optional.of(file.name()));
+        contents(file)
+            .forEach(content -> parameterSets.add(ConfigTreeCopier.over(pathParameters, content)));
       }
     }
     List<String> folders =
         paths(spec, "directories", false)
             .flatMap(
                 pattern ->
-                    files(pattern + "/**").stream().map(file -> start(file.folder(), pattern)))
+                    files(pattern + "/**").stream()
+                        .map(file -> leadingSegments(file.folder(), pattern)))
             .distinct()
             .toList();
     folders.stream()
+        // Argo CD skips directories that start with a dot.
         .filter(folder -> !folder.startsWith(".") && !isExcluded(spec, "directories", folder))
-        .forEach(folder -> found.add(path(spec, folder, Optional.empty())));
+        .forEach(folder -> parameterSets.add(parametersOfPath(spec, folder, Optional.empty())));
     // Paths that match nothing here are usually those of another repository.
     return files.isEmpty() && folders.isEmpty()
         ? List.of(ConfigTreeCopier.empty(spec.place()))
-        : found;
+        : parameterSets;
   }
 
   private List<SourceFile> files(String pattern) {
@@ -128,8 +138,8 @@ final class ApplicationSetGenerators {
   /** The patterns that include or exclude. One that still has an expression names no path. */
   private static Stream<String> paths(ConfigNode spec, String key, boolean excluded) {
     return items(spec, key).stream()
-        .filter(one -> one.at("exclude").flatMap(ConfigNode::flag).orElse(false) == excluded)
-        .flatMap(one -> one.text("path").stream())
+        .filter(item -> item.at("exclude").flatMap(ConfigNode::flag).orElse(false) == excluded)
+        .flatMap(item -> item.text("path").stream())
         .filter(path -> path.matches("[^{}\\[\\]\\\\]+"))
         .map(path -> path.replaceAll("/+$", ""));
   }
@@ -151,14 +161,15 @@ final class ApplicationSetGenerators {
   }
 
   /** As many segments of a folder as a pattern has. */
-  private static String start(String folder, String pattern) {
+  private static String leadingSegments(String folder, String pattern) {
     String[] segments = folder.split("/", -1);
     int length = Math.min(segments.length, FilePattern.of(pattern).text().split("/", -1).length);
     return String.join("/", List.of(segments).subList(0, length));
   }
 
-  private static ConfigNode path(ConfigNode spec, String folder, Optional<String> file) {
-    SourceLocation at = spec.place();
+  private static ConfigNode parametersOfPath(
+      ConfigNode spec, String folder, Optional<String> file) {
+    SourceLocation location = spec.place();
     Map<String, String> texts = new TreeMap<>();
     texts.put("path", folder.isEmpty() ? "." : folder);
     texts.put("basename", RepositoryPath.name(folder));
@@ -168,12 +179,16 @@ final class ApplicationSetGenerators {
     List<ConfigNode.Entry> entries = new ArrayList<>();
     texts.forEach(
         (key, text) ->
-            entries.add(new ConfigNode.Entry(key, at, ConfigNode.scalar(at, text, true))));
+            entries.add(
+                new ConfigNode.Entry(key, location, ConfigNode.scalar(location, text, true))));
     List<ConfigNode> segments =
-        Stream.of(folder.split("/", -1)).map(text -> ConfigNode.scalar(at, text, true)).toList();
-    entries.add(new ConfigNode.Entry("segments", at, ConfigNode.sequence(at, segments)));
-    ConfigNode empty = ConfigTreeCopier.empty(at);
-    ConfigNode path = ConfigTreeCopier.with(empty, "path", ConfigNode.mapping(at, entries));
+        Stream.of(folder.split("/", -1))
+            .map(text -> ConfigNode.scalar(location, text, true))
+            .toList();
+    entries.add(
+        new ConfigNode.Entry("segments", location, ConfigNode.sequence(location, segments)));
+    ConfigNode empty = ConfigTreeCopier.empty(location);
+    ConfigNode path = ConfigTreeCopier.with(empty, "path", ConfigNode.mapping(location, entries));
     return spec.text("pathParamPrefix")
         .filter(prefix -> !prefix.isEmpty())
         .map(prefix -> ConfigTreeCopier.with(empty, prefix, path))
@@ -184,6 +199,7 @@ final class ApplicationSetGenerators {
   private List<ConfigNode> matrix(ConfigNode spec) {
     List<ConfigNode> generators = items(spec, "generators");
     List<ConfigNode> product = new ArrayList<>();
+    // Argo CD requires exactly two generators in a matrix.
     if (generators.size() == 2) {
       for (ConfigNode left : parameters(generators.get(0))) {
         if (product.size() <= APPLICATIONS_MAX) {
@@ -201,33 +217,43 @@ final class ApplicationSetGenerators {
     List<ConfigNode> merged = generators.isEmpty() ? List.of() : parameters(generators.get(0));
     for (ConfigNode generator : generators.stream().skip(1).toList()) {
       Map<List<String>, ConfigNode> overrides = new HashMap<>();
-      List<ConfigNode> later = parameters(generator);
-      later.forEach(one -> mergeKey(one, spec).ifPresent(key -> overrides.put(key, one)));
-      List<ConfigNode> next = new ArrayList<>();
+      List<ConfigNode> laterResults = parameters(generator);
+      laterResults.forEach(
+          override -> mergeKey(override, spec).ifPresent(key -> overrides.put(key, override)));
+      List<ConfigNode> updatedResults = new ArrayList<>();
       for (ConfigNode base : merged) {
         Optional<List<String>> key = mergeKey(base, spec);
         ConfigNode result =
-            key.map(overrides::get).map(one -> ConfigTreeCopier.over(one, base)).orElse(base);
+            key.map(overrides::get)
+                .map(override -> ConfigTreeCopier.over(override, base))
+                .orElse(base);
         // Where a key is unknown, so is whether an override applies.
-        for (ConfigNode one :
-            key.isEmpty() || overrides.size() < later.size() ? later : List.<ConfigNode>of()) {
-          if (key.isEmpty() || mergeKey(one, spec).isEmpty()) {
-            result = doubted(result, one, spec);
+        for (ConfigNode override :
+            key.isEmpty() || overrides.size() < laterResults.size()
+                ? laterResults
+                : List.<ConfigNode>of()) {
+          if (key.isEmpty() || mergeKey(override, spec).isEmpty()) {
+            result = withUnknownOverrides(result, override, spec);
           }
         }
-        next.add(result);
+        updatedResults.add(result);
       }
-      merged = next;
+      merged = updatedResults;
     }
     return merged;
   }
 
-  private static ConfigNode doubted(ConfigNode base, ConfigNode override, ConfigNode spec) {
-    ConfigNode unknown = unknown(override);
+  /**
+   * Makes those parameters of a result unknown that an override might replace, except for the merge
+   * keys.
+   */
+  private static ConfigNode withUnknownOverrides(
+      ConfigNode base, ConfigNode override, ConfigNode spec) {
+    ConfigNode unknownParameters = unknown(override);
     for (ConfigNode key : items(spec, "mergeKeys")) {
-      unknown = ConfigTreeCopier.without(unknown, key.written());
+      unknownParameters = ConfigTreeCopier.without(unknownParameters, key.written());
     }
-    return ConfigTreeCopier.over(unknown, base);
+    return ConfigTreeCopier.over(unknownParameters, base);
   }
 
   private static ConfigNode unknown(ConfigNode node) {
@@ -257,23 +283,25 @@ final class ApplicationSetGenerators {
     return hasLabels
         && items(generator, "selector.matchExpressions").stream()
             .allMatch(
-                test ->
+                expression ->
                     mayFit(
                         parameters,
-                        test.text("key").orElse(""),
-                        test.text("operator").orElse(""),
-                        items(test, "values")));
+                        expression.text("key").orElse(""),
+                        expression.text("operator").orElse(""),
+                        items(expression, "values")));
   }
 
   private static boolean mayFit(
-      ConfigNode parameters, String key, String operator, List<ConfigNode> wanted) {
+      ConfigNode parameters, String key, String operator, List<ConfigNode> selectorValues) {
     Optional<ConfigNode> value = ApplicationSetTemplates.parameter(parameters, key);
+    // Empty parameters come from a generator that could not be run, so any selector may match.
     if (parameters.entries().isEmpty() || value.filter(ConfigNode::isUnresolved).isPresent()) {
       return true;
     }
     boolean isAmong =
         value.isPresent()
-            && wanted.stream().anyMatch(one -> one.written().equals(value.get().written()));
+            && selectorValues.stream()
+                .anyMatch(selectorValue -> selectorValue.written().equals(value.get().written()));
     return switch (operator) {
       case "In" -> isAmong;
       case "NotIn" -> !isAmong;

@@ -12,14 +12,18 @@ import java.util.regex.Pattern;
  * What is unknown is unresolved in the values of a chart, and stays as written elsewhere.
  */
 final class ApplicationSetTemplates {
+
+  /** Matches <code>{{ values.size }}</code>; group 1 is the name of the parameter. */
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{\\s*+([^{}\\s]++)\\s*+}}");
+
+  /** Matches {@code path[1]}; group 1 is the parameter, and group 2 the index of a path segment. */
   private static final Pattern SEGMENT = Pattern.compile("(.*path)\\[(\\d{1,3})]");
 
-  private final boolean isGo;
-  private final NonChartGoTemplates go = NonChartGoTemplates.ofArgoCd();
+  private final boolean usesGoTemplates;
+  private final NonChartGoTemplates goTemplates = NonChartGoTemplates.ofArgoCd();
 
   ApplicationSetTemplates(ConfigNode spec) {
-    this.isGo = spec.at("goTemplate").flatMap(ConfigNode::flag).orElse(false);
+    this.usesGoTemplates = spec.at("goTemplate").flatMap(ConfigNode::flag).orElse(false);
   }
 
   /** A parameter by its flat name, such as {@code values.size}, {@code path} or {@code path[1]}. */
@@ -33,7 +37,9 @@ final class ApplicationSetTemplates {
     return parameters
         .at(name)
         .or(() -> parameters.get(name))
+        // The flat name "path" means the text path.path of the mapping that a Git generator gives.
         .map(value -> value.at("segments").isPresent() ? value.at("path").orElse(value) : value)
+        // A part of an unknown parameter, such as metadata.labels.env, is unknown too.
         .or(() -> parameters.at(name.split("\\.", 2)[0]).filter(ConfigNode::isUnresolved));
   }
 
@@ -41,42 +47,48 @@ final class ApplicationSetTemplates {
     return fill(node, parameters, false);
   }
 
-  private ConfigNode fill(ConfigNode node, ConfigNode parameters, boolean isValue) {
+  private ConfigNode fill(ConfigNode node, ConfigNode parameters, boolean isHelmValue) {
     if (node.isMapping()) {
       return ConfigNode.mapping(
           node.place(),
           node.entries().stream()
-              .map(entry -> ConfigTreeCopier.entry(entry, value(entry, parameters, isValue)))
+              .map(entry -> ConfigTreeCopier.entry(entry, value(entry, parameters, isHelmValue)))
               .toList());
     }
     if (!node.isScalar() || !node.written().contains("{{")) {
-      return ConfigTreeCopier.map(node, item -> fill(item, parameters, isValue));
+      return ConfigTreeCopier.map(node, item -> fill(item, parameters, isHelmValue));
     }
-    Matcher whole = PLACEHOLDER.matcher(node.written());
-    if (isValue && whole.matches()) {
+    Matcher wholePlaceholder = PLACEHOLDER.matcher(node.written());
+    if (isHelmValue && wholePlaceholder.matches()) {
       // A whole value is cited at its parameter, because that is the line to change.
-      Optional<ConfigNode> value = parameter(parameters, whole.group(1).substring(isGo ? 1 : 0));
+      // In a Go template, the name starts with a dot.
+      Optional<ConfigNode> value =
+          parameter(parameters, wholePlaceholder.group(1).substring(usesGoTemplates ? 1 : 0));
       if (value.filter(ConfigNode::isScalar).isPresent()) {
         return value.get();
       }
     }
-    ConfigNode filled = isGo ? go.fill(node, parameters) : placeholders(node, parameters);
-    return filled.isUnresolved() && !isValue ? node : filled;
+    ConfigNode filled =
+        usesGoTemplates ? goTemplates.fill(node, parameters) : placeholders(node, parameters);
+    return filled.isUnresolved() && !isHelmValue ? node : filled;
   }
 
-  private ConfigNode value(ConfigNode.Entry entry, ConfigNode parameters, boolean isValue) {
+  private ConfigNode value(ConfigNode.Entry entry, ConfigNode parameters, boolean isHelmValue) {
     ConfigNode value = entry.value();
-    return entry.key().equals("helm") && !isValue
+    // With Go templates, helm.values is rendered as one text, because actions may change its
+    // structure.
+    return entry.key().equals("helm") && !isHelmValue
         ? fill(
-            ConfigTreeCopier.change(value, "values", text -> isGo ? yaml(text, parameters) : text),
+            ConfigTreeCopier.change(
+                value, "values", text -> usesGoTemplates ? yaml(text, parameters) : text),
             parameters,
             true)
-        : fill(value, parameters, isValue);
+        : fill(value, parameters, isHelmValue);
   }
 
   /** The tree that a template of YAML text renders to. */
   ConfigNode yaml(ConfigNode text, ConfigNode parameters) {
-    return text.isScalar() ? go.yaml(text.textPlace(), text.written(), parameters) : text;
+    return text.isScalar() ? goTemplates.yaml(text.textPlace(), text.written(), parameters) : text;
   }
 
   private static ConfigNode placeholders(ConfigNode node, ConfigNode parameters) {
@@ -85,6 +97,7 @@ final class ApplicationSetTemplates {
     while (text.length() <= ConfigNode.LENGTH_MAX && placeholder.find()) {
       Optional<String> value =
           parameter(parameters, placeholder.group(1)).flatMap(ConfigNode::text);
+      // A placeholder within a longer text stays as written, because the rest is still of use.
       if (value.isEmpty() && placeholder.group().equals(node.written())) {
         return ConfigNode.unresolved(
             node.place(), node.written(), "its generator is not in the repository");
@@ -98,7 +111,7 @@ final class ApplicationSetTemplates {
   /** A filled template with the {@code templatePatch} of its set, which needs Go templates. */
   ConfigNode patched(ConfigNode application, ConfigNode spec, ConfigNode parameters) {
     return spec.at("templatePatch")
-        .filter(unused -> isGo)
+        .filter(unused -> usesGoTemplates)
         .map(text -> yaml(text, parameters))
         .filter(ConfigNode::isMapping)
         .map(patch -> ConfigTreeCopier.over(patch, application))

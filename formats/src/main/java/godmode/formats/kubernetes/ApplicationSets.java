@@ -32,7 +32,7 @@ final class ApplicationSets {
       return List.of(new Generated(object, Environment.DEFAULT));
     }
     ConfigNode spec = object.root().at("spec").orElse(ConfigTreeCopier.empty(object.at()));
-    ConfigNode shared = spec.at("template").orElse(ConfigTreeCopier.empty(object.at()));
+    ConfigNode sharedTemplate = spec.at("template").orElse(ConfigTreeCopier.empty(object.at()));
     ApplicationSetTemplates templates = new ApplicationSetTemplates(spec);
     ApplicationSetGenerators generators = new ApplicationSetGenerators(templates, references);
     List<Generated> applications = new ArrayList<>();
@@ -40,12 +40,12 @@ final class ApplicationSets {
       ConfigNode template =
           ApplicationSetGenerators.kind(generator)
               .flatMap(kind -> kind.value().at("template"))
-              .map(own -> ConfigTreeCopier.over(own, shared))
-              .orElse(shared);
+              .map(generatorTemplate -> ConfigTreeCopier.over(generatorTemplate, sharedTemplate))
+              .orElse(sharedTemplate);
       for (ConfigNode parameters : generators.parameters(generator)) {
         if (applications.size() == APPLICATIONS_MAX) {
-          String why = "only " + APPLICATIONS_MAX + " Applications of this set were read";
-          references.report(new ReadProblem(object.at(), why + "; review its parts"));
+          String limitMessage = "only " + APPLICATIONS_MAX + " Applications of this set were read";
+          references.report(new ReadProblem(object.at(), limitMessage + "; review its parts"));
           return byCluster(applications);
         }
         ConfigNode filled =
@@ -58,9 +58,10 @@ final class ApplicationSets {
 
   private static KubernetesObject application(KubernetesObject set, ConfigNode filled) {
     ConfigNode kind = ConfigNode.scalar(set.at(), "Application", true);
-    ConfigNode api = ConfigNode.scalar(set.at(), set.apiVersion(), true);
+    ConfigNode apiVersion = ConfigNode.scalar(set.at(), set.apiVersion(), true);
     return KubernetesObject.of(
-        ConfigTreeCopier.with(ConfigTreeCopier.with(filled, "kind", kind), "apiVersion", api));
+        ConfigTreeCopier.with(
+            ConfigTreeCopier.with(filled, "kind", kind), "apiVersion", apiVersion));
   }
 
   private static Environment environment(ConfigNode parameters) {
@@ -71,6 +72,7 @@ final class ApplicationSets {
     return Stream.concat(
             ENVIRONMENT_PARAMETERS.stream()
                 .flatMap(name -> parameters.text(name).stream())
+                // This skips values that cannot be a name, such as an unfilled placeholder.
                 .filter(name -> name.matches("[\\w.-]+"))
                 .map(Environment::named),
             byPath)
@@ -80,18 +82,23 @@ final class ApplicationSets {
 
   /** Applications for different clusters do not run together, so each cluster is an environment. */
   private static List<Generated> byCluster(List<Generated> applications) {
-    if (applications.stream().flatMap(one -> cluster(one.object()).stream()).distinct().count()
+    if (applications.stream()
+            .flatMap(application -> cluster(application.object()).stream())
+            .distinct()
+            .count()
         < 2) {
       return applications;
     }
     return applications.stream()
         .map(
-            one ->
-                one.environment().equals(Environment.DEFAULT)
+            application ->
+                application.environment().equals(Environment.DEFAULT)
                     ? new Generated(
-                        one.object(),
-                        cluster(one.object()).map(Environment::named).orElse(one.environment()))
-                    : one)
+                        application.object(),
+                        cluster(application.object())
+                            .map(Environment::named)
+                            .orElse(application.environment()))
+                    : application)
         .toList();
   }
 
@@ -100,6 +107,7 @@ final class ApplicationSets {
     ConfigNode root = application.root();
     return root.text("spec.destination.name")
         .or(() -> root.text("spec.destination.server"))
+        // Reduces https://user@host:6443/path to its host.
         .map(text -> text.replaceFirst("^\\w+://(.*@)?", "").replaceFirst("[:/].*", ""))
         .filter(name -> name.matches("[\\w.-]+"));
   }

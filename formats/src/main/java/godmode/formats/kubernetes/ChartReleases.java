@@ -41,23 +41,24 @@ final class ChartReleases implements ReferenceResolver {
   private final HelmCharts charts;
   private final ProblemSink problems;
   private final Map<String, ConfigNode> objectsByKindAndName = new HashMap<>();
-  private final Set<String> known = new HashSet<>();
-  private final Set<String> instantiated = new HashSet<>();
+  private final Set<String> handledRequests = new HashSet<>();
+  private final Set<String> releasedChartFolders = new HashSet<>();
   private final Set<String> assumedFiles = new HashSet<>();
   private final Set<String> usedFiles = new HashSet<>();
-  private final Map<String, Optional<ConfigNode>> read = new HashMap<>();
-  private final List<RenderedChart> released = new ArrayList<>();
+  private final Map<String, Optional<ConfigNode>> valuesByPath = new HashMap<>();
+  private final List<RenderedChart> releasedCharts = new ArrayList<>();
   private final IdentityHashMap<RenderedChart, Origin> origins = new IdentityHashMap<>();
-  private final IdentityHashMap<ConfigNode, List<ApplicationSets.Generated>> generated =
+  private final IdentityHashMap<ConfigNode, List<ApplicationSets.Generated>> applicationsBySetRoot =
       new IdentityHashMap<>();
 
   /**
    * What releases a chart.
    *
-   * @param unit empty if it is a file that is no manifest, such as a script
+   * @param unit the manifests that request it; empty if the file is no manifest, such as a script
    * @param request identifies the object that asks for it
    * @param namespace empty if neither the request nor its kustomization names one
-   * @param formerEnvironments those that earlier releases reported the chart under
+   * @param formerEnvironments the environments under which earlier versions of godmode reported the
+   *     chart
    */
   record Origin(
       Optional<Evidence.Source> unit,
@@ -81,20 +82,23 @@ final class ChartReleases implements ReferenceResolver {
    * One chart per release that the objects request. Releases found earlier are skipped, because a
    * chart may release itself.
    */
-  List<RenderedChart> of(List<KubernetesObjects> more) {
-    int before = released.size();
-    more.forEach(objects -> objects.objects().forEach(this::index));
-    for (KubernetesObjects objects : more) {
-      for (KubernetesObject written : objects.objects()) {
-        for (ApplicationSets.Generated one : generated(written)) {
-          KubernetesObject object = one.object();
-          Environment environment = world(one, objects.environment());
-          Set<Environment> former = new HashSet<>(objects.formerEnvironments());
-          if (environment.equals(one.environment()) && !environment.equals(objects.environment())) {
-            former.add(EnvironmentFromPath.environment(object.name() + ".yaml"));
+  List<RenderedChart> of(List<KubernetesObjects> units) {
+    int firstNewIndex = releasedCharts.size();
+    units.forEach(objects -> objects.objects().forEach(this::index));
+    for (KubernetesObjects objects : units) {
+      for (KubernetesObject declaredObject : objects.objects()) {
+        for (ApplicationSets.Generated expanded : generated(declaredObject)) {
+          KubernetesObject object = expanded.object();
+          Environment environment = environmentOf(expanded, objects.environment());
+          Set<Environment> formerEnvironments = new HashSet<>(objects.formerEnvironments());
+          // If only the generator's parameters name the environment, earlier versions of godmode
+          // derived it from the object's name.
+          if (environment.equals(expanded.environment())
+              && !environment.equals(objects.environment())) {
+            formerEnvironments.add(EnvironmentFromPath.environment(object.name() + ".yaml"));
           }
           String request = Origin.request(object);
-          if (known.add(request + " " + environment)) {
+          if (handledRequests.add(request + " " + environment)) {
             String file = object.at().file();
             for (ChartReference reference :
                 ReferencedCharts.of(object.root(), object.group(), object.kind(), file, this)) {
@@ -106,20 +110,21 @@ final class ChartReleases implements ReferenceResolver {
                       request,
                       reference,
                       reference.namespace(),
-                      former),
+                      formerEnvironments),
                   false);
             }
           }
         }
       }
     }
-    return List.copyOf(released.subList(before, released.size()));
+    return List.copyOf(releasedCharts.subList(firstNewIndex, releasedCharts.size()));
   }
 
   /** The Applications of an ApplicationSet, and any other object as it is. */
   List<ApplicationSets.Generated> generated(KubernetesObject object) {
     return object.kind().equals("ApplicationSet")
-        ? generated.computeIfAbsent(object.root(), it -> ApplicationSets.applications(object, this))
+        ? applicationsBySetRoot.computeIfAbsent(
+            object.root(), it -> ApplicationSets.applications(object, this))
         : ApplicationSets.applications(object, this);
   }
 
@@ -139,38 +144,50 @@ final class ChartReleases implements ReferenceResolver {
    * @param overlays those that a file belongs to, if it is a kustomization
    */
   List<RenderedChart> ofFiles(
-      List<ReferencedCharts.Found> found, Function<String, List<KubernetesObjects>> overlays) {
-    int before = released.size();
-    for (ReferencedCharts.Found one : found) {
-      if (one.isAssumed()) {
-        assumedFiles.add(one.file());
+      List<ReferencedCharts.Found> requests, Function<String, List<KubernetesObjects>> overlays) {
+    int firstNewIndex = releasedCharts.size();
+    for (ReferencedCharts.Found request : requests) {
+      if (request.isAssumed()) {
+        assumedFiles.add(request.file());
       }
-      String namespace = one.reference().namespace();
-      List<KubernetesObjects> owners = overlays.apply(one.file());
+      String namespace = request.reference().namespace();
+      List<KubernetesObjects> owners = overlays.apply(request.file());
       if (owners.isEmpty()) {
         Origin origin =
-            new Origin(Optional.empty(), one.file(), "", one.reference(), namespace, former(one));
-        release(world(one), origin, one.isAssumed());
+            new Origin(
+                Optional.empty(),
+                request.file(),
+                "",
+                request.reference(),
+                namespace,
+                formerEnvironmentsOf(request));
+        release(environmentOf(request), origin, request.isAssumed());
       }
       for (KubernetesObjects overlay : owners) {
-        String there = namespace.isEmpty() ? overlay.namespace().orElse("") : namespace;
+        String effectiveNamespace =
+            namespace.isEmpty() ? overlay.namespace().orElse("") : namespace;
         Origin origin =
             new Origin(
                 Optional.of(overlay.source()),
-                one.file(),
+                request.file(),
                 "",
-                one.reference(),
-                there,
-                Set.of(world(one)));
+                request.reference(),
+                effectiveNamespace,
+                Set.of(environmentOf(request)));
         release(overlay.environment(), origin, false);
       }
     }
-    return List.copyOf(released.subList(before, released.size()));
+    return List.copyOf(releasedCharts.subList(firstNewIndex, releasedCharts.size()));
   }
 
-  private static Environment world(ApplicationSets.Generated generated, Environment ofUnit) {
+  /**
+   * The first environment that is named by the unit, the object's name, or the generator's
+   * parameters.
+   */
+  private static Environment environmentOf(
+      ApplicationSets.Generated generated, Environment unitEnvironment) {
     return Stream.of(
-            ofUnit,
+            unitEnvironment,
             EnvironmentFromPath.environment(generated.object().name() + ".yaml"),
             generated.environment())
         .filter(environment -> !environment.equals(Environment.DEFAULT))
@@ -182,55 +199,57 @@ final class ChartReleases implements ReferenceResolver {
    * The environment from the file itself, else from its path, else from the path of its overriding
    * values.
    */
-  private static Environment world(ReferencedCharts.Found found) {
-    Environment said = found.reference().environment();
-    Environment here =
-        said.equals(Environment.DEFAULT) ? EnvironmentFromPath.environment(found.file()) : said;
-    return orByValues(here, found.reference());
+  private static Environment environmentOf(ReferencedCharts.Found request) {
+    Environment declaredEnvironment = request.reference().environment();
+    Environment fileEnvironment =
+        declaredEnvironment.equals(Environment.DEFAULT)
+            ? EnvironmentFromPath.environment(request.file())
+            : declaredEnvironment;
+    return orByValues(fileEnvironment, request.reference());
   }
 
   /**
-   * Earlier releases did not know the environments of a script, of a templated Helmfile, or of a
-   * Helmfile's local charts.
+   * The environments under which earlier versions of godmode reported a chart. They did not know
+   * the environments of a script, of a templated Helmfile, or of a Helmfile's local charts.
    */
-  private static Set<Environment> former(ReferencedCharts.Found found) {
-    Environment said = found.reference().environment();
+  private static Set<Environment> formerEnvironmentsOf(ReferencedCharts.Found request) {
+    Environment declaredEnvironment = request.reference().environment();
     boolean wasKnown =
-        found.file().contains("helmfile")
-            ? !found.file().endsWith(".gotmpl") && found.reference().folder().isEmpty()
-            : said.isForDevelopment();
-    return wasKnown || said.equals(Environment.DEFAULT)
+        request.file().contains("helmfile")
+            ? !request.file().endsWith(".gotmpl") && request.reference().folder().isEmpty()
+            : declaredEnvironment.isForDevelopment();
+    return wasKnown || declaredEnvironment.equals(Environment.DEFAULT)
         ? Set.of()
-        : Set.of(EnvironmentFromPath.environment(found.file()));
+        : Set.of(EnvironmentFromPath.environment(request.file()));
   }
 
-  private static Environment orByValues(Environment known, ChartReference reference) {
-    return known.equals(Environment.DEFAULT)
+  private static Environment orByValues(Environment knownEnvironment, ChartReference reference) {
+    return knownEnvironment.equals(Environment.DEFAULT)
         ? reference.values().stream()
             .map(values -> EnvironmentFromPath.environment(values.place().file()))
             .filter(environment -> !environment.equals(Environment.DEFAULT))
             .findFirst()
-            .orElse(known)
-        : known;
+            .orElse(knownEnvironment)
+        : knownEnvironment;
   }
 
   private void release(Environment environment, Origin origin, boolean isAssumed) {
     Optional<RenderedChart> chart =
         rendered(origin.release(), environment, origin.file(), isAssumed);
-    chart.ifPresent(released::add);
+    chart.ifPresent(releasedCharts::add);
     chart.ifPresent(it -> origins.put(it, origin));
   }
 
   private Optional<RenderedChart> rendered(
       ChartReference reference, Environment environment, String file, boolean isAssumed) {
-    Optional<RenderedChart> here =
+    Optional<RenderedChart> localChart =
         reference
             .folder()
             .filter(folder -> !folder.contains("://"))
-            .flatMap(folder -> local(folder, file))
-            .flatMap(folder -> local(folder, reference, environment));
-    if (here.isPresent()) {
-      return here;
+            .flatMap(folder -> localFolder(folder, file))
+            .flatMap(folder -> renderLocal(folder, reference, environment));
+    if (localChart.isPresent()) {
+      return localChart;
     }
     reference.folder().ifPresent(folder -> reportSubmodule(folder, file, reference.at()));
     if (reference.chart().isEmpty() || isComputed(reference, file)) {
@@ -241,7 +260,7 @@ final class ChartReleases implements ReferenceResolver {
       List<ConfigNode> objects = AppTemplateChartExpander.objects(reference);
       return Optional.of(new RenderedChart(file, environment, objects, List.of()));
     }
-    ExternalChart absent =
+    ExternalChart externalChart =
         new ExternalChart(
             file,
             environment,
@@ -251,26 +270,33 @@ final class ChartReleases implements ReferenceResolver {
             reference.values(),
             reference.at(),
             isAssumed);
+    // An assumed chart is only a guess from a values file, so it is not rendered.
     Optional<RenderedChart> rendered =
         isAssumed
             ? Optional.empty()
             : charts
-                .downloaded(absent, reference.namespace())
+                .downloaded(externalChart, reference.namespace())
                 .or(
                     () ->
-                        charts.own(name).flatMap(folder -> local(folder, reference, environment)));
+                        charts
+                            .own(name)
+                            .flatMap(folder -> renderLocal(folder, reference, environment)));
     return rendered.or(
-        () -> Optional.of(new RenderedChart(file, environment, List.of(), List.of(absent))));
+        () -> Optional.of(new RenderedChart(file, environment, List.of(), List.of(externalChart))));
   }
 
-  private void reportSubmodule(String written, String file, SourceLocation at) {
+  private void reportSubmodule(String chartPath, String file, SourceLocation at) {
     Stream.of("", RepositoryPath.folder(file))
-        .flatMap(from -> RepositoryPath.resolve(from, written).stream())
+        .flatMap(from -> RepositoryPath.resolve(from, chartPath).stream())
         .flatMap(folder -> GitSubmodules.whyMissing(snapshot, folder).stream())
         .findFirst()
-        .ifPresent(why -> problems.accept(new ReadProblem(at, "chart " + written + why)));
+        .ifPresent(why -> problems.accept(new ReadProblem(at, "chart " + chartPath + why)));
   }
 
+  /**
+   * Whether the name of a chart is unusable. A name with an expression, such as {@code $CHART}, is
+   * reported.
+   */
   private boolean isComputed(ChartReference reference, String file) {
     String name = reference.chart().map(ChartName::name).orElse("");
     if (name.matches("[\\w.-]+")) {
@@ -286,16 +312,16 @@ final class ChartReleases implements ReferenceResolver {
   }
 
   /** The folder of a chart in this repository, as seen from its root or from the file. */
-  private Optional<String> local(String written, String file) {
-    return RepositoryPath.resolve("", written)
+  private Optional<String> localFolder(String chartPath, String file) {
+    return RepositoryPath.resolve("", chartPath)
         .filter(charts::isChart)
         .or(
             () ->
-                RepositoryPath.resolve(RepositoryPath.folder(file), written)
+                RepositoryPath.resolve(RepositoryPath.folder(file), chartPath)
                     .filter(charts::isChart));
   }
 
-  private Optional<RenderedChart> local(
+  private Optional<RenderedChart> renderLocal(
       String folder, ChartReference reference, Environment environment) {
     List<ConfigNode> values = new ArrayList<>();
     for (ConfigNode layer : reference.values()) {
@@ -306,7 +332,7 @@ final class ChartReleases implements ReferenceResolver {
         values.add(layer);
       }
     }
-    instantiated.add(folder);
+    releasedChartFolders.add(folder);
     return charts.release(
         folder,
         orByValues(environment, reference),
@@ -317,7 +343,7 @@ final class ChartReleases implements ReferenceResolver {
 
   /** Whether some release names the chart in a folder, also one that is switched off. */
   boolean instantiates(String folder) {
-    return instantiated.contains(folder) || uses(RepositoryPath.join(folder, "Chart.yaml"));
+    return releasedChartFolders.contains(folder) || uses(RepositoryPath.join(folder, "Chart.yaml"));
   }
 
   /** The paths of the files that releases read. */
@@ -337,9 +363,9 @@ final class ChartReleases implements ReferenceResolver {
 
   @Override
   public Optional<ConfigNode> values(String path) {
-    Optional<ConfigNode> found = read.computeIfAbsent(path, charts::values);
-    found.flatMap(unused -> snapshot.file(path)).ifPresent(this::markUsed);
-    return found;
+    Optional<ConfigNode> values = valuesByPath.computeIfAbsent(path, charts::values);
+    values.flatMap(unused -> snapshot.file(path)).ifPresent(this::markUsed);
+    return values;
   }
 
   @Override
@@ -369,7 +395,7 @@ final class ChartReleases implements ReferenceResolver {
     if (pattern.isEmpty()) {
       return List.of();
     }
-    FilePattern wanted = FilePattern.of(pattern);
-    return snapshot.files().stream().filter(file -> wanted.fits(file.path())).toList();
+    FilePattern filePattern = FilePattern.of(pattern);
+    return snapshot.files().stream().filter(file -> filePattern.fits(file.path())).toList();
   }
 }

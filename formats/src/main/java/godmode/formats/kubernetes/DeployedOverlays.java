@@ -27,13 +27,21 @@ import java.util.stream.Stream;
  * that run the same things from one base are alternatives, and each gets its own environment.
  */
 final class DeployedOverlays {
+
+  /**
+   * The name of a deployment stage as a word, such as {@code prod} in {@code prod2} or {@code
+   * eu-prod}.
+   */
   private static final Pattern STAGE =
       Pattern.compile("\\b(default|prod|production|prd|stag(e|ing)|stg|dev|test)\\d*\\b");
 
   /**
+   * A kustomization that was built.
+   *
    * @param environment the one that its path names
    * @param running the kinds and names of its objects that may run something
    * @param placed the same, each with its namespace if that is known
+   * @param isApplied whether a GitOps tool applies its folder
    */
   private record Overlay(
       KustomizeOutput output,
@@ -48,21 +56,24 @@ final class DeployedOverlays {
   }
 
   private final Kustomizations kustomizations;
-  private final Map<String, List<Overlay>> builtOn = new HashMap<>();
-  private final Map<String, Overlay> deployed = new TreeMap<>();
+  private final Map<String, List<Overlay>> overlaysByBase = new HashMap<>();
+  private final Map<String, Overlay> deployedByFolder = new TreeMap<>();
 
   /**
    * @param applied the namespaces that GitOps deploys each folder to; an empty one if it sets none
    */
   DeployedOverlays(Kustomizations kustomizations, Map<String, Set<String>> applied) {
     this.kustomizations = kustomizations;
-    List<Overlay> all = kustomizations.built().stream().map(it -> overlay(it, applied)).toList();
-    for (Overlay overlay : all) {
+    List<Overlay> overlays =
+        kustomizations.built().stream().map(it -> overlay(it, applied)).toList();
+    for (Overlay overlay : overlays) {
       for (String base : overlay.output.bases()) {
-        builtOn.computeIfAbsent(base, unused -> new ArrayList<>()).add(overlay);
+        overlaysByBase.computeIfAbsent(base, unused -> new ArrayList<>()).add(overlay);
       }
     }
-    all.stream().filter(it -> !isOnlyBase(it)).forEach(it -> deployed.put(it.output.folder(), it));
+    overlays.stream()
+        .filter(it -> !isOnlyBase(it))
+        .forEach(it -> deployedByFolder.put(it.output.folder(), it));
   }
 
   private static Overlay overlay(KustomizeOutput output, Map<String, Set<String>> applied) {
@@ -89,17 +100,20 @@ final class DeployedOverlays {
 
   /** What the overlays deploy. One without objects may still release charts. */
   List<KubernetesObjects> units() {
-    return deployed.values().stream().map(this::withFormerBases).toList();
+    return deployedByFolder.values().stream().map(this::withFormerBases).toList();
   }
 
-  /** Earlier releases reviewed a base by itself unless an overlay had the plain name of a stage. */
+  /**
+   * The objects of an overlay, marked if they replace a base. Earlier versions of godmode reviewed
+   * a base in the default environment unless an overlay had the plain name of a stage.
+   */
   private KubernetesObjects withFormerBases(Overlay overlay) {
     boolean replacesBase =
         overlay.output.bases().stream()
-            .filter(base -> !deployed.containsKey(base))
+            .filter(base -> !deployedByFolder.containsKey(base))
             .anyMatch(
                 base ->
-                    builtOn.getOrDefault(base, List.of()).stream()
+                    overlaysByBase.getOrDefault(base, List.of()).stream()
                         .noneMatch(it -> STAGE.matcher(it.environment.name()).matches()));
     return replacesBase ? unit(overlay).formerly(Environment.DEFAULT) : unit(overlay);
   }
@@ -112,47 +126,55 @@ final class DeployedOverlays {
       return List.of();
     }
     String folder = owner.orElse(RepositoryPath.folder(file));
-    return Stream.concat(Stream.ofNullable(deployed.get(folder)), overlaysOf(folder))
+    return Stream.concat(Stream.ofNullable(deployedByFolder.get(folder)), overlaysOf(folder))
         .map(this::unit)
         .toList();
   }
 
   private Stream<Overlay> overlaysOf(String base) {
-    return builtOn.getOrDefault(base, List.of()).stream()
-        .filter(it -> deployed.containsKey(it.output.folder()));
+    return overlaysByBase.getOrDefault(base, List.of()).stream()
+        .filter(it -> deployedByFolder.containsKey(it.output.folder()));
   }
 
   private boolean isOnlyBase(Overlay overlay) {
     return !overlay.isApplied
-        && builtOn.getOrDefault(overlay.output.folder(), List.of()).stream()
+        && overlaysByBase.getOrDefault(overlay.output.folder(), List.of()).stream()
             .anyMatch(
-                it ->
-                    it.isApplied
-                        || it.environment.equals(overlay.environment)
-                        || STAGE.matcher(it.environment.name()).find());
+                derived ->
+                    derived.isApplied
+                        || derived.environment.equals(overlay.environment)
+                        || STAGE.matcher(derived.environment.name()).find());
   }
 
+  /**
+   * The objects of an overlay in their environment. An overlay that is an alternative to a sibling
+   * is named after its folder.
+   */
   private KubernetesObjects unit(Overlay overlay) {
     String folder = overlay.output.folder().isEmpty() ? "." : overlay.output.folder();
-    boolean hasName =
+    boolean hasDistinctiveName =
         !overlay.name().isEmpty() && !DeployablePathFilter.isManifestFolder(overlay.name());
-    if (!hasName || siblings(overlay).findAny().isEmpty()) {
+    if (!hasDistinctiveName || siblings(overlay).findAny().isEmpty()) {
       return new KubernetesObjects(folder, overlay.environment, overlay.objects);
     }
-    Environment own = Environment.named(overlay.name());
-    KubernetesObjects objects = new KubernetesObjects(folder, own, overlay.objects);
-    if (own.isBeforeProduction() && !overlay.environment.isBeforeProduction()) {
+    Environment folderEnvironment = Environment.named(overlay.name());
+    KubernetesObjects objects = new KubernetesObjects(folder, folderEnvironment, overlay.objects);
+    // A folder that is named like a stage before production must not be reviewed as production.
+    if (folderEnvironment.isBeforeProduction() && !overlay.environment.isBeforeProduction()) {
       return objects;
     }
     if (siblings(overlay).noneMatch(it -> isAlternative(overlay, it))) {
       return objects.in(overlay.environment);
     }
-    boolean saysAll =
+    // Otherwise both names are joined, as in prod-eu.
+    boolean isFolderNameEnough =
         overlay.environment.equals(Environment.DEFAULT)
-            || own.name().contains(overlay.environment.name())
-            || own.isNamedLikeProduction()
-            || own.isBeforeProduction();
-    return saysAll ? objects : objects.in(Environment.named(overlay.environment + "-" + own));
+            || folderEnvironment.name().contains(overlay.environment.name())
+            || folderEnvironment.isNamedLikeProduction()
+            || folderEnvironment.isBeforeProduction();
+    return isFolderNameEnough
+        ? objects
+        : objects.in(Environment.named(overlay.environment + "-" + folderEnvironment));
   }
 
   /** The other overlays of its environment that share a base with it. */
@@ -169,11 +191,14 @@ final class DeployedOverlays {
    */
   private static boolean isAlternative(Overlay overlay, Overlay other) {
     long collisions = overlay.placed.stream().filter(other.placed::contains).count();
+    // They are apart if fewer than half of the workloads have the same name and namespace.
     boolean areApart = 2 * collisions < Math.min(overlay.placed.size(), other.placed.size());
     boolean runTogether =
         (overlay.isApplied && other.isApplied)
             || overlay.name().equals(other.name())
             || !overlay.environment.equals(Environment.DEFAULT);
+    // Overlays without workloads give nothing to compare, so they are alternatives unless they run
+    // together.
     boolean runTheSame =
         !Collections.disjoint(overlay.running, other.running)
             || (overlay.running.isEmpty() && other.running.isEmpty() && !runTogether);
@@ -181,20 +206,20 @@ final class DeployedOverlays {
   }
 
   static List<KubernetesObject> objects(List<KustomizedObject> output) {
-    Map<String, Integer> seen = new HashMap<>();
+    Map<String, Integer> countsByIdentity = new HashMap<>();
     for (KustomizedObject object : output) {
-      seen.merge(KubernetesObject.of(object.root()).identity(), 1, Integer::sum);
+      countsByIdentity.merge(KubernetesObject.of(object.root()).identity(), 1, Integer::sum);
     }
     List<KubernetesObject> objects = new ArrayList<>();
-    Set<String> once = new HashSet<>();
+    Set<String> addedIdentities = new HashSet<>();
     for (KustomizedObject built : output) {
-      KubernetesObject plain = KubernetesObject.of(built.root(), built.deployedName());
+      KubernetesObject original = KubernetesObject.of(built.root(), built.deployedName());
       // A base that is included twice under two prefixes yields two objects.
-      boolean twice = seen.getOrDefault(plain.identity(), 1) > 1;
-      KubernetesObject object = twice ? plain.renamed() : plain;
+      boolean isRepeated = countsByIdentity.getOrDefault(original.identity(), 1) > 1;
+      KubernetesObject object = isRepeated ? original.renamed() : original;
       if (!object.apiVersion().isEmpty()
           && !PatchFragments.isPartial(object)
-          && once.add(object.identity())) {
+          && addedIdentities.add(object.identity())) {
         objects.add(object);
       }
     }

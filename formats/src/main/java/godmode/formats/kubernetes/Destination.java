@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a unit is deployed, as far as files other than its own say.
+ * Where a unit of manifests (a folder, a kustomization or a chart) is deployed, as far as files
+ * other than its own say.
  *
- * @param namespace that of the objects and charts that name none; empty if it is unknown
- * @param appliers one for each cluster that GitOps deploys it to
- * @param release what asks for it, if it is a chart
- * @param requests the objects that have a controller apply it; of a chart that Kustomize renders,
- *     those of its kustomization
+ * @param namespace the namespace of the objects and charts that name none; empty if it is unknown
+ * @param appliers one for each cluster that GitOps deploys the unit to
+ * @param release the reference that requests the unit, if it is a chart
+ * @param requests the objects that make a controller apply the unit; for a chart that Kustomize
+ *     renders, those of its kustomization
  * @param generated the Applications that its ApplicationSets generate
  */
 public record Destination(

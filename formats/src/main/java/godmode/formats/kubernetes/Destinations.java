@@ -26,10 +26,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Follows Argo CD and Flux from the objects that nothing else deploys, to find the clusters and the
- * namespace of each unit. A chart goes where the unit that releases it goes.
+ * Finds the clusters and the namespace of each unit (a folder of manifests, a kustomization or a
+ * chart). It follows Argo CD and Flux from the objects that nothing else deploys. A chart goes
+ * where the unit that releases it goes.
  */
 final class Destinations {
+
+  /** Matches {@code clusters/prod/} in a path; group 1 is the name of the cluster. */
   private static final Pattern CLUSTER_FOLDER = Pattern.compile("(?:^|/)clusters/([^/]+)/");
 
   /** A unit, with what it deploys and what has reached it so far. */
@@ -37,10 +40,12 @@ final class Destinations {
     private final KubernetesObjects objects;
     private final Optional<ChartReleases.Origin> origin;
     private final List<Edge> edges = new ArrayList<>();
-    private final Map<String, Destination.Applier> appliers = new TreeMap<>();
+    private final Map<String, Destination.Applier> appliersByCluster = new TreeMap<>();
     private final Set<String> namespaces = new TreeSet<>();
     private final List<Destination.Request> requests = new ArrayList<>();
     private final List<KubernetesObject> generated = new ArrayList<>();
+
+    /** Whether another unit deploys this one. */
     private boolean isTarget;
 
     private Node(KubernetesObjects objects, Optional<ChartReleases.Origin> origin) {
@@ -57,13 +62,16 @@ final class Destinations {
   }
 
   /**
+   * Leads from a unit to one that it deploys.
+   *
    * @param application empty if the target is a chart that is released in another way
+   * @param path the folder or chart that is deployed
    */
   private record Edge(Node target, Optional<GitOpsApplication> application, String path) {}
 
   private final List<Node> nodes = new ArrayList<>();
-  private final NavigableMap<String, List<Node>> byPath = new TreeMap<>();
-  private final Set<String> kustomized = new HashSet<>();
+  private final NavigableMap<String, List<Node>> nodesByPath = new TreeMap<>();
+  private final Set<String> kustomizationFolders = new HashSet<>();
   private final Set<String> appliedFolders = new HashSet<>();
 
   Destinations(
@@ -71,39 +79,47 @@ final class Destinations {
       IdentityHashMap<KubernetesObjects, ChartReleases.Origin> origins,
       Kustomizations kustomizations,
       ChartReleases releases) {
-    kustomizations.built().forEach(output -> kustomized.add(output.folder()));
-    Map<Evidence.Source, List<Node>> released = new HashMap<>();
+    kustomizations.built().forEach(output -> kustomizationFolders.add(output.folder()));
+    Map<Evidence.Source, List<Node>> chartsByReleasingUnit = new HashMap<>();
     for (KubernetesObjects objects : units) {
       Node node = new Node(objects, Optional.ofNullable(origins.get(objects)));
       nodes.add(node);
       if (node.origin.isEmpty()) {
-        byPath.computeIfAbsent(objects.unit(), unused -> new ArrayList<>()).add(node);
+        nodesByPath.computeIfAbsent(objects.unit(), unused -> new ArrayList<>()).add(node);
       }
       node.origin
           .flatMap(ChartReleases.Origin::unit)
-          .ifPresent(by -> released.computeIfAbsent(by, unused -> new ArrayList<>()).add(node));
+          .ifPresent(
+              releasingUnit ->
+                  chartsByReleasingUnit
+                      .computeIfAbsent(releasingUnit, unused -> new ArrayList<>())
+                      .add(node));
     }
     for (Node node : nodes) {
       connect(
           node,
           GitOpsApplication.in(node.objects, kustomizations, releases),
-          released.getOrDefault(node.objects.source(), List.of()));
+          chartsByReleasingUnit.getOrDefault(node.objects.source(), List.of()));
     }
     nodes.forEach(node -> addRequests(node, releases));
+    // A chart that Kustomize renders has no request of its own, and inherits those of its
+    // kustomization.
     for (Node node : nodes) {
       node.edges.stream()
           .filter(edge -> edge.target.origin.filter(it -> it.request().isEmpty()).isPresent())
           .forEach(rendered -> rendered.target.requests.addAll(node.requests));
     }
-    nodes.stream().filter(node -> !node.isTarget).forEach(this::start);
+    nodes.stream().filter(node -> !node.isTarget).forEach(this::propagateAppliersFrom);
     // What is left applies itself through others, or is applied by what does.
-    nodes.stream().filter(node -> node.appliers.isEmpty()).forEach(this::start);
+    nodes.stream()
+        .filter(node -> node.appliersByCluster.isEmpty())
+        .forEach(this::propagateAppliersFrom);
   }
 
   private void connect(Node node, List<GitOpsApplication> applications, List<Node> charts) {
-    Map<String, GitOpsApplication> byRequest = new HashMap<>();
+    Map<String, GitOpsApplication> applicationsByRequest = new HashMap<>();
     for (GitOpsApplication application : applications) {
-      byRequest.put(ChartReleases.Origin.request(application.object()), application);
+      applicationsByRequest.put(ChartReleases.Origin.request(application.object()), application);
       for (String folder : application.folders()) {
         appliedFolders.add(folder);
         for (Node target : applied(folder, application.isRecursive())) {
@@ -112,8 +128,9 @@ final class Destinations {
       }
     }
     for (Node chart : charts) {
-      Optional<GitOpsApplication> by = chart.origin.map(it -> byRequest.get(it.request()));
-      node.edges.add(new Edge(chart, by, chart.objects.unit()));
+      Optional<GitOpsApplication> releasingApplication =
+          chart.origin.map(it -> applicationsByRequest.get(it.request()));
+      node.edges.add(new Edge(chart, releasingApplication, chart.objects.unit()));
     }
     node.edges.forEach(edge -> edge.target.isTarget |= edge.target != node);
   }
@@ -123,20 +140,22 @@ final class Destinations {
     if (node.edges.isEmpty() && node.objects.objects().stream().noneMatch(Destinations::isSet)) {
       return;
     }
-    Map<String, Destination.Request> byKey = new HashMap<>();
-    for (KubernetesObject written : node.objects.objects()) {
-      Optional<KubernetesObject> set = Optional.of(written).filter(Destinations::isSet);
-      for (ApplicationSets.Generated one : releases.generated(written)) {
-        KubernetesObject object = set.map(it -> one.object().in(it.namespace())).orElse(written);
+    Map<String, Destination.Request> requestsByKey = new HashMap<>();
+    for (KubernetesObject declaredObject : node.objects.objects()) {
+      Optional<KubernetesObject> set = Optional.of(declaredObject).filter(Destinations::isSet);
+      for (ApplicationSets.Generated expanded : releases.generated(declaredObject)) {
+        KubernetesObject object =
+            set.map(it -> expanded.object().in(it.namespace())).orElse(declaredObject);
         set.ifPresent(unused -> node.generated.add(object));
-        byKey.put(ChartReleases.Origin.request(one.object()), new Destination.Request(object, set));
+        requestsByKey.put(
+            ChartReleases.Origin.request(expanded.object()), new Destination.Request(object, set));
       }
     }
     for (Edge edge : node.edges) {
       edge.application
           .map(it -> ChartReleases.Origin.request(it.object()))
           .or(() -> edge.target.origin.map(ChartReleases.Origin::request))
-          .map(byKey::get)
+          .map(requestsByKey::get)
           .ifPresent(edge.target.requests::add);
     }
   }
@@ -147,39 +166,43 @@ final class Destinations {
 
   /** A kustomization decides by itself what is deployed from the folders below it. */
   private List<Node> applied(String folder, boolean isRecursive) {
-    List<Node> found = new ArrayList<>(byPath.getOrDefault(folder, List.of()));
-    if (isRecursive && !kustomized.contains(folder)) {
-      byPath
+    List<Node> targets = new ArrayList<>(nodesByPath.getOrDefault(folder, List.of()));
+    if (isRecursive && !kustomizationFolders.contains(folder)) {
+      nodesByPath
           .subMap(folder + "/", folder + "0") // "0" follows "/".
           .forEach(
-              (path, below) -> {
+              (path, nodesBelow) -> {
                 if (kustomizationAbove(path)
                     .filter(it -> it.length() > folder.length())
                     .isEmpty()) {
-                  found.addAll(below);
+                  targets.addAll(nodesBelow);
                 }
               });
     }
-    return found;
+    return targets;
   }
 
   private Optional<String> kustomizationAbove(String path) {
-    for (String at = RepositoryPath.folder(path); !at.isEmpty(); at = RepositoryPath.folder(at)) {
-      if (kustomized.contains(at)) {
-        return Optional.of(at);
+    for (String folder = RepositoryPath.folder(path);
+        !folder.isEmpty();
+        folder = RepositoryPath.folder(folder)) {
+      if (kustomizationFolders.contains(folder)) {
+        return Optional.of(folder);
       }
     }
     return Optional.empty();
   }
 
-  private void start(Node root) {
+  private void propagateAppliersFrom(Node root) {
     Deque<Map.Entry<Edge, Destination.Applier>> queue = new ArrayDeque<>();
     for (Edge edge : root.edges) {
       edge.application.ifPresent(
-          it ->
+          application ->
               queue.add(
                   Map.entry(
-                      edge, new Destination.Applier(it.tool(), edge.path, cluster(it, root)))));
+                      edge,
+                      new Destination.Applier(
+                          application.tool(), edge.path, cluster(application, root)))));
     }
     while (!queue.isEmpty()) {
       Edge edge = queue.getFirst().getKey();
@@ -187,15 +210,18 @@ final class Destinations {
       Destination.Applier applier =
           edge.application
               .map(
-                  it ->
+                  application ->
                       new Destination.Applier(
-                          it.tool(), edge.path, it.cluster().orElse(parent.cluster())))
+                          application.tool(),
+                          edge.path,
+                          application.cluster().orElse(parent.cluster())))
               .orElse(parent);
       if (isBuildForOtherCluster(edge.target, applier.cluster())) {
         continue;
       }
       edge.application.ifPresent(it -> edge.target.namespaces.add(it.namespace()));
-      if (edge.target.appliers.putIfAbsent(applier.cluster(), applier) == null) {
+      // Each unit is followed once for each cluster, which also ends cycles.
+      if (edge.target.appliersByCluster.putIfAbsent(applier.cluster(), applier) == null) {
         edge.target.edges.forEach(next -> queue.add(Map.entry(next, applier)));
       }
     }
@@ -203,25 +229,26 @@ final class Destinations {
 
   /** Flux builds one folder for several clusters, and the environment tells the builds apart. */
   private boolean isBuildForOtherCluster(Node build, String cluster) {
-    List<Environment> builds =
-        byPath.getOrDefault(build.objects.unit(), List.of()).stream()
+    List<Environment> builtEnvironments =
+        nodesByPath.getOrDefault(build.objects.unit(), List.of()).stream()
             .map(it -> it.objects.environment())
             .toList();
     return build.origin.isEmpty()
         && !cluster.isEmpty()
+        // The build for a cluster is the one that is named after it, or else the default one.
         && Stream.of(Environment.named(RepositoryPath.name(cluster)), Environment.DEFAULT)
-            .filter(builds::contains)
+            .filter(builtEnvironments::contains)
             .findFirst()
-            .filter(own -> !own.equals(build.objects.environment()))
+            .filter(clusterEnvironment -> !clusterEnvironment.equals(build.objects.environment()))
             .isPresent();
   }
 
   /** The cluster that holds an application which nothing applies. */
   private static String cluster(GitOpsApplication application, Node holder) {
     String file = application.object().at().file();
-    Matcher named = CLUSTER_FOLDER.matcher(holder.objects.unit() + "/");
-    if (named.find()) {
-      return named.group(1);
+    Matcher clusterFolder = CLUSTER_FOLDER.matcher(holder.objects.unit() + "/");
+    if (clusterFolder.find()) {
+      return clusterFolder.group(1);
     }
     if (application.tool().equals(GitOpsApplication.FLUX)) {
       // Flux is bootstrapped from one folder for each cluster.
@@ -229,24 +256,25 @@ final class Destinations {
           .replaceFirst("/flux-system$", "");
     }
     Environment environment = holder.objects.environment();
+    // A stage before production is assumed to have a cluster of its own.
     return environment.isBeforeProduction() ? environment.name() : "";
   }
 
   /** The units with their destinations, without manifests that a kustomization leaves out. */
   List<KubernetesObjects> units(ProblemSink problems) {
-    Map<Evidence.Source, String> namespaces = new HashMap<>();
+    Map<Evidence.Source, String> namespacesByUnit = new HashMap<>();
     StageFolders stages = new StageFolders(nodes.stream().map(Node::path).toList());
     List<KubernetesObjects> units = new ArrayList<>();
     for (Node node : nodes) { // A chart comes after the unit that releases it.
       String namespace =
           node.origin
               .map(
-                  it ->
-                      it.namespace().isEmpty()
-                          ? it.unit().map(namespaces::get).orElse("")
-                          : it.namespace())
+                  origin ->
+                      origin.namespace().isEmpty()
+                          ? origin.unit().map(namespacesByUnit::get).orElse("")
+                          : origin.namespace())
               .orElse(node.namespaces.size() == 1 ? node.namespaces.iterator().next() : "");
-      namespaces.put(node.objects.source(), namespace);
+      namespacesByUnit.put(node.objects.source(), namespace);
       if (isLeftOut(node)) {
         reportLeftOut(node.objects, problems);
       } else {
@@ -254,7 +282,7 @@ final class Destinations {
             node.objects.to(
                 new Destination(
                     namespace,
-                    List.copyOf(node.appliers.values()),
+                    List.copyOf(node.appliersByCluster.values()),
                     node.origin.map(ChartReleases.Origin::release),
                     node.requests,
                     node.generated));
@@ -265,12 +293,16 @@ final class Destinations {
     return units;
   }
 
+  /**
+   * Whether a unit lies below a kustomization that GitOps applies, and takes no part in any
+   * deployment.
+   */
   private boolean isLeftOut(Node node) {
-    return node.appliers.isEmpty()
+    return node.appliersByCluster.isEmpty()
         && node.origin.isEmpty()
         && node.edges.isEmpty()
         && node.objects.absent().isEmpty()
-        && !kustomized.contains(node.objects.unit())
+        && !kustomizationFolders.contains(node.objects.unit())
         && kustomizationAbove(node.objects.unit()).filter(appliedFolders::contains).isPresent();
   }
 

@@ -8,6 +8,8 @@ import java.util.Set;
 
 /** Derives the environment of a manifest from its path. */
 public final class EnvironmentFromPath {
+
+  /** Folder names that mean an environment. */
   private static final Set<String> FOLDER_WORDS =
       Set.of(
           "prod",
@@ -24,7 +26,7 @@ public final class EnvironmentFromPath {
           "test");
 
   /** Words that end the name of a file or folder only when they mean an environment. */
-  private static final Set<String> ENDINGS =
+  private static final Set<String> ENVIRONMENT_SUFFIXES =
       Set.of("prod", "production", "staging", "preprod", "uat", "qa", "dev", "development");
 
   private EnvironmentFromPath() {}
@@ -32,24 +34,27 @@ public final class EnvironmentFromPath {
   /** The environment that a path names with a known word; otherwise the default one. */
   public static Environment environment(String path) {
     String[] segments = path.toLowerCase(Locale.ROOT).split("/", -1);
-    Environment found = Environment.DEFAULT;
-    for (int i = 0; i + 1 < segments.length && found.equals(Environment.DEFAULT); i++) {
+    Environment environment = Environment.DEFAULT;
+    for (int i = 0; i + 1 < segments.length && environment.equals(Environment.DEFAULT); i++) {
+      // Below a folder such as "overlays", any name is an environment.
       if (i > 0 && DeployablePathFilter.holdsEnvironments(segments[i - 1])) {
-        found = Environment.named(segments[i]);
+        environment = Environment.named(segments[i]);
       } else if (FOLDER_WORDS.contains(segments[i])) {
-        found = Environment.named(segments[i]);
+        environment = Environment.named(segments[i]);
       } else {
-        found = byEnding(segments[i]);
+        environment = byEnding(segments[i]);
       }
     }
-    return found.equals(Environment.DEFAULT) ? byEnding(stem(path)) : found;
+    return environment.equals(Environment.DEFAULT) ? byEnding(stem(path)) : environment;
   }
 
   private static Environment byEnding(String name) {
-    int end =
+    int lastSeparator =
         Math.max(name.lastIndexOf('-'), Math.max(name.lastIndexOf('_'), name.lastIndexOf('.')));
-    String last = name.substring(end + 1);
-    return ENDINGS.contains(last) ? Environment.named(last) : Environment.DEFAULT;
+    String lastWord = name.substring(lastSeparator + 1);
+    return ENVIRONMENT_SUFFIXES.contains(lastWord)
+        ? Environment.named(lastWord)
+        : Environment.DEFAULT;
   }
 
   /** The name of a file without its folder and extension, in lower case. */
@@ -67,17 +72,17 @@ public final class EnvironmentFromPath {
 
   /** Resolves a relative path against a folder; empty if it leaves the repository. */
   static String resolve(String folder, String relative) {
-    ArrayDeque<String> out = new ArrayDeque<>();
-    String from = folder.equals(".") ? "" : folder + "/";
-    for (String segment : (from + relative).split("/", -1)) {
+    ArrayDeque<String> segments = new ArrayDeque<>();
+    String prefix = folder.equals(".") ? "" : folder + "/";
+    for (String segment : (prefix + relative).split("/", -1)) {
       if (segment.equals("..")) {
-        if (out.pollLast() == null) {
+        if (segments.pollLast() == null) {
           return "";
         }
       } else if (!segment.isEmpty() && !segment.equals(".")) {
-        out.addLast(segment);
+        segments.addLast(segment);
       }
     }
-    return out.isEmpty() ? "." : String.join("/", out);
+    return segments.isEmpty() ? "." : String.join("/", segments);
   }
 }
