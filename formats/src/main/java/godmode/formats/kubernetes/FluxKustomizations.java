@@ -29,10 +29,12 @@ import java.util.stream.Stream;
  * One that changes nothing leaves the folder to the readers of manifests and overlays.
  */
 final class FluxKustomizations {
+
+  /** Bounds the work if Kustomizations deploy each other in very large numbers. */
   private static final int BUILDS_MAX = 5_000;
 
   /** The fields of a Flux Kustomization that change the build, and their names in Kustomize. */
-  private static final Map<String, String> EDITS =
+  private static final Map<String, String> KUSTOMIZE_FIELDS_BY_FLUX_FIELD =
       Map.of(
           "components",
           "components",
@@ -49,15 +51,24 @@ final class FluxKustomizations {
 
   private final Kustomizations kustomizations;
   private final ProblemSink problems;
-  private final Map<String, List<KubernetesObject>> variableSources = new HashMap<>();
-  private final Map<String, KustomizeOutput> outputs = new HashMap<>();
+  private final Map<String, List<KubernetesObject>> variableSourcesByKindAndName = new HashMap<>();
+  private final Map<String, KustomizeOutput> cachedOutputs = new HashMap<>();
   private final List<Build> builds = new ArrayList<>();
+
+  /** The folders, and their bases, that Flux builds with changes. */
   private final Set<String> replacedFolders = new HashSet<>();
+
+  /** The folders that Flux builds without changes. */
   private final Set<String> unchangedFolders = new HashSet<>();
+
   private final Set<String> replacedFiles = new HashSet<>();
-  private int applied;
+  private int appliedCount;
 
   /**
+   * The result of one Flux Kustomization.
+   *
+   * @param flux the Flux Kustomization
+   * @param folder the folder that it builds
    * @param cluster the folder of the Kustomization that the chain starts from
    */
   private record Build(
@@ -68,19 +79,21 @@ final class FluxKustomizations {
       List<KubernetesObject> objects) {}
 
   /**
+   * Finds and applies all Flux Kustomizations.
+   *
    * @param units what manifests and overlays deploy without Flux
    */
   FluxKustomizations(
       List<KubernetesObjects> units, Kustomizations kustomizations, ProblemSink problems) {
     this.kustomizations = kustomizations;
     this.problems = problems;
-    Map<SourceLocation, KubernetesObject> all = new TreeMap<>();
+    Map<SourceLocation, KubernetesObject> fluxObjectsByLocation = new TreeMap<>();
     for (KubernetesObjects objects : units) {
       for (KubernetesObject object : objects.objects()) {
         if (isFlux(object)) {
-          all.putIfAbsent(object.root().place(), object);
+          fluxObjectsByLocation.putIfAbsent(object.root().place(), object);
         } else if (object.kind().equals("ConfigMap") || object.kind().equals("Secret")) {
-          variableSources
+          variableSourcesByKindAndName
               .computeIfAbsent(
                   object.kind() + "/" + object.deployedName(), unused -> new ArrayList<>())
               .add(object);
@@ -88,17 +101,18 @@ final class FluxKustomizations {
       }
     }
     // A Kustomization that another one deploys is applied as that one patches it.
-    Set<SourceLocation> children = new HashSet<>();
-    all.forEach(
+    Set<SourceLocation> deployedLocations = new HashSet<>();
+    fluxObjectsByLocation.forEach(
         (place, flux) ->
             output(flux).stream()
                 .flatMap(output -> output.objects().stream())
                 .map(object -> object.root().place())
                 .filter(child -> !child.equals(place))
-                .forEach(children::add));
-    all.forEach(
+                .forEach(deployedLocations::add));
+    fluxObjectsByLocation.forEach(
         (place, flux) -> {
-          if (!children.contains(place)) {
+          if (!deployedLocations.contains(place)) {
+            // Flux's bootstrap puts the first Kustomization in clusters/NAME/flux-system.
             String cluster = RepositoryPath.folder(place.file()).replaceFirst("/flux-system$", "");
             apply(flux, cluster, EnvironmentFromPath.environment(place.file()));
           }
@@ -114,10 +128,13 @@ final class FluxKustomizations {
     return flux.root().at("spec").orElseGet(() -> ConfigTreeCopier.empty(flux.at()));
   }
 
+  /**
+   * The fields of a Flux Kustomization that change the build, in the form of a kustomization.yaml.
+   */
   private static ConfigNode edits(KubernetesObject flux) {
     List<ConfigNode.Entry> entries = new ArrayList<>();
     for (ConfigNode.Entry entry : spec(flux).entries()) {
-      String field = EDITS.get(entry.key());
+      String field = KUSTOMIZE_FIELDS_BY_FLUX_FIELD.get(entry.key());
       if (field != null) {
         entries.add(new ConfigNode.Entry(field, entry.keyPlace(), entry.value()));
       }
@@ -131,7 +148,7 @@ final class FluxKustomizations {
     return folder(flux)
         .map(
             folder ->
-                outputs.computeIfAbsent(
+                cachedOutputs.computeIfAbsent(
                     folder + " " + flux.at() + edits,
                     unused -> kustomizations.buildForFlux(folder, edits)));
   }
@@ -141,16 +158,16 @@ final class FluxKustomizations {
   }
 
   private void apply(KubernetesObject root, String cluster, Environment environment) {
-    Set<String> seen = new HashSet<>();
+    Set<String> visited = new HashSet<>();
     Deque<KubernetesObject> queue = new ArrayDeque<>(List.of(root));
     while (!queue.isEmpty()) {
       KubernetesObject flux = queue.removeFirst();
-      if (++applied > BUILDS_MAX) {
+      if (++appliedCount > BUILDS_MAX) {
         problems.accept(
             new ReadProblem(root.at(), "deploys too many Flux Kustomizations; review its parts"));
         return;
       }
-      if (seen.add(flux.root().place() + flux.name())) {
+      if (visited.add(flux.root().place() + flux.name())) {
         output(flux)
             .map(output -> build(flux, output, cluster, environment))
             .orElse(List.of())
@@ -162,7 +179,10 @@ final class FluxKustomizations {
   }
 
   private List<KubernetesObject> build(
-      KubernetesObject flux, KustomizeOutput output, String cluster, Environment ofCluster) {
+      KubernetesObject flux,
+      KustomizeOutput output,
+      String cluster,
+      Environment clusterEnvironment) {
     FluxVariables variables =
         new FluxVariables(spec(flux), (kind, name) -> variableSource(kind, name, flux, cluster));
     List<KustomizedObject> substituted = new ArrayList<>();
@@ -173,6 +193,7 @@ final class FluxKustomizations {
               variables.substitute(object.root()), variables.substitute(name).written()));
     }
     List<KubernetesObject> objects = DeployedOverlays.objects(substituted);
+    // Without changes, the readers of manifests and overlays already give the same objects.
     if (edits(flux).entries().isEmpty() && spec(flux).at("postBuild").isEmpty()) {
       unchangedFolders.add(output.folder());
       return objects;
@@ -180,11 +201,12 @@ final class FluxKustomizations {
     replacedFolders.add(output.folder());
     replacedFolders.addAll(output.bases());
     objects.forEach(object -> replacedFiles.add(object.root().place().file()));
-    Environment own = EnvironmentFromPath.environment(output.folder() + "/kustomization.yaml");
-    Environment ofFile = EnvironmentFromPath.environment(flux.at().file());
+    Environment folderEnvironment =
+        EnvironmentFromPath.environment(output.folder() + "/kustomization.yaml");
+    Environment fluxFileEnvironment = EnvironmentFromPath.environment(flux.at().file());
     Environment environment =
-        Stream.of(own, ofCluster, ofFile)
-            .filter(one -> !one.equals(Environment.DEFAULT))
+        Stream.of(folderEnvironment, clusterEnvironment, fluxFileEnvironment)
+            .filter(candidate -> !candidate.equals(Environment.DEFAULT))
             .findFirst()
             .orElse(Environment.DEFAULT);
     builds.add(new Build(flux, output.folder(), cluster, environment, objects));
@@ -196,17 +218,17 @@ final class FluxKustomizations {
    */
   private Optional<ConfigNode> variableSource(
       String kind, String name, KubernetesObject flux, String cluster) {
-    return variableSources.getOrDefault(kind + "/" + name, List.of()).stream()
+    return variableSourcesByKindAndName.getOrDefault(kind + "/" + name, List.of()).stream()
         .map(KubernetesObject::root)
         .max(
-            Comparator.<ConfigNode>comparingInt(source -> sharedFolders(cluster, source))
-                .thenComparingInt(source -> sharedFolders(flux.at().file(), source)));
+            Comparator.<ConfigNode>comparingInt(source -> sharedSegmentCount(cluster, source))
+                .thenComparingInt(source -> sharedSegmentCount(flux.at().file(), source)));
   }
 
-  private static int sharedFolders(String path, ConfigNode source) {
-    Set<String> folders = new HashSet<>(List.of(path.split("/", -1)));
-    folders.retainAll(List.of(source.place().file().split("/", -1)));
-    return folders.size();
+  private static int sharedSegmentCount(String path, ConfigNode source) {
+    Set<String> sharedSegments = new HashSet<>(List.of(path.split("/", -1)));
+    sharedSegments.retainAll(List.of(source.place().file().split("/", -1)));
+    return sharedSegments.size();
   }
 
   /** Whether Flux deploys the objects of a plain manifest in another form. */
@@ -223,19 +245,20 @@ final class FluxKustomizations {
    * What Flux deploys. Clusters that apply one folder differently are environments of their own.
    */
   List<KubernetesObjects> units() {
-    Map<String, List<Build>> alternatives = new LinkedHashMap<>();
+    Map<String, List<Build>> buildsByTarget = new LinkedHashMap<>();
     for (Build build : builds) {
       String key = build.folder() + " " + build.flux().identity() + " " + build.environment();
-      alternatives.computeIfAbsent(key, unused -> new ArrayList<>()).add(build);
+      buildsByTarget.computeIfAbsent(key, unused -> new ArrayList<>()).add(build);
     }
     List<KubernetesObjects> units = new ArrayList<>();
-    for (List<Build> same : alternatives.values()) {
-      boolean differ =
-          same.size() > 1 && same.stream().map(FluxKustomizations::content).distinct().count() > 1;
-      for (Build build : differ ? same : same.subList(0, 1)) {
+    for (List<Build> sameTargetBuilds : buildsByTarget.values()) {
+      boolean contentsDiffer =
+          sameTargetBuilds.size() > 1
+              && sameTargetBuilds.stream().map(FluxKustomizations::content).distinct().count() > 1;
+      for (Build build : contentsDiffer ? sameTargetBuilds : sameTargetBuilds.subList(0, 1)) {
         String cluster = RepositoryPath.name(build.cluster());
         Environment environment =
-            differ && !cluster.isEmpty() ? Environment.named(cluster) : build.environment();
+            contentsDiffer && !cluster.isEmpty() ? Environment.named(cluster) : build.environment();
         units.add(new KubernetesObjects(build.folder(), environment, build.objects()));
       }
     }

@@ -16,19 +16,27 @@ import java.util.stream.Stream;
 
 /** The {@code postBuild} variables of a Flux Kustomization. */
 final class FluxVariables {
-  private static final String SWITCH = "kustomize.toolkit.fluxcd.io/substitute";
+  private static final String SUBSTITUTE_ANNOTATION = "kustomize.toolkit.fluxcd.io/substitute";
+
+  /**
+   * Matches {@code ${name}} and {@code ${name:=default}}. Group 1 is the second dollar of the
+   * escape {@code $${name}}, group 2 the name, group 3 the colon and group 4 the default.
+   */
   private static final Pattern VARIABLE =
       Pattern.compile("\\$(\\$?)\\{([A-Za-z_]\\w{0,200}+)(?:(:?)[-=]([^{}]{0,2000}+))?}");
 
-  /** Variables whose value is encrypted or secret are unresolved. */
+  /** The values by variable name. An encrypted or secret value is unresolved. */
   private final Map<String, ConfigNode> values = new HashMap<>();
 
-  private final boolean enabled;
+  private final boolean hasVariables;
 
   /** Whether every source was found, so that a variable that none of them sets has its default. */
-  private boolean complete = true;
+  private boolean allSourcesFound = true;
 
   /**
+   * Collects the variables of a Kustomization's {@code spec}. Inline ones override those of
+   * sources.
+   *
    * @param sources finds a ConfigMap or Secret by kind and name
    */
   FluxVariables(ConfigNode spec, BiFunction<String, String, Optional<ConfigNode>> sources) {
@@ -39,33 +47,34 @@ final class FluxVariables {
           sources.apply(reference.text("kind").orElse(""), reference.text("name").orElse(""));
       source.ifPresent(this::addSource);
       if (source.isEmpty()) {
-        complete = false;
+        allSourcesFound = false;
       }
     }
     spec.get("postBuild.substitute")
         .ifPresent(inline -> inline.entries().forEach(entry -> add(entry.key(), entry.value())));
-    enabled = !references.isEmpty() || !values.isEmpty();
+    hasVariables = !references.isEmpty() || !values.isEmpty();
   }
 
   private void addSource(ConfigNode source) {
-    boolean secret = source.text("kind").orElse("").equals("Secret");
+    boolean isSecret = source.text("kind").orElse("").equals("Secret");
     for (String field : List.of("data", "stringData")) {
       for (ConfigNode.Entry entry : source.at(field).map(ConfigNode::entries).orElse(List.of())) {
         // Only numbers and switches leave a Secret, because a report may quote the result.
-        boolean hidden =
-            secret
+        boolean isHidden =
+            isSecret
                 && (field.equals("data")
                     || !entry.value().written().matches("\\d{1,3}|true|false"));
-        add(entry.key(), hidden ? unknown(entry.value(), entry.key()) : entry.value());
+        add(entry.key(), isHidden ? unknown(entry.value(), entry.key()) : entry.value());
       }
     }
   }
 
   private void add(String name, ConfigNode value) {
-    boolean hidden =
+    // SOPS writes encrypted values as ENC[...].
+    boolean isHidden =
         value.written().startsWith("ENC[")
             || Secrets.redact(name, value.written()).equals(Secrets.MASK);
-    values.put(name, hidden ? unknown(value, name) : value);
+    values.put(name, isHidden ? unknown(value, name) : value);
   }
 
   private static ConfigNode unknown(ConfigNode node, String name) {
@@ -75,18 +84,20 @@ final class FluxVariables {
 
   /** An object with its variables replaced. Unknown ones inside a longer text stay as written. */
   ConfigNode substitute(ConfigNode object) {
-    boolean disabled =
+    boolean hasOptedOut =
         Stream.of("metadata.labels", "metadata.annotations")
-            .flatMap(path -> object.get(path).flatMap(map -> map.at(SWITCH)).stream())
+            .flatMap(
+                path -> object.get(path).flatMap(map -> map.at(SUBSTITUTE_ANNOTATION)).stream())
             .anyMatch(value -> value.written().equals("disabled"));
-    return enabled && !disabled ? tree(object) : object;
+    return hasVariables && !hasOptedOut ? substituteInTree(object) : object;
   }
 
-  private ConfigNode tree(ConfigNode node) {
+  private ConfigNode substituteInTree(ConfigNode node) {
     if (!node.isScalar() || !node.written().contains("${")) {
-      return ConfigTreeCopier.map(node, this::tree);
+      return ConfigTreeCopier.map(node, this::substituteInTree);
     }
     Matcher variable = VARIABLE.matcher(node.written());
+    // The whole scalar is one variable that is not escaped.
     if (variable.matches() && variable.group(1).isEmpty()) {
       // Point at the definition, because that is the line to change.
       return value(variable, node.place())
@@ -104,14 +115,16 @@ final class FluxVariables {
     return node.withText(variable.appendTail(text).toString());
   }
 
-  private Optional<ConfigNode> value(MatchResult variable, SourceLocation at) {
+  private Optional<ConfigNode> value(MatchResult variable, SourceLocation location) {
     ConfigNode value = values.get(variable.group(2));
     boolean hasDefault = variable.group(4) != null;
+    // As in a shell, the default applies to an unset variable, and with a colon also to an empty
+    // one.
     if (value == null
-        ? complete
+        ? allSourcesFound
         : value.isScalar() && value.written().isEmpty() && ":".equals(variable.group(3))) {
       return hasDefault
-          ? Optional.of(ConfigNode.scalar(at, variable.group(4), false))
+          ? Optional.of(ConfigNode.scalar(location, variable.group(4), false))
           : Optional.empty();
     }
     return Optional.ofNullable(value).filter(ConfigNode::isScalar);

@@ -11,10 +11,11 @@ import java.util.Set;
 /**
  * An Argo CD Application or a Flux Kustomization.
  *
- * @param folders what it applies, if that is in the reviewed directory
+ * @param tool {@code Flux} or {@code Argo CD}
+ * @param folders the folders that it applies, if they are in the reviewed directory
  * @param isRecursive whether subfolders are applied, too
- * @param namespace that of the objects that name none; empty if it sets none
- * @param cluster empty if it deploys to the cluster that it is in
+ * @param namespace the namespace for objects that name none; empty if it sets none
+ * @param cluster the target cluster; empty if it deploys to the cluster that it is in
  */
 record GitOpsApplication(
     String tool,
@@ -25,14 +26,18 @@ record GitOpsApplication(
     Optional<String> cluster) {
   static final String FLUX = "Flux";
 
+  /** The names by which Argo CD refers to the cluster that it runs in. */
   private static final Set<String> OWN_CLUSTER =
       Set.of("in-cluster", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local");
 
-  /** Those among the objects of a unit, with the ones that its ApplicationSets generate. */
+  /**
+   * The applications among the objects of a unit, including those that its ApplicationSets
+   * generate.
+   */
   static List<GitOpsApplication> in(
       KubernetesObjects objects, Kustomizations kustomizations, ChartReleases releases) {
     return objects.objects().stream()
-        .flatMap(written -> releases.generated(written).stream())
+        .flatMap(object -> releases.generated(object).stream())
         .flatMap(generated -> of(generated.object(), kustomizations).stream())
         .toList();
   }
@@ -52,8 +57,8 @@ record GitOpsApplication(
               object,
               folder(root.text("spec.path").orElse(""), kustomizations).stream().toList(),
               true,
-              name(root.text("spec.targetNamespace")).orElse(""),
-              name(root.text("spec.kubeConfig.secretRef.name"))));
+              literalName(root.text("spec.targetNamespace")).orElse(""),
+              literalName(root.text("spec.kubeConfig.secretRef.name"))));
     }
     if (!object.kind().equals("Application") || !object.group().equals("argoproj.io")) {
       return Optional.empty();
@@ -69,17 +74,22 @@ record GitOpsApplication(
                 .flatMap(path -> folder(path, kustomizations).stream())
                 .toList(),
             sources.stream().anyMatch(it -> it.text("directory.recurse").orElse("").equals("true")),
-            name(root.text("spec.destination.namespace")).orElse(""),
+            literalName(root.text("spec.destination.namespace")).orElse(""),
             ApplicationSets.cluster(object).filter(name -> !OWN_CLUSTER.contains(name))));
   }
 
-  private static Optional<String> name(Optional<String> written) {
-    return written.filter(text -> text.matches("[\\w.-]+"));
+  /** Keeps a plain name, and drops one that still contains a variable or a template expression. */
+  private static Optional<String> literalName(Optional<String> candidate) {
+    return candidate.filter(text -> text.matches("[\\w.-]+"));
   }
 
-  /** The path starts at the root of the repository, which may be above the reviewed directory. */
-  static Optional<String> folder(String written, Kustomizations kustomizations) {
-    String path = RepositoryPath.resolve("", "./" + written).orElse("");
+  /**
+   * The folder that an application's path names. The path starts at the root of the repository,
+   * which may be above the reviewed directory, so leading segments are dropped until a folder
+   * exists.
+   */
+  static Optional<String> folder(String declaredPath, Kustomizations kustomizations) {
+    String path = RepositoryPath.resolve("", "./" + declaredPath).orElse("");
     while (!kustomizations.hasFolder(path) && path.contains("/")) {
       path = path.substring(path.indexOf('/') + 1);
     }

@@ -33,12 +33,15 @@ public record KubernetesObject(
     return of(root, "");
   }
 
-  /** An object that is deployed under another name than its own, unless that is empty. */
+  /** Creates an object that an overlay deploys under another name; an empty name keeps its own. */
   static KubernetesObject of(ConfigNode root, String deployedName) {
     String name =
         root.text("metadata.name")
             .orElseGet(
-                () -> root.text("metadata.generateName").map(KubernetesObject::stem).orElse(""));
+                () ->
+                    root.text("metadata.generateName")
+                        .map(KubernetesObject::withoutTrailingDash)
+                        .orElse(""));
     return new KubernetesObject(
         root.text("apiVersion").orElse(""),
         root.text("kind").orElse(""),
@@ -49,7 +52,7 @@ public record KubernetesObject(
         root);
   }
 
-  private static String stem(String generateName) {
+  private static String withoutTrailingDash(String generateName) {
     return generateName.endsWith("-")
         ? generateName.substring(0, generateName.length() - 1)
         : generateName;
@@ -82,14 +85,16 @@ public record KubernetesObject(
   }
 
   /** The same object in a namespace that its file does not name. */
-  KubernetesObject in(String other) {
-    return other.equals(namespace)
+  KubernetesObject in(String newNamespace) {
+    return newNamespace.equals(namespace)
         ? this
-        : new KubernetesObject(apiVersion, kind, name, deployedName, other, labels, root);
+        : new KubernetesObject(apiVersion, kind, name, deployedName, newNamespace, labels, root);
   }
 
   /** Whether it is a workload, or a custom resource for which an operator may start one. */
   public boolean mayRun() {
+    // The group of a custom resource has a dot. The resources of the platform and of GitOps tools
+    // start no workload of their own.
     return PodSpecs.isWorkload(kind)
         || (group().contains(".")
             && !group().endsWith(".k8s.io")

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The objects that are deployed together: those of one folder, or of one file where the files of a
- * folder are alternatives.
+ * The objects that are deployed together, called a unit: those of one folder, or of one file where
+ * the files of a folder are alternatives.
  *
  * @param unit path of the folder or file; {@code .} for the reviewed directory itself
  * @param environment the environment that they describe
@@ -22,7 +22,9 @@ import java.util.stream.Stream;
  * @param absent charts that are released with them and are not in the repository
  * @param offered whether they come from a chart with its default values that the repository does
  *     not release
- * @param formerEnvironments others that earlier releases reported them under
+ * @param destination where they are deployed, such as the namespace
+ * @param formerEnvironments other environments under which earlier releases of godmode reported
+ *     them
  */
 public record KubernetesObjects(
     String unit,
@@ -55,41 +57,42 @@ public record KubernetesObjects(
 
   /** The same objects at their destination, each in the namespace that it gets there. */
   KubernetesObjects to(Destination target) {
-    List<KubernetesObject> placed =
+    List<KubernetesObject> objectsInNamespace =
         objects.stream()
             .map(it -> it.namespace().isEmpty() ? it.in(target.namespace()) : it)
             .toList();
     return new KubernetesObjects(
-        unit, environment, placed, absent, offered, target, formerEnvironments);
+        unit, environment, objectsInNamespace, absent, offered, target, formerEnvironments);
   }
 
   /** The same objects and charts in another environment. */
-  KubernetesObjects in(Environment other) {
-    List<ExternalChart> moved =
+  KubernetesObjects in(Environment newEnvironment) {
+    List<ExternalChart> movedCharts =
         absent.stream()
             .map(
-                it ->
+                chart ->
                     new ExternalChart(
-                        it.unit(),
-                        other,
-                        it.chart(),
-                        it.key(),
-                        it.release(),
-                        it.values(),
-                        it.at(),
-                        it.isAssumed()))
+                        chart.unit(),
+                        newEnvironment,
+                        chart.chart(),
+                        chart.key(),
+                        chart.release(),
+                        chart.values(),
+                        chart.at(),
+                        chart.isAssumed()))
             .toList();
     return new KubernetesObjects(
-            unit, other, objects, moved, offered, destination, formerEnvironments)
+            unit, newEnvironment, objects, movedCharts, offered, destination, formerEnvironments)
         .formerly(environment);
   }
 
-  /** The same, which earlier releases also reported under that environment. */
+  /** The same objects, with one more environment under which earlier releases reported them. */
   KubernetesObjects formerly(Environment former) {
-    Set<Environment> all = new HashSet<>(formerEnvironments);
-    all.add(former);
-    all.remove(environment);
-    return new KubernetesObjects(unit, environment, objects, absent, offered, destination, all);
+    Set<Environment> environments = new HashSet<>(formerEnvironments);
+    environments.add(former);
+    environments.remove(environment);
+    return new KubernetesObjects(
+        unit, environment, objects, absent, offered, destination, environments);
   }
 
   /** The place of its first object or chart. */
@@ -100,15 +103,17 @@ public record KubernetesObjects(
   }
 
   /** Some of the objects and charts, as a unit of their own. */
-  KubernetesObjects part(String name, List<KubernetesObject> some, List<ExternalChart> charts) {
+  KubernetesObjects part(
+      String name, List<KubernetesObject> selectedObjects, List<ExternalChart> charts) {
     return new KubernetesObjects(
-        name, environment, some, charts, offered, destination, formerEnvironments);
+        name, environment, selectedObjects, charts, offered, destination, formerEnvironments);
   }
 
   /** The namespace of all that runs here; empty if it is unknown, or if there are several. */
   public Optional<String> namespace() {
     Set<String> namespaces = new HashSet<>();
     objects.stream().filter(KubernetesObject::mayRun).forEach(it -> namespaces.add(it.namespace()));
+    // External charts run in the destination's namespace. If that is unknown, the objects decide.
     if (!absent.isEmpty() && (namespaces.isEmpty() || !destination.namespace().isEmpty())) {
       namespaces.add(destination.namespace());
     }

@@ -50,28 +50,35 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
     HelmCharts charts = HelmCharts.of(snapshot, DeployablePathFilter::isDeployed);
     Kustomizations kustomizations = Kustomizations.of(snapshot, DeployablePathFilter::isDeployed);
     ChartReleases releases = new ChartReleases(snapshot, charts, problems);
-    Written written = manifestsAndOverlays(snapshot, charts, kustomizations, releases, problems);
-    List<KubernetesObjects> units = written.units();
+    Written plainDeployment =
+        manifestsAndOverlays(snapshot, charts, kustomizations, releases, problems);
+    List<KubernetesObjects> units = plainDeployment.units();
     problems.acceptAll(kustomizations.problems());
-    List<RenderedChart> deployed = deployed(written, charts, releases, snapshot);
-    PublishedCharts offered = PublishedCharts.of(snapshot, charts.rendered(), deployed);
+    List<RenderedChart> deployedCharts =
+        deployedCharts(plainDeployment, charts, releases, snapshot);
+    PublishedCharts publishedCharts =
+        PublishedCharts.of(snapshot, charts.rendered(), deployedCharts);
     IdentityHashMap<KubernetesObjects, ChartReleases.Origin> origins = new IdentityHashMap<>();
-    for (RenderedChart chart : deployed) {
-      Optional<KubernetesObjects> unit = released(chart, offered.has(chart));
+    for (RenderedChart chart : deployedCharts) {
+      Optional<KubernetesObjects> unit = unitOf(chart, publishedCharts.has(chart));
       Optional<ChartReleases.Origin> origin = releases.origin(chart);
       for (Environment former : origin.map(it -> it.formerEnvironments()).orElse(Set.of())) {
         unit = unit.map(it -> it.formerly(former));
       }
       unit.ifPresent(units::add);
-      unit.ifPresent(it -> origin.ifPresent(by -> origins.put(it, by)));
+      unit.ifPresent(it -> origin.ifPresent(presentOrigin -> origins.put(it, presentOrigin)));
     }
+    // A chart that is only published is also reviewed in its cluster mode, which its users may
+    // choose.
     for (RenderedChart chart : charts.rendered()) {
-      if (offered.has(chart) || (charts.isPublished(chart.folder()) && offered.isOnlyOwn(chart))) {
+      if (publishedCharts.has(chart)
+          || (charts.isPublished(chart.folder()) && publishedCharts.isOnlyOwn(chart))) {
         charts
             .inClusterMode(chart.folder())
             .filter(
-                mode -> !EnvironmentFromPath.environment(chart.folder() + "/").isForDevelopment())
-            .flatMap(mode -> released(mode, true))
+                clusterModeChart ->
+                    !EnvironmentFromPath.environment(chart.folder() + "/").isForDevelopment())
+            .flatMap(clusterModeChart -> unitOf(clusterModeChart, true))
             .ifPresent(units::add);
       }
     }
@@ -92,7 +99,7 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
                 .toList());
   }
 
-  /** What is deployed without rendering a chart. */
+  /** The units that plain manifests, overlays and Flux deploy, without rendering a chart. */
   private record Written(List<KubernetesObjects> units, DeployedOverlays overlays) {}
 
   private static Written manifestsAndOverlays(
@@ -103,7 +110,7 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
       ProblemSink problems) {
     Map<String, ManifestFile> manifests = new TreeMap<>();
     OpenShiftTemplates templates = new OpenShiftTemplates(snapshot, problems);
-    List<Processed> processed = new ArrayList<>();
+    List<Processed> processedTemplates = new ArrayList<>();
     for (SourceFile file : snapshot.files()) {
       if (isManifest(file)
           && !charts.isInChart(file.path())
@@ -111,26 +118,31 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
           && !kustomizations.isUnusedComponent(file)) {
         ManifestFile manifest = ManifestFile.read(file);
         if (OpenShiftTemplates.isIn(file) && !kustomizations.omits(file)) {
-          manifest = processed(file, manifest, templates, processed);
+          manifest = processTemplate(file, manifest, templates, processedTemplates);
         }
+        // An application that applies its own folder is deployed although the kustomization there
+        // omits it.
         boolean appliesItsFolder =
             manifest.objects().stream()
                 .anyMatch(it -> GitOpsApplication.applies(it, file.folder(), kustomizations));
         manifests.put(
             file.path(),
             kustomizations.omits(file) && !file.isExplicit() && !appliesItsFolder
-                ? notListed(file, manifest)
+                ? withoutUnlistedObjects(file, manifest)
                 : manifest);
       }
     }
     problems.acceptAll(
         UnusedInputFiles.PARAMETERS.beside(templates.usedFiles(), snapshot, kustomizations::uses));
-    List<KubernetesObjects> plain = units(manifests, List.of());
-    DeployedOverlays overlays = overlays(plain, kustomizations, releases);
-    List<KubernetesObjects> built = overlays.units();
+    List<KubernetesObjects> manifestUnits = units(manifests, List.of());
+    DeployedOverlays overlays = overlays(manifestUnits, kustomizations, releases);
+    List<KubernetesObjects> overlayUnits = overlays.units();
     FluxKustomizations flux =
         new FluxKustomizations(
-            Stream.concat(plain.stream(), built.stream()).toList(), kustomizations, problems);
+            Stream.concat(manifestUnits.stream(), overlayUnits.stream()).toList(),
+            kustomizations,
+            problems);
+    // Flux substitutes the variables in the names of the files that it builds.
     manifests.forEach(
         (path, manifest) ->
             manifest.problems().stream()
@@ -140,51 +152,71 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
                             || !problem.what().equals(ManifestFile.VARIABLE_NAMES))
                 .forEach(problems::accept));
     manifests.keySet().removeIf(flux::replacesFile);
-    List<KubernetesObjects> units = new ArrayList<>(units(manifests, processed));
-    built.stream().filter(overlay -> !flux.replacesOverlay(overlay.unit())).forEach(units::add);
+    List<KubernetesObjects> units = new ArrayList<>(units(manifests, processedTemplates));
+    overlayUnits.stream()
+        .filter(overlay -> !flux.replacesOverlay(overlay.unit()))
+        .forEach(units::add);
     units.addAll(flux.units());
     return new Written(units, overlays);
   }
 
-  /** The overlays hold applications, which in turn show which overlays are deployed. */
+  /**
+   * Builds the overlays twice, because they contain GitOps applications that in turn show which
+   * overlays are deployed.
+   */
   private static DeployedOverlays overlays(
       List<KubernetesObjects> manifests, Kustomizations kustomizations, ChartReleases releases) {
-    DeployedOverlays byPaths = new DeployedOverlays(kustomizations, Map.of());
-    Map<String, Set<String>> applied = new HashMap<>();
+    DeployedOverlays overlaysWithoutApplications = new DeployedOverlays(kustomizations, Map.of());
+    Map<String, Set<String>> namespacesByAppliedFolder = new HashMap<>();
     for (KubernetesObjects objects :
-        Stream.concat(manifests.stream(), byPaths.units().stream()).toList()) {
+        Stream.concat(manifests.stream(), overlaysWithoutApplications.units().stream()).toList()) {
       for (GitOpsApplication application :
           GitOpsApplication.in(objects, kustomizations, releases)) {
         for (String folder : application.folders()) {
-          applied.computeIfAbsent(folder, unused -> new HashSet<>()).add(application.namespace());
+          namespacesByAppliedFolder
+              .computeIfAbsent(folder, unused -> new HashSet<>())
+              .add(application.namespace());
         }
       }
     }
-    return applied.isEmpty() ? byPaths : new DeployedOverlays(kustomizations, applied);
+    return namespacesByAppliedFolder.isEmpty()
+        ? overlaysWithoutApplications
+        : new DeployedOverlays(kustomizations, namespacesByAppliedFolder);
   }
 
-  /** The objects that a command makes of a Template for one environment. */
+  /**
+   * The objects that an {@code oc process} command makes of an OpenShift Template for one
+   * environment.
+   */
   private record Processed(String path, Environment environment, List<KubernetesObject> objects) {}
 
-  /** The objects of a Template whose environment no command names; the others go to the list. */
-  private static ManifestFile processed(
-      SourceFile file, ManifestFile written, OpenShiftTemplates templates, List<Processed> others) {
+  /**
+   * Processes an OpenShift Template, and returns its objects for the default environment.
+   *
+   * @param forNamedEnvironments receives the objects of the environments that commands name
+   */
+  private static ManifestFile processTemplate(
+      SourceFile file,
+      ManifestFile unprocessed,
+      OpenShiftTemplates templates,
+      List<Processed> forNamedEnvironments) {
     file.markRead();
-    Map<Environment, List<KubernetesObject>> objects = templates.objects(file);
-    objects.forEach(
-        (environment, those) -> {
+    Map<Environment, List<KubernetesObject>> objectsByEnvironment = templates.objects(file);
+    objectsByEnvironment.forEach(
+        (environment, environmentObjects) -> {
           if (!environment.equals(Environment.DEFAULT)) {
-            others.add(new Processed(file.path(), environment, those));
+            forNamedEnvironments.add(new Processed(file.path(), environment, environmentObjects));
           }
         });
+    // Processing has replaced the variables in names, so that problem is dropped.
     return new ManifestFile(
-        objects.getOrDefault(Environment.DEFAULT, List.of()),
-        written.problems().stream()
+        objectsByEnvironment.getOrDefault(Environment.DEFAULT, List.of()),
+        unprocessed.problems().stream()
             .filter(problem -> !problem.what().equals(ManifestFile.VARIABLE_NAMES))
             .toList());
   }
 
-  private static ManifestFile notListed(SourceFile file, ManifestFile manifest) {
+  private static ManifestFile withoutUnlistedObjects(SourceFile file, ManifestFile manifest) {
     List<ReadProblem> problems = new ArrayList<>(manifest.problems());
     if (manifest.objects().stream()
         .anyMatch(object -> RelevantKubernetesKinds.isRelevant(object.kind()))) {
@@ -198,22 +230,29 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
   }
 
   /** The charts that are released, by manifests or by other charts, and those that stand alone. */
-  private static List<RenderedChart> deployed(
-      Written written, HelmCharts charts, ChartReleases releases, RepositorySnapshot snapshot) {
-    List<RenderedChart> found = new ArrayList<>(releases.of(written.units()));
-    found.addAll(
+  private static List<RenderedChart> deployedCharts(
+      Written plainDeployment,
+      HelmCharts charts,
+      ChartReleases releases,
+      RepositorySnapshot snapshot) {
+    List<RenderedChart> releasedCharts = new ArrayList<>(releases.of(plainDeployment.units()));
+    releasedCharts.addAll(
         releases.ofFiles(
             ReferencedCharts.in(snapshot, DeployablePathFilter::isDeployed, releases),
-            written.overlays()::containing));
-    List<RenderedChart> next = new ArrayList<>(found);
+            plainDeployment.overlays()::containing));
+    List<RenderedChart> chartsToExpand = new ArrayList<>(releasedCharts);
     charts.rendered().stream()
-        .filter(chart -> !isReleased(chart, found, releases))
-        .forEach(next::add);
-    while (!next.isEmpty()) {
-      next = releases.of(next.stream().flatMap(chart -> released(chart, false).stream()).toList());
-      found.addAll(next);
+        .filter(chart -> !isReleased(chart, releasedCharts, releases))
+        .forEach(chartsToExpand::add);
+    // A rendered chart may contain further releases, as in Argo CD's app-of-apps pattern.
+    while (!chartsToExpand.isEmpty()) {
+      chartsToExpand =
+          releases.of(
+              chartsToExpand.stream().flatMap(chart -> unitOf(chart, false).stream()).toList());
+      releasedCharts.addAll(chartsToExpand);
     }
-    found.addAll(
+    // A values file that nothing uses may still show a release of a chart.
+    releasedCharts.addAll(
         releases.ofFiles(
             ReferencedCharts.assumed(
                 snapshot,
@@ -223,8 +262,9 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
                         && !charts.isOfChart(file.path())),
             file -> List.of()));
     return Stream.concat(
-            found.stream(),
-            charts.rendered().stream().filter(chart -> !isReleased(chart, found, releases)))
+            releasedCharts.stream(),
+            charts.rendered().stream()
+                .filter(chart -> !isReleased(chart, releasedCharts, releases)))
         .toList();
   }
 
@@ -233,10 +273,10 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
    * not deployed again in the environment of a release.
    */
   private static boolean isReleased(
-      RenderedChart chart, List<RenderedChart> found, ChartReleases releases) {
+      RenderedChart chart, List<RenderedChart> releasedCharts, ChartReleases releases) {
     return chart.environment().equals(Environment.DEFAULT)
         ? releases.instantiates(chart.folder())
-        : found.stream()
+        : releasedCharts.stream()
             .anyMatch(
                 release ->
                     release.folder().equals(chart.folder())
@@ -244,7 +284,7 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
   }
 
   /** What a chart deploys; its values file names the environment, or else its folder does. */
-  private static Optional<KubernetesObjects> released(RenderedChart chart, boolean offered) {
+  private static Optional<KubernetesObjects> unitOf(RenderedChart chart, boolean isOffered) {
     // A chart is rendered for the namespace "default" if its release names none.
     List<KubernetesObject> objects =
         ManifestFile.deployed(ManifestFile.objectsOf(chart.documents())).stream()
@@ -257,7 +297,7 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
     String unit = chart.folder().isEmpty() ? "." : chart.folder();
     return objects.isEmpty() && chart.absent().isEmpty()
         ? Optional.empty()
-        : Optional.of(new KubernetesObjects(unit, environment, objects, chart.absent(), offered));
+        : Optional.of(new KubernetesObjects(unit, environment, objects, chart.absent(), isOffered));
   }
 
   private static boolean isManifest(SourceFile file) {
@@ -268,42 +308,46 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
 
   private static List<KubernetesObjects> units(
       Map<String, ManifestFile> manifests, List<Processed> processed) {
-    Map<String, List<KubernetesObject>> byFile = new TreeMap<>();
-    manifests.forEach((path, manifest) -> byFile.put(path, manifest.objects()));
-    byFile.values().removeIf(List::isEmpty);
+    Map<String, List<KubernetesObject>> objectsByFile = new TreeMap<>();
+    manifests.forEach((path, manifest) -> objectsByFile.put(path, manifest.objects()));
+    objectsByFile.values().removeIf(List::isEmpty);
     AlternativeManifestFolders folders = new AlternativeManifestFolders();
-    Map<String, Set<String>> workloads = new TreeMap<>();
-    byFile.forEach(
+    Map<String, Set<String>> workloadsByFile = new TreeMap<>();
+    objectsByFile.forEach(
         (path, objects) -> {
-          Set<String> names = new TreeSet<>();
+          Set<String> workloadIdentities = new TreeSet<>();
           objects.stream()
               .filter(object -> PodSpecs.isWorkload(object.kind()))
-              .forEach(object -> names.add(object.identity()));
-          workloads.put(path, names);
-          folders.add(path, names);
+              .forEach(object -> workloadIdentities.add(object.identity()));
+          workloadsByFile.put(path, workloadIdentities);
+          folders.add(path, workloadIdentities);
         });
-    AlternativeManifestFiles files = new AlternativeManifestFiles(workloads);
-    Map<String, Unit> units = new TreeMap<>();
-    byFile.forEach(
+    AlternativeManifestFiles files = new AlternativeManifestFiles(workloadsByFile);
+    Map<String, Unit> unitsByKey = new TreeMap<>();
+    objectsByFile.forEach(
         (path, objects) -> {
           Environment environment = environment(path, folders, files);
-          boolean alone = files.environment(path).isPresent();
-          String name = alone ? path : EnvironmentFromPath.folder(path);
-          units
+          boolean isAlternativeFile = files.environment(path).isPresent();
+          String name = isAlternativeFile ? path : EnvironmentFromPath.folder(path);
+          unitsByKey
               .computeIfAbsent(name + "\n" + environment, unused -> new Unit(name, environment))
               .addAll(objects);
         });
-    IdentityHashMap<Unit, Environment> ofTemplates = new IdentityHashMap<>();
-    for (Processed one : processed) {
-      String name = EnvironmentFromPath.folder(one.path());
+    IdentityHashMap<Unit, Environment> formerEnvironmentByUnit = new IdentityHashMap<>();
+    for (Processed template : processed) {
+      String name = EnvironmentFromPath.folder(template.path());
       Unit unit =
-          units.computeIfAbsent(
-              name + "\n" + one.environment(), unused -> new Unit(name, one.environment()));
-      unit.addAll(one.objects());
-      ofTemplates.put(unit, EnvironmentFromPath.environment(one.path()));
+          unitsByKey.computeIfAbsent(
+              name + "\n" + template.environment(),
+              unused -> new Unit(name, template.environment()));
+      unit.addAll(template.objects());
+      formerEnvironmentByUnit.put(unit, EnvironmentFromPath.environment(template.path()));
     }
-    return units.values().stream()
-        .map(unit -> unit.objects().formerly(ofTemplates.getOrDefault(unit, unit.environment())))
+    return unitsByKey.values().stream()
+        .map(
+            unit ->
+                unit.objects()
+                    .formerly(formerEnvironmentByUnit.getOrDefault(unit, unit.environment())))
         .toList();
   }
 

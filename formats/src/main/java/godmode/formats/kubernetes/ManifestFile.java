@@ -19,7 +19,8 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
   static final String VARIABLE_NAMES =
       "objects with a variable in their name were skipped; pipe the output of `envsubst` into `godmode distributed --validate -`";
 
-  private static final Set<String> BUILD_GROUPS =
+  /** The files of these build tools look like manifests, but are never applied to a cluster. */
+  private static final Set<String> BUILD_TOOL_GROUPS =
       Set.of("skaffold", "kustomize.config.k8s.io", "tilt.dev", "ctlptl.dev");
 
   /** A manifest has its API version and its kind close together, in either order. */
@@ -28,13 +29,17 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
           "(?m)^apiVersion:\\h*[\\w./\"'-]+\\h*\\R(?:.*\\R){0,3}?kind:\\h*\\w"
               + "|^kind:\\h*\\w+\\h*\\R(?:.*\\R){0,3}?apiVersion:\\h*\\w");
 
+  /** Matches an unindented {@code kind: Deployment}; group 1 is the kind. */
   private static final Pattern KIND = Pattern.compile("(?m)^kind:[ \\t]*+[\"']?(\\w*+)");
 
   /** What controllers create for a workload. The output of {@code kubectl get} lists them too. */
   private static final Set<String> GENERATED_KINDS =
       Set.of("Pod", "ReplicaSet", "ReplicationController", "Job");
 
-  /** Their controllers fill in the expressions, and Kustomize prints these without quotes. */
+  /**
+   * Kinds whose own controllers evaluate expressions in double braces, which Kustomize prints
+   * without quotes.
+   */
   private static final Set<String> TEMPLATED_KINDS =
       Set.of("PrometheusRule", "VMRule", "AlertmanagerConfig", "ExternalSecret");
 
@@ -46,22 +51,25 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
     YamlFile yaml = YamlReader.probe(file);
     List<KubernetesObject> objects = objectsOf(yaml.roots());
     // A broken file that does not even start like a manifest may be anything.
-    boolean manifest = !objects.isEmpty() || MANIFEST.matcher(text).find();
-    boolean broken = !yaml.problems().isEmpty();
-    boolean template =
-        (yaml.templated() && (broken || objects.stream().anyMatch(ManifestFile::hasHole)))
-            || (manifest && broken && text.contains("{%"))
+    boolean isManifest = !objects.isEmpty() || MANIFEST.matcher(text).find();
+    boolean hasSyntaxErrors = !yaml.problems().isEmpty();
+    // "{%" starts a Jinja statement, and "{{" an expression of Jinja or of a Go template.
+    boolean isTemplate =
+        (yaml.templated()
+                && (hasSyntaxErrors
+                    || objects.stream().anyMatch(ManifestFile::hasTemplateExpression)))
+            || (isManifest && hasSyntaxErrors && text.contains("{%"))
             || objects.stream().anyMatch(object -> object.name().contains("{{"));
-    if (template) {
+    if (isTemplate) {
       file.markRead();
-      boolean matters =
-          !manifest
+      boolean mayHoldRelevantKind =
+          !isManifest
               || KIND.matcher(text)
                   .results()
                   .anyMatch(kind -> RelevantKubernetesKinds.isRelevant(kind.group(1)));
       return new ManifestFile(
           List.of(),
-          matters
+          mayHoldRelevantKind
               ? List.of(
                   new ReadProblem(
                       SourceLocation.startOf(file.path()),
@@ -69,15 +77,15 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
               : List.of());
     }
     List<ReadProblem> problems = new ArrayList<>();
-    if (manifest) {
+    if (isManifest) {
       file.markRead();
       // A template that gives no object may be rendered through a link from a chart.
       boolean isOnlyTemplate = yaml.templated() && objects.isEmpty();
       problems.addAll(isOnlyTemplate ? yaml.problems() : yaml.problemsAndNotices());
     }
-    ManifestFile named = of(objects);
-    problems.addAll(named.problems());
-    return new ManifestFile(named.objects(), problems);
+    ManifestFile deployable = of(objects);
+    problems.addAll(deployable.problems());
+    return new ManifestFile(deployable.objects(), problems);
   }
 
   /** The objects that are deployed, and a problem if a name still has a variable. */
@@ -97,6 +105,8 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
     List<KubernetesObject> objects = new ArrayList<>();
     for (ConfigNode root : documents) {
       KubernetesObject object = KubernetesObject.of(root);
+      // Kinds such as List and PodList wrap their items, and an OpenShift Template wraps its
+      // objects.
       Optional<ConfigNode> items =
           object.kind().endsWith("List")
               ? root.at("items")
@@ -106,7 +116,7 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
       } else if (!object.kind().isEmpty()
           && !object.apiVersion().isEmpty()
           && !object.name().isEmpty()
-          && !BUILD_GROUPS.contains(object.group())) {
+          && !BUILD_TOOL_GROUPS.contains(object.group())) {
         objects.add(object);
       }
     }
@@ -115,15 +125,15 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
 
   /** Leaves out patches, Helm tests, and what a controller creates for another of the objects. */
   static List<KubernetesObject> deployed(List<KubernetesObject> objects) {
-    Set<String> present = new HashSet<>();
-    objects.forEach(object -> present.add(object.kind() + "/" + object.name()));
+    Set<String> presentKindsAndNames = new HashSet<>();
+    objects.forEach(object -> presentKindsAndNames.add(object.kind() + "/" + object.name()));
     return objects.stream()
         .filter(object -> !object.name().contains("${") && !PatchFragments.isPartial(object))
-        .filter(object -> !isTestHook(object) && !isGenerated(object, present))
+        .filter(object -> !isTestHook(object) && !isGenerated(object, presentKindsAndNames))
         .toList();
   }
 
-  private static boolean isGenerated(KubernetesObject object, Set<String> present) {
+  private static boolean isGenerated(KubernetesObject object, Set<String> presentKindsAndNames) {
     return object
         .root()
         .get("metadata.ownerReferences")
@@ -133,7 +143,7 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
         .anyMatch(
             owner ->
                 GENERATED_KINDS.contains(object.kind())
-                    || present.contains(
+                    || presentKindsAndNames.contains(
                         owner.text("kind").orElse("") + "/" + owner.text("name").orElse("")));
   }
 
@@ -146,19 +156,22 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
         .isPresent();
   }
 
-  private static boolean hasHole(KubernetesObject object) {
-    return !TEMPLATED_KINDS.contains(object.kind()) && hasHole(object.root(), true);
+  private static boolean hasTemplateExpression(KubernetesObject object) {
+    return !TEMPLATED_KINDS.contains(object.kind()) && hasTemplateExpression(object.root(), true);
   }
 
   /** Whether an expression stands in place of a value. The data of ConfigMaps may hold any text. */
-  private static boolean hasHole(ConfigNode value, boolean top) {
+  private static boolean hasTemplateExpression(ConfigNode value, boolean isTopLevel) {
     if (value.isScalar()) {
       return !value.quoted() && value.written().contains("{{");
     }
-    return value.items().stream().anyMatch(item -> hasHole(item, false))
+    return value.items().stream().anyMatch(item -> hasTemplateExpression(item, false))
         || value.entries().stream()
             .filter(
-                entry -> !(top && Set.of("data", "stringData", "binaryData").contains(entry.key())))
-            .anyMatch(entry -> entry.key().contains("{{") || hasHole(entry.value(), false));
+                entry ->
+                    !(isTopLevel
+                        && Set.of("data", "stringData", "binaryData").contains(entry.key())))
+            .anyMatch(
+                entry -> entry.key().contains("{{") || hasTemplateExpression(entry.value(), false));
   }
 }

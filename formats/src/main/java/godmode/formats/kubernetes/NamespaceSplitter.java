@@ -18,40 +18,45 @@ import java.util.TreeMap;
 final class NamespaceSplitter {
   private record Name(Environment environment, String name) {}
 
-  private final Map<Name, Set<String>> ofObjects = new HashMap<>();
-  private final Map<Evidence.Source, Set<String>> ofUnits = new HashMap<>();
+  private final Map<Name, Set<String>> namespacesByObjectName = new HashMap<>();
+  private final Map<Evidence.Source, Set<String>> namespacesByUnit = new HashMap<>();
 
   private NamespaceSplitter(List<KubernetesObjects> units) {
     for (KubernetesObjects objects : units) {
       for (KubernetesObject object : objects.objects()) {
         if (object.mayRun() && !object.namespace().isEmpty()) {
-          ofObjects
+          namespacesByObjectName
               .computeIfAbsent(
-                  new Name(objects.environment(), object.name()), it -> new HashSet<>())
+                  new Name(objects.environment(), object.name()), unused -> new HashSet<>())
               .add(object.namespace());
         }
       }
       objects
           .namespace()
           .ifPresent(
-              it -> ofUnits.computeIfAbsent(objects.source(), unused -> new HashSet<>()).add(it));
+              namespace ->
+                  namespacesByUnit
+                      .computeIfAbsent(objects.source(), unused -> new HashSet<>())
+                      .add(namespace));
     }
   }
 
-  /** The units, of which those with namesakes are in one namespace each. */
+  /** Splits each unit that has namesakes into one unit per namespace, and keeps the others. */
   static List<KubernetesObjects> apart(List<KubernetesObjects> units) {
     NamespaceSplitter splitter = new NamespaceSplitter(units);
     return units.stream().flatMap(objects -> splitter.parts(objects).stream()).toList();
   }
 
   private List<KubernetesObjects> parts(KubernetesObjects objects) {
-    Optional<String> only = objects.namespace();
-    if (only.isEmpty()) {
+    Optional<String> soleNamespace = objects.namespace();
+    if (soleNamespace.isEmpty()) {
       return hasNamesakes(objects) ? byNamespace(objects) : List.of(objects);
     }
     // A chart or a folder may be deployed once for each namespace.
-    return ofUnits.getOrDefault(objects.source(), Set.of()).size() > 1
-        ? List.of(objects.part(name(objects, only.get()), objects.objects(), objects.absent()))
+    return namespacesByUnit.getOrDefault(objects.source(), Set.of()).size() > 1
+        ? List.of(
+            objects.part(
+                unitName(objects, soleNamespace.get()), objects.objects(), objects.absent()))
         : List.of(objects);
   }
 
@@ -59,30 +64,32 @@ final class NamespaceSplitter {
     return objects.objects().stream()
         .filter(object -> object.mayRun() && !object.namespace().isEmpty())
         .map(object -> new Name(objects.environment(), object.name()))
-        .anyMatch(name -> ofObjects.getOrDefault(name, Set.of()).size() > 1);
+        .anyMatch(name -> namespacesByObjectName.getOrDefault(name, Set.of()).size() > 1);
   }
 
   private static List<KubernetesObjects> byNamespace(KubernetesObjects unit) {
-    Map<String, List<KubernetesObject>> objects = new TreeMap<>();
+    Map<String, List<KubernetesObject>> objectsByNamespace = new TreeMap<>();
     for (KubernetesObject object : unit.objects()) {
-      objects.computeIfAbsent(object.namespace(), unused -> new ArrayList<>()).add(object);
+      objectsByNamespace
+          .computeIfAbsent(object.namespace(), unused -> new ArrayList<>())
+          .add(object);
     }
-    String ofCharts = unit.destination().namespace();
+    String chartNamespace = unit.destination().namespace();
     if (!unit.absent().isEmpty()) {
-      objects.putIfAbsent(ofCharts, List.of());
+      objectsByNamespace.putIfAbsent(chartNamespace, List.of());
     }
     List<KubernetesObjects> units = new ArrayList<>();
-    objects.forEach(
-        (namespace, those) ->
+    objectsByNamespace.forEach(
+        (namespace, namespaceObjects) ->
             units.add(
                 unit.part(
-                    name(unit, namespace),
-                    those,
-                    namespace.equals(ofCharts) ? unit.absent() : List.of())));
+                    unitName(unit, namespace),
+                    namespaceObjects,
+                    namespace.equals(chartNamespace) ? unit.absent() : List.of())));
     return units;
   }
 
-  private static String name(KubernetesObjects objects, String namespace) {
+  private static String unitName(KubernetesObjects objects, String namespace) {
     return namespace.isEmpty() ? objects.unit() : objects.unit() + " in " + namespace;
   }
 }

@@ -16,10 +16,14 @@ import java.util.regex.Pattern;
 
 /** Replaces the parameters in the objects of an OpenShift Template, as {@code oc process} does. */
 final class OpenShiftTemplate {
-  private static final Pattern TEXT = Pattern.compile("\\$\\{(\\w++)}");
-  private static final Pattern ANY_TYPE = Pattern.compile("\\$\\{\\{(\\w++)}}");
 
-  private final Map<String, ConfigNode> values = new HashMap<>();
+  /** Matches {@code ${NAME}}, which inserts a parameter as text; group 1 is the name. */
+  private static final Pattern TEXT_REFERENCE = Pattern.compile("\\$\\{(\\w++)}");
+
+  /** Matches <code>${{NAME}}</code>, which inserts a parameter as JSON; group 1 is the name. */
+  private static final Pattern TYPED_REFERENCE = Pattern.compile("\\$\\{\\{(\\w++)}}");
+
+  private final Map<String, ConfigNode> valuesByParameter = new HashMap<>();
 
   private OpenShiftTemplate() {}
 
@@ -31,26 +35,32 @@ final class OpenShiftTemplate {
   /**
    * A Template with its parameters replaced, and any other document as it is.
    *
-   * @param given the value that a command gives to the parameter of a name
+   * @param commandValue the value that a command gives to the parameter of a name
    */
-  static ConfigNode process(ConfigNode document, Function<String, Optional<ConfigNode>> given) {
+  static ConfigNode process(
+      ConfigNode document, Function<String, Optional<ConfigNode>> commandValue) {
     if (!isTemplate(document)) {
       return document;
     }
-    List<String> inNames =
+    List<String> parametersInObjectNames =
         items(document, "objects").stream()
-            .flatMap(object -> TEXT.matcher(object.text("metadata.name").orElse("")).results())
+            .flatMap(
+                object -> TEXT_REFERENCE.matcher(object.text("metadata.name").orElse("")).results())
             .map(reference -> reference.group(1))
             .toList();
     OpenShiftTemplate template = new OpenShiftTemplate();
     for (ConfigNode parameter : items(document, "parameters")) {
       String name = parameter.text("name").orElse("");
-      ConfigNode value = withoutSecret(name, given.apply(name).orElseGet(() -> own(parameter)));
+      ConfigNode value =
+          withoutSecret(name, commandValue.apply(name).orElseGet(() -> defaultValue(parameter)));
       // An object without a name would be dropped, so the parameter's default or name stands in.
-      template.values.put(
-          name, value.isUnresolved() && inNames.contains(name) ? standIn(parameter) : value);
+      template.valuesByParameter.put(
+          name,
+          value.isUnresolved() && parametersInObjectNames.contains(name)
+              ? placeholderName(parameter)
+              : value);
     }
-    return ConfigTreeCopier.change(document, "objects", template::tree);
+    return ConfigTreeCopier.change(document, "objects", template::substituteInTree);
   }
 
   private static List<ConfigNode> items(ConfigNode node, String key) {
@@ -58,8 +68,9 @@ final class OpenShiftTemplate {
   }
 
   /** A parameter without a value is unknown, because it gets one where it is processed. */
-  private static ConfigNode own(ConfigNode parameter) {
+  private static ConfigNode defaultValue(ConfigNode parameter) {
     boolean isGenerated = parameter.text("generate").isPresent();
+    // OpenShift rejects an empty required parameter, and fills an empty generated one.
     boolean mayBeEmpty =
         !isGenerated && !parameter.at("required").flatMap(ConfigNode::flag).orElse(false);
     return parameter
@@ -80,48 +91,52 @@ final class OpenShiftTemplate {
     return isSecret ? unknown(value, name, "is secret") : value;
   }
 
-  static ConfigNode unknown(ConfigNode place, String name, String why) {
-    return ConfigNode.unresolved(place.place(), "${" + name + "}", "parameter " + name + " " + why);
+  static ConfigNode unknown(ConfigNode node, String name, String reason) {
+    return ConfigNode.unresolved(
+        node.place(), "${" + name + "}", "parameter " + name + " " + reason);
   }
 
-  private static ConfigNode standIn(ConfigNode parameter) {
+  private static ConfigNode placeholderName(ConfigNode parameter) {
     String name = parameter.text("name").orElse("");
     String text =
-        withoutSecret(name, own(parameter))
+        withoutSecret(name, defaultValue(parameter))
             .text()
             .orElse(name.toLowerCase(Locale.ROOT).replace('_', '-'));
     return ConfigNode.scalar(parameter.place(), text, true);
   }
 
-  private ConfigNode tree(ConfigNode node) {
+  private ConfigNode substituteInTree(ConfigNode node) {
     if (node.isMapping()) {
       List<ConfigNode.Entry> entries = new ArrayList<>();
       for (ConfigNode.Entry entry : node.entries()) {
         ConfigNode value = entry.value();
         // An object is cited at its own name, not at a parameter that many objects share.
-        boolean isName = entry.key().equals("name") && TEXT.matcher(value.written()).matches();
+        boolean isName =
+            entry.key().equals("name") && TEXT_REFERENCE.matcher(value.written()).matches();
         entries.add(
             new ConfigNode.Entry(
-                text(entry.key()),
+                substituteInText(entry.key()),
                 entry.keyPlace(),
-                isName ? value.withText(text(value.written())) : tree(value)));
+                isName
+                    ? value.withText(substituteInText(value.written()))
+                    : substituteInTree(value)));
       }
       return ConfigNode.mapping(node.place(), entries);
     }
     if (!node.isScalar() || !node.written().contains("${")) {
-      return ConfigTreeCopier.map(node, this::tree);
+      return ConfigTreeCopier.map(node, this::substituteInTree);
     }
     // A whole value is cited at its definition, because that is the line to change.
-    return whole(ANY_TYPE, node)
+    return valueOfSoleReference(TYPED_REFERENCE, node)
         .map(OpenShiftTemplate::parsed)
-        .or(() -> whole(TEXT, node))
-        .orElseGet(() -> node.withText(text(node.written())));
+        .or(() -> valueOfSoleReference(TEXT_REFERENCE, node))
+        .orElseGet(() -> node.withText(substituteInText(node.written())));
   }
 
-  private Optional<ConfigNode> whole(Pattern form, ConfigNode node) {
-    Matcher reference = form.matcher(node.written());
+  private Optional<ConfigNode> valueOfSoleReference(Pattern referencePattern, ConfigNode node) {
+    Matcher reference = referencePattern.matcher(node.written());
     return reference.matches()
-        ? Optional.ofNullable(values.get(reference.group(1)))
+        ? Optional.ofNullable(valuesByParameter.get(reference.group(1)))
         : Optional.empty();
   }
 
@@ -135,17 +150,17 @@ final class OpenShiftTemplate {
   }
 
   /** Unknown parameters inside a longer text stay as written. */
-  private String text(String written) {
-    Matcher reference = TEXT.matcher(written);
-    StringBuilder text = new StringBuilder();
-    while (text.length() <= ConfigNode.LENGTH_MAX && reference.find()) {
+  private String substituteInText(String original) {
+    Matcher reference = TEXT_REFERENCE.matcher(original);
+    StringBuilder result = new StringBuilder();
+    while (result.length() <= ConfigNode.LENGTH_MAX && reference.find()) {
       String value =
-          Optional.ofNullable(values.get(reference.group(1)))
+          Optional.ofNullable(valuesByParameter.get(reference.group(1)))
               .filter(ConfigNode::isScalar)
               .map(ConfigNode::written)
               .orElse(reference.group());
-      reference.appendReplacement(text, Matcher.quoteReplacement(value));
+      reference.appendReplacement(result, Matcher.quoteReplacement(value));
     }
-    return reference.appendTail(text).toString();
+    return reference.appendTail(result).toString();
   }
 }

@@ -32,16 +32,22 @@ import java.util.stream.Stream;
  * them in a script or CI file. A Template that no command names is processed with its defaults.
  */
 final class OpenShiftTemplates {
+
+  /**
+   * Matches a command such as {@code oc -n shop process -f app.yaml}. Group 1 holds the options
+   * before the subcommand.
+   */
   private static final Pattern COMMAND =
       Pattern.compile(
           "\\boc((?:\\h++--?[\\w-]++(?:[= ](?!process|new-app)(?:\\$\\{\\{[^{}\\n]*+}}|\\S)++)?)*+)"
               + "\\h++(?:process|new-app)\\b"
               + ScriptCommands.ARGUMENTS);
 
+  /** The options that take no value. */
   private static final Set<String> SWITCHES =
       Set.of("--local", "--ignore-unknown-parameters", "--raw", "--parameters", "--dry-run");
 
-  private static final Pattern VARIABLE = Pattern.compile(ScriptCommands.ANY_VARIABLE);
+  private static final Pattern SCRIPT_VARIABLE = Pattern.compile(ScriptCommands.ANY_VARIABLE);
 
   /** The names of parameters whose value is usually that of the environment. */
   private static final Pattern ENVIRONMENT_PARAMETER =
@@ -50,6 +56,7 @@ final class OpenShiftTemplates {
   /**
    * The parameters of one command.
    *
+   * @param values the values that it sets, by parameter name
    * @param unreadFile a parameter file that is not in the repository, and may set any of the others
    */
   private record Call(
@@ -64,7 +71,7 @@ final class OpenShiftTemplates {
   private final Map<String, List<Call>> callsByTemplate = new HashMap<>();
 
   /** What commands set for a Template that cannot be identified. */
-  private final Map<String, ConfigNode> setForAny = new HashMap<>();
+  private final Map<String, ConfigNode> parametersOfUnidentifiedTemplates = new HashMap<>();
 
   private final Set<String> usedFiles = new HashSet<>();
   private boolean hasReadCommands;
@@ -74,7 +81,9 @@ final class OpenShiftTemplates {
     this.problems = problems;
   }
 
+  /** Whether a file contains an OpenShift Template. */
   static boolean isIn(SourceFile file) {
+    // The text search avoids parsing most files.
     String text = file.text().orElse("");
     return text.contains("objects")
         && text.contains("Template")
@@ -90,9 +99,10 @@ final class OpenShiftTemplates {
           .forEach(this::readCommands);
     }
     usedFiles.add(file.path());
-    Call defaults = new Call(Environment.DEFAULT, setForAny, Optional.empty());
-    Map<Environment, List<KubernetesObject>> objects = new TreeMap<>();
-    for (Call call : callsByTemplate.getOrDefault(file.path(), List.of(defaults))) {
+    Call defaultCall =
+        new Call(Environment.DEFAULT, parametersOfUnidentifiedTemplates, Optional.empty());
+    Map<Environment, List<KubernetesObject>> objectsByEnvironment = new TreeMap<>();
+    for (Call call : callsByTemplate.getOrDefault(file.path(), List.of(defaultCall))) {
       List<ConfigNode> documents =
           YamlReader.probe(file).roots().stream()
               .map(root -> OpenShiftTemplate.process(root, call::value))
@@ -100,12 +110,14 @@ final class OpenShiftTemplates {
       ManifestFile processed = ManifestFile.of(ManifestFile.objectsOf(documents));
       problems.acceptAll(processed.problems());
       call.unreadFile()
-          .ifPresent(gap -> problems.accept(new ReadProblem(gap.place(), gap.reason())));
-      objects
+          .ifPresent(
+              missingFile ->
+                  problems.accept(new ReadProblem(missingFile.place(), missingFile.reason())));
+      objectsByEnvironment
           .computeIfAbsent(call.environment(), unused -> new ArrayList<>())
           .addAll(processed.objects());
     }
-    return objects;
+    return objectsByEnvironment;
   }
 
   /** The paths of the Templates that were processed, and of the parameter files of commands. */
@@ -115,46 +127,50 @@ final class OpenShiftTemplates {
 
   private void readCommands(SourceFile script) {
     String text = script.text().orElse("");
-    List<MatchResult> written = ScriptCommands.find("oc ", COMMAND, text);
-    if (written.isEmpty()) {
+    List<MatchResult> matches = ScriptCommands.find("oc ", COMMAND, text);
+    if (matches.isEmpty()) {
       return;
     }
     ScriptCommands commands = new ScriptCommands(script.path(), text);
-    for (MatchResult match : written) {
+    for (MatchResult match : matches) {
       if (!commands.isInComment(match.start())) {
-        add(script, commands.read(match.start(1), match.end(), SWITCHES));
+        addCalls(script, commands.read(match.start(1), match.end(), SWITCHES));
       }
     }
   }
 
-  private void add(SourceFile script, Command command) {
-    Map<String, ConfigNode> inline = inline(command);
+  private void addCalls(SourceFile script, Command command) {
+    Map<String, ConfigNode> inlineParameters = inlineParameters(command);
     for (Word option : command.options("-f", "--filename", "--file")) {
       List<SourceFile> templates = files(script, option.value());
+      // A path in a variable may name any Template, so the defaults of these parameters are not
+      // certain.
       if (templates.isEmpty() && option.value().contains("$")) {
-        inline.forEach(
+        inlineParameters.forEach(
             (name, value) ->
-                setForAny.put(
+                parametersOfUnidentifiedTemplates.put(
                     name, OpenShiftTemplate.unknown(value, name, "may be set by a command")));
       }
       for (SourceFile template : templates) {
         callsByTemplate
             .computeIfAbsent(template.path(), unused -> new ArrayList<>())
-            .addAll(calls(script, command, inline));
+            .addAll(calls(script, command, inlineParameters));
       }
     }
   }
 
-  private static Map<String, ConfigNode> inline(Command command) {
+  private static Map<String, ConfigNode> inlineParameters(Command command) {
     Map<String, ConfigNode> values = new TreeMap<>();
+    // The empty option stands for positional arguments, such as REPLICAS=3.
     for (Word word : command.options("-p", "--param", "-v", "--value", "")) {
-      String[] parts = word.value().split("=", 2);
-      if (parts.length == 2) {
-        ConfigNode value = ConfigNode.scalar(word.at(), ScriptCommands.unquoted(parts[1]), true);
+      String[] nameAndValue = word.value().split("=", 2);
+      if (nameAndValue.length == 2) {
+        ConfigNode value =
+            ConfigNode.scalar(word.at(), ScriptCommands.unquoted(nameAndValue[1]), true);
         values.put(
-            parts[0],
-            parts[1].contains("$")
-                ? OpenShiftTemplate.unknown(value, parts[0], "is set by a variable")
+            nameAndValue[0],
+            nameAndValue[1].contains("$")
+                ? OpenShiftTemplate.unknown(value, nameAndValue[0], "is set by a variable")
                 : value);
       }
     }
@@ -162,50 +178,67 @@ final class OpenShiftTemplates {
   }
 
   /** A parameter file whose name has a variable gives one call for each file that it may name. */
-  private List<Call> calls(SourceFile script, Command command, Map<String, ConfigNode> inline) {
-    Map<String, ConfigNode> shared = new TreeMap<>();
-    List<String> paths = new ArrayList<>();
-    List<SourceFile> alternatives = List.of();
-    Optional<ConfigNode> unread = Optional.empty();
+  private List<Call> calls(
+      SourceFile script, Command command, Map<String, ConfigNode> inlineParameters) {
+    Map<String, ConfigNode> sharedValues = new TreeMap<>();
+    List<String> parameterFilePaths = new ArrayList<>();
+    List<SourceFile> alternativeFiles = List.of();
+    Optional<ConfigNode> unreadFile = Optional.empty();
     for (Word option : command.options("--param-file")) {
-      List<SourceFile> found = files(script, option.value());
-      found.forEach(file -> usedFiles.add(file.path()));
-      if (found.size() == 1) {
-        shared.putAll(EnvFile.read(found.get(0), Variables.NONE));
-        paths.add(found.get(0).path());
-      } else if (found.isEmpty() || !alternatives.isEmpty()) {
-        String why = "the parameter file is not in the repository, so the parameters are unknown";
-        unread = Optional.of(ConfigNode.unresolved(option.at(), "", why));
+      List<SourceFile> matchingFiles = files(script, option.value());
+      matchingFiles.forEach(file -> usedFiles.add(file.path()));
+      if (matchingFiles.size() == 1) {
+        sharedValues.putAll(EnvFile.read(matchingFiles.get(0), Variables.NONE));
+        parameterFilePaths.add(matchingFiles.get(0).path());
+        // Only one option may name several files; combinations of them are not followed.
+      } else if (matchingFiles.isEmpty() || !alternativeFiles.isEmpty()) {
+        String reason =
+            "the parameter file is not in the repository, so the parameters are unknown";
+        unreadFile = Optional.of(ConfigNode.unresolved(option.at(), "", reason));
       } else {
-        alternatives = found;
+        alternativeFiles = matchingFiles;
       }
     }
-    shared.putAll(inline);
-    if (alternatives.isEmpty()) {
-      return List.of(new Call(environment(script, command, paths, inline), shared, unread));
+    sharedValues.putAll(inlineParameters);
+    if (alternativeFiles.isEmpty()) {
+      return List.of(
+          new Call(
+              environment(script, command, parameterFilePaths, inlineParameters),
+              sharedValues,
+              unreadFile));
     }
     List<Call> calls = new ArrayList<>();
-    for (SourceFile file : alternatives) {
+    for (SourceFile file : alternativeFiles) {
       Map<String, ConfigNode> values = new TreeMap<>(EnvFile.read(file, Variables.NONE));
-      values.putAll(shared);
-      Environment named = ofFile(file.path());
-      Environment own = Environment.named(EnvironmentFromPath.stem(file.path()));
-      calls.add(new Call(named.equals(Environment.DEFAULT) ? own : named, values, unread));
+      values.putAll(sharedValues);
+      Environment knownEnvironment = environmentOfFile(file.path());
+      Environment environmentNamedAfterFile =
+          Environment.named(EnvironmentFromPath.stem(file.path()));
+      calls.add(
+          new Call(
+              knownEnvironment.equals(Environment.DEFAULT)
+                  ? environmentNamedAfterFile
+                  : knownEnvironment,
+              values,
+              unreadFile));
     }
     return calls;
   }
 
   private static Environment environment(
-      SourceFile script, Command command, List<String> files, Map<String, ConfigNode> inline) {
-    Stream<String> words =
+      SourceFile script,
+      Command command,
+      List<String> parameterFilePaths,
+      Map<String, ConfigNode> inlineParameters) {
+    Stream<String> namesWithEnvironment =
         Stream.concat(
             command.literal("-n", "--namespace").stream(),
-            inline.entrySet().stream()
+            inlineParameters.entrySet().stream()
                 .filter(entry -> ENVIRONMENT_PARAMETER.matcher(entry.getKey()).matches())
                 .flatMap(entry -> entry.getValue().text().stream()));
     return Stream.of(
-            files.stream().map(OpenShiftTemplates::ofFile),
-            words.map(OpenShiftTemplates::ofName),
+            parameterFilePaths.stream().map(OpenShiftTemplates::environmentOfFile),
+            namesWithEnvironment.map(OpenShiftTemplates::environmentOfName),
             Stream.of(EnvironmentFromPath.environment(script.path())))
         .flatMap(candidates -> candidates)
         .filter(candidate -> !candidate.equals(Environment.DEFAULT))
@@ -213,13 +246,15 @@ final class OpenShiftTemplates {
         .orElse(Environment.DEFAULT);
   }
 
-  private static Environment ofFile(String path) {
+  private static Environment environmentOfFile(String path) {
     Environment byPath = EnvironmentFromPath.environment(path);
-    return byPath.equals(Environment.DEFAULT) ? ofName(EnvironmentFromPath.stem(path)) : byPath;
+    return byPath.equals(Environment.DEFAULT)
+        ? environmentOfName(EnvironmentFromPath.stem(path))
+        : byPath;
   }
 
   /** The environment that the last word of a name such as {@code shop-test} stands for. */
-  private static Environment ofName(String name) {
+  private static Environment environmentOfName(String name) {
     return EnvironmentFromPath.environment(name.replaceFirst(".*[-_.]", "") + "/");
   }
 
@@ -228,33 +263,39 @@ final class OpenShiftTemplates {
    * the script's folder and those above it, and then as the end of one file's path. A leading
    * variable is taken to be a folder.
    */
-  private List<SourceFile> files(SourceFile script, String written) {
-    String path = VARIABLE.matcher(written).replaceAll("*").replaceFirst("^\\*/", "");
+  private List<SourceFile> files(SourceFile script, String pathArgument) {
+    String path = SCRIPT_VARIABLE.matcher(pathArgument).replaceAll("*").replaceFirst("^\\*/", "");
+    // A file name that is only a variable, such as $FILE or $NAME.yaml, would match anything.
     if (RepositoryPath.name(path).equals("*") || path.matches("\\*\\.(ya?ml|json)")) {
       return List.of();
     }
     for (String folder = script.folder(); ; folder = RepositoryPath.folder(folder)) {
-      List<SourceFile> found =
-          RepositoryPath.resolve(folder, path).map(whole -> matching("", whole)).orElse(List.of());
-      if (!found.isEmpty()) {
-        return found;
+      List<SourceFile> matchingFiles =
+          RepositoryPath.resolve(folder, path)
+              .map(fullPath -> filesMatching("", fullPath))
+              .orElse(List.of());
+      if (!matchingFiles.isEmpty()) {
+        return matchingFiles;
       }
       if (folder.isEmpty()) {
-        found = matching(".*/", path.replaceFirst("^(\\.\\.?/)+", ""));
-        return found.stream().map(SourceFile::folder).distinct().count() == 1 ? found : List.of();
+        // Leading "./" and "../" are dropped. Matches in several folders are ambiguous.
+        matchingFiles = filesMatching(".*/", path.replaceFirst("^(\\.\\.?/)+", ""));
+        return matchingFiles.stream().map(SourceFile::folder).distinct().count() == 1
+            ? matchingFiles
+            : List.of();
       }
     }
   }
 
-  private List<SourceFile> matching(String start, String path) {
-    if (start.isEmpty() && !path.contains("*")) {
-      return snapshot.file(path).stream().toList();
+  private List<SourceFile> filesMatching(String prefixRegex, String glob) {
+    if (prefixRegex.isEmpty() && !glob.contains("*")) {
+      return snapshot.file(glob).stream().toList();
     }
     Pattern pattern =
         Pattern.compile(
-            Stream.of(path.split("\\*+", -1))
+            Stream.of(glob.split("\\*+", -1))
                 .map(Pattern::quote)
-                .collect(Collectors.joining("[^/]+", start, "")));
+                .collect(Collectors.joining("[^/]+", prefixRegex, "")));
     return snapshot.files().stream()
         .filter(file -> pattern.matcher(file.path()).matches())
         .toList();

@@ -6,14 +6,15 @@ final class PatchFragments {
 
   /** A workload without containers, a Service without a spec, or a patch directive. */
   static boolean isPartial(KubernetesObject object) {
-    boolean directive = object.root().at("$patch").isPresent();
+    boolean hasPatchDirective = object.root().at("$patch").isPresent();
 
-    boolean noContainer =
+    // This includes an Argo Rollout that points to a Deployment instead of holding a template.
+    boolean isWorkloadWithoutContainer =
         PodSpecs.isWorkload(object.kind()) && PodSpecs.containers(object).isEmpty();
-    // Argo Rollouts and others may point to a Deployment instead of holding a template.
-    boolean service =
+
+    boolean isServiceWithoutSpec =
         object.kind().equals("Service")
             && object.root().get("spec").filter(spec -> !spec.entries().isEmpty()).isEmpty();
-    return directive || noContainer || service;
+    return hasPatchDirective || isWorkloadWithoutContainer || isServiceWithoutSpec;
   }
 }

@@ -11,10 +11,10 @@ public final class PodSpecs {
 
   /** Whether objects of this kind run containers. */
   public static boolean isWorkload(String kind) {
-    return !path(kind).isEmpty();
+    return !podSpecPath(kind).isEmpty();
   }
 
-  private static String path(String kind) {
+  private static String podSpecPath(String kind) {
     return switch (kind) {
       case "Pod" -> "spec";
       case "CronJob" -> "spec.jobTemplate.spec.template.spec";
@@ -33,15 +33,18 @@ public final class PodSpecs {
 
   /** The pod specification of a workload. */
   public static Optional<ConfigNode> of(KubernetesObject object) {
-    String path = path(object.kind());
+    String path = podSpecPath(object.kind());
     return path.isEmpty() ? Optional.empty() : object.root().get(path);
   }
 
   /** The labels of the pods of a workload; Services select by them. */
   public static Optional<ConfigNode> labels(KubernetesObject object) {
-    String path = path(object.kind());
-    String above = path.contains(".") ? path.substring(0, path.lastIndexOf('.') + 1) : "";
-    return path.isEmpty() ? Optional.empty() : object.root().get(above + "metadata.labels");
+    String path = podSpecPath(object.kind());
+    String podTemplatePrefix =
+        path.contains(".") ? path.substring(0, path.lastIndexOf('.') + 1) : "";
+    return path.isEmpty()
+        ? Optional.empty()
+        : object.root().get(podTemplatePrefix + "metadata.labels");
   }
 
   /** The containers that run as long as the pod does; those without an image are left out. */

@@ -10,60 +10,67 @@ import java.util.List;
  * development values. Those values are a starting point, not a deployment.
  */
 final class PublishedCharts {
-  private final List<RenderedChart> own;
-  private final List<RenderedChart> deployed;
+  private final List<RenderedChart> ownCharts;
+  private final List<RenderedChart> deployedCharts;
 
-  private PublishedCharts(List<RenderedChart> own, List<RenderedChart> deployed) {
-    this.own = own;
-    this.deployed = deployed;
+  private PublishedCharts(List<RenderedChart> ownCharts, List<RenderedChart> deployedCharts) {
+    this.ownCharts = ownCharts;
+    this.deployedCharts = deployedCharts;
   }
 
   /**
-   * Finds them.
+   * Prepares the classification of a repository's charts.
    *
-   * @param own charts with the values files beside them
-   * @param deployed those, plus the explicit releases
+   * @param ownCharts the charts as rendered with the values files beside them
+   * @param deployedCharts those, plus the explicit releases
    */
   static PublishedCharts of(
-      RepositorySnapshot snapshot, List<RenderedChart> own, List<RenderedChart> deployed) {
+      RepositorySnapshot snapshot,
+      List<RenderedChart> ownCharts,
+      List<RenderedChart> deployedCharts) {
     // With --values, the user says how the charts are deployed.
-    return new PublishedCharts(snapshot.valuesFiles().isEmpty() ? own : List.of(), deployed);
+    return new PublishedCharts(
+        snapshot.valuesFiles().isEmpty() ? ownCharts : List.of(), deployedCharts);
   }
 
   /** Whether this is such a chart with the values it comes with, not a release of it. */
   boolean has(RenderedChart chart) {
+    // The defaults must be the only rendering of the chart that is not for development.
     return chart.environment().equals(Environment.DEFAULT)
-        && own.stream().anyMatch(one -> isSame(one, chart))
-        && deployed.stream()
-                .filter(one -> one.folder().equals(chart.folder()))
-                .filter(one -> !one.environment().isForDevelopment())
+        && ownCharts.stream().anyMatch(ownChart -> isSame(ownChart, chart))
+        && deployedCharts.stream()
+                .filter(rendering -> rendering.folder().equals(chart.folder()))
+                .filter(rendering -> !rendering.environment().isForDevelopment())
                 .count()
             == 1
         && isDeployed(chart);
   }
 
-  /** Whether it has its default values, and at most proposes others for production. */
+  /**
+   * Whether this is a chart with its default values, whose other renderings are only for
+   * development or production.
+   */
   boolean isOnlyOwn(RenderedChart chart) {
     return chart.environment().equals(Environment.DEFAULT)
-        && !own.isEmpty()
-        && deployed.stream()
-            .filter(one -> one.folder().equals(chart.folder()))
+        && !ownCharts.isEmpty()
+        && deployedCharts.stream()
+            .filter(rendering -> rendering.folder().equals(chart.folder()))
             .allMatch(
-                one ->
-                    isSame(one, chart)
-                        || one.environment().isForDevelopment()
-                        || one.environment().isProduction())
+                rendering ->
+                    isSame(rendering, chart)
+                        || rendering.environment().isForDevelopment()
+                        || rendering.environment().isProduction())
         && isDeployed(chart);
   }
 
   /** A release with equal content is still a different one. */
   @SuppressWarnings("ReferenceEquality")
-  private static boolean isSame(RenderedChart one, RenderedChart other) {
-    return one == other;
+  private static boolean isSame(RenderedChart first, RenderedChart second) {
+    return first == second;
   }
 
   /** The defaults of a chart that is released are not deployed. */
   private boolean isDeployed(RenderedChart chart) {
-    return deployed.stream().anyMatch(one -> isSame(one, chart));
+    return deployedCharts.stream().anyMatch(deployedChart -> isSame(deployedChart, chart));
   }
 }

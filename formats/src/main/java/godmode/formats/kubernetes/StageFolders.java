@@ -16,11 +16,17 @@ import java.util.regex.Pattern;
  * because {@code dev-portal} may be a product.
  */
 final class StageFolders {
-  private static final Pattern STAGE =
+
+  /**
+   * Matches a stage as a whole word, such as {@code staging} in {@code staging-eu}; group 1 is the
+   * word.
+   */
+  private static final Pattern STAGE_WORD =
       Pattern.compile(
           "(?<![a-z])(dev|development|debug|preview|sandbox|test|stg|stage|staging|pre-?prod|uat|qa)"
               + "(?![a-z])");
-  private static final Pattern PRODUCTION =
+
+  private static final Pattern PRODUCTION_WORD =
       Pattern.compile("(?<![a-z])(prod|production|prd|live)(?![a-z])");
 
   /** The folders that name no stage before production, each without its word for production. */
@@ -28,9 +34,9 @@ final class StageFolders {
 
   StageFolders(Collection<String> paths) {
     for (String path : paths) {
-      for (String at = path; !at.isEmpty(); at = RepositoryPath.folder(at)) {
-        if (!STAGE.matcher(name(at)).find()) {
-          originals.add(without(PRODUCTION, at));
+      for (String folder = path; !folder.isEmpty(); folder = RepositoryPath.folder(folder)) {
+        if (!STAGE_WORD.matcher(lowerCaseName(folder)).find()) {
+          originals.add(withoutWord(PRODUCTION_WORD, folder));
         }
       }
     }
@@ -38,28 +44,34 @@ final class StageFolders {
 
   /** The stage of the innermost such folder around a path. */
   Optional<Environment> stage(String path) {
-    for (String at = path; !at.isEmpty(); at = RepositoryPath.folder(at)) {
-      Matcher word = STAGE.matcher(name(at));
-      boolean isCluster = name(RepositoryPath.folder(at)).equals("clusters");
-      if (word.find() && (isCluster || originals.contains(without(STAGE, at)))) {
+    for (String folder = path; !folder.isEmpty(); folder = RepositoryPath.folder(folder)) {
+      Matcher stageWord = STAGE_WORD.matcher(lowerCaseName(folder));
+      // GitOps repositories name the folders in clusters/ after environments, so no original is
+      // needed.
+      boolean isCluster = lowerCaseName(RepositoryPath.folder(folder)).equals("clusters");
+      if (stageWord.find() && (isCluster || originals.contains(withoutWord(STAGE_WORD, folder)))) {
         return Optional.of(
-            switch (word.group(1)) {
+            switch (stageWord.group(1)) {
               case "debug", "preview", "sandbox" -> Environment.DEV;
               case "stg", "pre-prod" -> Environment.STAGING;
-              default -> Environment.named(word.group(1));
+              default -> Environment.named(stageWord.group(1));
             });
       }
     }
     return Optional.empty();
   }
 
-  private static String name(String path) {
+  private static String lowerCaseName(String path) {
     return RepositoryPath.name(path).toLowerCase(Locale.ROOT);
   }
 
-  private static String without(Pattern word, String path) {
+  /**
+   * A key that is equal for siblings such as {@code shop}, {@code shop-prod} and {@code
+   * preview-shop}.
+   */
+  private static String withoutWord(Pattern word, String path) {
     return RepositoryPath.folder(path)
         + "/"
-        + word.matcher(name(path)).replaceAll("").replaceAll("[-_.]", "");
+        + word.matcher(lowerCaseName(path)).replaceAll("").replaceAll("[-_.]", "");
   }
 }

@@ -10,14 +10,19 @@ import java.util.stream.Collectors;
 /**
  * What the text of a malformed document shows about the objects in it.
  *
- * @param at the error
- * @param kinds of its objects; several if a {@code ---} is missing
- * @param text in lower case
+ * @param at the location of the syntax error
+ * @param kinds the kinds of its objects; several if a {@code ---} is missing
+ * @param text the text of the document in lower case
  */
 public record UnreadManifest(SourceLocation at, List<String> kinds, String text) {
+
+  /** Matches {@code kind: Pod} in YAML or JSON; group 1 is the indent, and group 2 the kind. */
   private static final Pattern KIND =
       Pattern.compile("(?m)^(\\h*+)[-{]?\\h*+[\"']?kind[\"']?:\\h*+[\"']?(\\w++)");
 
+  /**
+   * Matches {@code metadata:} up to its name, an {@code image:} line, or Strimzi's cluster label.
+   */
   private static final Pattern IDENTITY =
       Pattern.compile(
           "(?m)^metadata:(?s:.{0,500}?)\\bname:.*+|\\b(?:image|strimzi.io/cluster):.*+");
@@ -27,24 +32,25 @@ public record UnreadManifest(SourceLocation at, List<String> kinds, String text)
   }
 
   /** The document of a file in which an error stands. */
-  public static UnreadManifest around(SourceLocation error, String file) {
-    List<String> lines = file.lines().toList();
+  public static UnreadManifest around(SourceLocation error, String fileText) {
+    List<String> lines = fileText.lines().toList();
     // An unclosed bracket or quote is noticed at the separator after its document.
-    int first = Math.max(0, Math.min(lines.size(), error.line()) - 1);
-    int end = first;
-    while (end < lines.size() && !lines.get(end).startsWith("---")) {
-      end++;
+    int firstLine = Math.max(0, Math.min(lines.size(), error.line()) - 1);
+    int endLine = firstLine;
+    while (endLine < lines.size() && !lines.get(endLine).startsWith("---")) {
+      endLine++;
     }
-    while (first > 0 && !lines.get(first - 1).startsWith("---")) {
-      first--;
+    while (firstLine > 0 && !lines.get(firstLine - 1).startsWith("---")) {
+      firstLine--;
     }
-    String text = String.join("\n", lines.subList(first, end));
+    String text = String.join("\n", lines.subList(firstLine, endLine));
     // A kind that is indented further than another one belongs to a reference.
-    int least = KIND.matcher(text).results().mapToInt(it -> it.group(1).length()).min().orElse(0);
+    int smallestIndent =
+        KIND.matcher(text).results().mapToInt(it -> it.group(1).length()).min().orElse(0);
     List<String> kinds =
         KIND.matcher(text)
             .results()
-            .filter(kind -> kind.group(1).length() == least)
+            .filter(kind -> kind.group(1).length() == smallestIndent)
             .map(kind -> kind.group(2))
             .distinct()
             .toList();
@@ -73,8 +79,8 @@ public record UnreadManifest(SourceLocation at, List<String> kinds, String text)
 
   /** False if its path names another environment. */
   public boolean mayApplyIn(Environment environment) {
-    Environment own = EnvironmentFromPath.environment(at.file());
-    return own.equals(Environment.DEFAULT) || own.equals(environment);
+    Environment pathEnvironment = EnvironmentFromPath.environment(at.file());
+    return pathEnvironment.equals(Environment.DEFAULT) || pathEnvironment.equals(environment);
   }
 
   private boolean isInWord(int index) {

@@ -14,9 +14,16 @@ import java.util.stream.Collectors;
 
 /** Lists the input files that no deployment uses although it uses their neighbors. */
 enum UnusedInputFiles {
+
+  /** Helm values files, such as {@code values-prod.yaml} or {@code values/prod.yaml.gotmpl}. */
   VALUES(
       "(.*/)?([^/]*values[^/]*|values/[^/]+)\\.ya?ml(\\.gotmpl)?",
       "no release uses this values file; name it in a release, or add it to paths.ignore"),
+
+  /**
+   * OpenShift parameter files, such as {@code prod.env} or {@code prod.params}, but not {@code
+   * .env}.
+   */
   PARAMETERS(
       "(.*/)?[^/.][^/]*\\.(env|params?)",
       "no command uses this parameter file; pass it with --param-file in a script, or add it to"
@@ -24,30 +31,34 @@ enum UnusedInputFiles {
 
   private static final Pattern EXAMPLE = Pattern.compile("(?i)example|sample|template|schema");
 
-  private final Pattern path;
+  private final Pattern pathPattern;
   private final String advice;
 
-  UnusedInputFiles(String path, String advice) {
-    this.path = Pattern.compile(path);
+  UnusedInputFiles(String pathRegex, String advice) {
+    this.pathPattern = Pattern.compile(pathRegex);
     this.advice = advice;
   }
 
   /**
-   * @param used the paths of the files that deployments use
-   * @param isOther whether the file at a path has another use
+   * Reports the unused files of this kind that are in a folder with a used file.
+   *
+   * @param usedPaths the paths of the files that deployments use
+   * @param hasOtherUse whether the file at a path has another use
    */
   List<ReadProblem> beside(
-      Set<String> used, RepositorySnapshot snapshot, Predicate<String> isOther) {
-    Set<String> folders = used.stream().map(RepositoryPath::folder).collect(Collectors.toSet());
+      Set<String> usedPaths, RepositorySnapshot snapshot, Predicate<String> hasOtherUse) {
+    Set<String> folders =
+        usedPaths.stream().map(RepositoryPath::folder).collect(Collectors.toSet());
     return snapshot.files().stream()
-        .filter(file -> folders.contains(file.folder()) && !used.contains(file.path()))
-        .filter(file -> isInput(file) && !isOther.test(file.path()))
+        .filter(file -> folders.contains(file.folder()) && !usedPaths.contains(file.path()))
+        .filter(file -> isInput(file) && !hasOtherUse.test(file.path()))
         .map(file -> new ReadProblem(SourceLocation.startOf(file.path()), advice))
         .toList();
   }
 
   private boolean isInput(SourceFile file) {
-    return path.matcher(file.path()).matches()
+    // A file with an API version is a manifest, whatever its name.
+    return pathPattern.matcher(file.path()).matches()
         && !EXAMPLE.matcher(file.name()).find()
         && DeployablePathFilter.isDeployed(file)
         && file.text().filter(text -> !text.isBlank() && !text.contains("apiVersion:")).isPresent();

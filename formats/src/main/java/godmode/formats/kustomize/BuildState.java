@@ -13,7 +13,7 @@ import java.util.TreeSet;
 /** Collects the consumed files and the problems while kustomizations are built. */
 final class BuildState {
   private final RepositorySnapshot snapshot;
-  private final Set<String> used = new TreeSet<>();
+  private final Set<String> usedPaths = new TreeSet<>();
   private final Set<ReadProblem> problems = new LinkedHashSet<>();
 
   BuildState(RepositorySnapshot snapshot) {
@@ -25,15 +25,15 @@ final class BuildState {
   }
 
   void use(String path) {
-    used.add(path);
+    usedPaths.add(path);
   }
 
   boolean uses(String path) {
-    return used.contains(path);
+    return usedPaths.contains(path);
   }
 
-  void problem(SourceLocation at, String what) {
-    problem(new ReadProblem(at, what));
+  void problem(SourceLocation location, String message) {
+    problem(new ReadProblem(location, message));
   }
 
   void problem(ReadProblem problem) {

@@ -16,12 +16,12 @@ import java.util.function.UnaryOperator;
 final class FieldPath {
   private final List<String> segments = new ArrayList<>();
 
-  FieldPath(String written) {
+  FieldPath(String path) {
     StringBuilder segment = new StringBuilder();
     boolean inBrackets = false;
-    for (int i = 0; i < written.length(); i++) {
-      char c = written.charAt(i);
-      if (c == '\\' && i + 1 < written.length() && written.charAt(i + 1) == '.') {
+    for (int i = 0; i < path.length(); i++) {
+      char c = path.charAt(i);
+      if (c == '\\' && i + 1 < path.length() && path.charAt(i + 1) == '.') {
         segment.append('.');
         i++;
       } else if (c == '.' && !inBrackets) {
@@ -42,84 +42,91 @@ final class FieldPath {
 
   /** The first value there. */
   Optional<ConfigNode> find(ConfigNode root) {
-    Optional<ConfigNode> here = Optional.of(root);
+    Optional<ConfigNode> current = Optional.of(root);
     for (String segment : segments) {
-      here =
-          here.flatMap(
+      current =
+          current.flatMap(
               node ->
                   node.isSequence()
                       ? node.items().stream()
-                          .filter(item -> isMeant(segment, item, node.items().indexOf(item)))
+                          .filter(item -> selectsItem(segment, item, node.items().indexOf(item)))
                           .findFirst()
                       : node.at(segment));
     }
-    return here;
+    return current;
   }
 
   /**
    * Returns the tree with the value at this path changed.
    *
-   * @param create the value to use if the last segment is missing; without it, nothing is added
+   * @param createAt the location to give to fields that are missing; if it is empty, nothing is
+   *     added
    * @return empty if the path does not exist
    */
   Optional<ConfigNode> change(
-      ConfigNode root, UnaryOperator<ConfigNode> change, Optional<SourceLocation> create) {
-    return change(root, 0, change, create);
+      ConfigNode root, UnaryOperator<ConfigNode> change, Optional<SourceLocation> createAt) {
+    return change(root, 0, change, createAt);
   }
 
   private Optional<ConfigNode> change(
       ConfigNode node,
       int depth,
       UnaryOperator<ConfigNode> change,
-      Optional<SourceLocation> create) {
+      Optional<SourceLocation> createAt) {
     if (depth == segments.size()) {
       return Optional.of(change.apply(node));
     }
     String segment = segments.get(depth);
     if (node.isSequence()) {
       List<ConfigNode> items = new ArrayList<>(node.items());
-      boolean found = false;
+      boolean anyItemChanged = false;
       for (int i = 0; i < items.size(); i++) {
-        if (isMeant(segment, items.get(i), i)) {
-          Optional<ConfigNode> changed = change(items.get(i), depth + 1, change, create);
-          found |= changed.isPresent();
+        if (selectsItem(segment, items.get(i), i)) {
+          Optional<ConfigNode> changed = change(items.get(i), depth + 1, change, createAt);
+          anyItemChanged |= changed.isPresent();
           items.set(i, changed.orElse(items.get(i)));
         }
       }
-      return found ? Optional.of(ConfigNode.sequence(node.place(), items)) : Optional.empty();
+      return anyItemChanged
+          ? Optional.of(ConfigNode.sequence(node.place(), items))
+          : Optional.empty();
     }
-    boolean last = depth == segments.size() - 1;
+    boolean isLastSegment = depth == segments.size() - 1;
     Optional<ConfigNode> child =
         node.at(segment)
             .or(
                 () ->
-                    create
+                    createAt
                         .filter(place -> node.isMapping())
                         .map(
                             place ->
-                                last
+                                isLastSegment
                                     ? ConfigNode.scalar(place, "", true)
                                     : ConfigTreeCopier.empty(place)));
     return child
-        .flatMap(value -> change(value, depth + 1, change, create))
+        .flatMap(value -> change(value, depth + 1, change, createAt))
         .map(value -> ConfigTreeCopier.with(node, segment, value));
   }
 
-  private static boolean isMeant(String segment, ConfigNode item, int index) {
+  /**
+   * Whether a segment selects a list item: {@code *}, {@code 0}, {@code [0]}, {@code [name=web]},
+   * or {@code [=web]} for a scalar.
+   */
+  private static boolean selectsItem(String segment, ConfigNode item, int index) {
     if (segment.equals("*") || segment.equals(String.valueOf(index))) {
       return true;
     }
     if (!segment.startsWith("[") || !segment.endsWith("]")) {
       return false;
     }
-    String inside = segment.substring(1, segment.length() - 1);
-    int equals = inside.indexOf('=');
-    if (equals < 0) {
-      return inside.equals(String.valueOf(index));
+    String selector = segment.substring(1, segment.length() - 1);
+    int equalsIndex = selector.indexOf('=');
+    if (equalsIndex < 0) {
+      return selector.equals(String.valueOf(index));
     }
-    String value = inside.substring(equals + 1);
-    return equals == 0
+    String value = selector.substring(equalsIndex + 1);
+    return equalsIndex == 0
         ? item.text().filter(value::equals).isPresent()
-        : item.text(inside.substring(0, equals)).filter(value::equals).isPresent();
+        : item.text(selector.substring(0, equalsIndex)).filter(value::equals).isPresent();
   }
 }

@@ -21,50 +21,52 @@ import java.util.stream.Stream;
  */
 final class Generators {
   /** Missing keys and certificates, like missing dashboards, cannot change a review. */
-  private static final Set<String> NO_SETTINGS = Set.of("crt", "key", "pem", "jks", "p12");
+  private static final Set<String> CERTIFICATE_EXTENSIONS =
+      Set.of("crt", "key", "pem", "jks", "p12");
 
   private final KustomizationFile file;
-  private final BuildState building;
+  private final BuildState buildState;
 
-  Generators(KustomizationFile file, BuildState building) {
+  Generators(KustomizationFile file, BuildState buildState) {
     this.file = file;
-    this.building = building;
+    this.buildState = buildState;
   }
 
   void apply(List<MutableResource> resources) {
-    for (ConfigNode written : file.items("configMapGenerator")) {
-      generate("ConfigMap", "data", written, resources);
+    for (ConfigNode generator : file.items("configMapGenerator")) {
+      generate("ConfigMap", "data", generator, resources);
     }
-    for (ConfigNode written : file.items("secretGenerator")) {
-      generate("Secret", "stringData", written, resources);
+    for (ConfigNode generator : file.items("secretGenerator")) {
+      generate("Secret", "stringData", generator, resources);
     }
   }
 
   private void generate(
-      String kind, String field, ConfigNode written, List<MutableResource> resources) {
-    Optional<ConfigNode> name = written.at("name").filter(ConfigNode::isScalar);
+      String kind, String dataField, ConfigNode generator, List<MutableResource> resources) {
+    Optional<ConfigNode> name = generator.at("name").filter(ConfigNode::isScalar);
     if (name.isEmpty()) {
       return;
     }
-    ConfigNode data = ConfigNode.mapping(written.place(), List.copyOf(data(written).values()));
-    String behavior = written.text("behavior").orElse("create");
-    Optional<MutableResource> old =
+    ConfigNode data = ConfigNode.mapping(generator.place(), List.copyOf(data(generator).values()));
+    String behavior = generator.text("behavior").orElse("create");
+    Optional<MutableResource> existing =
         resources.stream()
-            .filter(other -> other.kind().equals(kind) && other.isCalled(name.get().written()))
+            .filter(
+                resource -> resource.kind().equals(kind) && resource.isCalled(name.get().written()))
             .findFirst();
-    if (old.isPresent()) {
-      ConfigNode before =
-          old.get().root().at(field).orElse(ConfigTreeCopier.empty(written.place()));
-      ConfigNode after =
+    if (existing.isPresent()) {
+      ConfigNode existingData =
+          existing.get().root().at(dataField).orElse(ConfigTreeCopier.empty(generator.place()));
+      ConfigNode newData =
           behavior.equals("merge")
               ? ConfigNode.mapping(
-                  before.place(),
-                  Stream.concat(before.entries().stream(), data.entries().stream()).toList())
+                  existingData.place(),
+                  Stream.concat(existingData.entries().stream(), data.entries().stream()).toList())
               : data;
-      old.get().change(ConfigTreeCopier.with(old.get().root(), field, after));
+      existing.get().change(ConfigTreeCopier.with(existing.get().root(), dataField, newData));
       return;
     }
-    SourceLocation at = written.place();
+    SourceLocation at = generator.place();
     ConfigNode metadata =
         ConfigNode.mapping(
             at, List.of(new ConfigNode.Entry("name", name.get().place(), name.get())));
@@ -76,49 +78,51 @@ final class Generators {
                     new ConfigNode.Entry("apiVersion", at, ConfigNode.scalar(at, "v1", true)),
                     new ConfigNode.Entry("kind", at, ConfigNode.scalar(at, kind, true)),
                     new ConfigNode.Entry("metadata", at, metadata),
-                    new ConfigNode.Entry(field, at, data)))));
+                    new ConfigNode.Entry(dataField, at, data)))));
   }
 
-  private Map<String, ConfigNode.Entry> data(ConfigNode written) {
+  private Map<String, ConfigNode.Entry> data(ConfigNode generator) {
     Map<String, ConfigNode.Entry> data = new LinkedHashMap<>();
-    for (ConfigNode item : items(written, "literals")) {
+    for (ConfigNode item : items(generator, "literals")) {
       String text = item.written();
-      int split = text.indexOf('=');
-      if (split > 0) {
+      int equalsIndex = text.indexOf('=');
+      if (equalsIndex > 0) {
         SourceLocation start = item.textPlace();
-        SourceLocation at =
-            new SourceLocation(start.file(), start.line(), start.column() + split + 1);
+        SourceLocation valueLocation =
+            new SourceLocation(start.file(), start.line(), start.column() + equalsIndex + 1);
         put(
             data,
-            text.substring(0, split),
+            text.substring(0, equalsIndex),
             start,
-            ConfigNode.scalar(at, unquoted(text.substring(split + 1)), true));
+            ConfigNode.scalar(valueLocation, unquoted(text.substring(equalsIndex + 1)), true));
       }
     }
-    for (ConfigNode item : items(written, "files")) {
+    for (ConfigNode item : items(generator, "files")) {
       String text = item.written();
+      // An item is either "path" or "key=path".
       String path = text.substring(text.indexOf('=') + 1);
       String key =
           text.contains("=") ? text.substring(0, text.indexOf('=')) : RepositoryPath.name(path);
       source(item, path)
-          .filter(found -> found.text().isPresent()) // binaryData holds no settings
+          .filter(sourceFile -> sourceFile.text().isPresent()) // binaryData holds no settings
           .ifPresent(
-              found -> {
-                SourceLocation start = SourceLocation.startOf(found.path());
+              sourceFile -> {
+                SourceLocation start = SourceLocation.startOf(sourceFile.path());
                 put(
                     data,
                     key,
                     item.place(),
-                    ConfigNode.scalar(start, found.text().orElse(""), true));
+                    ConfigNode.scalar(start, sourceFile.text().orElse(""), true));
               });
     }
-    List<ConfigNode> variables = new ArrayList<>(items(written, "envs"));
-    written.at("env").filter(ConfigNode::isScalar).ifPresent(variables::add);
-    for (ConfigNode item : variables) {
+    List<ConfigNode> envFileItems = new ArrayList<>(items(generator, "envs"));
+    // Older versions of Kustomize name a single file in "env".
+    generator.at("env").filter(ConfigNode::isScalar).ifPresent(envFileItems::add);
+    for (ConfigNode item : envFileItems) {
       source(item, item.written())
           .ifPresent(
-              found ->
-                  variables(found).forEach((key, value) -> put(data, key, value.place(), value)));
+              envFile ->
+                  variables(envFile).forEach((key, value) -> put(data, key, value.place(), value)));
     }
     return data;
   }
@@ -135,41 +139,48 @@ final class Generators {
   /** The variables of a file. Everything after the first equals sign is the value, verbatim. */
   private static Map<String, ConfigNode> variables(SourceFile file) {
     Map<String, ConfigNode> values = new LinkedHashMap<>();
-    int number = 0;
+    int lineNumber = 0;
     for (String line : file.text().orElse("").lines().toList()) {
-      number++;
+      lineNumber++;
       String text = line.stripLeading();
-      int equals = text.indexOf('=');
-      if (!text.startsWith("#") && equals > 0) {
-        SourceLocation at = new SourceLocation(file.path(), number, line.indexOf('=') + 2);
+      int equalsIndex = text.indexOf('=');
+      if (!text.startsWith("#") && equalsIndex > 0) {
+        // Columns count from 1, and the value starts after the equals sign.
+        SourceLocation valueLocation =
+            new SourceLocation(file.path(), lineNumber, line.indexOf('=') + 2);
         values.put(
-            text.substring(0, equals), ConfigNode.scalar(at, text.substring(equals + 1), true));
+            text.substring(0, equalsIndex),
+            ConfigNode.scalar(valueLocation, text.substring(equalsIndex + 1), true));
       }
     }
     return values;
   }
 
   private static void put(
-      Map<String, ConfigNode.Entry> data, String key, SourceLocation at, ConfigNode value) {
-    data.put(key, new ConfigNode.Entry(key, at, value));
+      Map<String, ConfigNode.Entry> data,
+      String key,
+      SourceLocation keyLocation,
+      ConfigNode value) {
+    data.put(key, new ConfigNode.Entry(key, keyLocation, value));
   }
 
   private Optional<SourceFile> source(ConfigNode item, String path) {
-    Optional<SourceFile> found =
-        RepositoryPath.resolve(file.folder(), path).flatMap(building::file);
-    if (found.isEmpty()) {
-      String what =
+    Optional<SourceFile> sourceFile =
+        RepositoryPath.resolve(file.folder(), path).flatMap(buildState::file);
+    if (sourceFile.isEmpty()) {
+      String message =
           "generator file " + path + " is not in the reviewed directory; add it or its example";
+      // "ashboard" matches both dashboard and Dashboard.
       boolean isDetail =
-          NO_SETTINGS.contains(FileTypes.extension(path)) || path.contains("ashboard");
-      building.problem(new ReadProblem(item.place(), what, isDetail));
+          CERTIFICATE_EXTENSIONS.contains(FileTypes.extension(path)) || path.contains("ashboard");
+      buildState.problem(new ReadProblem(item.place(), message, isDetail));
     } else {
-      building.use(found.get().path());
+      buildState.use(sourceFile.get().path());
     }
-    return found;
+    return sourceFile;
   }
 
-  private static List<ConfigNode> items(ConfigNode written, String field) {
-    return written.at(field).map(ConfigNode::items).orElse(List.of());
+  private static List<ConfigNode> items(ConfigNode generator, String field) {
+    return generator.at(field).map(ConfigNode::items).orElse(List.of());
   }
 }
