@@ -16,13 +16,27 @@ import java.util.regex.Pattern;
  */
 public record ChartName(
     String name, Optional<String> repository, Optional<String> version, String source) {
+
+  /**
+   * Matches a packed chart such as {@code redis-19.0.1.tgz}: group 1 is the name, and group 2 the
+   * version.
+   */
   private static final Pattern ARCHIVE = Pattern.compile("(.+?)-(\\d+\\.\\d+\\.\\d+[^/]*)\\.tgz");
+
+  /** Matches {@code redis:19.0.1@sha256:…}: group 1 is the name, and group 2 the optional tag. */
   private static final Pattern TAGGED = Pattern.compile("([^:@]+)(?::([^:@]+))?(?:@.*)?");
 
+  /**
+   * Matches the credentials and the query of a URL, which may hold secrets; the at sign of a digest
+   * is no credential.
+   */
   private static final Pattern CREDENTIALS_AND_QUERY =
       Pattern.compile("(?<=://)[^?]*@(?!sha256:)|\\?.*");
 
-  /** Argo CD and Helmfile write the address of an OCI registry without a scheme. */
+  /**
+   * Matches the address of an OCI registry without a scheme, as Argo CD and Helmfile write it:
+   * {@code ghcr.io/shop} or {@code registry:5000}.
+   */
   private static final Pattern REGISTRY =
       Pattern.compile("[\\w.-]+:\\d+(/.*)?|[\\w-]+(\\.[\\w-]+)+/.*");
 
@@ -42,24 +56,28 @@ public record ChartName(
       String written, Optional<String> repository, Optional<String> version) {
     String text = written.strip().replaceAll("/+$", "");
     int slash = text.lastIndexOf('/');
-    String last = text.substring(slash + 1);
-    Optional<String> place =
+    String lastSegment = text.substring(slash + 1);
+    Optional<String> repositoryAddress =
         repository
-            .filter(given -> !given.isBlank())
+            .filter(address -> !address.isBlank())
             .or(() -> slash > 0 ? Optional.of(text.substring(0, slash)) : Optional.empty())
-            .map(ChartName::bare);
-    Matcher archive = ARCHIVE.matcher(last);
+            .map(ChartName::withoutScheme);
+    Matcher archive = ARCHIVE.matcher(lastSegment);
     if (archive.matches()) {
       return new ChartName(
-          archive.group(1), place, Optional.of(archive.group(2)), source(text, repository));
+          archive.group(1),
+          repositoryAddress,
+          Optional.of(archive.group(2)),
+          source(text, repository));
     }
-    Matcher tagged = TAGGED.matcher(last);
-    boolean plain = tagged.matches();
+    Matcher tagged = TAGGED.matcher(lastSegment);
+    boolean isWellFormed = tagged.matches();
     return new ChartName(
-        plain ? tagged.group(1) : last,
-        place,
-        version.or(() -> plain ? Optional.ofNullable(tagged.group(2)) : Optional.empty()),
-        source(plain && tagged.group(2) != null ? withoutTag(text, tagged) : text, repository));
+        isWellFormed ? tagged.group(1) : lastSegment,
+        repositoryAddress,
+        version.or(() -> isWellFormed ? Optional.ofNullable(tagged.group(2)) : Optional.empty()),
+        source(
+            isWellFormed && tagged.group(2) != null ? withoutTag(text, tagged) : text, repository));
   }
 
   private static String withoutTag(String text, Matcher lastSegment) {
@@ -86,10 +104,11 @@ public record ChartName(
     return new Downloads.Item(Downloads.Kind.CHART, source, version.orElse("").strip());
   }
 
-  private static String bare(String address) {
+  private static String withoutScheme(String address) {
     return address
         .strip()
         .replaceFirst("^[a-z+]+://", "")
+        // Helm writes the alias of a repository as @name or alias:name.
         .replaceFirst("^[@]|^alias:", "")
         .replaceAll("/+$", "");
   }
@@ -97,6 +116,8 @@ public record ChartName(
   /** Whether this may be a version from {@code first} on that is older than {@code next}. */
   public boolean mayBe(ChartVersion first, Optional<ChartVersion> next) {
     String range = version.orElse("");
+    // A text without a digit, or with characters that no range has, such as a template, may be any
+    // version.
     if (!range.matches("[\\sv\\d.x*<>=!~^|,+\\w-]*\\d[\\sv\\d.x*<>=!~^|,+\\w-]*")) {
       return true;
     }
@@ -104,12 +125,16 @@ public record ChartName(
       return true;
     }
     // A range that does not hold the first version begins with one of those it names.
-    Matcher named = Pattern.compile("\\d[\\w.*]*").matcher(range);
-    while (named.find()) {
-      ChartVersion one = ChartVersion.of(named.group().replaceAll("[x*]", "0"));
-      boolean inside =
-          one.compareTo(first) >= 0 && next.filter(end -> one.compareTo(end) >= 0).isEmpty();
-      if (inside && (SemanticVersions.fits(range, one.toString()) || range.contains(">"))) {
+    Matcher versionInRange = Pattern.compile("\\d[\\w.*]*").matcher(range);
+    while (versionInRange.find()) {
+      ChartVersion candidate = ChartVersion.of(versionInRange.group().replaceAll("[x*]", "0"));
+      boolean isInInterval =
+          candidate.compareTo(first) >= 0
+              && next.filter(end -> candidate.compareTo(end) >= 0).isEmpty();
+      // A range such as ">1.2" names a version that it does not hold, but holds those just above
+      // it.
+      if (isInInterval
+          && (SemanticVersions.fits(range, candidate.toString()) || range.contains(">"))) {
         return true;
       }
     }
@@ -117,19 +142,21 @@ public record ChartName(
   }
 
   /** Whether it is a major version ahead of one that the catalog describes. */
-  public boolean isNewerThan(ChartVersion known) {
-    Matcher first = Pattern.compile("\\d[\\w.*]*").matcher(version.orElse(""));
-    return first.find()
+  public boolean isNewerThan(ChartVersion catalogVersion) {
+    Matcher firstVersion = Pattern.compile("\\d[\\w.*]*").matcher(version.orElse(""));
+    // A range with an upper bound may also hold older versions.
+    return firstVersion.find()
         && !version.orElse("").contains("<")
-        && ChartVersion.of(first.group()).major() > known.major();
+        && ChartVersion.of(firstVersion.group()).major() > catalogVersion.major();
   }
 
   /** For messages: {@code rabbitmq 16.0.16}. */
   @Override
   public String toString() {
     return version
+        // Only a single version is shown, and no range.
         .filter(text -> text.matches("v?\\d[\\w.+-]*"))
-        .map(v -> name + " " + v)
+        .map(exactVersion -> name + " " + exactVersion)
         .orElse(name);
   }
 }

@@ -17,28 +17,38 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** One chart with one set of values. */
+/** Renders one chart, with its subcharts, with one set of values. */
 final class ChartRendering {
   /** The maximum nesting depth of subcharts. */
-  private static final int DEPTH_MAX = 8;
+  private static final int MAX_DEPTH = 8;
 
   /** Helm renders every other file in {@code templates}, whatever its extension. */
-  private static final Set<String> NOT_RENDERED = Set.of("txt", "md", "bak", "orig", "swp", "tmp");
+  private static final Set<String> NOT_RENDERED_EXTENSIONS =
+      Set.of("txt", "md", "bak", "orig", "swp", "tmp");
 
   private final ChartFinder charts;
   private final TemplateFiles templates;
   private final RenderCache cache;
   private final Chart chart;
   private final Environment environment;
-  private final List<ConfigNode> files;
+
+  /** The trees of the values, the strongest first. */
+  private final List<ConfigNode> valuesFiles;
+
   private final ReleaseName release;
+
+  /** Whether the release has further values that are not in the repository. */
   private final boolean lacksValues;
+
   private final List<ConfigNode> documents = new ArrayList<>();
   private final List<ReadProblem> templateProblems = new ArrayList<>();
   private final Map<String, String> filesRead = new HashMap<>();
-  private long characters;
-  private final List<ExternalChart> absent = new ArrayList<>();
-  private final Map<String, List<TemplateNode>> named = new TreeMap<>();
+  private long renderedCharacters;
+
+  /** The dependencies that are not in the repository. */
+  private final List<ExternalChart> externalCharts = new ArrayList<>();
+
+  private final Map<String, List<TemplateNode>> namedTemplates = new TreeMap<>();
 
   /**
    * A chart or subchart in a rendering.
@@ -63,7 +73,7 @@ final class ChartRendering {
       RenderCache cache,
       Chart chart,
       Environment environment,
-      List<ConfigNode> files,
+      List<ConfigNode> valuesFiles,
       ReleaseName release,
       boolean lacksValues) {
     this.lacksValues = lacksValues;
@@ -73,38 +83,42 @@ final class ChartRendering {
     this.chart = chart;
     this.release = release.orNamed(chart.name());
     this.environment = environment;
-    this.files = files;
+    this.valuesFiles = valuesFiles;
   }
 
   RenderedChart result(ProblemSink problems) {
     Map<String, Object> values = new TreeMap<>();
-    for (int i = files.size() - 1; i >= 0; i--) {
-      values = TemplateValueOperations.over(TemplateValueOperations.values(files.get(i)), values);
+    for (int i = valuesFiles.size() - 1; i >= 0; i--) {
+      values =
+          TemplateValueOperations.over(TemplateValueOperations.values(valuesFiles.get(i)), values);
     }
-    part(chart, chart.name(), chart.name(), values, 0);
+    addPart(chart, chart.name(), chart.name(), values, 0);
     RenderCache.Output output =
         cache.get(
             new RenderCache.Input(
                 environment,
                 release,
                 lacksValues,
-                contents(files.stream()),
+                contents(valuesFiles.stream()),
                 parts.stream().map(this::input).toList()),
             this::renderTemplates);
     problems.acceptAll(output.problems());
-    return new RenderedChart(chart.folder(), environment, output.documents(), absent);
+    return new RenderedChart(chart.folder(), environment, output.documents(), externalCharts);
   }
 
   private RenderCache.Part input(Part part) {
-    Chart own = part.chart();
+    Chart partChart = part.chart();
     Map<String, Optional<String>> texts = new HashMap<>();
-    own.templates().forEach(path -> texts.put(path, templates.text(path)));
+    partChart.templates().forEach(path -> texts.put(path, templates.text(path)));
     return new RenderCache.Part(
         part.path(),
-        own.folder(),
-        contents(Stream.concat(Stream.of(own.root(), own.values()), own.dependencies().stream())),
+        partChart.folder(),
+        contents(
+            Stream.concat(
+                Stream.of(partChart.root(), partChart.values()),
+                partChart.dependencies().stream())),
         texts,
-        List.copyOf(charts.ownFiles(own).keySet()));
+        List.copyOf(charts.ownFiles(partChart).keySet()));
   }
 
   private static List<LocatedContent> contents(Stream<ConfigNode> trees) {
@@ -119,25 +133,25 @@ final class ChartRendering {
     // Charts fail without their passwords, which are the usual values outside a repository.
     Renderer renderer =
         new Renderer(
-            named,
+            namedTemplates,
             steps,
             (name, arguments) ->
                 lacksValues && name.equals("fail") ? Optional.of("") : Optional.empty());
     for (Part part : parts) {
       for (String path : part.chart().templates()) {
         if (isRendered(path)) {
-          template(path, part, renderer);
+          renderTemplate(path, part, renderer);
         }
       }
     }
-    return new RenderCache.Output(documents, templateProblems, filesRead, characters);
+    return new RenderCache.Output(documents, templateProblems, filesRead, renderedCharacters);
   }
 
   private static boolean isRendered(String path) {
     String name = path.substring(path.lastIndexOf('/') + 1);
     return !name.startsWith("_")
         && !name.startsWith(".")
-        && !NOT_RENDERED.contains(FileTypes.extension(name));
+        && !NOT_RENDERED_EXTENSIONS.contains(FileTypes.extension(name));
   }
 
   /**
@@ -145,101 +159,114 @@ final class ChartRendering {
    *
    * @param name that of the chart, or the alias that a dependency gives it
    */
-  private Part part(Chart chart, String name, String path, Map<String, Object> values, int depth) {
-    Map<String, Object> inner = new TreeMap<>();
-    Part part = new Part(chart, path, values, inner, root(chart, name, values, inner));
-    if (depth < DEPTH_MAX) {
+  private Part addPart(
+      Chart chart, String name, String path, Map<String, Object> values, int depth) {
+    Map<String, Object> subchartContexts = new TreeMap<>();
+    Part part =
+        new Part(
+            chart,
+            path,
+            values,
+            subchartContexts,
+            templateContext(chart, name, values, subchartContexts));
+    if (depth < MAX_DEPTH) {
       for (ConfigNode dependency : chart.dependencies()) {
         charts
             .dependency(chart, dependency)
-            .ifPresent(other -> ImportedValues.add(dependency, other, values));
+            .ifPresent(subchart -> ImportedValues.add(dependency, subchart, values));
       }
       for (ConfigNode dependency : chart.dependencies()) {
         dependency(part, dependency, depth);
       }
-      for (Chart other : charts.unlisted(chart)) {
-        inner(part, other, other.name(), depth);
+      for (Chart subchart : charts.unlisted(chart)) {
+        addSubchart(part, subchart, subchart.name(), depth);
       }
     }
     for (String file : chart.templates()) {
-      Optional<TemplateParser.Parsed> found = templates.parse(file);
-      if (found.isPresent()) {
-        named.putAll(found.get().defined());
-        named.put(name(part, file), found.get().nodes());
+      Optional<TemplateParser.Parsed> parsed = templates.parse(file);
+      if (parsed.isPresent()) {
+        namedTemplates.putAll(parsed.get().defined());
+        namedTemplates.put(name(part, file), parsed.get().nodes());
       }
     }
     parts.add(part);
     return part;
   }
 
-  private void dependency(Part part, ConfigNode dependency, int depth) {
-    String name = dependency.text("name").orElse("");
-    String key = dependency.text("alias").orElse(name);
-    Optional<Chart> found = charts.dependency(part.chart(), dependency);
-    Map<String, Object> own =
-        found.map(other -> TemplateValueOperations.values(other.values())).orElseGet(TreeMap::new);
-    Map<String, Object> all = new TreeMap<>(part.values());
-    all.put(
+  private void dependency(Part part, ConfigNode addDependency, int depth) {
+    String name = addDependency.text("name").orElse("");
+    String key = addDependency.text("alias").orElse(name);
+    Optional<Chart> subchart = charts.dependency(part.chart(), addDependency);
+    Map<String, Object> subchartDefaults =
+        subchart
+            .map(resolved -> TemplateValueOperations.values(resolved.values()))
+            .orElseGet(TreeMap::new);
+    Map<String, Object> effectiveValues = new TreeMap<>(part.values());
+    effectiveValues.put(
         key,
         TemplateValueOperations.over(
-            TemplateValueOperations.asMap(all.getOrDefault(key, TemplateValueOperations.NOTHING)),
-            own));
-    if (name.isEmpty() || !DependencyConditions.enabled(dependency, all)) {
+            TemplateValueOperations.asMap(
+                effectiveValues.getOrDefault(key, TemplateValueOperations.NOTHING)),
+            subchartDefaults));
+    if (name.isEmpty() || !DependencyConditions.enabled(addDependency, effectiveValues)) {
       return;
     }
-    if (found.isPresent()) {
-      inner(part, found.get(), key, depth);
+    if (subchart.isPresent()) {
+      addSubchart(part, subchart.get(), key, depth);
+      // Only the missing dependencies of the top chart are reported. The catalog must not stand in
+      // for a locked one.
     } else if (part.chart().folder().equals(chart.folder())
-        && !charts.isLocked(chart, dependency)) {
-      List<ConfigNode> set =
-          files.stream()
+        && !charts.isLocked(chart, addDependency)) {
+      List<ConfigNode> dependencyValues =
+          valuesFiles.stream()
               .flatMap(file -> file.isUnresolved() ? Stream.of(file) : file.at(key).stream())
               .toList();
-      absent.add(
+      externalCharts.add(
           new ExternalChart(
               chart.folder(),
               environment,
-              charts.name(chart, dependency),
+              charts.name(chart, addDependency),
               key,
               release.name(),
-              set,
-              ChartFinder.place(dependency)));
+              dependencyValues,
+              ChartFinder.place(addDependency)));
     }
   }
 
   /** A subchart sees the values under its key, and the global ones. */
-  private void inner(Part outer, Chart other, String key, int depth) {
-    Map<String, Object> values = outer.values();
-    Map<String, Object> own =
+  private void addSubchart(Part parent, Chart subchart, String key, int depth) {
+    Map<String, Object> values = parent.values();
+    Map<String, Object> subchartValues =
         TemplateValueOperations.over(
             TemplateValueOperations.asMap(
                 values.getOrDefault(key, TemplateValueOperations.NOTHING)),
-            TemplateValueOperations.values(other.values()));
-    own.put(
+            TemplateValueOperations.values(subchart.values()));
+    subchartValues.put(
         "global",
         TemplateValueOperations.over(
             TemplateValueOperations.asMap(
                 values.getOrDefault("global", TemplateValueOperations.NOTHING)),
             TemplateValueOperations.asMap(
-                own.getOrDefault("global", TemplateValueOperations.NOTHING))));
-    Part made = part(other, key, outer.path() + "/charts/" + key, own, depth + 1);
-    values.put(key, made.values());
-    outer.inner().put(key, made.root());
+                subchartValues.getOrDefault("global", TemplateValueOperations.NOTHING))));
+    Part subchartPart =
+        addPart(subchart, key, parent.path() + "/charts/" + key, subchartValues, depth + 1);
+    values.put(key, subchartPart.values());
+    parent.inner().put(key, subchartPart.root());
   }
 
-  private Map<String, Object> root(
-      Chart part, String name, Map<String, Object> values, Map<String, Object> inner) {
+  private Map<String, Object> templateContext(
+      Chart part, String name, Map<String, Object> values, Map<String, Object> subchartContexts) {
     Map<String, Object> root = new TreeMap<>();
     root.put(
         "Values",
-        Stream.concat(files.stream(), Stream.of(part.values()))
+        Stream.concat(valuesFiles.stream(), Stream.of(part.values()))
             .filter(ConfigNode::isUnresolved)
             .<Object>map(file -> new TemplateValueOperations.Unknown(file.reason()))
             .findFirst()
             .orElse(values));
-    Map<String, Object> described = part.described();
-    described.put("Name", name);
-    root.put("Chart", described);
+    Map<String, Object> metadata = part.described();
+    metadata.put("Name", name);
+    root.put("Chart", metadata);
     root.put("Files", new ChartFiles(charts.ownFiles(part), this::readFile));
     root.put("Capabilities", Capabilities.described());
     root.put(
@@ -258,7 +285,7 @@ final class ChartRendering {
                 false,
                 "Revision",
                 1L)));
-    root.put("Subcharts", inner);
+    root.put("Subcharts", subchartContexts);
     return root;
   }
 
@@ -278,9 +305,9 @@ final class ChartRendering {
         document, "metadata", metadata -> ConfigTreeCopier.with(metadata, "namespace", namespace));
   }
 
-  private void template(String path, Part part, Renderer renderer) {
-    Optional<TemplateParser.Parsed> found = templates.parse(path);
-    if (found.isEmpty()) {
+  private void renderTemplate(String path, Part part, Renderer renderer) {
+    Optional<TemplateParser.Parsed> parsed = templates.parse(path);
+    if (parsed.isEmpty()) {
       return;
     }
     Map<String, Object> root = new TreeMap<>(part.root());
@@ -289,11 +316,11 @@ final class ChartRendering {
         CollectionFunctions.dict(
             List.of("Name", name(part, path), "BasePath", part.path() + "/templates")));
     try {
-      SourceMappedOutput output = renderer.render(found.get().nodes(), root);
-      characters += output.length();
-      RenderedYamlParser text = new RenderedYamlParser(path, output);
-      text.documents().forEach(document -> documents.add(inNamespace(document)));
-      templateProblems.addAll(text.problems());
+      SourceMappedOutput output = renderer.render(parsed.get().nodes(), root);
+      renderedCharacters += output.length();
+      RenderedYamlParser parser = new RenderedYamlParser(path, output);
+      parser.documents().forEach(document -> documents.add(inNamespace(document)));
+      templateProblems.addAll(parser.problems());
     } catch (InvalidTemplateException e) {
       templateProblems.add(TemplateFiles.skipped(path, e));
     } catch (StackOverflowError e) {

@@ -16,29 +16,40 @@ import java.util.stream.Stream;
  * members where its templates provide for several, and its switch for high availability.
  */
 final class ClusterEnablingValues {
-  private static final int DEPTH_MAX = 3;
-  private static final Pattern SWITCH =
+
+  /** How deep in the values a switch or a count is looked for. */
+  private static final int MAX_DEPTH = 3;
+
+  /** Matches the path of a switch such as {@code server.ha.enabled}. */
+  private static final Pattern CLUSTER_SWITCH =
       Pattern.compile(
           "(?i)(.*\\.)?(sentinel|ha|ha-?mode|high-?availability|cluster(ing)?|replication|raft)"
               + "\\.enabled");
-  private static final Pattern COUNT = Pattern.compile("(.*\\.)?(replicas|replicaCount)");
 
-  /** Templates list the members, or ask whether there are several. */
-  private static final Pattern SEVERAL =
+  private static final Pattern REPLICA_COUNT = Pattern.compile("(.*\\.)?(replicas|replicaCount)");
+
+  /**
+   * Matches a template that lists the members or asks whether there are several, as in {@code if gt
+   * .Values.replicaCount 1}.
+   */
+  private static final Pattern SEVERAL_MEMBERS =
       Pattern.compile("(?i)\\b(until|untilStep|gt)\\b[^}\\n]{0,80}replica");
 
+  /** Matches a headless Service, through which the members of a cluster find each other. */
   private static final Pattern HEADLESS = Pattern.compile("clusterIP:\\s*\"?None");
+
+  /** The values that charts accept in place of {@code standalone}. */
   private static final List<String> MODES =
       List.of("replicaset", "replication", "distributed", "cluster");
 
   private final String templates;
 
   /** The templates of the members and of their discovery Services. */
-  private final String ofMembers;
+  private final String memberTemplates;
 
   private ClusterEnablingValues(List<String> texts) {
     templates = String.join("\n", texts);
-    ofMembers =
+    memberTemplates =
         texts.stream()
             .filter(text -> text.contains("StatefulSet") || HEADLESS.matcher(text).find())
             .collect(Collectors.joining("\n"));
@@ -49,60 +60,65 @@ final class ClusterEnablingValues {
     List<ConfigNode.Entry> entries = new ArrayList<>();
     for (ConfigNode dependency : chart.dependencies()) {
       String key = dependency.text("alias").or(() -> dependency.text("name")).orElse("");
+      // Only subcharts in the repository count, not those of other publishers.
       if (dependency.text("repository").orElse("file://").startsWith("file://")) {
         charts
             .dependency(chart, dependency)
-            .flatMap(part -> mapping(part.at(), own(part, snapshot)))
+            .flatMap(part -> mapping(part.at(), changedValuesOf(part, snapshot)))
             .ifPresent(values -> entries.add(new ConfigNode.Entry(key, values.place(), values)));
       }
     }
-    own(chart, snapshot).stream()
-        .filter(own -> entries.stream().noneMatch(entry -> entry.key().equals(own.key())))
+    changedValuesOf(chart, snapshot).stream()
+        .filter(ownEntry -> entries.stream().noneMatch(entry -> entry.key().equals(ownEntry.key())))
         .toList()
         .forEach(entries::add);
     return mapping(chart.at(), entries);
   }
 
-  private static List<ConfigNode.Entry> own(Chart chart, RepositorySnapshot snapshot) {
-    ClusterEnablingValues mode =
+  private static List<ConfigNode.Entry> changedValuesOf(Chart chart, RepositorySnapshot snapshot) {
+    ClusterEnablingValues finder =
         new ClusterEnablingValues(
             chart.templates().stream()
                 .flatMap(path -> snapshot.file(path).flatMap(SourceFile::text).stream())
                 .toList());
-    return HEADLESS.matcher(mode.templates).find() ? mode.below("", chart.values(), 1) : List.of();
+    return HEADLESS.matcher(finder.templates).find()
+        ? finder.changedBelow("", chart.values(), 1)
+        : List.of();
   }
 
   /** Each changed value is located at the chart's default. */
-  private List<ConfigNode.Entry> below(String above, ConfigNode values, int depth) {
-    List<ConfigNode.Entry> changed = new ArrayList<>();
+  private List<ConfigNode.Entry> changedBelow(String prefix, ConfigNode values, int depth) {
+    List<ConfigNode.Entry> changedEntries = new ArrayList<>();
     for (ConfigNode.Entry entry : values.entries()) {
-      String path = above + entry.key();
+      String path = prefix + entry.key();
       ConfigNode value = entry.value();
-      Optional<ConfigNode> other =
-          value.isMapping() && depth <= DEPTH_MAX
-              ? mapping(value.place(), below(path + ".", value, depth + 1))
+      Optional<ConfigNode> newValue =
+          value.isMapping() && depth <= MAX_DEPTH
+              ? mapping(value.place(), changedBelow(path + ".", value, depth + 1))
               : value
                   .text()
-                  .flatMap(text -> changed(path, text))
+                  .flatMap(text -> clusterValue(path, text))
                   .map(text -> ConfigNode.scalar(value.place(), text, false));
-      other.ifPresent(one -> changed.add(new ConfigNode.Entry(entry.key(), entry.keyPlace(), one)));
+      newValue.ifPresent(
+          node -> changedEntries.add(new ConfigNode.Entry(entry.key(), entry.keyPlace(), node)));
     }
-    return changed;
+    return changedEntries;
   }
 
-  private Optional<String> changed(String path, String value) {
-    Stream<String> changed =
+  private Optional<String> clusterValue(String path, String value) {
+    Stream<String> candidates =
         switch (value) {
-          case "false" -> Stream.of("true").filter(on -> SWITCH.matcher(path).matches());
+          case "false" ->
+              Stream.of("true").filter(unused -> CLUSTER_SWITCH.matcher(path).matches());
           case "1" ->
               Stream.of("3")
-                  .filter(three -> COUNT.matcher(path).matches())
-                  .filter(three -> ofMembers.contains(".Values." + path))
-                  .filter(three -> SEVERAL.matcher(templates).find());
+                  .filter(unused -> REPLICA_COUNT.matcher(path).matches())
+                  .filter(unused -> memberTemplates.contains(".Values." + path))
+                  .filter(unused -> SEVERAL_MEMBERS.matcher(templates).find());
           case "standalone" -> MODES.stream().filter(mode -> templates.contains('"' + mode + '"'));
           default -> Stream.empty();
         };
-    return changed.findFirst();
+    return candidates.findFirst();
   }
 
   private static Optional<ConfigNode> mapping(SourceLocation at, List<ConfigNode.Entry> entries) {

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The functions on lists and maps. */
+/**
+ * The functions of Sprig and Go templates on lists and maps. Each takes its arguments in the order
+ * in which a template writes them, as in {@code set MAP KEY VALUE}.
+ */
 final class CollectionFunctions {
   private CollectionFunctions() {}
 
@@ -27,33 +30,33 @@ final class CollectionFunctions {
 
   /** Changes the map itself, as templates rely on. */
   @SuppressWarnings("unchecked") // all maps here are made by this package, with texts as keys
-  static Object set(List<Object> a) {
-    if (Traced.plain(a.get(0)) instanceof Map<?, ?> map) {
-      ((Map<String, Object>) map).put(text(a, 1), a.get(2));
+  static Object set(List<Object> arguments) {
+    if (Traced.plain(arguments.get(0)) instanceof Map<?, ?> map) {
+      ((Map<String, Object>) map).put(text(arguments, 1), arguments.get(2));
     }
-    return a.get(0);
+    return arguments.get(0);
   }
 
-  static Optional<Object> call(String name, List<Object> a, RenderBudget budget) {
-    return maps(name, a, budget).or(() -> lists(name, a));
+  static Optional<Object> call(String name, List<Object> arguments, RenderBudget budget) {
+    return maps(name, arguments, budget).or(() -> lists(name, arguments));
   }
 
-  private static Optional<Object> maps(String name, List<Object> a, RenderBudget budget) {
+  private static Optional<Object> maps(String name, List<Object> arguments, RenderBudget budget) {
     return switch (name) {
-      case "get" -> Optional.of(at(a.get(0), text(a, 1), ""));
-      case "hasKey" -> Optional.of(hasKey(a.get(0), text(a, 1)));
-      case "keys" -> Optional.of(new ArrayList<Object>(keys(a)));
+      case "get" -> Optional.of(valueOrElse(arguments.get(0), text(arguments, 1), ""));
+      case "hasKey" -> Optional.of(hasKey(arguments.get(0), text(arguments, 1)));
+      case "keys" -> Optional.of(new ArrayList<Object>(keys(arguments)));
       case "values" ->
-          Optional.of(new ArrayList<>(TemplateValueOperations.asMap(a.get(0)).values()));
-      case "pick", "omit" -> Optional.of(some(a, name.equals("pick")));
-      case "unset" -> Optional.of(unset(a));
-      case "pluck" -> Optional.of(pluck(a));
-      case "dig" -> Optional.of(dig(a));
-      case "merge" -> Optional.of(merged(a, false, budget));
-      case "mergeOverwrite" -> Optional.of(merged(a, true, budget));
-      case "deepCopy" -> Optional.of(copy(a.get(0)));
-      case "index" -> Optional.of(index(a));
-      case "len" -> Optional.of(size(a.get(0)));
+          Optional.of(new ArrayList<>(TemplateValueOperations.asMap(arguments.get(0)).values()));
+      case "pick", "omit" -> Optional.of(pickOrOmit(arguments, name.equals("pick")));
+      case "unset" -> Optional.of(unset(arguments));
+      case "pluck" -> Optional.of(pluck(arguments));
+      case "dig" -> Optional.of(dig(arguments));
+      case "merge" -> Optional.of(merged(arguments, false, budget));
+      case "mergeOverwrite" -> Optional.of(merged(arguments, true, budget));
+      case "deepCopy" -> Optional.of(copy(arguments.get(0)));
+      case "index" -> Optional.of(index(arguments));
+      case "len" -> Optional.of(size(arguments.get(0)));
       default -> Optional.empty();
     };
   }
@@ -62,9 +65,9 @@ final class CollectionFunctions {
     return map instanceof Map<?, ?> entries && entries.containsKey(key);
   }
 
-  private static Object at(Object map, String key, Object missing) {
+  private static Object valueOrElse(Object map, String key, Object fallback) {
     Object value = Traced.plain(map) instanceof Map<?, ?> entries ? entries.get(key) : null;
-    return value == null ? missing : value;
+    return value == null ? fallback : value;
   }
 
   private static List<String> keys(List<Object> maps) {
@@ -73,46 +76,50 @@ final class CollectionFunctions {
     return keys;
   }
 
-  private static Object some(List<Object> a, boolean named) {
-    List<String> keys = a.subList(1, a.size()).stream().map(TemplateValueOperations::text).toList();
-    Map<String, Object> map = TemplateValueOperations.asMap(a.get(0));
-    map.keySet().removeIf(key -> keys.contains(key) != named);
+  private static Object pickOrOmit(List<Object> arguments, boolean keepsNamedKeys) {
+    List<String> keys =
+        arguments.subList(1, arguments.size()).stream().map(TemplateValueOperations::text).toList();
+    Map<String, Object> map = TemplateValueOperations.asMap(arguments.get(0));
+    map.keySet().removeIf(key -> keys.contains(key) != keepsNamedKeys);
     return map;
   }
 
-  private static Object unset(List<Object> a) {
-    if (a.get(0) instanceof Map<?, ?> map) {
-      map.remove(text(a, 1));
+  private static Object unset(List<Object> arguments) {
+    if (arguments.get(0) instanceof Map<?, ?> map) {
+      map.remove(text(arguments, 1));
     }
-    return a.get(0);
+    return arguments.get(0);
   }
 
-  private static Object pluck(List<Object> a) {
-    List<Object> found = new ArrayList<>();
-    for (Object map : a.subList(1, a.size())) {
-      Object value = at(map, text(a, 0), TemplateValueOperations.NOTHING);
+  private static Object pluck(List<Object> arguments) {
+    List<Object> values = new ArrayList<>();
+    for (Object map : arguments.subList(1, arguments.size())) {
+      Object value = valueOrElse(map, text(arguments, 0), TemplateValueOperations.NOTHING);
       if (!TemplateValueOperations.isNothing(value)) {
-        found.add(value);
+        values.add(value);
       }
     }
-    return found;
+    return values;
   }
 
   /** {@code dig "a" "b" "otherwise" $map}. */
-  private static Object dig(List<Object> a) {
-    Object here = a.get(a.size() - 1);
-    for (Object key : a.subList(0, a.size() - 2)) {
-      here = at(here, TemplateValueOperations.text(key), TemplateValueOperations.NOTHING);
+  private static Object dig(List<Object> arguments) {
+    Object current = arguments.get(arguments.size() - 1);
+    for (Object key : arguments.subList(0, arguments.size() - 2)) {
+      current =
+          valueOrElse(current, TemplateValueOperations.text(key), TemplateValueOperations.NOTHING);
     }
-    return TemplateValueOperations.isNothing(here) ? a.get(a.size() - 2) : here;
+    return TemplateValueOperations.isNothing(current)
+        ? arguments.get(arguments.size() - 2)
+        : current;
   }
 
   /** Merges into the first map in place, which templates rely on. */
-  private static Object merged(List<Object> a, boolean laterWins, RenderBudget budget) {
-    for (Object more : a.subList(1, a.size())) {
-      merge(a.get(0), more, laterWins, budget);
+  private static Object merged(List<Object> arguments, boolean laterWins, RenderBudget budget) {
+    for (Object source : arguments.subList(1, arguments.size())) {
+      merge(arguments.get(0), source, laterWins, budget);
     }
-    return a.get(0);
+    return arguments.get(0);
   }
 
   /**
@@ -151,16 +158,18 @@ final class CollectionFunctions {
         : value;
   }
 
-  private static Object index(List<Object> a) {
-    Object here = a.get(0);
-    for (Object key : a.subList(1, a.size())) {
-      if (Traced.plain(here) instanceof List<?> list) {
-        here = list.get((int) Math.min(Integer.MAX_VALUE, whole(key)));
+  private static Object index(List<Object> arguments) {
+    Object current = arguments.get(0);
+    for (Object key : arguments.subList(1, arguments.size())) {
+      if (Traced.plain(current) instanceof List<?> list) {
+        current = list.get((int) Math.min(Integer.MAX_VALUE, whole(key)));
       } else {
-        here = at(here, TemplateValueOperations.text(key), TemplateValueOperations.NOTHING);
+        current =
+            valueOrElse(
+                current, TemplateValueOperations.text(key), TemplateValueOperations.NOTHING);
       }
     }
-    return here;
+    return current;
   }
 
   private static long size(Object value) {
@@ -172,51 +181,54 @@ final class CollectionFunctions {
         : TemplateValueOperations.text(value).length();
   }
 
-  private static Optional<Object> lists(String name, List<Object> a) {
+  private static Optional<Object> lists(String name, List<Object> arguments) {
     return switch (name) {
       case "first", "last" -> {
-        List<Object> list = TemplateValueOperations.asList(a.get(0));
+        List<Object> list = TemplateValueOperations.asList(arguments.get(0));
         yield Optional.of(
             list.isEmpty()
                 ? TemplateValueOperations.NOTHING
                 : list.get(name.equals("first") ? 0 : list.size() - 1));
       }
       case "rest", "initial", "reverse", "uniq", "compact", "sortAlpha" ->
-          Optional.of(changed(name, TemplateValueOperations.asList(a.get(0))));
-      case "append", "push" -> Optional.of(with(a, true));
-      case "prepend" -> Optional.of(with(a, false));
+          Optional.of(transformed(name, TemplateValueOperations.asList(arguments.get(0))));
+      case "append", "push" -> Optional.of(withItem(arguments, true));
+      case "prepend" -> Optional.of(withItem(arguments, false));
       case "concat" -> {
-        List<Object> all = new ArrayList<>();
-        a.forEach(list -> all.addAll(TemplateValueOperations.asList(list)));
-        yield Optional.of(all);
+        List<Object> concatenated = new ArrayList<>();
+        arguments.forEach(list -> concatenated.addAll(TemplateValueOperations.asList(list)));
+        yield Optional.of(concatenated);
       }
       case "without" -> {
-        List<Object> list = TemplateValueOperations.asList(a.get(0));
-        List<Object> unwanted = a.subList(1, a.size()).stream().map(Traced::comparable).toList();
+        List<Object> list = TemplateValueOperations.asList(arguments.get(0));
+        List<Object> unwanted =
+            arguments.subList(1, arguments.size()).stream().map(Traced::comparable).toList();
         list.removeIf(item -> unwanted.contains(Traced.comparable(item)));
         yield Optional.of(list);
       }
       case "has" ->
           Optional.of(
-              TemplateValueOperations.asList(Traced.comparable(a.get(1)))
-                  .contains(Traced.comparable(a.get(0))));
+              TemplateValueOperations.asList(Traced.comparable(arguments.get(1)))
+                  .contains(Traced.comparable(arguments.get(0))));
       case "join" ->
           Optional.of(
-              a.get(1) instanceof List<?> list
-                  ? TemplateValueOperations.join(text(a, 0), list)
-                  : text(a, 1));
+              arguments.get(1) instanceof List<?> list
+                  ? TemplateValueOperations.join(text(arguments, 0), list)
+                  : text(arguments, 1));
       case "slice" -> {
-        List<Object> list = TemplateValueOperations.asList(a.get(0));
-        int to = a.size() > 2 ? (int) whole(a.get(2)) : list.size();
-        yield Optional.of(new ArrayList<>(list.subList((int) whole(a.get(1)), to)));
+        List<Object> list = TemplateValueOperations.asList(arguments.get(0));
+        int to = arguments.size() > 2 ? (int) whole(arguments.get(2)) : list.size();
+        yield Optional.of(new ArrayList<>(list.subList((int) whole(arguments.get(1)), to)));
       }
       case "chunk" ->
           Optional.of(
-              chunks((int) Math.max(1, whole(a.get(0))), TemplateValueOperations.asList(a.get(1))));
+              chunks(
+                  (int) Math.max(1, whole(arguments.get(0))),
+                  TemplateValueOperations.asList(arguments.get(1))));
       case "toStrings" ->
           Optional.of(
               new ArrayList<Object>(
-                  TemplateValueOperations.texts(TemplateValueOperations.asList(a.get(0)))));
+                  TemplateValueOperations.texts(TemplateValueOperations.asList(arguments.get(0)))));
       default -> Optional.empty();
     };
   }
@@ -229,13 +241,13 @@ final class CollectionFunctions {
     return chunks;
   }
 
-  private static Object with(List<Object> a, boolean behind) {
-    List<Object> list = TemplateValueOperations.asList(a.get(0));
-    list.add(behind ? list.size() : 0, a.get(1));
+  private static Object withItem(List<Object> arguments, boolean atEnd) {
+    List<Object> list = TemplateValueOperations.asList(arguments.get(0));
+    list.add(atEnd ? list.size() : 0, arguments.get(1));
     return list;
   }
 
-  private static Object changed(String name, List<Object> list) {
+  private static Object transformed(String name, List<Object> list) {
     switch (name) {
       case "rest" -> {
         return list.isEmpty() ? list : new ArrayList<>(list.subList(1, list.size()));
@@ -250,9 +262,9 @@ final class CollectionFunctions {
             new ArrayList<>(TemplateValueOperations.texts(list).stream().sorted().toList());
         return sorted;
       }
-      default -> {
-        Set<Object> seen = new HashSet<>();
-        list.removeIf(item -> !seen.add(Traced.comparable(item)));
+      default -> { // uniq
+        Set<Object> visited = new HashSet<>();
+        list.removeIf(item -> !visited.add(Traced.comparable(item)));
       }
     }
     return list;

@@ -9,7 +9,10 @@ import java.util.Optional;
 final class DependencyConditions {
   private DependencyConditions() {}
 
-  /** As Helm decides: the first condition that has a value; else any tag that is on. */
+  /**
+   * Decides as Helm does: the first condition that has a value wins. Otherwise any tag that is on
+   * enables it, and it is also enabled if none of its tags is set.
+   */
   static boolean enabled(ConfigNode dependency, Map<String, Object> values) {
     for (String path : dependency.text("condition").orElse("").split(",", -1)) {
       Optional<Boolean> flag = flag(values, path.strip());
@@ -17,22 +20,23 @@ final class DependencyConditions {
         return flag.get();
       }
     }
-    boolean off = false;
+    boolean hasDisabledTag = false;
     for (ConfigNode tag : dependency.at("tags").map(ConfigNode::items).orElse(List.of())) {
       Optional<Boolean> flag = flag(values, "tags." + tag.written());
-      if (flag.filter(on -> on).isPresent()) {
+      if (flag.filter(isOn -> isOn).isPresent()) {
         return true;
       }
-      off |= flag.isPresent();
+      hasDisabledTag |= flag.isPresent();
     }
-    return !off;
+    return !hasDisabledTag;
   }
 
   private static Optional<Boolean> flag(Map<String, Object> values, String path) {
-    Object here = values;
+    Object current = values;
     for (String key : path.split("\\.", -1)) {
-      here = TemplateValueOperations.asMap(here).getOrDefault(key, TemplateValueOperations.NOTHING);
+      current =
+          TemplateValueOperations.asMap(current).getOrDefault(key, TemplateValueOperations.NOTHING);
     }
-    return Traced.plain(here) instanceof Boolean flag ? Optional.of(flag) : Optional.empty();
+    return Traced.plain(current) instanceof Boolean flag ? Optional.of(flag) : Optional.empty();
   }
 }

@@ -12,18 +12,26 @@ import java.util.regex.Pattern;
  * an {@code emptyDir} to {@code persistence.enabled: false}. The template itself cannot be cited.
  */
 final class DownloadedBranches {
-  /** A value that turns on a whole object does not decide that object's settings. */
-  private static final Pattern OBJECT = Pattern.compile("(?m)^kind:");
+
+  /**
+   * Matches the start of a Kubernetes object. A value that turns on a whole object does not decide
+   * that object's settings.
+   */
+  private static final Pattern OBJECT_START = Pattern.compile("(?m)^kind:");
 
   private final List<Part> branches;
 
   DownloadedBranches(String file, String text, SourceMappedOutput output) {
+    // Only a downloaded template has a mounted path. Its branches count if the user's file, and not
+    // the chart's, has the value.
     this.branches =
         MountedPath.of(file).isEmpty()
             ? List.of()
             : output.branches().stream()
                 .filter(branch -> MountedPath.of(branch.origin().file()).isEmpty())
-                .filter(branch -> !OBJECT.matcher(text).region(branch.start(), branch.end()).find())
+                .filter(
+                    branch ->
+                        !OBJECT_START.matcher(text).region(branch.start(), branch.end()).find())
                 .toList();
   }
 

@@ -29,8 +29,8 @@ final class DownloadedCharts implements RepositorySnapshot {
   private final RepositorySnapshot repository;
   private final Downloads downloads;
   private final ProblemSink problems;
-  private final SortedMap<String, SourceFile> mounted = new TreeMap<>();
-  private final Set<String> folders = new HashSet<>();
+  private final SortedMap<String, SourceFile> mountedFiles = new TreeMap<>();
+  private final Set<String> mountedFolders = new HashSet<>();
 
   DownloadedCharts(RepositorySnapshot repository, ProblemSink problems) {
     this.repository = PackagedSubchartUnpacker.unpacked(repository);
@@ -55,7 +55,7 @@ final class DownloadedCharts implements RepositorySnapshot {
     }
     String name = chart.name() + "-" + chart.version().orElse("");
     String folder = MountedPath.folder(at, name.replaceAll("[^\\w.+-]", ""));
-    if (folders.add(folder)) {
+    if (mountedFolders.add(folder)) {
       lookup.files().forEach((path, content) -> mount(folder, path, content));
     }
     return Optional.of(folder);
@@ -63,9 +63,9 @@ final class DownloadedCharts implements RepositorySnapshot {
 
   /** A packaged subchart becomes a folder, as in the repository, but within the same limits. */
   private void mount(String folder, String path, byte[] content) {
-    String whole = folder + "/" + path;
+    String fullPath = folder + "/" + path;
     if (!path.matches("(?:.*/)?charts/[^/]+\\.tgz")) {
-      mounted.put(whole, new ArchivedFile(whole, content));
+      mountedFiles.put(fullPath, new ArchivedFile(fullPath, content));
       return;
     }
     try {
@@ -75,11 +75,13 @@ final class DownloadedCharts implements RepositorySnapshot {
         throw new IOException("the chart is too large");
       }
       files.forEach(
-          (inner, text) ->
-              mounted.put(whole + "/" + inner, new ArchivedFile(whole + "/" + inner, text)));
-    } catch (IOException damaged) {
+          (pathInArchive, fileContent) ->
+              mountedFiles.put(
+                  fullPath + "/" + pathInArchive,
+                  new ArchivedFile(fullPath + "/" + pathInArchive, fileContent)));
+    } catch (IOException e) {
       problems.accept(
-          new ReadProblem(SourceLocation.startOf(whole), "is damaged or too large to unpack"));
+          new ReadProblem(SourceLocation.startOf(fullPath), "is damaged or too large to unpack"));
     }
   }
 
@@ -91,7 +93,7 @@ final class DownloadedCharts implements RepositorySnapshot {
 
   /** The mounted files in a folder and its subfolders. */
   Collection<SourceFile> below(String folder) {
-    return mounted.subMap(folder + "/", folder + "0").values(); // '0' follows '/'
+    return mountedFiles.subMap(folder + "/", folder + "0").values(); // '0' follows '/'
   }
 
   @Override
@@ -101,7 +103,7 @@ final class DownloadedCharts implements RepositorySnapshot {
 
   @Override
   public Optional<SourceFile> file(String path) {
-    return Optional.ofNullable(mounted.get(path)).or(() -> repository.file(path));
+    return Optional.ofNullable(mountedFiles.get(path)).or(() -> repository.file(path));
   }
 
   @Override

@@ -16,12 +16,15 @@ sealed interface Expression {
   /** {@code base.a.b}. */
   record Path(Expression base, List<String> fields) implements Expression {}
 
-  /** A function, with what is piped into it as the last argument. */
+  /** A function, which gets what is piped into it as its last argument. */
   record Call(String function, List<Expression> arguments) implements Expression {}
 
   /** A method of an object, {@code .Files.Get "a"}. */
   record Method(Path target, List<Expression> arguments) implements Expression {}
 
-  /** A function or method by name; where there are no arguments it may be a field. */
+  /**
+   * A pipeline such as {@code .Values.name | quote}: the result of each stage is the last argument
+   * of the next.
+   */
   record Piped(List<Expression> stages) implements Expression {}
 }

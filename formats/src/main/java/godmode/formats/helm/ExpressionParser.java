@@ -4,14 +4,14 @@ import godmode.formats.helm.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Parses the tokens of one action. */
+/** Parses the tokens of one action of a Go template, which is the text between double braces. */
 final class ExpressionParser {
   /** How deep parentheses may be nested. */
-  private static final int NESTING_MAX = 60;
+  private static final int MAX_NESTING = 60;
 
   private final List<Token> tokens;
   private final int line;
-  private int at;
+  private int position;
   private int nesting;
 
   ExpressionParser(List<Token> tokens, int line) {
@@ -20,17 +20,17 @@ final class ExpressionParser {
   }
 
   Token peek() {
-    return tokens.get(at);
+    return tokens.get(position);
   }
 
   Token peek(int ahead) {
-    return tokens.get(Math.min(at + ahead, tokens.size() - 1));
+    return tokens.get(Math.min(position + ahead, tokens.size() - 1));
   }
 
   Token next() {
-    Token token = tokens.get(at);
+    Token token = tokens.get(position);
     if (token.kind() != Kind.END) {
-      at++;
+      position++;
     }
     return token;
   }
@@ -46,8 +46,8 @@ final class ExpressionParser {
   }
 
   Expression pipeline() {
-    if (++nesting > NESTING_MAX) {
-      throw bad("parentheses are nested deeper than " + NESTING_MAX + " levels");
+    if (++nesting > MAX_NESTING) {
+      throw bad("parentheses are nested deeper than " + MAX_NESTING + " levels");
     }
     List<Expression> stages = new ArrayList<>();
     stages.add(command());
@@ -64,12 +64,12 @@ final class ExpressionParser {
       String function = next().text();
       return new Expression.Call(function, arguments());
     }
-    Expression first = operand();
+    Expression firstOperand = operand();
     List<Expression> arguments = arguments();
     if (arguments.isEmpty()) {
-      return first;
+      return firstOperand;
     }
-    if (first instanceof Expression.Path path) {
+    if (firstOperand instanceof Expression.Path path) {
       return new Expression.Method(path, arguments);
     }
     // Go's parser also accepts this, and fails only on execution.
@@ -110,6 +110,8 @@ final class ExpressionParser {
           case SIGN, END -> parenthesis(token);
         };
     List<String> fields = new ArrayList<>();
+    // A field without a space before it continues the operand, as in $x.a.b; with a space it is the
+    // next argument.
     while (peek().kind() == Kind.FIELD && !peek().spaced()) {
       fields.add(next().text());
     }
@@ -117,9 +119,9 @@ final class ExpressionParser {
       return base;
     }
     if (base instanceof Expression.Path path) {
-      List<String> all = new ArrayList<>(path.fields());
-      all.addAll(fields);
-      return new Expression.Path(path.base(), all);
+      List<String> allFields = new ArrayList<>(path.fields());
+      allFields.addAll(fields);
+      return new Expression.Path(path.base(), allFields);
     }
     return new Expression.Path(base, fields);
   }

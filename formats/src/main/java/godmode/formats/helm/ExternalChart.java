@@ -53,21 +53,21 @@ public record ExternalChart(
    */
   public Optional<ConfigNode> value(String path) {
     for (ConfigNode file : values) {
-      ConfigNode here = file;
-      boolean isThere = true;
+      ConfigNode current = file;
+      boolean hasPath = true;
       for (String key : keys(path)) {
-        if (!here.isMapping()) {
-          return Optional.of(unreadable(here, path));
+        if (!current.isMapping()) {
+          return Optional.of(unreadable(current, path));
         }
-        Optional<ConfigNode> next = here.at(key);
+        Optional<ConfigNode> next = current.at(key);
         if (next.isEmpty()) {
-          isThere = false;
+          hasPath = false;
           break;
         }
-        here = next.get();
+        current = next.get();
       }
-      if (isThere) {
-        return Optional.of(here);
+      if (hasPath) {
+        return Optional.of(current);
       }
     }
     return Optional.empty();
@@ -82,16 +82,18 @@ public record ExternalChart(
 
   /** The chart that comes with this one and is configured under a key of its values. */
   public ExternalChart part(String name) {
-    List<ConfigNode> own = new ArrayList<>();
+    List<ConfigNode> partValues = new ArrayList<>();
     for (ConfigNode file : values) {
       if (file.isUnresolved()) {
-        own.add(file);
+        partValues.add(file);
       } else {
-        file.at(name).filter(part -> part.isMapping() || part.isUnresolved()).ifPresent(own::add);
+        file.at(name)
+            .filter(part -> part.isMapping() || part.isUnresolved())
+            .ifPresent(partValues::add);
       }
     }
-    ChartName other = new ChartName(name, chart.repository(), Optional.empty());
-    return new ExternalChart(unit, environment, other, name, release, own, at);
+    ChartName partChart = new ChartName(name, chart.repository(), Optional.empty());
+    return new ExternalChart(unit, environment, partChart, name, release, partValues, at);
   }
 
   static List<String> keys(String path) {
@@ -99,6 +101,7 @@ public record ExternalChart(
       return List.of(path.split("\\.", -1)); // compiles no pattern
     }
     List<String> keys = new ArrayList<>();
+    // Splits at the dots that no backslash precedes.
     for (String key : path.split("(?<!\\\\)\\.", -1)) {
       keys.add(key.replace("\\.", "."));
     }

@@ -17,7 +17,8 @@ import java.util.Set;
  */
 final class Functions {
   /** Functions that visit every part of their arguments. */
-  private static final Set<String> DEEP = Set.of("deepCopy", "eq", "ne", "uniq", "has", "without");
+  private static final Set<String> DEEP_FUNCTIONS =
+      Set.of("deepCopy", "eq", "ne", "uniq", "has", "without");
 
   private final Renderer renderer;
   private final RenderBudget budget;
@@ -40,13 +41,16 @@ final class Functions {
     return reason.matches("function (rand\\w+|uuidv4|now) .*");
   }
 
-  /** {@code mustMerge} equals {@code merge} except in how it fails. */
-  Object call(String written, List<Object> arguments) {
+  /**
+   * Calls a function. One with the prefix "must", such as {@code mustMerge}, equals {@code merge}
+   * except in how it fails.
+   */
+  Object call(String writtenName, List<Object> arguments) {
     String name =
-        written.startsWith("must") && written.length() > 4
-            ? Character.toLowerCase(written.charAt(4)) + written.substring(5)
-            : written;
-    if (DEEP.contains(name)) {
+        writtenName.startsWith("must") && writtenName.length() > 4
+            ? Character.toLowerCase(writtenName.charAt(4)) + writtenName.substring(5)
+            : writtenName;
+    if (DEEP_FUNCTIONS.contains(name)) {
       arguments.forEach(budget::traverse);
     }
     Object result =
@@ -70,7 +74,9 @@ final class Functions {
 
   private Object apply(String name, List<Object> arguments) {
     try {
-      Optional<?> result = extension.call(name, arguments).or(() -> flow(name, arguments));
+      // The first group of functions that knows the name gives the result.
+      Optional<?> result =
+          extension.call(name, arguments).or(() -> unknownAwareFunction(name, arguments));
       result = result.isPresent() ? result : unknownIn(arguments);
       result = result.isPresent() ? result : logic(name, arguments);
       result = result.isPresent() ? result : TextFunctions.call(name, arguments);
@@ -97,7 +103,7 @@ final class Functions {
   }
 
   /** Functions that take unknown arguments, too. */
-  private Optional<Object> flow(String name, List<Object> arguments) {
+  private Optional<Object> unknownAwareFunction(String name, List<Object> arguments) {
     return switch (name) {
       case "include" -> Optional.of(renderer.include(text(arguments, 0), arguments.get(1)));
       case "tpl" ->
@@ -122,7 +128,7 @@ final class Functions {
       case "toJson", "toPrettyJson", "toRawJson" ->
           Optional.of(
               arguments.get(0) instanceof Unknown unknown ? unknown : json(name, arguments.get(0)));
-      case "print", "printf" -> address(name, arguments);
+      case "print", "printf" -> addressWithoutCredentials(name, arguments);
       case "required" -> Optional.of(required(arguments));
       case "fail" ->
           throw new InvalidTemplateException(
@@ -142,15 +148,20 @@ final class Functions {
   }
 
   /** An address that is built from known parts and unknown credentials. */
-  private static Optional<Object> address(String function, List<Object> arguments) {
+  private static Optional<Object> addressWithoutCredentials(
+      String function, List<Object> arguments) {
     if (unknownIn(arguments).isEmpty()) {
       return Optional.empty();
     }
-    List<Object> marked =
+    List<Object> markedArguments =
         arguments.stream()
-            .map(one -> one instanceof Unknown unknown ? UnknownValueMarkers.of(unknown) : one)
+            .map(
+                argument ->
+                    argument instanceof Unknown unknown
+                        ? UnknownValueMarkers.of(unknown)
+                        : argument)
             .toList();
-    return TextFunctions.call(function, marked)
+    return TextFunctions.call(function, markedArguments)
         .map(TemplateValueOperations::text)
         .flatMap(UnknownValueMarkers::withoutCredentials)
         .map(Object.class::cast);
@@ -160,7 +171,7 @@ final class Functions {
     return text(arguments, 0)
         .lines()
         .map(String::strip)
-        .filter(l -> !l.isEmpty())
+        .filter(line -> !line.isEmpty())
         .findFirst()
         .orElse("");
   }
@@ -186,49 +197,53 @@ final class Functions {
     return new TracedYaml(text, Traced.parts(source, text)).value(root);
   }
 
+  // In "default FALLBACK VALUE", a missing value leaves only the fallback.
   private static Object orDefault(List<Object> arguments) {
     if (arguments.size() < 2) {
       return arguments.get(0);
     }
-    Object given = arguments.get(1);
-    return Renderer.unknown(given).isPresent() || TemplateValueOperations.isTrue(given)
-        ? given
+    Object value = arguments.get(1);
+    return Renderer.unknown(value).isPresent() || TemplateValueOperations.isTrue(value)
+        ? value
         : arguments.get(0);
   }
 
   private static Object quoted(List<Object> arguments, char quote) {
-    StringBuilder out = new StringBuilder();
-    for (Object one : arguments) {
-      if (TemplateValueOperations.isNothing(one)) {
+    StringBuilder quotedText = new StringBuilder();
+    for (Object argument : arguments) {
+      if (TemplateValueOperations.isNothing(argument)) {
         continue;
       }
-      RenderBudget.checkSize(out.length());
-      out.append(out.isEmpty() ? "" : " ");
+      RenderBudget.checkSize(quotedText.length());
+      quotedText.append(quotedText.isEmpty() ? "" : " ");
       String text =
-          one instanceof Unknown unknown
+          argument instanceof Unknown unknown
               ? UnknownValueMarkers.of(unknown)
-              : TemplateValueOperations.text(one);
+              : TemplateValueOperations.text(argument);
       if (quote == '"') {
-        YamlAndJsonConversion.quoted(text, out);
+        YamlAndJsonConversion.quoted(text, quotedText);
       } else {
-        out.append('\'').append(text).append('\'');
+        quotedText.append('\'').append(text).append('\'');
       }
     }
-    return out.toString();
+    return quotedText.toString();
   }
 
+  /** No real template indents further, and the limit bounds the output. */
+  private static final int MAX_INDENT = 200;
+
   private static String indented(List<Object> arguments) {
-    int width = (int) Math.min(200, Math.max(0, NumberFunctions.whole(arguments.get(0))));
+    int width = (int) Math.min(MAX_INDENT, Math.max(0, NumberFunctions.whole(arguments.get(0))));
     String pad = " ".repeat(width);
     Object value = arguments.get(1);
     String text =
         TemplateValueOperations.text(
             value instanceof Unknown unknown ? UnknownValueMarkers.of(unknown) : value);
     RenderBudget.checkSize(text.length() + width * text.lines().count());
-    boolean onlyUnknown =
+    boolean isOnlyUnknown =
         UnknownValueMarkers.isIn(text) && UnknownValueMarkers.shown(text).strip().equals("…");
     // Where a block is unknown, a key of that name keeps the rest of the document readable.
-    return onlyUnknown
+    return isOnlyUnknown
         ? pad + text.strip() + ": " + text.strip()
         : pad + text.replace("\n", "\n" + pad);
   }
@@ -250,8 +265,8 @@ final class Functions {
 
   private static Object required(List<Object> arguments) {
     Object value = arguments.get(1);
-    boolean missing = TemplateValueOperations.isNothing(value) || "".equals(Traced.plain(value));
-    return missing ? new Unknown("it is required (" + text(arguments, 0) + ")") : value;
+    boolean isMissing = TemplateValueOperations.isNothing(value) || "".equals(Traced.plain(value));
+    return isMissing ? new Unknown("it is required (" + text(arguments, 0) + ")") : value;
   }
 
   private static Optional<Object> logic(String name, List<Object> arguments) {
@@ -278,16 +293,16 @@ final class Functions {
     };
   }
 
-  private static boolean same(Object a, Object b) {
-    if (a instanceof Number x && b instanceof Number y) {
-      return x.doubleValue() == y.doubleValue();
+  private static boolean same(Object left, Object right) {
+    if (left instanceof Number leftNumber && right instanceof Number rightNumber) {
+      return leftNumber.doubleValue() == rightNumber.doubleValue();
     }
-    return Traced.comparable(a).equals(Traced.comparable(b));
+    return Traced.comparable(left).equals(Traced.comparable(right));
   }
 
   private static int compare(List<Object> arguments) {
-    if (arguments.get(0) instanceof Number a && arguments.get(1) instanceof Number b) {
-      return Double.compare(a.doubleValue(), b.doubleValue());
+    if (arguments.get(0) instanceof Number left && arguments.get(1) instanceof Number right) {
+      return Double.compare(left.doubleValue(), right.doubleValue());
     }
     return text(arguments, 0).compareTo(text(arguments, 1));
   }
@@ -332,9 +347,9 @@ final class Functions {
 
   /** Numbers of a values file are {@code float64} to Helm, and {@code int64} to Sprig. */
   private static boolean kindIs(String wanted, String kind) {
-    boolean number = kind.equals("int64") || kind.equals("float64");
+    boolean isNumber = kind.equals("int64") || kind.equals("float64");
     return wanted.equals(kind)
-        || (number && List.of("int", "int64", "float64").contains(wanted))
+        || (isNumber && List.of("int", "int64", "float64").contains(wanted))
         || (kind.equals("map") && wanted.startsWith("map["))
         || (kind.equals("slice") && wanted.startsWith("[]"));
   }

@@ -22,8 +22,9 @@ import java.util.function.Predicate;
 public final class HelmCharts {
 
   /** The maximum number of values files per chart; the rest are reported as unread. */
-  private static final int WORLDS_MAX = 20;
+  private static final int MAX_VALUES_FILES = 20;
 
+  /** The release of a chart under its own name, without a namespace. */
   private static final ReleaseName AS_SHIPPED = new ReleaseName("", "");
 
   private final DownloadedCharts snapshot;
@@ -31,12 +32,15 @@ public final class HelmCharts {
   private final TemplateFiles templates;
   private final RenderCache cache;
   private final Set<ReadProblem> problems = new LinkedHashSet<>();
+
+  /** The problems of rendering each chart with only its own values, by its folder. */
   private final Map<String, List<ReadProblem>> problemsOfDefaults = new TreeMap<>();
+
   private final List<RenderedChart> rendered = new ArrayList<>();
 
-  private HelmCharts(RepositorySnapshot snapshot, Predicate<String> deployed) {
+  private HelmCharts(RepositorySnapshot snapshot, Predicate<String> isDeployed) {
     this.snapshot = new DownloadedCharts(snapshot, problems::add);
-    this.charts = new ChartFinder(this.snapshot, deployed);
+    this.charts = new ChartFinder(this.snapshot, isDeployed);
     this.templates = new TemplateFiles(this.snapshot, problems::add);
     this.cache = new RenderCache(this.snapshot);
   }
@@ -44,17 +48,19 @@ public final class HelmCharts {
   /**
    * Renders all charts.
    *
-   * @param deployed whether a path is no test data or documentation
+   * @param isDeployed whether a path is no test data or documentation
    */
-  public static HelmCharts of(RepositorySnapshot snapshot, Predicate<String> deployed) {
-    HelmCharts all = new HelmCharts(snapshot, deployed);
-    for (Chart chart : all.charts.released()) {
-      all.render(chart);
+  public static HelmCharts of(RepositorySnapshot snapshot, Predicate<String> isDeployed) {
+    HelmCharts helmCharts = new HelmCharts(snapshot, isDeployed);
+    for (Chart chart : helmCharts.charts.released()) {
+      helmCharts.render(chart);
     }
-    return all;
+    return helmCharts;
   }
 
   private void render(Chart chart) {
+    // Values files that the user names apply to every chart, and replace the search for others. A
+    // later one wins.
     if (!snapshot.valuesFiles().isEmpty()) {
       List<ConfigNode> files = new ArrayList<>(List.of(chart.values()));
       snapshot
@@ -63,8 +69,8 @@ public final class HelmCharts {
       rendered.add(render(chart, Environment.DEFAULT, files, AS_SHIPPED));
       return;
     }
-    List<ReadProblem> own = new ArrayList<>();
-    problemsOfDefaults.put(chart.folder(), own);
+    List<ReadProblem> defaultProblems = new ArrayList<>();
+    problemsOfDefaults.put(chart.folder(), defaultProblems);
     rendered.add(
         new ChartRendering(
                 charts,
@@ -75,22 +81,22 @@ public final class HelmCharts {
                 List.of(chart.values()),
                 AS_SHIPPED,
                 false)
-            .result(own::add));
-    int worlds = 0;
-    for (Map.Entry<Environment, String> world : ValuesFiles.of(chart, snapshot).entrySet()) {
-      if (++worlds > WORLDS_MAX) {
+            .result(defaultProblems::add));
+    int valuesFileCount = 0;
+    for (Map.Entry<Environment, String> valuesFile : ValuesFiles.of(chart, snapshot).entrySet()) {
+      if (++valuesFileCount > MAX_VALUES_FILES) {
         problems.add(
             new ReadProblem(
-                SourceLocation.startOf(world.getValue()),
+                SourceLocation.startOf(valuesFile.getValue()),
                 "was skipped: its chart has more than "
-                    + WORLDS_MAX
+                    + MAX_VALUES_FILES
                     + " values files; list some under paths.ignore in .godmode/config.yaml"));
         continue;
       }
-      Optional<ConfigNode> values = charts.read(world.getValue());
+      Optional<ConfigNode> values = charts.read(valuesFile.getValue());
       if (values.isPresent()) {
         List<ConfigNode> files = List.of(values.get(), chart.values());
-        rendered.add(render(chart, world.getKey(), files, AS_SHIPPED));
+        rendered.add(render(chart, valuesFile.getKey(), files, AS_SHIPPED));
       }
     }
   }
@@ -143,28 +149,33 @@ public final class HelmCharts {
    * What a chart from elsewhere deploys, if the lock file names it; nothing if the cache lacks it.
    * If a whole layer of its values is unknown, so is every default, and it is not rendered.
    */
-  public Optional<RenderedChart> downloaded(ExternalChart wanted, String namespace) {
-    Optional<Chart> chart = charts.downloaded(wanted.chart(), wanted.at());
+  public Optional<RenderedChart> downloaded(ExternalChart externalChart, String namespace) {
+    Optional<Chart> chart = charts.downloaded(externalChart.chart(), externalChart.at());
     if (chart.isEmpty()) {
-      return snapshot.isLocked(wanted.chart(), wanted.at())
+      return snapshot.isLocked(externalChart.chart(), externalChart.at())
           ? Optional.of(
-              new RenderedChart(wanted.unit(), wanted.environment(), List.of(), List.of()))
+              new RenderedChart(
+                  externalChart.unit(), externalChart.environment(), List.of(), List.of()))
           : Optional.empty();
     }
-    Optional<ConfigNode> gap =
-        wanted.values().stream().filter(ConfigNode::isUnresolved).findFirst();
-    if (gap.isPresent()) {
-      String why = gap.get().reason() + ", so the downloaded chart is not rendered";
-      problems.add(new ReadProblem(gap.get().place(), why));
+    Optional<ConfigNode> unresolvedLayer =
+        externalChart.values().stream().filter(ConfigNode::isUnresolved).findFirst();
+    if (unresolvedLayer.isPresent()) {
+      String why = unresolvedLayer.get().reason() + ", so the downloaded chart is not rendered";
+      problems.add(new ReadProblem(unresolvedLayer.get().place(), why));
       return Optional.empty();
     }
-    List<ConfigNode> values = new ArrayList<>(wanted.values());
+    List<ConfigNode> values = new ArrayList<>(externalChart.values());
     values.add(chart.get().values());
-    ReleaseName release = new ReleaseName(wanted.release(), namespace).orNamed(wanted.name());
-    RenderedChart result = render(chart.get(), wanted.environment(), values, release);
+    ReleaseName release =
+        new ReleaseName(externalChart.release(), namespace).orNamed(externalChart.name());
+    RenderedChart result = render(chart.get(), externalChart.environment(), values, release);
     return Optional.of(
         new RenderedChart(
-            wanted.unit(), wanted.environment(), result.documents(), result.absent()));
+            externalChart.unit(),
+            externalChart.environment(),
+            result.documents(),
+            result.absent()));
   }
 
   /**
@@ -172,8 +183,8 @@ public final class HelmCharts {
    * this mode lacks are no problem of the repository.
    */
   public Optional<RenderedChart> inClusterMode(String folder) {
-    List<ReadProblem> known = List.copyOf(problems);
-    Optional<RenderedChart> mode =
+    List<ReadProblem> earlierProblems = List.copyOf(problems);
+    Optional<RenderedChart> clusterRendering =
         charts
             .in(folder)
             .flatMap(
@@ -187,14 +198,16 @@ public final class HelmCharts {
                                     List.of(values),
                                     AS_SHIPPED,
                                     false)));
-    List<ReadProblem> ofDefaults = problemsOfDefaults.getOrDefault(folder, List.of());
-    boolean isWhole =
+    List<ReadProblem> defaultProblems = problemsOfDefaults.getOrDefault(folder, List.of());
+    // The mode counts only if it skips no template that the defaults render.
+    boolean isComplete =
         problems.stream()
-            .skip(known.size())
-            .filter(problem -> !ofDefaults.contains(problem))
+            .skip(earlierProblems.size())
+            .filter(problem -> !defaultProblems.contains(problem))
             .noneMatch(TemplateFiles::isSkipped);
-    problems.retainAll(Set.copyOf(known));
-    return mode.filter(chart -> isWhole)
+    problems.retainAll(Set.copyOf(earlierProblems));
+    return clusterRendering
+        .filter(chart -> isComplete)
         .map(chart -> new RenderedChart(folder, chart.environment(), chart.documents(), List.of()));
   }
 
@@ -246,10 +259,11 @@ public final class HelmCharts {
    * @param isReleased whether the chart in a folder is deployed with other values
    */
   public List<ReadProblem> problems(Predicate<String> isReleased) {
-    Set<ReadProblem> all = new LinkedHashSet<>();
+    Set<ReadProblem> allProblems = new LinkedHashSet<>();
     problemsOfDefaults.forEach(
-        (folder, own) -> all.addAll(isReleased.test(folder) ? List.of() : own));
-    all.addAll(problems);
-    return List.copyOf(all);
+        (folder, defaultProblems) ->
+            allProblems.addAll(isReleased.test(folder) ? List.of() : defaultProblems));
+    allProblems.addAll(problems);
+    return List.copyOf(allProblems);
   }
 }

@@ -16,49 +16,53 @@ import java.util.Optional;
  */
 record HelmfileFunctions(RepositorySnapshot snapshot, String folder)
     implements Functions.Extension {
-  private static final String UNSET = " is not set in the repository";
+  private static final String UNSET_SUFFIX = " is not set in the repository";
 
   @Override
   public Optional<Object> call(String name, List<Object> arguments) {
-    Optional<Object> unknown =
+    Optional<Object> unknownFirstArgument =
         arguments.stream()
             .limit(1)
             .flatMap(first -> Renderer.unknown(first).stream())
             .findFirst()
-            .map(found -> found);
+            .map(unknownValue -> unknownValue);
     return switch (name) {
-      case "get", "getOrNil" -> unknown.or(() -> Optional.of(get(arguments)));
-      case "env" -> Optional.of(new Unknown("variable " + Functions.text(arguments, 0) + UNSET));
+      case "get", "getOrNil" -> unknownFirstArgument.or(() -> Optional.of(get(arguments)));
+      case "env" ->
+          Optional.of(new Unknown("variable " + Functions.text(arguments, 0) + UNSET_SUFFIX));
       case "requiredEnv" ->
           Optional.of(new Unknown("variable " + Functions.text(arguments, 0) + " is required"));
       // As in Compose files, the default of a variable counts.
       case "default" ->
           arguments.size() == 2
                   && !Renderer.isDecided(arguments.get(1))
-                  && Renderer.unknown(arguments.get(1)).orElseThrow().reason().endsWith(UNSET)
+                  && Renderer.unknown(arguments.get(1))
+                      .orElseThrow()
+                      .reason()
+                      .endsWith(UNSET_SUFFIX)
               ? Optional.of(arguments.get(0))
               : Optional.empty();
-      case "isFile" -> unknown.or(() -> Optional.of(file(arguments).isPresent()));
-      case "readFile" -> unknown.or(() -> Optional.of(read(arguments)));
+      case "isFile" -> unknownFirstArgument.or(() -> Optional.of(file(arguments).isPresent()));
+      case "readFile" -> unknownFirstArgument.or(() -> Optional.of(read(arguments)));
       default -> Optional.empty();
     };
   }
 
   /** {@code get PATH [DEFAULT] MAPPING}. */
   private static Object get(List<Object> arguments) {
-    Object here = arguments.get(arguments.size() - 1);
+    Object current = arguments.get(arguments.size() - 1);
     String path = Functions.text(arguments, 0);
     for (String key : path.isEmpty() ? new String[0] : path.split("\\.", -1)) {
-      if (here instanceof Unknown) {
-        return here;
+      if (current instanceof Unknown) {
+        return current;
       }
-      Object next = Traced.plain(here) instanceof Map<?, ?> map ? map.get(key) : null;
+      Object next = Traced.plain(current) instanceof Map<?, ?> map ? map.get(key) : null;
       if (next == null) {
         return arguments.size() > 2 ? arguments.get(1) : TemplateValueOperations.NOTHING;
       }
-      here = next;
+      current = next;
     }
-    return here;
+    return current;
   }
 
   private Optional<SourceFile> file(List<Object> arguments) {

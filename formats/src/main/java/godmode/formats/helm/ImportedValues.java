@@ -10,7 +10,7 @@ final class ImportedValues {
   private ImportedValues() {}
 
   /** Adds them below the chart's own values, which win. */
-  static void add(ConfigNode dependency, Chart inner, Map<String, Object> values) {
+  static void add(ConfigNode dependency, Chart subchart, Map<String, Object> values) {
     List<ConfigNode> imports =
         dependency.at("import-values").map(ConfigNode::items).orElse(List.of());
     if (imports.isEmpty()) {
@@ -21,37 +21,40 @@ final class ImportedValues {
         TemplateValueOperations.over(
             TemplateValueOperations.asMap(
                 values.getOrDefault(key, TemplateValueOperations.NOTHING)),
-            TemplateValueOperations.values(inner.values()));
+            TemplateValueOperations.values(subchart.values()));
     Map<String, Object> imported = new TreeMap<>();
-    for (ConfigNode each : imports) {
-      String from = each.text("child").orElse("exports." + each.written());
+    for (ConfigNode importEntry : imports) {
+      // An entry is a mapping of "child" and "parent", or a name below the subchart's "exports".
+      String sourcePath = importEntry.text("child").orElse("exports." + importEntry.written());
       imported =
           TemplateValueOperations.over(
-              below(each.text("parent").orElse(""), at(exported, from)), imported);
+              nestedUnder(importEntry.text("parent").orElse(""), mappingAt(exported, sourcePath)),
+              imported);
     }
     Map<String, Object> complete = TemplateValueOperations.over(values, imported);
     values.putAll(complete);
   }
 
-  private static Map<String, Object> at(Map<String, Object> values, String path) {
-    Object here = values;
+  private static Map<String, Object> mappingAt(Map<String, Object> values, String path) {
+    Object current = values;
     for (String key : path.split("\\.", -1)) {
-      here = TemplateValueOperations.asMap(here).getOrDefault(key, TemplateValueOperations.NOTHING);
+      current =
+          TemplateValueOperations.asMap(current).getOrDefault(key, TemplateValueOperations.NOTHING);
     }
-    return TemplateValueOperations.asMap(here);
+    return TemplateValueOperations.asMap(current);
   }
 
-  private static Map<String, Object> below(String path, Map<String, Object> values) {
+  private static Map<String, Object> nestedUnder(String path, Map<String, Object> values) {
     if (path.isEmpty() || path.equals(".")) {
       return values;
     }
-    Map<String, Object> here = values;
+    Map<String, Object> nested = values;
     String[] keys = path.split("\\.", -1);
     for (int i = keys.length - 1; i >= 0; i--) {
-      Map<String, Object> above = new TreeMap<>();
-      above.put(keys[i], here);
-      here = above;
+      Map<String, Object> parent = new TreeMap<>();
+      parent.put(keys[i], nested);
+      nested = parent;
     }
-    return here;
+    return nested;
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Splits the inside of an action into tokens. */
+/** Splits the inside of an action of a Go template, the text between double braces, into tokens. */
 final class Lexer {
   private static final String SPACES = " \t\n\u000B\f\r";
 
@@ -21,60 +21,63 @@ final class Lexer {
   static List<Token> tokens(String action, int line) {
     List<Token> tokens = new ArrayList<>();
     Matcher matcher = TOKEN.matcher(action);
-    boolean spaced = true;
-    int at = 0;
-    while (at < action.length()) {
-      char first = action.charAt(at);
+    boolean followsSpace = true;
+    int position = 0;
+    while (position < action.length()) {
+      char first = action.charAt(position);
       if (SPACES.indexOf(first) >= 0) {
-        at++;
-        spaced = true;
+        position++;
+        followsSpace = true;
         continue;
       }
       if (first == '.' || isLetter(first)) {
-        int end = endOfWord(action, at + 1);
-        tokens.add(name(action.substring(at, end), spaced));
-        at = end;
-      } else if (matcher.region(at, action.length()).lookingAt()) {
-        tokens.add(token(matcher, spaced));
-        at = matcher.end();
+        int end = endOfWord(action, position + 1);
+        tokens.add(name(action.substring(position, end), followsSpace));
+        position = end;
+      } else if (matcher.region(position, action.length()).lookingAt()) {
+        tokens.add(token(matcher, followsSpace));
+        position = matcher.end();
       } else {
         throw new InvalidTemplateException("'" + first + "' is not valid in an expression", line);
       }
-      spaced = false;
+      followsSpace = false;
     }
     tokens.add(new Token(Token.Kind.END, "", true));
     return tokens;
   }
 
-  private static Token token(Matcher matcher, boolean spaced) {
+  private static Token token(Matcher matcher, boolean followsSpace) {
     if (matcher.group("text") != null) {
-      String written = matcher.group("text");
+      String quotedText = matcher.group("text");
       return new Token(
-          Token.Kind.TEXT, unescaped(written.substring(1, written.length() - 1)), spaced);
+          Token.Kind.TEXT,
+          unescaped(quotedText.substring(1, quotedText.length() - 1)),
+          followsSpace);
     }
     if (matcher.group("raw") != null) {
-      return new Token(Token.Kind.TEXT, matcher.group("raw"), spaced);
+      return new Token(Token.Kind.TEXT, matcher.group("raw"), followsSpace);
     }
+    // In Go, a character in single quotes is a number.
     if (matcher.group("char") != null) {
       int code = unescaped(matcher.group("char")).codePointAt(0);
-      return new Token(Token.Kind.NUMBER, String.valueOf(code), spaced);
+      return new Token(Token.Kind.NUMBER, String.valueOf(code), followsSpace);
     }
     if (matcher.group("number") != null) {
-      return new Token(Token.Kind.NUMBER, matcher.group("number"), spaced);
+      return new Token(Token.Kind.NUMBER, matcher.group("number"), followsSpace);
     }
     if (matcher.group("variable") != null) {
-      return new Token(Token.Kind.VARIABLE, matcher.group("variable").substring(1), spaced);
+      return new Token(Token.Kind.VARIABLE, matcher.group("variable").substring(1), followsSpace);
     }
-    return new Token(Token.Kind.SIGN, matcher.group("sign"), spaced);
+    return new Token(Token.Kind.SIGN, matcher.group("sign"), followsSpace);
   }
 
-  private static Token name(String written, boolean spaced) {
-    if (written.equals(".")) {
-      return new Token(Token.Kind.DOT, written, spaced);
+  private static Token name(String word, boolean followsSpace) {
+    if (word.equals(".")) {
+      return new Token(Token.Kind.DOT, word, followsSpace);
     }
-    return written.startsWith(".")
-        ? new Token(Token.Kind.FIELD, written.substring(1), spaced)
-        : new Token(Token.Kind.WORD, written, spaced);
+    return word.startsWith(".")
+        ? new Token(Token.Kind.FIELD, word.substring(1), followsSpace)
+        : new Token(Token.Kind.WORD, word, followsSpace);
   }
 
   private static int endOfWord(String action, int from) {
@@ -94,21 +97,21 @@ final class Lexer {
   }
 
   private static String unescaped(String text) {
-    StringBuilder out = new StringBuilder();
-    boolean escaped = false;
+    StringBuilder result = new StringBuilder();
+    boolean isEscaped = false;
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
-      if (!escaped && c == '\\') {
-        escaped = true;
+      if (!isEscaped && c == '\\') {
+        isEscaped = true;
         continue;
       }
-      out.append(escaped ? meant(c) : c);
-      escaped = false;
+      result.append(isEscaped ? escapedCharacter(c) : c);
+      isEscaped = false;
     }
-    return out.toString();
+    return result.toString();
   }
 
-  private static char meant(char escaped) {
+  private static char escapedCharacter(char escaped) {
     return switch (escaped) {
       case 'n' -> '\n';
       case 't' -> '\t';

@@ -16,35 +16,35 @@ record LocatedContent(ConfigNode node) {
   }
 
   @SuppressWarnings("ReferenceEquality") // an unchanged file has the same tree
-  private static boolean isSame(ConfigNode one, ConfigNode other) {
-    return one == other
-        || (one.kind() == other.kind()
-            && one.place().equals(other.place())
-            && one.textPlace().equals(other.textPlace())
-            && one.quoted() == other.quoted()
-            && one.written().equals(other.written())
-            && one.tag().equals(other.tag())
-            && one.reason().equals(other.reason())
-            && hasSameItems(one.items(), other.items())
-            && hasSameEntries(one.entries(), other.entries()));
+  private static boolean isSame(ConfigNode left, ConfigNode right) {
+    return left == right
+        || (left.kind() == right.kind()
+            && left.place().equals(right.place())
+            && left.textPlace().equals(right.textPlace())
+            && left.quoted() == right.quoted()
+            && left.written().equals(right.written())
+            && left.tag().equals(right.tag())
+            && left.reason().equals(right.reason())
+            && hasSameItems(left.items(), right.items())
+            && hasSameEntries(left.entries(), right.entries()));
   }
 
-  private static boolean hasSameItems(List<ConfigNode> one, List<ConfigNode> other) {
-    boolean same = one.size() == other.size();
-    for (int i = 0; same && i < one.size(); i++) {
-      same = isSame(one.get(i), other.get(i));
+  private static boolean hasSameItems(List<ConfigNode> left, List<ConfigNode> right) {
+    boolean areSame = left.size() == right.size();
+    for (int i = 0; areSame && i < left.size(); i++) {
+      areSame = isSame(left.get(i), right.get(i));
     }
-    return same;
+    return areSame;
   }
 
-  private static boolean hasSameEntries(List<ConfigNode.Entry> one, List<ConfigNode.Entry> other) {
-    boolean same = one.size() == other.size();
-    for (int i = 0; same && i < one.size(); i++) {
-      same =
-          one.get(i).key().equals(other.get(i).key())
-              && one.get(i).keyPlace().equals(other.get(i).keyPlace())
-              && isSame(one.get(i).value(), other.get(i).value());
+  private static boolean hasSameEntries(List<ConfigNode.Entry> left, List<ConfigNode.Entry> right) {
+    boolean areSame = left.size() == right.size();
+    for (int i = 0; areSame && i < left.size(); i++) {
+      areSame =
+          left.get(i).key().equals(right.get(i).key())
+              && left.get(i).keyPlace().equals(right.get(i).keyPlace())
+              && isSame(left.get(i).value(), right.get(i).value());
     }
-    return same;
+    return areSame;
   }
 }

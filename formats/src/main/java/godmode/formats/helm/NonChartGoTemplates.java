@@ -17,13 +17,15 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class NonChartGoTemplates {
   private final Functions.Extension extension;
-  private final Map<String, List<TemplateNode>> named;
+  private final Map<String, List<TemplateNode>> namedTemplates;
   private final AtomicLong steps;
 
   private NonChartGoTemplates(
-      Functions.Extension extension, Map<String, List<TemplateNode>> named, AtomicLong steps) {
+      Functions.Extension extension,
+      Map<String, List<TemplateNode>> namedTemplates,
+      AtomicLong steps) {
     this.extension = extension;
-    this.named = named;
+    this.namedTemplates = namedTemplates;
     this.steps = steps;
   }
 
@@ -36,15 +38,15 @@ public final class NonChartGoTemplates {
    */
   public static NonChartGoTemplates ofHelmfile(
       RepositorySnapshot snapshot, String folder, List<String> helpers, AtomicLong steps) {
-    Map<String, List<TemplateNode>> named = new TreeMap<>();
+    Map<String, List<TemplateNode>> namedTemplates = new TreeMap<>();
     for (String helper : helpers) {
       try {
-        named.putAll(TemplateParser.parse(helper).defined());
+        namedTemplates.putAll(TemplateParser.parse(helper).defined());
       } catch (InvalidTemplateException e) {
         // Its templates are unknown where they are included.
       }
     }
-    return new NonChartGoTemplates(new HelmfileFunctions(snapshot, folder), named, steps);
+    return new NonChartGoTemplates(new HelmfileFunctions(snapshot, folder), namedTemplates, steps);
   }
 
   /** With the functions of an ApplicationSet. */
@@ -77,12 +79,12 @@ public final class NonChartGoTemplates {
           ? tree
           : ConfigTreeCopier.moved(
               tree,
-              at ->
+              location ->
                   new SourceLocation(
-                      at.file(),
-                      at.line() + start.line() - 1,
-                      at.column() + start.column() - 1,
-                      at.origins()));
+                      location.file(),
+                      location.line() + start.line() - 1,
+                      location.column() + start.column() - 1,
+                      location.origins()));
     } catch (InvalidTemplateException e) {
       return failed(start, e);
     }
@@ -111,11 +113,11 @@ public final class NonChartGoTemplates {
   private SourceMappedOutput render(String text, ConfigNode data) {
     try {
       TemplateParser.Parsed parsed = TemplateParser.parse(text);
-      Map<String, List<TemplateNode>> all = new TreeMap<>(named);
-      all.putAll(parsed.defined());
+      Map<String, List<TemplateNode>> allTemplates = new TreeMap<>(namedTemplates);
+      allTemplates.putAll(parsed.defined());
       Map<String, Object> root = TemplateValueOperations.values(data);
       root.replaceAll((key, value) -> withIntegers(value));
-      return new Renderer(all, steps, extension).render(parsed.nodes(), root);
+      return new Renderer(allTemplates, steps, extension).render(parsed.nodes(), root);
     } catch (StackOverflowError e) {
       throw new InvalidTemplateException("its calls or values are nested too deeply", 1);
     }

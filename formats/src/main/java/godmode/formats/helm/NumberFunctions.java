@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Numeric template functions. */
 final class NumberFunctions {
   /** The maximum length of a generated sequence. */
-  private static final long COUNT_MAX = 10_000;
+  private static final long MAX_SEQUENCE_LENGTH = 10_000;
 
   private NumberFunctions() {}
 
@@ -21,6 +21,7 @@ final class NumberFunctions {
       return flag ? 1 : 0;
     }
     String text = TemplateValueOperations.text(value).strip();
+    // Up to 18 digits always fit in a long.
     return text.matches("[-+]?\\d{1,18}") ? Long.parseLong(text) : (long) decimal(value);
   }
 
@@ -33,32 +34,44 @@ final class NumberFunctions {
     return text.matches("[-+]?\\d{1,18}(\\.\\d{1,18})?") ? Double.parseDouble(text) : 0;
   }
 
-  static Optional<Object> call(String name, List<Object> a) {
+  static Optional<Object> call(String name, List<Object> arguments) {
     return switch (name) {
-      case "int", "int64", "atoi", "toDecimal" -> Optional.of(whole(a.get(0)));
-      case "float64" -> Optional.of(decimal(a.get(0)));
-      case "add1" -> Optional.of(whole(a.get(0)) + 1);
-      case "add" -> Optional.of(a.stream().mapToLong(NumberFunctions::whole).sum());
-      case "sub" -> Optional.of(whole(a.get(0)) - whole(a.get(1)));
+      case "int", "int64", "atoi", "toDecimal" -> Optional.of(whole(arguments.get(0)));
+      case "float64" -> Optional.of(decimal(arguments.get(0)));
+      case "add1" -> Optional.of(whole(arguments.get(0)) + 1);
+      case "add" -> Optional.of(arguments.stream().mapToLong(NumberFunctions::whole).sum());
+      case "sub" -> Optional.of(whole(arguments.get(0)) - whole(arguments.get(1)));
       case "mul" ->
-          Optional.of(a.stream().mapToLong(NumberFunctions::whole).reduce(1, (x, y) -> x * y));
-      case "div" -> quotient(a).map(d -> (Object) (whole(a.get(0)) / d));
-      case "mod" -> quotient(a).map(d -> (Object) (whole(a.get(0)) % d));
+          Optional.of(
+              arguments.stream().mapToLong(NumberFunctions::whole).reduce(1, (x, y) -> x * y));
+      case "div" ->
+          nonZeroDivisor(arguments).map(divisor -> (Object) (whole(arguments.get(0)) / divisor));
+      case "mod" ->
+          nonZeroDivisor(arguments).map(divisor -> (Object) (whole(arguments.get(0)) % divisor));
       case "max", "biggest" ->
-          Optional.of(a.stream().mapToLong(NumberFunctions::whole).max().orElse(0));
-      case "min" -> Optional.of(a.stream().mapToLong(NumberFunctions::whole).min().orElse(0));
-      case "floor" -> Optional.of(Math.floor(decimal(a.get(0))));
-      case "ceil" -> Optional.of(Math.ceil(decimal(a.get(0))));
-      case "round" -> Optional.of(rounded(decimal(a.get(0)), a.size() > 1 ? whole(a.get(1)) : 0));
-      case "addf" -> Optional.of(a.stream().mapToDouble(NumberFunctions::decimal).sum());
-      case "subf" -> Optional.of(decimal(a.get(0)) - decimal(a.get(1)));
+          Optional.of(arguments.stream().mapToLong(NumberFunctions::whole).max().orElse(0));
+      case "min" ->
+          Optional.of(arguments.stream().mapToLong(NumberFunctions::whole).min().orElse(0));
+      case "floor" -> Optional.of(Math.floor(decimal(arguments.get(0))));
+      case "ceil" -> Optional.of(Math.ceil(decimal(arguments.get(0))));
+      case "round" ->
+          Optional.of(
+              rounded(
+                  decimal(arguments.get(0)), arguments.size() > 1 ? whole(arguments.get(1)) : 0));
+      case "addf" -> Optional.of(arguments.stream().mapToDouble(NumberFunctions::decimal).sum());
+      case "subf" -> Optional.of(decimal(arguments.get(0)) - decimal(arguments.get(1)));
       case "mulf" ->
-          Optional.of(a.stream().mapToDouble(NumberFunctions::decimal).reduce(1, (x, y) -> x * y));
-      case "divf" -> Optional.of(decimal(a.get(0)) / decimal(a.get(1)));
-      case "maxf" -> Optional.of(a.stream().mapToDouble(NumberFunctions::decimal).max().orElse(0));
-      case "minf" -> Optional.of(a.stream().mapToDouble(NumberFunctions::decimal).min().orElse(0));
-      case "until" -> Optional.of(sequence(0, whole(a.get(0)), 1));
-      case "untilStep" -> Optional.of(sequence(whole(a.get(0)), whole(a.get(1)), whole(a.get(2))));
+          Optional.of(
+              arguments.stream().mapToDouble(NumberFunctions::decimal).reduce(1, (x, y) -> x * y));
+      case "divf" -> Optional.of(decimal(arguments.get(0)) / decimal(arguments.get(1)));
+      case "maxf" ->
+          Optional.of(arguments.stream().mapToDouble(NumberFunctions::decimal).max().orElse(0));
+      case "minf" ->
+          Optional.of(arguments.stream().mapToDouble(NumberFunctions::decimal).min().orElse(0));
+      case "until" -> Optional.of(sequence(0, whole(arguments.get(0)), 1));
+      case "untilStep" ->
+          Optional.of(
+              sequence(whole(arguments.get(0)), whole(arguments.get(1)), whole(arguments.get(2))));
       default -> Optional.empty();
     };
   }
@@ -68,15 +81,15 @@ final class NumberFunctions {
     return Math.round(number * scale) / scale;
   }
 
-  private static Optional<Long> quotient(List<Object> a) {
-    return Optional.of(whole(a.get(1))).filter(divisor -> divisor != 0);
+  private static Optional<Long> nonZeroDivisor(List<Object> arguments) {
+    return Optional.of(whole(arguments.get(1))).filter(divisor -> divisor != 0);
   }
 
   private static Object sequence(long from, long to, long step) {
     List<Object> numbers = new ArrayList<>();
     for (long i = from; step > 0 ? i < to : step < 0 && i > to; i += step) {
-      if (numbers.size() >= COUNT_MAX) {
-        return new TemplateValueOperations.Unknown("it counts beyond " + COUNT_MAX);
+      if (numbers.size() >= MAX_SEQUENCE_LENGTH) {
+        return new TemplateValueOperations.Unknown("it counts beyond " + MAX_SEQUENCE_LENGTH);
       }
       numbers.add(i);
     }

@@ -22,28 +22,28 @@ import java.util.TreeMap;
  */
 final class PackagedSubchartUnpacker implements RepositorySnapshot {
   private final RepositorySnapshot snapshot;
-  private final Map<String, SourceFile> packed = new TreeMap<>();
+  private final Map<String, SourceFile> unpackedFiles = new TreeMap<>();
   private final List<SourceFile> files;
 
-  /** The archives of one repository share the limits of one, in bytes. */
-  private long room = TarArchive.BYTES_MAX;
+  /** How many more bytes may be unpacked. All archives of a repository share the limit of one. */
+  private long remainingBytes = TarArchive.BYTES_MAX;
 
   private PackagedSubchartUnpacker(RepositorySnapshot snapshot, List<SourceFile> archives) {
     this.snapshot = snapshot;
     for (SourceFile archive : archives) {
       Optional<Map<String, SourceFile>> content =
           archive.bytes().map(bytes -> unpack(archive.path(), bytes));
-      content.ifPresent(packed::putAll);
+      content.ifPresent(unpackedFiles::putAll);
       if (content.filter(Map::isEmpty).isPresent()) {
         archive.reportProblem(
             SourceLocation.startOf(archive.path()),
             "is damaged or too large to unpack; run `helm dependency build`, or unpack it");
       }
     }
-    List<SourceFile> together = new ArrayList<>(snapshot.files());
-    together.addAll(packed.values());
-    together.sort(Comparator.comparing(SourceFile::path));
-    this.files = List.copyOf(together);
+    List<SourceFile> allFiles = new ArrayList<>(snapshot.files());
+    allFiles.addAll(unpackedFiles.values());
+    allFiles.sort(Comparator.comparing(SourceFile::path));
+    this.files = List.copyOf(allFiles);
   }
 
   /** Returns the snapshot with packaged charts unpacked, or unchanged if there are none. */
@@ -52,6 +52,7 @@ final class PackagedSubchartUnpacker implements RepositorySnapshot {
         snapshot.files().stream()
             .filter(file -> file.name().endsWith(".tgz"))
             .filter(file -> RepositoryPath.name(file.folder()).equals("charts"))
+            // Only the "charts" folder of a chart holds its packaged subcharts.
             .filter(
                 file ->
                     snapshot
@@ -64,18 +65,20 @@ final class PackagedSubchartUnpacker implements RepositorySnapshot {
 
   /** Yields nothing for a broken or oversized archive, whose chart is then reported as absent. */
   private Map<String, SourceFile> unpack(String archive, byte[] bytes) {
-    if (room < 0) {
+    if (remainingBytes < 0) {
       return Map.of();
     }
     try {
-      Map<String, SourceFile> found = new TreeMap<>();
+      Map<String, SourceFile> archiveFiles = new TreeMap<>();
       for (Map.Entry<String, byte[]> file : TarArchive.readChart(bytes).entrySet()) {
         String path = archive + "/" + file.getKey();
-        found.put(path, new ArchivedFile(path, file.getValue()));
-        room -= file.getValue().length;
+        archiveFiles.put(path, new ArchivedFile(path, file.getValue()));
+        remainingBytes -= file.getValue().length;
       }
-      return room < 0 || packed.size() + found.size() > TarArchive.FILES_MAX ? Map.of() : found;
-    } catch (IOException damaged) {
+      return remainingBytes < 0 || unpackedFiles.size() + archiveFiles.size() > TarArchive.FILES_MAX
+          ? Map.of()
+          : archiveFiles;
+    } catch (IOException e) {
       return Map.of();
     }
   }
@@ -87,7 +90,7 @@ final class PackagedSubchartUnpacker implements RepositorySnapshot {
 
   @Override
   public Optional<SourceFile> file(String path) {
-    return Optional.ofNullable(packed.get(path)).or(() -> snapshot.file(path));
+    return Optional.ofNullable(unpackedFiles.get(path)).or(() -> snapshot.file(path));
   }
 
   @Override
