@@ -252,7 +252,7 @@ public final class DesignBuilder {
         .forEach(
             site ->
                 guards.add(
-                    guard(
+                    withTechnology(
                         new MutualExclusionGuard(
                             site.name(),
                             site.kind(),
@@ -267,7 +267,7 @@ public final class DesignBuilder {
                       guard.kind() == declaredGuard.kind()
                           && guard.id().equals(declaredGuard.id()));
       if (!isDetected) {
-        guards.add(guard(declaredGuard));
+        guards.add(withTechnology(declaredGuard));
       }
     }
     return guards;
@@ -277,9 +277,9 @@ public final class DesignBuilder {
    * Adds the technology behind a guard, whose mechanism names either a product of the catalog or a
    * component.
    */
-  private MutualExclusionGuard guard(MutualExclusionGuard withTechnology) {
+  private MutualExclusionGuard withTechnology(MutualExclusionGuard guard) {
     Optional<Technology> technology =
-        withTechnology
+        guard
             .fact(Attributes.MECHANISM)
             .value()
             .flatMap(
@@ -293,11 +293,7 @@ public final class DesignBuilder {
                                     .flatMap(Component::technology)
                                     .flatMap(catalog::byId)));
     return new MutualExclusionGuard(
-        withTechnology.id(),
-        withTechnology.kind(),
-        withTechnology.owner(),
-        technology,
-        withTechnology.facts());
+        guard.id(), guard.kind(), guard.owner(), technology, guard.facts());
   }
 
   /** Flows that no component runs are evaluated once, in the first environment. */

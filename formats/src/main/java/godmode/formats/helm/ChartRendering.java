@@ -176,7 +176,7 @@ final class ChartRendering {
             .ifPresent(subchart -> ImportedValues.add(dependency, subchart, values));
       }
       for (ConfigNode dependency : chart.dependencies()) {
-        dependency(part, dependency, depth);
+        addDependency(part, dependency, depth);
       }
       for (Chart subchart : charts.unlisted(chart)) {
         addSubchart(part, subchart, subchart.name(), depth);
@@ -193,10 +193,10 @@ final class ChartRendering {
     return part;
   }
 
-  private void dependency(Part part, ConfigNode addDependency, int depth) {
-    String name = addDependency.text("name").orElse("");
-    String key = addDependency.text("alias").orElse(name);
-    Optional<Chart> subchart = charts.dependency(part.chart(), addDependency);
+  private void addDependency(Part part, ConfigNode dependency, int depth) {
+    String name = dependency.text("name").orElse("");
+    String key = dependency.text("alias").orElse(name);
+    Optional<Chart> subchart = charts.dependency(part.chart(), dependency);
     Map<String, Object> subchartDefaults =
         subchart
             .map(resolved -> TemplateValueOperations.values(resolved.values()))
@@ -208,7 +208,7 @@ final class ChartRendering {
             TemplateValueOperations.asMap(
                 effectiveValues.getOrDefault(key, TemplateValueOperations.NOTHING)),
             subchartDefaults));
-    if (name.isEmpty() || !DependencyConditions.enabled(addDependency, effectiveValues)) {
+    if (name.isEmpty() || !DependencyConditions.enabled(dependency, effectiveValues)) {
       return;
     }
     if (subchart.isPresent()) {
@@ -216,7 +216,7 @@ final class ChartRendering {
       // Only the missing dependencies of the top chart are reported. The catalog must not stand in
       // for a locked one.
     } else if (part.chart().folder().equals(chart.folder())
-        && !charts.isLocked(chart, addDependency)) {
+        && !charts.isLocked(chart, dependency)) {
       List<ConfigNode> dependencyValues =
           valuesFiles.stream()
               .flatMap(file -> file.isUnresolved() ? Stream.of(file) : file.at(key).stream())
@@ -225,11 +225,11 @@ final class ChartRendering {
           new ExternalChart(
               chart.folder(),
               environment,
-              charts.name(chart, addDependency),
+              charts.name(chart, dependency),
               key,
               release.name(),
               dependencyValues,
-              ChartFinder.place(addDependency)));
+              ChartFinder.place(dependency)));
     }
   }
 

@@ -345,7 +345,7 @@ final class FailureWalk {
   private List<State> run(Step step, State state) {
     boolean isHandling = state.has(Mark.HANDLING);
     if (step instanceof Use use) {
-      return List.of(isHandling && isRetry(use) ? state.with(Flow.THROWS) : use(use, state));
+      return List.of(isHandling && isRetry(use) ? state.with(Flow.THROWS) : afterUse(use, state));
     }
     if (step instanceof Refusal) {
       return List.of(isHandling ? state.marked(Mark.REFUSED, true) : state);
@@ -354,7 +354,7 @@ final class FailureWalk {
       return List.of(isHandling ? state.marked(Mark.SIGNALED, true) : state);
     }
     if (step instanceof Exit exit) {
-      return List.of(exit(exit, state));
+      return List.of(afterExit(exit, state));
     }
     if (step instanceof Choice choice) {
       return choose(choice, state);
@@ -389,28 +389,28 @@ final class FailureWalk {
     return Arguments.ofChain(use.call()).find("address").map(Binding::value);
   }
 
-  private static State use(Use afterUse, State state) {
+  private static State afterUse(Use use, State state) {
     boolean isHandling = state.has(Mark.HANDLING);
-    return switch (afterUse.action()) {
-      case ACKNOWLEDGE -> state.settledAs(Ending.ACKNOWLEDGES, afterUse.at());
-      case REJECT -> state.settledAs(Ending.REJECTS, afterUse.at());
-      case REQUEUE -> state.settledAs(Ending.REQUEUES, afterUse.at());
+    return switch (use.action()) {
+      case ACKNOWLEDGE -> state.settledAs(Ending.ACKNOWLEDGES, use.at());
+      case REJECT -> state.settledAs(Ending.REJECTS, use.at());
+      case REQUEUE -> state.settledAs(Ending.REQUEUES, use.at());
       // To send or store something while handling the error keeps a record of the message.
-      case SEND, WRITE -> isHandling ? state.settledAs(Ending.FORWARDS, afterUse.at()) : state;
+      case SEND, WRITE -> isHandling ? state.settledAs(Ending.FORWARDS, use.at()) : state;
       case RESPOND -> isHandling ? state.marked(Mark.SKIPPED, true) : state;
       default -> state;
     };
   }
 
-  private static State exit(Exit afterExit, State state) {
-    return switch (afterExit.jump()) {
+  private static State afterExit(Exit exit, State state) {
+    return switch (exit.jump()) {
       case THROW ->
           new State(
               Flow.THROWS,
-              afterExit.error().isEmpty() ? state.error() : afterExit.error(),
+              exit.error().isEmpty() ? state.error() : exit.error(),
               state.marks(),
               state.settled(),
-              Optional.of(afterExit.at()));
+              Optional.of(exit.at()));
       case END_PROCESS -> state.with(Flow.ENDS_PROCESS);
       case CONTINUE -> state.with(Flow.CONTINUES);
       case RETURN_VALUE -> state.with(Flow.RETURNS_VALUE);
