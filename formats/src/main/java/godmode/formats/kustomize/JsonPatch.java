@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** JSON patches (RFC 6902) on located trees; an operation that does not fit is reported. */
+/**
+ * Applies JSON patches (RFC 6902) to trees that keep their source locations. An operation that does
+ * not match its target is reported and skipped.
+ */
 final class JsonPatch {
   private JsonPatch() {}
 
@@ -17,8 +20,8 @@ final class JsonPatch {
       ConfigNode document, ConfigNode operations, Consumer<ReadProblem> problems) {
     ConfigNode result = document;
     for (ConfigNode operation : operations.items()) {
-      Optional<ConfigNode> next = apply(result, operation);
-      if (next.isEmpty()) {
+      Optional<ConfigNode> patched = apply(result, operation);
+      if (patched.isEmpty()) {
         problems.accept(
             new ReadProblem(
                 operation.place(),
@@ -28,17 +31,17 @@ final class JsonPatch {
                     + operation.text("path").orElse("without path")
                     + " does not match its target and was skipped; correct its path"));
       }
-      result = next.orElse(result);
+      result = patched.orElse(result);
     }
     return result;
   }
 
   private static Optional<ConfigNode> apply(ConfigNode document, ConfigNode operation) {
-    Optional<String> written = operation.text("path").filter(path -> path.startsWith("/"));
-    if (written.isEmpty()) {
+    Optional<String> pointer = operation.text("path").filter(path -> path.startsWith("/"));
+    if (pointer.isEmpty()) {
       return Optional.empty();
     }
-    List<String> path = segments(written.get());
+    List<String> path = segments(pointer.get());
     Optional<ConfigNode> value = operation.at("value");
     return switch (operation.text("op").orElse("")) {
       case "add" -> value.flatMap(v -> put(document, path, 0, v, Mode.ADD));
@@ -46,16 +49,19 @@ final class JsonPatch {
       case "remove" -> remove(document, path, 0);
       case "test" ->
           find(document, path)
-              .filter(found -> value.filter(v -> v.toString().equals(found.toString())).isPresent())
+              .filter(
+                  actual -> value.filter(v -> v.toString().equals(actual.toString())).isPresent())
               .map(found -> document);
       case "copy" ->
-          from(document, operation).flatMap(found -> put(document, path, 0, found, Mode.ADD));
+          from(document, operation)
+              .flatMap(copiedValue -> put(document, path, 0, copiedValue, Mode.ADD));
       case "move" ->
           from(document, operation)
               .flatMap(
-                  found ->
+                  movedValue ->
                       remove(document, segments(operation.text("from").orElse("")), 0)
-                          .flatMap(rest -> put(rest, path, 0, found, Mode.ADD)));
+                          .flatMap(
+                              withoutSource -> put(withoutSource, path, 0, movedValue, Mode.ADD)));
       default -> Optional.empty();
     };
   }
@@ -69,6 +75,10 @@ final class JsonPatch {
     return operation.text("from").flatMap(path -> find(document, segments(path)));
   }
 
+  /**
+   * Splits a JSON pointer such as {@code /spec/a~1b}, in which {@code ~1} is a slash and {@code ~0}
+   * a tilde.
+   */
   private static List<String> segments(String path) {
     List<String> segments = new ArrayList<>();
     for (String part : path.substring(path.isEmpty() ? 0 : 1).split("/", -1)) {
@@ -78,20 +88,21 @@ final class JsonPatch {
   }
 
   private static Optional<ConfigNode> find(ConfigNode value, List<String> path) {
-    Optional<ConfigNode> here = Optional.of(value);
+    Optional<ConfigNode> current = Optional.of(value);
     for (String segment : path) {
-      here =
-          here.flatMap(
+      current =
+          current.flatMap(
               node ->
                   node.isSequence()
                       ? index(segment, node.items().size() - 1).map(node.items()::get)
                       : node.at(segment));
     }
-    return here;
+    return current;
   }
 
-  private static Optional<Integer> index(String segment, int last) {
-    return segment.matches("0|[1-9]\\d{0,5}") && Integer.parseInt(segment) <= last
+  private static Optional<Integer> index(String segment, int maxIndex) {
+    // An index has no leading zeros, and six digits always fit into an int.
+    return segment.matches("0|[1-9]\\d{0,5}") && Integer.parseInt(segment) <= maxIndex
         ? Optional.of(Integer.valueOf(segment))
         : Optional.empty();
   }
@@ -99,60 +110,65 @@ final class JsonPatch {
   private static Optional<ConfigNode> put(
       ConfigNode node, List<String> path, int depth, ConfigNode value, Mode mode) {
     String segment = path.get(depth);
-    boolean last = depth == path.size() - 1;
+    boolean isLastSegment = depth == path.size() - 1;
     if (node.isMapping()) {
-      Optional<ConfigNode> old = node.at(segment);
-      if (last) {
-        return old.isEmpty() && mode == Mode.REPLACE
+      Optional<ConfigNode> existingChild = node.at(segment);
+      if (isLastSegment) {
+        return existingChild.isEmpty() && mode == Mode.REPLACE
             ? Optional.empty()
             : Optional.of(ConfigTreeCopier.with(node, segment, value));
       }
-      return old.flatMap(child -> put(child, path, depth + 1, value, mode))
+      return existingChild
+          .flatMap(child -> put(child, path, depth + 1, value, mode))
           .map(changed -> ConfigTreeCopier.with(node, segment, changed));
     }
     if (!node.isSequence()) {
       return Optional.empty();
     }
     List<ConfigNode> items = new ArrayList<>(node.items());
-    if (last && mode == Mode.ADD) {
-      Optional<Integer> at =
+    if (isLastSegment && mode == Mode.ADD) {
+      // In a JSON pointer, "-" is the position after the last item.
+      Optional<Integer> position =
           segment.equals("-") ? Optional.of(items.size()) : index(segment, items.size());
-      at.ifPresent(i -> items.add(i, value));
-      return at.map(i -> ConfigNode.sequence(node.place(), items));
+      position.ifPresent(i -> items.add(i, value));
+      return position.map(i -> ConfigNode.sequence(node.place(), items));
     }
-    Optional<Integer> at = index(segment, items.size() - 1);
+    Optional<Integer> position = index(segment, items.size() - 1);
     Optional<ConfigNode> changed =
-        at.flatMap(
-            i -> last ? Optional.of(value) : put(items.get(i), path, depth + 1, value, mode));
-    changed.ifPresent(item -> items.set(at.orElseThrow(), item));
+        position.flatMap(
+            i ->
+                isLastSegment
+                    ? Optional.of(value)
+                    : put(items.get(i), path, depth + 1, value, mode));
+    changed.ifPresent(item -> items.set(position.orElseThrow(), item));
     return changed.map(item -> ConfigNode.sequence(node.place(), items));
   }
 
   private static Optional<ConfigNode> remove(ConfigNode node, List<String> path, int depth) {
     String segment = path.get(depth);
-    boolean last = depth == path.size() - 1;
+    boolean isLastSegment = depth == path.size() - 1;
     if (node.isMapping()) {
       if (node.at(segment).isEmpty()) {
         return Optional.empty();
       }
-      return last
+      return isLastSegment
           ? Optional.of(ConfigTreeCopier.without(node, segment))
           : remove(node.at(segment).get(), path, depth + 1)
               .map(changed -> ConfigTreeCopier.with(node, segment, changed));
     }
     List<ConfigNode> items = new ArrayList<>(node.items());
-    Optional<Integer> at = index(segment, items.size() - 1);
-    if (at.isEmpty()) {
+    Optional<Integer> position = index(segment, items.size() - 1);
+    if (position.isEmpty()) {
       return Optional.empty();
     }
-    if (last) {
-      items.remove(at.get().intValue());
+    if (isLastSegment) {
+      items.remove(position.get().intValue());
       return Optional.of(ConfigNode.sequence(node.place(), items));
     }
-    return remove(items.get(at.get()), path, depth + 1)
+    return remove(items.get(position.get()), path, depth + 1)
         .map(
             changed -> {
-              items.set(at.get(), changed);
+              items.set(position.get(), changed);
               return ConfigNode.sequence(node.place(), items);
             });
   }

@@ -12,7 +12,11 @@ import java.util.stream.Stream;
  * @param folder the empty path for the reviewed directory itself
  */
 record KustomizationFile(String folder, String path, ConfigNode root) {
-  /** Kustomize reads {@code nameprefix}, too. */
+
+  /**
+   * The standard spelling of the fields. Kustomize ignores their case, so it reads {@code
+   * nameprefix}, too.
+   */
   private static final List<String> FIELDS =
       List.of(
           "bases",
@@ -36,9 +40,9 @@ record KustomizationFile(String folder, String path, ConfigNode root) {
   KustomizationFile {
     List<ConfigNode.Entry> entries = new ArrayList<>();
     for (ConfigNode.Entry entry : root.entries()) {
-      String meant =
+      String standardKey =
           FIELDS.stream().filter(entry.key()::equalsIgnoreCase).findFirst().orElse(entry.key());
-      entries.add(new ConfigNode.Entry(meant, entry.keyPlace(), entry.value()));
+      entries.add(new ConfigNode.Entry(standardKey, entry.keyPlace(), entry.value()));
     }
     root = ConfigNode.mapping(root.place(), entries);
   }

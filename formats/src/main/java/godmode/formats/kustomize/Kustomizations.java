@@ -25,77 +25,87 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** All kustomizations of a repository, built. */
+/**
+ * Builds all kustomizations of a repository, as {@code kustomize build} would, and records which
+ * files they use.
+ */
 public final class Kustomizations {
   /** The maximum number of objects built for one overlay. */
   static final int OBJECTS_MAX = 20_000;
 
-  private static final Set<String> NAMES =
+  private static final Set<String> FILE_NAMES =
       Set.of("kustomization.yaml", "kustomization.yml", "Kustomization");
 
+  /**
+   * Matches a resource in another repository, such as {@code github.com/org/repo/base} or {@code
+   * https://host/repo?ref=v1}.
+   */
   private static final Pattern REMOTE =
       Pattern.compile("(?i)(\\w+://|git@|git::|github\\.com[/:]|gitlab\\.com[/:]).*|.*[?&]ref=.*");
 
   /** Fields that change what is deployed and are not applied. */
   private static final List<String> NOT_APPLIED = List.of("generators", "transformers");
 
-  /** Charts are read separately, wherever they are referenced. */
-  private static final Set<String> HARMLESS =
+  /**
+   * These plugins change nothing that a review needs: they add labels or annotations, or name a
+   * chart, which is read separately.
+   */
+  private static final Set<String> HARMLESS_PLUGIN_KINDS =
       Set.of("AnnotationsTransformer", "HelmChartInflationGenerator", "LabelTransformer");
 
   /** Remote resources that only install definitions or Flux itself. */
   private static final Pattern ADD_ON = Pattern.compile("(?i)\\bcrds?\\b|fluxcd/flux2|gateway-api");
 
   private final RepositorySnapshot snapshot;
-  private final BuildState building;
+  private final BuildState buildState;
   private final FileIndex files;
-  private final Predicate<String> deployed;
+  private final Predicate<String> isDeployedPath;
   private final Map<String, KustomizationFile> byFolder = new TreeMap<>();
-  private final Map<String, YamlFile> manifests = new HashMap<>();
+  private final Map<String, YamlFile> manifestsByPath = new HashMap<>();
   private final List<KustomizeOutput> built = new ArrayList<>();
 
   /** The folder of the kustomization that lists each file of generators. */
   private final Map<String, String> generatorOwners = new HashMap<>();
 
-  private final Set<String> referred = new TreeSet<>();
+  private final Set<String> referencedFolders = new TreeSet<>();
 
-  private Kustomizations(RepositorySnapshot snapshot, Predicate<String> deployed) {
+  private Kustomizations(RepositorySnapshot snapshot, Predicate<String> isDeployedPath) {
     this.snapshot = snapshot;
-    this.building = new BuildState(snapshot);
-    this.deployed = deployed;
+    this.buildState = new BuildState(snapshot);
+    this.isDeployedPath = isDeployedPath;
     this.files = new FileIndex(snapshot.files());
   }
 
   /**
    * Builds every kustomization except components, which only work inside another one.
    *
-   * @param deployed whether a path is no test data or documentation
+   * @param isDeployedPath whether a path is no test data or documentation
    */
-  public static Kustomizations of(RepositorySnapshot snapshot, Predicate<String> deployed) {
-    Kustomizations all = new Kustomizations(snapshot, deployed);
+  public static Kustomizations of(RepositorySnapshot snapshot, Predicate<String> isDeployedPath) {
+    Kustomizations kustomizations = new Kustomizations(snapshot, isDeployedPath);
     for (SourceFile file : snapshot.files()) {
       if (isKustomization(file)) {
-        all.read(file);
+        kustomizations.read(file);
       }
     }
     // Kustomizations among tests or third-party manifests are built only if another one refers to
     // them.
-    for (KustomizationFile file : all.byFolder.values()) {
-      if (!file.isComponent() && deployed.test(file.path())) {
-        all.build(file);
+    for (KustomizationFile file : kustomizations.byFolder.values()) {
+      if (!file.isComponent() && isDeployedPath.test(file.path())) {
+        kustomizations.build(file);
       }
     }
-    return all;
+    return kustomizations;
   }
 
   /** Whether a file is named like a kustomization. */
   public static boolean isKustomization(SourceFile file) {
-    return NAMES.contains(file.name());
+    return FILE_NAMES.contains(file.name());
   }
 
   private void read(SourceFile file) {
     YamlFile yaml = YamlReader.read(file);
-    yaml.problems().forEach(building::problem);
+    yaml.problems().forEach(buildState::problem);
     yaml.roots().stream()
         .filter(ConfigNode::isMapping)
         .findFirst()
@@ -114,7 +124,7 @@ public final class Kustomizations {
 
   private KustomizeOutput finish(
       String folder, List<MutableResource> resources, Set<String> bases) {
-    Vars vars = new Vars(building);
+    Vars vars = new Vars(buildState);
     Stream.concat(Stream.of(folder), bases.stream())
         .distinct()
         .flatMap(base -> Optional.ofNullable(byFolder.get(base)).stream())
@@ -142,12 +152,12 @@ public final class Kustomizations {
     return finish(folder, resources, bases);
   }
 
-  private void addFolder(String folder, List<MutableResource> into, Set<String> bases) {
-    KustomizationFile own = byFolder.get(folder);
-    if (own != null) {
+  private void addFolder(String folder, List<MutableResource> resultResources, Set<String> bases) {
+    KustomizationFile kustomization = byFolder.get(folder);
+    if (kustomization != null) {
       List<MutableResource> resources = new ArrayList<>();
-      accumulate(own, resources, new LinkedHashSet<>(), bases);
-      into.addAll(resources);
+      accumulate(kustomization, resources, new LinkedHashSet<>(), bases);
+      resultResources.addAll(resources);
       return;
     }
     Set<String> subfolders = new TreeSet<>();
@@ -156,12 +166,13 @@ public final class Kustomizations {
       if (slash >= 0) {
         subfolders.add(file.path().substring(0, slash));
       } else if (FileTypes.isYaml(file.path()) && file.text().orElse("").contains("apiVersion")) {
-        YamlReader.probe(file).roots().forEach(root -> add(root, into));
+        YamlReader.probe(file).roots().forEach(root -> add(root, resultResources));
       }
     }
+    // A chart's templates are not plain manifests.
     subfolders.removeIf(
-        subfolder -> !deployed.test(subfolder + "/") || files.has(subfolder + "/Chart.yaml"));
-    subfolders.forEach(subfolder -> addFolder(subfolder, into, bases));
+        subfolder -> !isDeployedPath.test(subfolder + "/") || files.has(subfolder + "/Chart.yaml"));
+    subfolders.forEach(subfolder -> addFolder(subfolder, resultResources, bases));
   }
 
   /** Whether the repository has files in a folder. */
@@ -169,42 +180,53 @@ public final class Kustomizations {
     return !files.below(folder).isEmpty();
   }
 
-  /** Adds the output of a kustomization. A component also modifies the existing resources. */
+  /**
+   * Adds the output of a kustomization. A component also modifies the existing resources.
+   *
+   * @param foldersInProgress the chain of kustomizations being built, which reveals cycles
+   * @param bases collects the folder of every kustomization that is visited
+   */
   private void accumulate(
-      KustomizationFile file, List<MutableResource> into, Set<String> path, Set<String> bases) {
-    if (!path.add(file.folder())) {
-      building.problem(
+      KustomizationFile file,
+      List<MutableResource> resultResources,
+      Set<String> foldersInProgress,
+      Set<String> bases) {
+    if (!foldersInProgress.add(file.folder())) {
+      buildState.problem(
           SourceLocation.startOf(file.path()),
           "includes itself through its resources; break the cycle");
       return;
     }
     bases.add(file.folder());
     for (ConfigNode resource : file.resources()) {
-      resource(file, resource, into, path, bases);
+      addResource(file, resource, resultResources, foldersInProgress, bases);
     }
     for (ConfigNode component : file.items("components")) {
-      folder(file, component).ifPresent(found -> accumulate(found, into, path, bases));
+      referencedKustomization(file, component)
+          .ifPresent(
+              componentFile ->
+                  accumulate(componentFile, resultResources, foldersInProgress, bases));
     }
-    new Generators(file, building).apply(into);
-    new Patches(file, building).apply(into);
-    new Transformers(file, building).apply(into);
-    new Replacements(file, building).apply(into);
-    notApplied(file);
+    new Generators(file, buildState).apply(resultResources);
+    new Patches(file, buildState).apply(resultResources);
+    new Transformers(file, buildState).apply(resultResources);
+    new Replacements(file, buildState).apply(resultResources);
+    reportUnappliedFields(file);
     file.items("generators").stream()
         .flatMap(item -> item.text().stream())
         .flatMap(text -> RepositoryPath.resolve(file.folder(), text).stream())
         .forEach(generator -> generatorOwners.putIfAbsent(generator, file.folder()));
-    path.remove(file.folder());
+    foldersInProgress.remove(file.folder());
   }
 
-  private void notApplied(KustomizationFile file) {
+  private void reportUnappliedFields(KustomizationFile file) {
     List<String> fields =
         NOT_APPLIED.stream()
             .filter(file::sets)
             .filter(field -> !file.items(field).stream().allMatch(item -> isHarmless(file, item)))
             .toList();
     if (!fields.isEmpty()) {
-      building.problem(
+      buildState.problem(
           file.place(fields.get(0)),
           "Kustomize's "
               + String.join(", ", fields)
@@ -212,65 +234,69 @@ public final class Kustomizations {
     }
   }
 
-  /** One that only adds labels or annotations, or a chart; its file is taken in either way. */
-  private boolean isHarmless(KustomizationFile file, ConfigNode written) {
-    Optional<SourceFile> found =
-        written
+  /**
+   * Whether a plugin only adds labels, annotations or a chart. Its file is marked as used either
+   * way.
+   */
+  private boolean isHarmless(KustomizationFile file, ConfigNode reference) {
+    Optional<SourceFile> pluginFile =
+        reference
             .text()
             .flatMap(text -> RepositoryPath.resolve(file.folder(), text))
-            .flatMap(building::file);
-    found.ifPresent(source -> building.use(source.path()));
-    return found.isPresent()
-        && YamlReader.read(found.get()).roots().stream()
-            .allMatch(root -> HARMLESS.contains(root.text("kind").orElse("")));
+            .flatMap(buildState::file);
+    pluginFile.ifPresent(source -> buildState.use(source.path()));
+    return pluginFile.isPresent()
+        && YamlReader.read(pluginFile.get()).roots().stream()
+            .allMatch(root -> HARMLESS_PLUGIN_KINDS.contains(root.text("kind").orElse("")));
   }
 
-  private void resource(
+  private void addResource(
       KustomizationFile file,
-      ConfigNode written,
-      List<MutableResource> into,
-      Set<String> path,
+      ConfigNode reference,
+      List<MutableResource> resultResources,
+      Set<String> foldersInProgress,
       Set<String> bases) {
-    String text = written.text().orElse("");
-    Optional<SourceFile> single =
-        RepositoryPath.resolve(file.folder(), text).flatMap(building::file);
-    if (single.isPresent()) {
-      manifest(single.get(), into);
+    String text = reference.text().orElse("");
+    Optional<SourceFile> manifestFile =
+        RepositoryPath.resolve(file.folder(), text).flatMap(buildState::file);
+    if (manifestFile.isPresent()) {
+      addManifest(manifestFile.get(), resultResources);
       return;
     }
-    folder(file, written)
+    referencedKustomization(file, reference)
         .ifPresent(
-            found -> {
-              List<MutableResource> own = new ArrayList<>();
-              accumulate(found, own, path, bases);
-              if (into.size() + own.size() > OBJECTS_MAX) {
-                building.problem(
-                    written.place(),
+            base -> {
+              List<MutableResource> baseResources = new ArrayList<>();
+              accumulate(base, baseResources, foldersInProgress, bases);
+              if (resultResources.size() + baseResources.size() > OBJECTS_MAX) {
+                buildState.problem(
+                    reference.place(),
                     String.format(
                         Locale.ROOT,
                         "more than %,d objects in one overlay, overlay skipped; split it",
                         OBJECTS_MAX));
               } else {
-                into.addAll(own);
+                resultResources.addAll(baseResources);
               }
             });
   }
 
-  private Optional<KustomizationFile> folder(KustomizationFile file, ConfigNode written) {
-    String text = written.text().orElse("");
+  private Optional<KustomizationFile> referencedKustomization(
+      KustomizationFile file, ConfigNode reference) {
+    String text = reference.text().orElse("");
     Optional<String> path = RepositoryPath.resolve(file.folder(), text);
     if (REMOTE.matcher(text).matches()) {
       if (!ADD_ON.matcher(text).find()) {
-        building.problem(
-            written.place(),
+        buildState.problem(
+            reference.place(),
             "resource " + text + " is in another repository and was skipped; review it there");
       }
       return Optional.empty();
     }
-    Optional<KustomizationFile> found = path.map(byFolder::get);
-    if (found.isEmpty()) {
-      building.problem(
-          written.place(),
+    Optional<KustomizationFile> kustomization = path.map(byFolder::get);
+    if (kustomization.isEmpty()) {
+      buildState.problem(
+          reference.place(),
           path.isEmpty()
               ? "resource " + text + " is outside the reviewed directory; review both"
               : "resource "
@@ -278,31 +304,32 @@ public final class Kustomizations {
                   + GitSubmodules.whyMissing(snapshot, path.get())
                       .orElse(" is neither a file nor a kustomization; correct its path"));
     }
-    found.ifPresent(base -> referred.add(base.folder()));
-    return found;
+    kustomization.ifPresent(base -> referencedFolders.add(base.folder()));
+    return kustomization;
   }
 
-  private void manifest(SourceFile file, List<MutableResource> into) {
-    building.use(file.path());
+  private void addManifest(SourceFile file, List<MutableResource> resultResources) {
+    buildState.use(file.path());
     YamlFile yaml =
-        manifests.computeIfAbsent(
+        manifestsByPath.computeIfAbsent(
             file.path(),
             unused -> {
-              YamlFile read = YamlReader.read(file);
-              read.problems().forEach(building::problem);
-              return read;
+              YamlFile parsed = YamlReader.read(file);
+              parsed.problems().forEach(buildState::problem);
+              return parsed;
             });
     for (ConfigNode root : yaml.roots()) {
-      add(root, into);
+      add(root, resultResources);
     }
   }
 
-  private static void add(ConfigNode root, List<MutableResource> into) {
+  private static void add(ConfigNode root, List<MutableResource> resultResources) {
     String kind = root.text("kind").orElse("");
+    // A List or a ConfigMapList only wraps other objects.
     if (kind.endsWith("List") && root.at("items").isPresent()) {
-      root.at("items").get().items().forEach(item -> add(item, into));
+      root.at("items").get().items().forEach(item -> add(item, resultResources));
     } else if (!kind.isEmpty() && root.text("metadata.name").isPresent()) {
-      into.add(new MutableResource(root));
+      resultResources.add(new MutableResource(root));
     }
   }
 
@@ -313,7 +340,7 @@ public final class Kustomizations {
 
   /** Whether another kustomization is built on the one in this folder. */
   public boolean isBase(String folder) {
-    return referred.contains(folder);
+    return referencedFolders.contains(folder);
   }
 
   /** The folder of the kustomization that lists a file among its generators. */
@@ -323,7 +350,7 @@ public final class Kustomizations {
 
   /** Whether some kustomization uses a file as a resource, a patch or data. */
   public boolean uses(String path) {
-    return building.uses(path);
+    return buildState.uses(path);
   }
 
   /**
@@ -331,21 +358,24 @@ public final class Kustomizations {
    * it is not deployed.
    */
   public boolean omits(SourceFile file) {
-    KustomizationFile beside = byFolder.get(file.folder());
+    KustomizationFile kustomization = byFolder.get(file.folder());
     return !uses(file.path())
-        && beside != null
-        && beside.resources().stream()
+        && kustomization != null
+        && kustomization.resources().stream()
             .flatMap(item -> item.text().stream())
             .flatMap(text -> RepositoryPath.resolve(file.folder(), text).stream())
             .anyMatch(path -> RepositoryPath.folder(path).equals(file.folder()) && uses(path));
   }
 
-  /** Whether a file belongs to a component that no kustomization uses. */
+  /**
+   * Whether the nearest kustomization at or above a file is a component. For a file that is not
+   * {@linkplain #uses used}, this means that its component is unused.
+   */
   public boolean isUnusedComponent(SourceFile file) {
     for (String folder = file.folder(); ; folder = RepositoryPath.folder(folder)) {
-      KustomizationFile found = byFolder.get(folder);
-      if (found != null) {
-        return found.isComponent();
+      KustomizationFile kustomization = byFolder.get(folder);
+      if (kustomization != null) {
+        return kustomization.isComponent();
       }
       if (folder.isEmpty()) {
         return false;
@@ -355,8 +385,8 @@ public final class Kustomizations {
 
   /** What could not be built. */
   public List<ReadProblem> problems() {
-    return building.problems().stream()
-        .filter(problem -> deployed.test(problem.at().file()))
+    return buildState.problems().stream()
+        .filter(problem -> isDeployedPath.test(problem.at().file()))
         .toList();
   }
 }

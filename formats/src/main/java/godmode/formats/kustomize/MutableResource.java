@@ -47,19 +47,21 @@ final class MutableResource {
 
   /** The API group; empty for the core group. */
   String group() {
-    String version = root.text("apiVersion").orElse("");
-    return version.contains("/") ? version.substring(0, version.indexOf('/')) : "";
+    String apiVersion = root.text("apiVersion").orElse("");
+    return apiVersion.contains("/") ? apiVersion.substring(0, apiVersion.indexOf('/')) : "";
   }
 
   /** Whether the API itself defines this kind, so that its lists merge by keys. */
   boolean isBuiltIn() {
+    // Built-in groups look like "apps" or "networking.k8s.io"; the group of a custom resource must
+    // have a dot.
     return !group().contains(".") || group().endsWith(".k8s.io");
   }
 
-  void rename(Optional<String> before, Optional<String> behind) {
+  void rename(Optional<String> addedPrefix, Optional<String> addedSuffix) {
     if (!KEEP_NAME.contains(kind())) {
-      prefix = before.orElse("") + prefix;
-      suffix = suffix + behind.orElse("");
+      prefix = addedPrefix.orElse("") + prefix;
+      suffix = suffix + addedSuffix.orElse("");
     }
   }
 
@@ -68,14 +70,15 @@ final class MutableResource {
     return root.at("metadata")
         .flatMap(metadata -> metadata.at("name").map(name -> Map.entry(metadata, name)))
         .map(
-            found ->
+            metadataAndName ->
                 ConfigTreeCopier.with(
                     root,
                     "metadata",
                     ConfigTreeCopier.with(
-                        found.getKey(),
+                        metadataAndName.getKey(),
                         "name",
-                        ConfigNode.scalar(found.getValue().place(), deployedName(), true))))
+                        ConfigNode.scalar(
+                            metadataAndName.getValue().place(), deployedName(), true))))
         .orElse(root);
   }
 

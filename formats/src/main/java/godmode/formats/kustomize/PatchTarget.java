@@ -12,12 +12,13 @@ final class PatchTarget {
   /** The maximum length of a regular expression, in characters. */
   private static final int PATTERN_MAX = 200;
 
-  private static final Pattern SET = Pattern.compile("(\\S+)\\s+(in|notin)\\s*\\((.*)\\)");
+  /** Matches {@code tier in (web, api)}. The groups are the label, the operator and the values. */
+  private static final Pattern SET_TERM = Pattern.compile("(\\S+)\\s+(in|notin)\\s*\\((.*)\\)");
 
-  private final ConfigNode written;
+  private final ConfigNode target;
 
-  PatchTarget(ConfigNode written) {
-    this.written = written;
+  PatchTarget(ConfigNode target) {
+    this.target = target;
   }
 
   boolean matches(MutableResource resource) {
@@ -31,11 +32,12 @@ final class PatchTarget {
 
   /** Expressions are anchored, and a field that is not written fits everything. */
   private boolean fits(String field, String value) {
-    Optional<String> expression = written.text(field).filter(text -> !text.isEmpty());
+    Optional<String> expression = target.text(field).filter(text -> !text.isEmpty());
     if (expression.isEmpty()) {
       return true;
     }
     String text = expression.get();
+    // A plain name needs no regular expression, and a very long one could take too long to match.
     if (text.matches("[\\w-]*") || text.length() > PATTERN_MAX) {
       return text.equals(value);
     }
@@ -46,9 +48,13 @@ final class PatchTarget {
     }
   }
 
-  /** {@code a=b,c!=d,e,f in (g,h)}; names may have dots. */
+  /**
+   * Whether labels or annotations satisfy the selector in a field, such as {@code a=b,c!=d,e,f in
+   * (g,h)}.
+   */
   private boolean selects(String field, Optional<ConfigNode> labels) {
-    String selector = written.text(field).orElse("");
+    String selector = target.text(field).orElse("");
+    // Splits at the commas outside parentheses.
     for (String part : selector.split(",(?![^(]*\\))", -1)) {
       String term = part.strip();
       if (!term.isEmpty() && !holds(term, labels)) {
@@ -59,21 +65,23 @@ final class PatchTarget {
   }
 
   private static boolean holds(String term, Optional<ConfigNode> labels) {
-    Matcher set = SET.matcher(term);
-    if (set.matches()) {
-      List<String> values = List.of(set.group(3).strip().split("\\s*,\\s*", -1));
-      Optional<String> own = labels.flatMap(all -> all.at(set.group(1))).flatMap(ConfigNode::text);
-      return own.filter(values::contains).isPresent() == set.group(2).equals("in");
+    Matcher setTerm = SET_TERM.matcher(term);
+    if (setTerm.matches()) {
+      List<String> values = List.of(setTerm.group(3).strip().split("\\s*,\\s*", -1));
+      Optional<String> labelValue =
+          labels.flatMap(labelMap -> labelMap.at(setTerm.group(1))).flatMap(ConfigNode::text);
+      return labelValue.filter(values::contains).isPresent() == setTerm.group(2).equals("in");
     }
-    boolean not = term.contains("!=");
-    String[] sides = term.split("!=|==|=", 2);
+    boolean isNegated = term.contains("!=");
+    String[] keyAndValue = term.split("!=|==|=", 2);
     Optional<String> value =
-        labels.flatMap(all -> all.at(sides[0].strip())).flatMap(ConfigNode::text);
-    if (sides.length == 1) {
+        labels.flatMap(labelMap -> labelMap.at(keyAndValue[0].strip())).flatMap(ConfigNode::text);
+    // Without an operator, "a" requires the label and "!a" forbids it.
+    if (keyAndValue.length == 1) {
       return term.startsWith("!")
-          ? labels.flatMap(all -> all.at(term.substring(1))).isEmpty()
+          ? labels.flatMap(labelMap -> labelMap.at(term.substring(1))).isEmpty()
           : value.isPresent();
     }
-    return value.filter(sides[1].strip()::equals).isPresent() != not;
+    return value.filter(keyAndValue[1].strip()::equals).isPresent() != isNegated;
   }
 }

@@ -20,17 +20,17 @@ final class Patches {
   private static final String KIND_CHANGE = "allowKindChange";
 
   private final KustomizationFile file;
-  private final BuildState building;
+  private final BuildState buildState;
 
-  Patches(KustomizationFile file, BuildState building) {
+  Patches(KustomizationFile file, BuildState buildState) {
     this.file = file;
-    this.building = building;
+    this.buildState = buildState;
   }
 
   void apply(List<MutableResource> resources) {
     for (ConfigNode patch : file.items("patchesStrategicMerge")) {
       for (ConfigNode root : patch.isMapping() ? List.of(patch) : documents(patch)) {
-        byOwnName(root, resources);
+        applyByOwnName(root, resources);
       }
     }
     for (ConfigNode patch : file.items("patches")) {
@@ -49,7 +49,7 @@ final class Patches {
             .or(() -> patch.at("patch").map(this::inline))
             .orElse(List.of());
     Optional<ConfigNode> target = patch.at("target").filter(ConfigNode::isMapping);
-    Set<String> allowed =
+    Set<String> enabledOptions =
         Stream.of(NAME_CHANGE, KIND_CHANGE)
             .filter(
                 option -> patch.get("options." + option).flatMap(ConfigNode::flag).orElse(false))
@@ -57,111 +57,119 @@ final class Patches {
     // The operations of a JSON patch are one document; in files they also stand one by one.
     for (ConfigNode root : roots) {
       if (target.isPresent()) {
-        PatchTarget selected = new PatchTarget(target.get());
+        PatchTarget selector = new PatchTarget(target.get());
         for (MutableResource resource : List.copyOf(resources)) {
-          if (selected.matches(resource)) {
-            change(resource, root, allowed, resources);
+          if (selector.matches(resource)) {
+            change(resource, root, enabledOptions, resources);
           }
         }
       } else {
-        byOwnName(root, resources);
+        applyByOwnName(root, resources);
       }
     }
   }
 
-  /** What a patch file or an inline patch holds: a path if it has no line break and no colon. */
-  private List<ConfigNode> documents(ConfigNode written) {
-    String text = written.written();
-    return text.contains("\n") || text.contains(": ") ? inline(written) : fromFile(written);
+  /**
+   * Returns the documents of an entry of {@code patchesStrategicMerge}, which is a file's path
+   * unless it has a line break or a colon and a space.
+   */
+  private List<ConfigNode> documents(ConfigNode patchEntry) {
+    String text = patchEntry.written();
+    return text.contains("\n") || text.contains(": ") ? inline(patchEntry) : fromFile(patchEntry);
   }
 
-  private List<ConfigNode> inline(ConfigNode written) {
-    if (!written.isScalar()) {
-      return List.of(written);
+  private List<ConfigNode> inline(ConfigNode patchEntry) {
+    if (!patchEntry.isScalar()) {
+      return List.of(patchEntry);
     }
-    return roots(YamlReader.read(written.textPlace(), written.written()));
+    return roots(YamlReader.read(patchEntry.textPlace(), patchEntry.written()));
   }
 
-  private List<ConfigNode> fromFile(ConfigNode written) {
+  private List<ConfigNode> fromFile(ConfigNode patchEntry) {
     Optional<String> path =
-        written.text().flatMap(text -> RepositoryPath.resolve(file.folder(), text));
-    Optional<SourceFile> found = path.flatMap(building::file);
-    if (found.isEmpty()) {
-      building.problem(
-          written.place(),
-          "patch " + written.written() + " is not in the reviewed directory; correct its path");
+        patchEntry.text().flatMap(text -> RepositoryPath.resolve(file.folder(), text));
+    Optional<SourceFile> patchFile = path.flatMap(buildState::file);
+    if (patchFile.isEmpty()) {
+      buildState.problem(
+          patchEntry.place(),
+          "patch " + patchEntry.written() + " is not in the reviewed directory; correct its path");
       return List.of();
     }
-    building.use(found.get().path());
-    return roots(YamlReader.read(found.get()));
+    buildState.use(patchFile.get().path());
+    return roots(YamlReader.read(patchFile.get()));
   }
 
   private List<ConfigNode> roots(YamlFile yaml) {
-    yaml.problems().forEach(building::problem);
+    yaml.problems().forEach(buildState::problem);
     return yaml.roots();
   }
 
-  private void byOwnName(ConfigNode patch, List<MutableResource> resources) {
+  /** Applies a patch without a target to the objects that have its kind and name. */
+  private void applyByOwnName(ConfigNode patch, List<MutableResource> resources) {
     if (!patch.isMapping()) {
-      building.problem(patch.place(), "this patch has no target; add a 'target'");
+      buildState.problem(patch.place(), "this patch has no target; add a 'target'");
       return;
     }
-    MutableResource wanted = new MutableResource(patch);
-    List<MutableResource> found =
+    MutableResource patchIdentity = new MutableResource(patch);
+    List<MutableResource> targets =
         resources.stream()
-            .filter(resource -> resource.kind().equals(wanted.kind()))
-            .filter(resource -> resource.group().equals(wanted.group()))
-            .filter(resource -> resource.isCalled(wanted.name()))
+            .filter(resource -> resource.kind().equals(patchIdentity.kind()))
+            .filter(resource -> resource.group().equals(patchIdentity.group()))
+            .filter(resource -> resource.isCalled(patchIdentity.name()))
             .filter(
+                // A base often leaves the namespace to its overlay, so a missing one matches any.
                 resource ->
-                    wanted.namespace().isEmpty()
+                    patchIdentity.namespace().isEmpty()
                         || resource.namespace().isEmpty()
-                        || resource.namespace().equals(wanted.namespace()))
+                        || resource.namespace().equals(patchIdentity.namespace()))
             .toList();
-    if (found.isEmpty()) {
-      building.problem(
+    if (targets.isEmpty()) {
+      buildState.problem(
           patch.place(),
           "this patch changes "
-              + wanted.kind()
+              + patchIdentity.kind()
               + " "
-              + wanted.name()
+              + patchIdentity.name()
               + ", which is not among the resources; "
               + (file.sets("helmCharts")
                   ? file.remedy()
                   : "unless one that was skipped has it, correct its kind or name"));
     }
-    found.forEach(resource -> change(resource, patch, Set.of(), resources));
+    targets.forEach(resource -> change(resource, patch, Set.of(), resources));
   }
 
   private void change(
       MutableResource resource,
       ConfigNode patch,
-      Set<String> allowed,
+      Set<String> enabledOptions,
       List<MutableResource> resources) {
+    // A list is a JSON patch, and a mapping is a strategic merge patch.
     if (patch.isSequence()) {
-      List<ReadProblem> misfits = new ArrayList<>();
-      resource.change(JsonPatch.apply(resource.root(), patch, misfits::add));
-      misfits.forEach(building::problem);
+      List<ReadProblem> failedOperations = new ArrayList<>();
+      resource.change(JsonPatch.apply(resource.root(), patch, failedOperations::add));
+      failedOperations.forEach(buildState::problem);
       return;
     }
     Optional<ConfigNode> merged =
         StrategicMerge.merge(
-            resource.root(), withoutIdentity(patch, allowed), resource.isBuiltIn());
+            resource.root(), withoutIdentity(patch, enabledOptions), resource.isBuiltIn());
     merged.ifPresentOrElse(resource::change, () -> resources.remove(resource));
   }
 
   /** A patch by target keeps the identity of what it changes, except as its options allow. */
-  private static ConfigNode withoutIdentity(ConfigNode patch, Set<String> allowed) {
-    ConfigNode rest = ConfigTreeCopier.without(patch, "apiVersion");
-    if (!allowed.contains(KIND_CHANGE)) {
-      rest = ConfigTreeCopier.without(rest, "kind");
+  private static ConfigNode withoutIdentity(ConfigNode patch, Set<String> enabledOptions) {
+    ConfigNode stripped = ConfigTreeCopier.without(patch, "apiVersion");
+    if (!enabledOptions.contains(KIND_CHANGE)) {
+      stripped = ConfigTreeCopier.without(stripped, "kind");
     }
     return ConfigTreeCopier.change(
-        rest,
+        stripped,
         "metadata",
         metadata -> {
-          ConfigNode placed = ConfigTreeCopier.without(metadata, "namespace");
-          return allowed.contains(NAME_CHANGE) ? placed : ConfigTreeCopier.without(placed, "name");
+          ConfigNode withoutNamespace = ConfigTreeCopier.without(metadata, "namespace");
+          return enabledOptions.contains(NAME_CHANGE)
+              ? withoutNamespace
+              : ConfigTreeCopier.without(withoutNamespace, "name");
         });
   }
 }

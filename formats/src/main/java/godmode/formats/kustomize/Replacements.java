@@ -13,35 +13,34 @@ import java.util.regex.Pattern;
 /** Applies {@code replacements}, which copy fields between objects. */
 final class Replacements {
   private final KustomizationFile file;
-  private final BuildState building;
+  private final BuildState buildState;
 
-  Replacements(KustomizationFile file, BuildState building) {
+  Replacements(KustomizationFile file, BuildState buildState) {
     this.file = file;
-    this.building = building;
+    this.buildState = buildState;
   }
 
   void apply(List<MutableResource> resources) {
-    for (ConfigNode written : file.items("replacements")) {
-      for (ConfigNode replacement :
-          written.at("path").map(this::fromFile).orElse(List.of(written))) {
+    for (ConfigNode entry : file.items("replacements")) {
+      for (ConfigNode replacement : entry.at("path").map(this::fromFile).orElse(List.of(entry))) {
         apply(replacement, resources);
       }
     }
   }
 
-  /** A file holds one, or a list of them. */
-  private List<ConfigNode> fromFile(ConfigNode written) {
-    Optional<SourceFile> found =
-        written
+  /** Reads a file that holds one replacement or a list of them. */
+  private List<ConfigNode> fromFile(ConfigNode pathNode) {
+    Optional<SourceFile> replacementFile =
+        pathNode
             .text()
             .flatMap(text -> RepositoryPath.resolve(file.folder(), text))
-            .flatMap(building::file);
-    if (found.isEmpty()) {
-      missing(written, "file " + written.written());
+            .flatMap(buildState::file);
+    if (replacementFile.isEmpty()) {
+      reportMissing(pathNode, "file " + pathNode.written());
       return List.of();
     }
-    building.use(found.get().path());
-    return YamlReader.read(found.get()).roots().stream()
+    buildState.use(replacementFile.get().path());
+    return YamlReader.read(replacementFile.get()).roots().stream()
         .flatMap(root -> root.isSequence() ? root.items().stream() : List.of(root).stream())
         .toList();
   }
@@ -49,7 +48,7 @@ final class Replacements {
   private void apply(ConfigNode replacement, List<MutableResource> resources) {
     Optional<ConfigNode> value = value(replacement, resources);
     if (value.isEmpty()) {
-      missing(replacement, "source");
+      reportMissing(replacement, "source");
       return;
     }
     for (ConfigNode target : items(replacement, "targets")) {
@@ -57,15 +56,16 @@ final class Replacements {
       if (select.isEmpty()) {
         continue;
       }
-      PatchTarget selected = new PatchTarget(select.get());
+      PatchTarget selector = new PatchTarget(select.get());
       List<PatchTarget> rejected = items(target, "reject").stream().map(PatchTarget::new).toList();
       List<ConfigNode> paths = new ArrayList<>(items(target, "fieldPaths"));
+      // Kustomize uses the name as the default field, for targets as for sources.
       if (paths.isEmpty()) {
         paths.add(ConfigNode.scalar(target.place(), "metadata.name", true));
       }
       for (MutableResource resource : resources) {
-        if (selected.matches(resource)
-            && rejected.stream().noneMatch(other -> other.matches(resource))) {
+        if (selector.matches(resource)
+            && rejected.stream().noneMatch(rejection -> rejection.matches(resource))) {
           paths.forEach(path -> put(value.get(), path, target.at("options"), resource));
         }
       }
@@ -74,22 +74,25 @@ final class Replacements {
 
   private static Optional<ConfigNode> value(
       ConfigNode replacement, List<MutableResource> resources) {
-    Optional<ConfigNode> given = replacement.at("sourceValue").filter(ConfigNode::isScalar);
+    Optional<ConfigNode> literalValue = replacement.at("sourceValue").filter(ConfigNode::isScalar);
     Optional<ConfigNode> source = replacement.at("source").filter(ConfigNode::isMapping);
-    if (given.isPresent() || source.isEmpty()) {
-      return given;
+    if (literalValue.isPresent() || source.isEmpty()) {
+      return literalValue;
     }
-    PatchTarget selected = new PatchTarget(source.get());
+    PatchTarget selector = new PatchTarget(source.get());
     FieldPath path = new FieldPath(source.get().text("fieldPath").orElse("metadata.name"));
     return resources.stream()
-        .filter(selected::matches)
+        .filter(selector::matches)
         .findFirst()
         .flatMap(resource -> path.find(resource.deployed()))
         .map(value -> part(value, source.get().at("options")));
   }
 
+  /**
+   * Returns the part of a source value that the options {@code delimiter} and {@code index} select.
+   */
   private static ConfigNode part(ConfigNode value, Optional<ConfigNode> options) {
-    String delimiter = options.flatMap(all -> all.text("delimiter")).orElse("");
+    String delimiter = options.flatMap(optionMap -> optionMap.text("delimiter")).orElse("");
     if (delimiter.isEmpty() || !value.isScalar()) {
       return value;
     }
@@ -102,23 +105,28 @@ final class Replacements {
 
   private void put(
       ConfigNode value, ConfigNode path, Optional<ConfigNode> options, MutableResource resource) {
-    boolean create =
-        options.flatMap(all -> all.at("create")).flatMap(ConfigNode::flag).orElse(false);
-    Optional<SourceLocation> at = create ? Optional.of(value.place()) : Optional.empty();
+    boolean createsMissingField =
+        options
+            .flatMap(optionMap -> optionMap.at("create"))
+            .flatMap(ConfigNode::flag)
+            .orElse(false);
+    Optional<SourceLocation> newFieldLocation =
+        createsMissingField ? Optional.of(value.place()) : Optional.empty();
     new FieldPath(path.written())
-        .change(resource.root(), old -> changed(old, value, options), at)
-        .ifPresentOrElse(resource::change, () -> missing(path, "field " + path.written()));
+        .change(resource.root(), old -> changed(old, value, options), newFieldLocation)
+        .ifPresentOrElse(resource::change, () -> reportMissing(path, "field " + path.written()));
   }
 
   private static ConfigNode changed(
       ConfigNode old, ConfigNode value, Optional<ConfigNode> options) {
-    String delimiter = options.flatMap(all -> all.text("delimiter")).orElse("");
+    String delimiter = options.flatMap(optionMap -> optionMap.text("delimiter")).orElse("");
     if (delimiter.isEmpty() || !old.isScalar() || !value.isScalar()) {
       return value;
     }
     List<String> parts =
         new ArrayList<>(List.of(old.written().split(Pattern.quote(delimiter), -1)));
     int index = index(options);
+    // In Kustomize, a negative index adds a prefix, and one past the end adds a suffix.
     if (index < 0) {
       parts.add(0, value.written());
     } else if (index >= parts.size()) {
@@ -131,18 +139,19 @@ final class Replacements {
 
   private static int index(Optional<ConfigNode> options) {
     return options
-        .flatMap(all -> all.at("index"))
+        .flatMap(optionMap -> optionMap.at("index"))
         .flatMap(ConfigNode::number)
         .orElse(0L)
         .intValue();
   }
 
-  private void missing(ConfigNode at, String what) {
-    building.problem(
-        at.place(), "this replacement is not applied: its " + what + " is not found; correct it");
+  private void reportMissing(ConfigNode node, String missingPart) {
+    buildState.problem(
+        node.place(),
+        "this replacement is not applied: its " + missingPart + " is not found; correct it");
   }
 
-  private static List<ConfigNode> items(ConfigNode written, String field) {
-    return written.at(field).map(ConfigNode::items).orElse(List.of());
+  private static List<ConfigNode> items(ConfigNode parent, String field) {
+    return parent.at(field).map(ConfigNode::items).orElse(List.of());
   }
 }

@@ -16,7 +16,7 @@ final class StrategicMerge {
   private static final String DIRECTIVE = "$patch";
 
   /** Fields whose items have a key (patchMergeKey in the API's Go types). */
-  private static final Map<String, List<String>> KEYS =
+  private static final Map<String, List<String>> MERGE_KEYS =
       Map.ofEntries(
           Map.entry("containers", List.of("name")),
           Map.entry("initContainers", List.of("name")),
@@ -31,10 +31,10 @@ final class StrategicMerge {
           Map.entry("hostAliases", List.of("ip")),
           Map.entry("topologySpreadConstraints", List.of("topologyKey")));
 
-  private final boolean lists;
+  private final boolean mergesListsByKey;
 
-  private StrategicMerge(boolean lists) {
-    this.lists = lists;
+  private StrategicMerge(boolean mergesListsByKey) {
+    this.mergesListsByKey = mergesListsByKey;
   }
 
   /**
@@ -56,59 +56,72 @@ final class StrategicMerge {
     Map<String, ConfigNode.Entry> merged = new LinkedHashMap<>();
     base.entries().forEach(entry -> merged.put(entry.key(), entry));
     for (ConfigNode.Entry entry : patch.entries()) {
+      // Keys such as $patch and $retainKeys are directives, not data.
       if (entry.key().startsWith("$")) {
         continue;
       }
-      Optional<ConfigNode> old = base.at(entry.key());
+      Optional<ConfigNode> baseValue = base.at(entry.key());
       if (entry.value().isNull() || directive(entry.value()).equals("delete")) {
         merged.remove(entry.key());
       } else {
-        ConfigNode value = value(entry.key(), old, entry.value());
-        ConfigNode.Entry named =
+        ConfigNode value = value(entry.key(), baseValue, entry.value());
+        // A merged mapping keeps the location of the base's key, whereas any other value is located
+        // in the patch.
+        ConfigNode.Entry keySource =
             value.isMapping() ? merged.getOrDefault(entry.key(), entry) : entry;
-        merged.put(entry.key(), ConfigTreeCopier.entry(named, value));
+        merged.put(entry.key(), ConfigTreeCopier.entry(keySource, value));
       }
     }
     return ConfigNode.mapping(base.place(), List.copyOf(merged.values()));
   }
 
-  private ConfigNode value(String field, Optional<ConfigNode> old, ConfigNode patch) {
+  private ConfigNode value(String field, Optional<ConfigNode> baseValue, ConfigNode patch) {
     if (patch.isMapping()) {
       return mapping(
-          old.filter(ConfigNode::isMapping).orElse(ConfigTreeCopier.empty(patch.place())), patch);
+          baseValue.filter(ConfigNode::isMapping).orElse(ConfigTreeCopier.empty(patch.place())),
+          patch);
     }
-    Optional<String> key =
-        lists && patch.isSequence()
-            ? KEYS.getOrDefault(field, List.of()).stream()
+    // A field can have several keys: a container's ports have containerPort, and a Service's have
+    // port.
+    Optional<String> mergeKey =
+        mergesListsByKey && patch.isSequence()
+            ? MERGE_KEYS.getOrDefault(field, List.of()).stream()
                 .filter(name -> patch.items().stream().anyMatch(item -> item.at(name).isPresent()))
                 .findFirst()
             : Optional.empty();
-    return key.isPresent() && old.filter(ConfigNode::isSequence).isPresent()
-        ? list(key.get(), old.get(), patch)
+    return mergeKey.isPresent() && baseValue.filter(ConfigNode::isSequence).isPresent()
+        ? list(mergeKey.get(), baseValue.get(), patch)
         : withoutDirectives(patch);
   }
 
-  private ConfigNode list(String key, ConfigNode old, ConfigNode patch) {
-    boolean replaces =
-        patch.items().stream().anyMatch(i -> directive(i).equals("replace") && i.at(key).isEmpty());
+  private ConfigNode list(String mergeKey, ConfigNode baseList, ConfigNode patch) {
+    // The item "$patch: replace" without a key makes the patch replace the whole list.
+    boolean replacesList =
+        patch.items().stream()
+            .anyMatch(item -> directive(item).equals("replace") && item.at(mergeKey).isEmpty());
     Map<String, ConfigNode> items = new LinkedHashMap<>();
-    if (!replaces) {
-      for (ConfigNode item : old.items()) {
-        items.put(identity(key, item, items.size()), item);
+    if (!replacesList) {
+      for (ConfigNode item : baseList.items()) {
+        items.put(identity(mergeKey, item, items.size()), item);
       }
     }
     for (ConfigNode item : patch.items()) {
-      String identity = identity(key, item, items.size());
+      String identity = identity(mergeKey, item, items.size());
       if (directive(item).equals("delete")) {
         items.remove(identity);
       } else if (item.entries().size() != 1 || item.at(DIRECTIVE).isEmpty()) {
-        ConfigNode before = items.getOrDefault(identity, ConfigTreeCopier.empty(item.place()));
-        items.put(identity, mapping(before, item));
+        // The condition above skips an item that holds nothing but a directive.
+        ConfigNode baseItem = items.getOrDefault(identity, ConfigTreeCopier.empty(item.place()));
+        items.put(identity, mapping(baseItem, item));
       }
     }
-    return ConfigNode.sequence(old.place(), List.copyOf(items.values()));
+    return ConfigNode.sequence(baseList.place(), List.copyOf(items.values()));
   }
 
+  /**
+   * Identifies an item by its key, or by its position if it has none. The prefixes keep the two
+   * kinds apart.
+   */
   private static String identity(String key, ConfigNode item, int position) {
     return item.text(key).map(text -> "=" + text).orElse("#" + position);
   }

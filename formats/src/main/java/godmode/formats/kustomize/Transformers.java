@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 
 /** The transformers every kustomization can name: names, labels, numbers of replicas, images. */
 final class Transformers {
-  private static final Set<String> SCALED =
+  private static final Set<String> SCALABLE_KINDS =
       Set.of("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet");
 
-  private static final Set<String> SELECTING =
+  private static final Set<String> KINDS_WITH_SELECTOR =
       Set.of(
           "DaemonSet",
           "Deployment",
@@ -22,11 +22,11 @@ final class Transformers {
           "StatefulSet");
 
   private final KustomizationFile file;
-  private final BuildState building;
+  private final BuildState buildState;
 
-  Transformers(KustomizationFile file, BuildState building) {
+  Transformers(KustomizationFile file, BuildState buildState) {
     this.file = file;
-    this.building = building;
+    this.buildState = buildState;
   }
 
   void apply(List<MutableResource> resources) {
@@ -34,14 +34,20 @@ final class Transformers {
     Optional<String> suffix = file.root().text("nameSuffix");
     for (MutableResource resource : resources) {
       resource.rename(prefix, suffix);
-      String place = resource.kind().equals("Namespace") ? "metadata.name" : "metadata.namespace";
-      file.root().at("namespace").ifPresent(value -> set(resource, place, value));
+      // A Namespace object is in no namespace, so Kustomize renames it instead.
+      String namespacePath =
+          resource.kind().equals("Namespace") ? "metadata.name" : "metadata.namespace";
+      file.root().at("namespace").ifPresent(value -> set(resource, namespacePath, value));
       file.root().at("commonLabels").ifPresent(labels -> label(resource, labels, true, true));
       for (ConfigNode labels : file.items("labels")) {
-        boolean selectors = labels.at("includeSelectors").flatMap(ConfigNode::flag).orElse(false);
-        boolean templates =
-            selectors || labels.at("includeTemplates").flatMap(ConfigNode::flag).orElse(false);
-        labels.at("pairs").ifPresent(pairs -> label(resource, pairs, selectors, templates));
+        boolean includesSelectors =
+            labels.at("includeSelectors").flatMap(ConfigNode::flag).orElse(false);
+        boolean includesTemplates =
+            includesSelectors
+                || labels.at("includeTemplates").flatMap(ConfigNode::flag).orElse(false);
+        labels
+            .at("pairs")
+            .ifPresent(pairs -> label(resource, pairs, includesSelectors, includesTemplates));
       }
       for (ConfigNode image : file.items("images")) {
         resource.change(images(resource.root(), image));
@@ -53,12 +59,12 @@ final class Transformers {
   private void scale(ConfigNode replicas, List<MutableResource> resources) {
     String name = replicas.text("name").orElse("");
     Optional<ConfigNode> count = replicas.at("count");
-    List<MutableResource> found =
+    List<MutableResource> workloads =
         resources.stream()
-            .filter(resource -> SCALED.contains(resource.kind()) && resource.isCalled(name))
+            .filter(resource -> SCALABLE_KINDS.contains(resource.kind()) && resource.isCalled(name))
             .toList();
-    if (found.isEmpty() || count.isEmpty()) {
-      building.problem(
+    if (workloads.isEmpty() || count.isEmpty()) {
+      buildState.problem(
           replicas.place(),
           "'replicas' names "
               + (name.isEmpty() ? "nothing" : name)
@@ -66,18 +72,21 @@ final class Transformers {
               + file.remedy());
       return;
     }
-    found.forEach(resource -> set(resource, "spec.replicas", count.get()));
+    workloads.forEach(resource -> set(resource, "spec.replicas", count.get()));
   }
 
   private static void label(
-      MutableResource resource, ConfigNode labels, boolean selectors, boolean templates) {
+      MutableResource resource,
+      ConfigNode labels,
+      boolean includesSelectors,
+      boolean includesTemplates) {
     resource.change(with(resource.root(), "metadata.labels", labels));
     for (String template : List.of("spec.template", "spec.jobTemplate.spec.template")) {
-      if (templates && isMapping(resource, template)) {
+      if (includesTemplates && isMapping(resource, template)) {
         resource.change(with(resource.root(), template + ".metadata.labels", labels));
       }
     }
-    if (templates && resource.kind().equals("StatefulSet")) {
+    if (includesTemplates && resource.kind().equals("StatefulSet")) {
       for (ConfigNode claims : resource.root().get("spec.volumeClaimTemplates").stream().toList()) {
         set(
             resource,
@@ -85,7 +94,7 @@ final class Transformers {
             ConfigTreeCopier.map(claims, claim -> with(claim, "metadata.labels", labels)));
       }
     }
-    if (selectors) {
+    if (includesSelectors) {
       String path =
           switch (resource.kind()) {
             case "Service", "ReplicationController" -> "spec.selector";
@@ -93,7 +102,7 @@ final class Transformers {
             default -> "spec.selector.matchLabels";
           };
       // Kustomize adds a selector to what needs one, and elsewhere only to one that is there.
-      if (SELECTING.contains(resource.kind()) || isMapping(resource, path)) {
+      if (KINDS_WITH_SELECTOR.contains(resource.kind()) || isMapping(resource, path)) {
         resource.change(with(resource.root(), path, labels));
       }
     }
@@ -104,13 +113,16 @@ final class Transformers {
   }
 
   /** A tree with more entries in the mapping at a path. */
-  private static ConfigNode with(ConfigNode root, String path, ConfigNode more) {
-    ConfigNode old =
-        root.get(path).filter(ConfigNode::isMapping).orElse(ConfigTreeCopier.empty(more.place()));
-    ConfigNode all =
+  private static ConfigNode with(ConfigNode root, String path, ConfigNode addedEntries) {
+    ConfigNode existing =
+        root.get(path)
+            .filter(ConfigNode::isMapping)
+            .orElse(ConfigTreeCopier.empty(addedEntries.place()));
+    ConfigNode combined =
         ConfigNode.mapping(
-            old.place(), Stream.concat(old.entries().stream(), more.entries().stream()).toList());
-    return put(root, List.of(path.split("\\.", -1)), all);
+            existing.place(),
+            Stream.concat(existing.entries().stream(), addedEntries.entries().stream()).toList());
+    return put(root, List.of(path.split("\\.", -1)), combined);
   }
 
   private static void set(MutableResource resource, String path, ConfigNode value) {
@@ -127,19 +139,21 @@ final class Transformers {
     return ConfigTreeCopier.with(node, key, put(child, path.subList(1, path.size()), value));
   }
 
-  /** Every {@code image} of a container, wherever the containers are. */
+  /** Applies one entry of {@code images} to every container, wherever the containers are. */
   private static ConfigNode images(ConfigNode node, ConfigNode change) {
     if (node.isSequence()) {
       return ConfigTreeCopier.map(node, item -> images(item, change));
     }
     ConfigNode result = node;
     for (ConfigNode.Entry entry : node.entries()) {
-      boolean containers = entry.key().equals("containers") || entry.key().equals("initContainers");
+      boolean isContainerList =
+          entry.key().equals("containers") || entry.key().equals("initContainers");
       ConfigNode value =
-          containers && entry.value().isSequence()
+          isContainerList && entry.value().isSequence()
               ? ConfigTreeCopier.map(
                   entry.value(),
-                  c -> ConfigTreeCopier.change(c, "image", image -> image(image, change)))
+                  container ->
+                      ConfigTreeCopier.change(container, "image", image -> image(image, change)))
               : images(entry.value(), change);
       result = ConfigTreeCopier.with(result, entry.key(), value);
     }
@@ -147,25 +161,27 @@ final class Transformers {
   }
 
   private static ConfigNode image(ConfigNode image, ConfigNode change) {
-    String written = image.written();
-    int at = written.indexOf('@');
-    String tagged = at < 0 ? written : written.substring(0, at);
-    int colon = tagged.indexOf(':', tagged.lastIndexOf('/') + 1);
-    String name = colon < 0 ? tagged : tagged.substring(0, colon);
+    String imageReference = image.written();
+    int digestStart = imageReference.indexOf('@');
+    String withoutDigest =
+        digestStart < 0 ? imageReference : imageReference.substring(0, digestStart);
+    // A colon before the last slash belongs to the registry's port.
+    int colon = withoutDigest.indexOf(':', withoutDigest.lastIndexOf('/') + 1);
+    String name = colon < 0 ? withoutDigest : withoutDigest.substring(0, colon);
     if (!image.isScalar() || !change.text("name").filter(name::equals).isPresent()) {
       return image;
     }
-    String rest = written.substring(name.length());
+    String tagOrDigest = imageReference.substring(name.length());
     Optional<ConfigNode> tag = change.at("newTag").filter(ConfigNode::isScalar);
     Optional<ConfigNode> digest = change.at("digest").filter(ConfigNode::isScalar);
     if (digest.isPresent()) {
-      rest = "@" + digest.get().written();
+      tagOrDigest = "@" + digest.get().written();
     } else if (tag.isPresent()) {
-      rest = ":" + tag.get().written();
+      tagOrDigest = ":" + tag.get().written();
     }
     Optional<ConfigNode> newName = change.at("newName").filter(ConfigNode::isScalar);
-    ConfigNode source = newName.or(() -> digest).or(() -> tag).orElse(image);
+    ConfigNode locationSource = newName.or(() -> digest).or(() -> tag).orElse(image);
     return ConfigNode.scalar(
-        source.place(), newName.map(ConfigNode::written).orElse(name) + rest, true);
+        locationSource.place(), newName.map(ConfigNode::written).orElse(name) + tagOrDigest, true);
   }
 }

@@ -14,33 +14,35 @@ import java.util.regex.Pattern;
  * in the data of ConfigMaps and Secrets.
  */
 final class Vars {
+
+  /** Matches {@code $(DB_HOST)}. Group 1 is the variable's name. */
   private static final Pattern USE = Pattern.compile("\\$\\(([\\w.-]+)\\)");
 
-  private final List<ConfigNode> written = new ArrayList<>();
-  private final BuildState building;
+  private final List<ConfigNode> declarations = new ArrayList<>();
+  private final BuildState buildState;
 
-  Vars(BuildState building) {
-    this.building = building;
+  Vars(BuildState buildState) {
+    this.buildState = buildState;
   }
 
-  void add(List<ConfigNode> more) {
-    written.addAll(more);
+  void add(List<ConfigNode> addedDeclarations) {
+    declarations.addAll(addedDeclarations);
   }
 
   void apply(List<MutableResource> resources) {
     Map<String, ConfigNode> values = new HashMap<>();
-    for (ConfigNode variable : written) {
-      PatchTarget selected = new PatchTarget(variable.at("objref").orElse(variable));
+    for (ConfigNode variable : declarations) {
+      PatchTarget selector = new PatchTarget(variable.at("objref").orElse(variable));
       FieldPath path = new FieldPath(variable.text("fieldref.fieldpath").orElse("metadata.name"));
       resources.stream()
-          .filter(resource -> variable.at("objref").isPresent() && selected.matches(resource))
+          .filter(resource -> variable.at("objref").isPresent() && selector.matches(resource))
           .findFirst()
           .flatMap(resource -> path.find(resource.deployed()))
           .filter(ConfigNode::isScalar)
           .ifPresentOrElse(
               value -> values.put(variable.text("name").orElse(""), value),
               () ->
-                  building.problem(
+                  buildState.problem(
                       variable.place(),
                       "variable "
                           + variable.text("name").orElse("")

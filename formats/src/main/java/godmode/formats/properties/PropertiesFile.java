@@ -31,8 +31,8 @@ public record PropertiesFile(List<List<Property>> documents) {
   /** Reads a text that is a file of its own. */
   public static PropertiesFile read(String path, String text) {
     List<List<Property>> documents = new ArrayList<>();
-    List<Property> current = new ArrayList<>();
-    documents.add(current);
+    List<Property> currentDocument = new ArrayList<>();
+    documents.add(currentDocument);
     String[] lines = text.split("\r\n|\r|\n", -1);
     for (int i = 0; i < lines.length; i++) {
       int indent = indent(lines[i]);
@@ -41,22 +41,22 @@ public record PropertiesFile(List<List<Property>> documents) {
       }
       if (lines[i].charAt(indent) == '#' || lines[i].charAt(indent) == '!') {
         if (NEW_DOCUMENT.matcher(lines[i]).matches()) {
-          current = new ArrayList<>();
-          documents.add(current);
+          currentDocument = new ArrayList<>();
+          documents.add(currentDocument);
         }
         continue;
       }
-      int first = i;
-      StringBuilder logical = new StringBuilder(lines[i].substring(indent));
-      while (continues(logical) && i + 1 < lines.length) {
-        logical.setLength(logical.length() - 1);
+      int firstLineIndex = i;
+      StringBuilder logicalLine = new StringBuilder(lines[i].substring(indent));
+      while (continues(logicalLine) && i + 1 < lines.length) {
+        logicalLine.setLength(logicalLine.length() - 1);
         i++;
-        logical.append(lines[i].substring(indent(lines[i])));
+        logicalLine.append(lines[i].substring(indent(lines[i])));
       }
-      if (continues(logical)) {
-        logical.setLength(logical.length() - 1);
+      if (continues(logicalLine)) {
+        logicalLine.setLength(logicalLine.length() - 1);
       }
-      current.add(property(path, first + 1, indent, logical.toString()));
+      currentDocument.add(property(path, firstLineIndex + 1, indent, logicalLine.toString()));
     }
     return new PropertiesFile(documents);
   }
@@ -66,34 +66,37 @@ public record PropertiesFile(List<List<Property>> documents) {
     return documents.stream().flatMap(List::stream).toList();
   }
 
-  private static Property property(String path, int line, int indent, String logical) {
-    int end = 0;
-    while (end < logical.length() && " \t\f=:".indexOf(logical.charAt(end)) < 0) {
-      end += logical.charAt(end) == '\\' ? 2 : 1;
+  private static Property property(String path, int line, int indent, String logicalLine) {
+    int keyEnd = 0;
+    while (keyEnd < logicalLine.length() && " \t\f=:".indexOf(logicalLine.charAt(keyEnd)) < 0) {
+      keyEnd += logicalLine.charAt(keyEnd) == '\\' ? 2 : 1;
     }
-    end = Math.min(end, logical.length());
-    int start = end + indent(logical.substring(end));
-    if (start < logical.length()
-        && (logical.charAt(start) == '=' || logical.charAt(start) == ':')) {
-      start++;
-      start += indent(logical.substring(start));
+    keyEnd = Math.min(keyEnd, logicalLine.length());
+    int valueStart = keyEnd + indent(logicalLine.substring(keyEnd));
+    if (valueStart < logicalLine.length()
+        && (logicalLine.charAt(valueStart) == '=' || logicalLine.charAt(valueStart) == ':')) {
+      valueStart++;
+      valueStart += indent(logicalLine.substring(valueStart));
     }
     // A continued value starts on the key's line, so that line is also the value's location.
-    SourceLocation valuePlace = new SourceLocation(path, line, indent + start + 1);
+    SourceLocation valuePlace = new SourceLocation(path, line, indent + valueStart + 1);
     return new Property(
-        unescaped(logical.substring(0, end)),
+        unescaped(logicalLine.substring(0, keyEnd)),
         new SourceLocation(path, line, indent + 1),
-        ConfigNode.scalar(valuePlace, unescaped(logical.substring(start)), true));
+        ConfigNode.scalar(valuePlace, unescaped(logicalLine.substring(valueStart)), true));
   }
 
   private static int indent(String line) {
-    int at = 0;
-    while (at < line.length() && " \t\f".indexOf(line.charAt(at)) >= 0) {
-      at++;
+    int length = 0;
+    while (length < line.length() && " \t\f".indexOf(line.charAt(length)) >= 0) {
+      length++;
     }
-    return at;
+    return length;
   }
 
+  /**
+   * Whether a line ends with an odd number of backslashes. An even number are escaped backslashes.
+   */
   private static boolean continues(CharSequence line) {
     int backslashes = 0;
     while (backslashes < line.length() && line.charAt(line.length() - 1 - backslashes) == '\\') {
@@ -106,20 +109,21 @@ public record PropertiesFile(List<List<Property>> documents) {
     if (text.indexOf('\\') < 0) {
       return text;
     }
-    StringBuilder out = new StringBuilder();
+    StringBuilder result = new StringBuilder();
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c != '\\' || i + 1 == text.length()) {
-        out.append(c);
+        result.append(c);
         continue;
       }
       char next = text.charAt(++i);
+      // A Unicode escape has four hex digits after the "u".
       if (next == 'u' && i + 4 < text.length() && isHex(text.substring(i + 1, i + 5))) {
-        out.append((char) Integer.parseInt(text.substring(i + 1, i + 5), 16));
+        result.append((char) Integer.parseInt(text.substring(i + 1, i + 5), 16));
         i += 4;
         continue;
       }
-      out.append(
+      result.append(
           switch (next) {
             case 't' -> '\t';
             case 'n' -> '\n';
@@ -128,7 +132,7 @@ public record PropertiesFile(List<List<Property>> documents) {
             default -> next;
           });
     }
-    return out.toString();
+    return result.toString();
   }
 
   private static boolean isHex(String digits) {

@@ -13,8 +13,8 @@ import godmode.formats.yaml.ConfigNode;
  */
 public record Property(String key, SourceLocation keyPlace, ConfigNode value) {
   /** The same setting with another value. */
-  public Property with(ConfigNode other) {
-    return new Property(key, keyPlace, other);
+  public Property with(ConfigNode newValue) {
+    return new Property(key, keyPlace, newValue);
   }
 
   @Override

@@ -15,8 +15,8 @@ import java.util.List;
 public final class TomlFile {
   private final String path;
   private final String text;
-  private final List<Property> found = new ArrayList<>();
-  private int at;
+  private final List<Property> properties = new ArrayList<>();
+  private int cursor;
   private int line = 1;
   private int lineStart;
 
@@ -34,87 +34,92 @@ public final class TomlFile {
   public static List<Property> read(String path, String text) {
     TomlFile file = new TomlFile(path, text);
     file.tables();
-    return List.copyOf(file.found);
+    return List.copyOf(file.properties);
   }
 
   private void tables() {
-    String table = "";
+    String currentTable = "";
     while (skipToContent()) {
-      if (text.charAt(at) == '[') {
-        while (at < text.length() && text.charAt(at) == '[') {
-          at++;
+      if (text.charAt(cursor) == '[') {
+        // The header of an array of tables has two brackets, and is read like a plain table.
+        while (cursor < text.length() && text.charAt(cursor) == '[') {
+          cursor++;
         }
-        table = key(']');
-        restOfLine();
+        currentTable = key(']');
+        skipRestOfLine();
       } else {
         SourceLocation keyPlace = place();
         String key = key('=');
-        if (at < text.length() && text.charAt(at) == '=') {
-          at++;
-          value(joined(table, key), keyPlace);
+        if (cursor < text.length() && text.charAt(cursor) == '=') {
+          cursor++;
+          value(joined(currentTable, key), keyPlace);
         }
-        restOfLine();
+        skipRestOfLine();
       }
     }
   }
 
   private void value(String key, SourceLocation keyPlace) {
-    blanks();
-    if (at >= text.length()) {
+    skipBlanks();
+    if (cursor >= text.length()) {
       return;
     }
-    char c = text.charAt(at);
+    char c = text.charAt(cursor);
     SourceLocation place = place();
     if (c == '"' || c == '\'') {
-      found.add(new Property(key, keyPlace, ConfigNode.scalar(place, string(c), true)));
+      properties.add(new Property(key, keyPlace, ConfigNode.scalar(place, string(c), true)));
     } else if (c == '[') {
-      at++;
-      for (int i = 0; skipToContent() && text.charAt(at) != ']'; i++) {
-        int before = at;
+      cursor++;
+      for (int i = 0; skipToContent() && text.charAt(cursor) != ']'; i++) {
+        int itemStart = cursor;
         value(key + "[" + i + "]", place());
         skipToContent();
         skipOver(',');
-        if (at == before) {
-          at++;
+        // Malformed input may consume nothing, which would loop forever.
+        if (cursor == itemStart) {
+          cursor++;
         }
       }
       skipOver(']');
     } else if (c == '{') {
-      at++;
-      while (skipToContent() && text.charAt(at) != '}') {
-        int before = at;
-        SourceLocation inner = place();
+      cursor++;
+      while (skipToContent() && text.charAt(cursor) != '}') {
+        int itemStart = cursor;
+        SourceLocation entryKeyPlace = place();
         String name = key('=');
         skipOver('=');
-        value(joined(key, name), inner);
+        value(joined(key, name), entryKeyPlace);
         skipToContent();
         skipOver(',');
-        if (at == before) {
-          at++;
+        // Malformed input may consume nothing, which would loop forever.
+        if (cursor == itemStart) {
+          cursor++;
         }
       }
       skipOver('}');
     } else {
-      int start = at;
-      while (at < text.length() && ",]}#\r\n".indexOf(text.charAt(at)) < 0) {
-        at++;
+      int start = cursor;
+      while (cursor < text.length() && ",]}#\r\n".indexOf(text.charAt(cursor)) < 0) {
+        cursor++;
       }
-      String written = text.substring(start, at).strip();
-      found.add(new Property(key, keyPlace, ConfigNode.scalar(place, written, false)));
+      String bareValue = text.substring(start, cursor).strip();
+      properties.add(new Property(key, keyPlace, ConfigNode.scalar(place, bareValue, false)));
     }
   }
 
-  private String key(char end) {
+  private String key(char terminator) {
     StringBuilder key = new StringBuilder();
-    while (at < text.length() && text.charAt(at) != end && !isLineEnd(text.charAt(at))) {
-      char c = text.charAt(at);
+    while (cursor < text.length()
+        && text.charAt(cursor) != terminator
+        && !isLineEnd(text.charAt(cursor))) {
+      char c = text.charAt(cursor);
       if (c == '"' || c == '\'') {
         key.append(string(c));
       } else {
         if (c != ' ' && c != '\t') {
           key.append(c);
         }
-        at++;
+        cursor++;
       }
     }
     return key.toString();
@@ -122,28 +127,28 @@ public final class TomlFile {
 
   private String string(char quote) {
     String triple = String.valueOf(quote).repeat(3);
-    boolean block = text.startsWith(triple, at);
-    String end = block ? triple : String.valueOf(quote);
-    at += end.length();
-    StringBuilder out = new StringBuilder();
-    while (at < text.length() && !text.startsWith(end, at)) {
-      char c = text.charAt(at);
+    boolean isMultiline = text.startsWith(triple, cursor);
+    String delimiter = isMultiline ? triple : String.valueOf(quote);
+    cursor += delimiter.length();
+    StringBuilder content = new StringBuilder();
+    while (cursor < text.length() && !text.startsWith(delimiter, cursor)) {
+      char c = text.charAt(cursor);
       if (isLineEnd(c)) {
-        if (!block) {
-          return out.toString();
+        if (!isMultiline) {
+          return content.toString();
         }
         newLine();
-        out.append('\n');
-      } else if (c == '\\' && quote == '"' && at + 1 < text.length()) {
-        out.append(text.charAt(at + 1));
-        at += 2;
+        content.append('\n');
+      } else if (c == '\\' && quote == '"' && cursor + 1 < text.length()) {
+        content.append(text.charAt(cursor + 1));
+        cursor += 2;
       } else {
-        out.append(c);
-        at++;
+        content.append(c);
+        cursor++;
       }
     }
-    at = Math.min(text.length(), at + end.length());
-    return out.toString();
+    cursor = Math.min(text.length(), cursor + delimiter.length());
+    return content.toString();
   }
 
   private static String joined(String table, String key) {
@@ -152,16 +157,16 @@ public final class TomlFile {
 
   /** Skips to the next character that is neither blank nor a comment; false at the end. */
   private boolean skipToContent() {
-    while (at < text.length()) {
-      char c = text.charAt(at);
+    while (cursor < text.length()) {
+      char c = text.charAt(cursor);
       if (c == '#') {
-        while (at < text.length() && !isLineEnd(text.charAt(at))) {
-          at++;
+        while (cursor < text.length() && !isLineEnd(text.charAt(cursor))) {
+          cursor++;
         }
       } else if (isLineEnd(c)) {
         newLine();
       } else if (c == ' ' || c == '\t') {
-        at++;
+        cursor++;
       } else {
         return true;
       }
@@ -169,21 +174,21 @@ public final class TomlFile {
     return false;
   }
 
-  private void restOfLine() {
-    while (at < text.length() && !isLineEnd(text.charAt(at))) {
-      at++;
+  private void skipRestOfLine() {
+    while (cursor < text.length() && !isLineEnd(text.charAt(cursor))) {
+      cursor++;
     }
   }
 
-  private void blanks() {
-    while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
-      at++;
+  private void skipBlanks() {
+    while (cursor < text.length() && (text.charAt(cursor) == ' ' || text.charAt(cursor) == '\t')) {
+      cursor++;
     }
   }
 
-  private void skipOver(char wanted) {
-    if (at < text.length() && text.charAt(at) == wanted) {
-      at++;
+  private void skipOver(char expected) {
+    if (cursor < text.length() && text.charAt(cursor) == expected) {
+      cursor++;
     }
   }
 
@@ -192,12 +197,12 @@ public final class TomlFile {
   }
 
   private void newLine() {
-    at += text.startsWith("\r\n", at) ? 2 : 1;
+    cursor += text.startsWith("\r\n", cursor) ? 2 : 1;
     line++;
-    lineStart = at;
+    lineStart = cursor;
   }
 
   private SourceLocation place() {
-    return new SourceLocation(path, line, at - lineStart + 1);
+    return new SourceLocation(path, line, cursor - lineStart + 1);
   }
 }

@@ -26,24 +26,28 @@ public final class AppTemplateChartExpander {
           "cronjob", "CronJob",
           "job", "Job");
 
+  /** Matches the template action that prints {@code .Release.Name}. */
   private static final Pattern RELEASE_NAME = Pattern.compile("\\{\\{-? *\\.Release\\.Name *-?}}");
 
-  private final String release;
+  /** The name from which objects are named: {@code fullnameOverride}, or else the release name. */
+  private final String fullName;
+
   private final String releaseName;
   private final ConfigNode values;
-  private final SourceLocation at;
+  private final SourceLocation chartLocation;
   private final AppTemplateProbes probes;
   private final boolean isBeforeVersion4;
   private final List<ConfigNode> objects = new ArrayList<>();
 
-  private AppTemplateChartExpander(String release, ConfigNode values, ChartReference reference) {
+  private AppTemplateChartExpander(String fullName, ConfigNode values, ChartReference reference) {
     ChartName chart = reference.chart().orElseThrow();
     this.releaseName = reference.release();
     this.probes = new AppTemplateProbes(chart);
+    // Matches a version or a range with a major version up to 3, such as "3.5.1" or "^2.0".
     this.isBeforeVersion4 = chart.version().orElse("").matches("\\D*[0-3]\\..*");
-    this.release = release;
+    this.fullName = fullName;
     this.values = values;
-    this.at = reference.at();
+    this.chartLocation = reference.at();
   }
 
   public static boolean matches(ChartName chart) {
@@ -52,34 +56,46 @@ public final class AppTemplateChartExpander {
 
   /** What a release of it deploys. */
   public static List<ConfigNode> objects(ChartReference reference) {
-    ConfigNode all = ConfigTreeCopier.empty(reference.at());
+    ConfigNode mergedValues = ConfigTreeCopier.empty(reference.at());
     List<ConfigNode> layers = reference.values();
+    // The layers come with the highest precedence first, so they are merged from the end.
     for (int i = layers.size() - 1; i >= 0; i--) {
-      all = layers.get(i).isMapping() ? ConfigTreeCopier.over(layers.get(i), all) : all;
+      mergedValues =
+          layers.get(i).isMapping()
+              ? ConfigTreeCopier.over(layers.get(i), mergedValues)
+              : mergedValues;
     }
-    String name = all.text("fullnameOverride").orElse(reference.release());
-    AppTemplateChartExpander template = new AppTemplateChartExpander(name, all, reference);
-    template.build();
-    return template.objects;
+    String name = mergedValues.text("fullnameOverride").orElse(reference.release());
+    AppTemplateChartExpander expander = new AppTemplateChartExpander(name, mergedValues, reference);
+    expander.build();
+    return expander.objects;
   }
 
   private void build() {
     Optional<ConfigNode> controllers = values.at("controllers").filter(ConfigNode::isMapping);
     if (controllers.isPresent()) {
-      List<ConfigNode.Entry> enabled =
-          controllers.get().entries().stream().filter(entry -> isOn(entry.value())).toList();
-      for (ConfigNode.Entry entry : enabled) {
-        boolean alone =
-            enabled.size() == 1 || entry.key().equals("main") || entry.key().equals(release);
+      List<ConfigNode.Entry> enabledControllers =
+          controllers.get().entries().stream().filter(entry -> isEnabled(entry.value())).toList();
+      for (ConfigNode.Entry entry : enabledControllers) {
+        // The chart adds no suffix to the name of the only or the main controller.
+        boolean hasPlainName =
+            enabledControllers.size() == 1
+                || entry.key().equals("main")
+                || entry.key().equals(fullName);
         controller(
-            alone ? release : release + "-" + entry.key(),
+            hasPlainName ? fullName : fullName + "-" + entry.key(),
             entry.key(),
             entry.value(),
             containers(entry));
       }
     } else if (values.at("image").isPresent()) {
-      ConfigNode controller = values.at("controller").orElse(ConfigTreeCopier.empty(at));
-      controller(release, "main", controller, List.of(new ConfigNode.Entry("main", at, values)));
+      // Older versions of the chart have one controller, whose container is at the top level.
+      ConfigNode controller = values.at("controller").orElse(ConfigTreeCopier.empty(chartLocation));
+      controller(
+          fullName,
+          "main",
+          controller,
+          List.of(new ConfigNode.Entry("main", chartLocation, values)));
     }
     services();
     ownClaims().forEach(this::claim);
@@ -96,9 +112,10 @@ public final class AppTemplateChartExpander {
 
   /** Since version 4, the only claim of a release is named like the release. */
   private ConfigNode claimName(ConfigNode.Entry claim) {
-    boolean isPlain = (ownClaims().size() == 1 && !isBeforeVersion4) || claim.key().equals(release);
+    boolean hasPlainName =
+        (ownClaims().size() == 1 && !isBeforeVersion4) || claim.key().equals(fullName);
     String name =
-        (isPlain ? release : release + "-" + claim.key())
+        (hasPlainName ? fullName : fullName + "-" + claim.key())
             + claim.value().text("suffix").map(suffix -> "-" + suffix).orElse("");
     return claim.value().at("forceRename").orElse(ConfigNode.scalar(claim.keyPlace(), name, true));
   }
@@ -112,7 +129,8 @@ public final class AppTemplateChartExpander {
   }
 
   private void claim(ConfigNode.Entry claim) {
-    ConfigNode annotations = claim.value().at("annotations").orElse(ConfigTreeCopier.empty(at));
+    ConfigNode annotations =
+        claim.value().at("annotations").orElse(ConfigTreeCopier.empty(chartLocation));
     if (claim.value().at("retain").flatMap(ConfigNode::flag).orElse(false)) {
       annotations = ConfigTreeCopier.with(annotations, "helm.sh/resource-policy", text("keep"));
     }
@@ -123,57 +141,61 @@ public final class AppTemplateChartExpander {
         claimSpec(claim.value()));
   }
 
-  private ConfigNode claimSpec(ConfigNode written) {
+  private ConfigNode claimSpec(ConfigNode claimValues) {
     List<ConfigNode.Entry> spec = new ArrayList<>();
-    written
+    claimValues
         .at("accessMode")
         .ifPresent(
             it -> spec.add(entry("accessModes", ConfigNode.sequence(it.place(), List.of(it)))));
-    written
+    claimValues
         .at("size")
         .ifPresent(it -> spec.add(entry("resources", mapping("requests", mapping("storage", it)))));
-    written
+    claimValues
         .at("storageClass")
         .filter(it -> !it.written().isEmpty())
+        // By Helm convention, "-" stands for the empty class, which disables dynamic provisioning.
         .map(it -> it.written().equals("-") ? ConfigNode.scalar(it.place(), "", true) : it)
         .ifPresent(it -> spec.add(entry("storageClassName", it)));
-    for (String same : List.of("volumeName", "dataSource", "dataSourceRef")) {
-      written.entry(same).ifPresent(spec::add);
+    for (String copiedField : List.of("volumeName", "dataSource", "dataSourceRef")) {
+      claimValues.entry(copiedField).ifPresent(spec::add);
     }
-    return ConfigNode.mapping(written.place(), spec);
+    return ConfigNode.mapping(claimValues.place(), spec);
   }
 
   private static List<ConfigNode.Entry> containers(ConfigNode.Entry controller) {
     return controller.value().at("containers").map(ConfigNode::entries).orElse(List.of());
   }
 
-  private static boolean isOn(ConfigNode part) {
+  private static boolean isEnabled(ConfigNode part) {
     return part.at("enabled").flatMap(ConfigNode::flag).orElse(true);
   }
 
   private void controller(
-      String name, String id, ConfigNode written, List<ConfigNode.Entry> described) {
-    String type = written.text("type").orElse("deployment").toLowerCase(Locale.ROOT);
+      String name,
+      String controllerId,
+      ConfigNode controllerValues,
+      List<ConfigNode.Entry> containerEntries) {
+    String type = controllerValues.text("type").orElse("deployment").toLowerCase(Locale.ROOT);
     List<ConfigNode> containers =
-        described.stream()
+        containerEntries.stream()
             .filter(entry -> entry.value().at("image").isPresent())
-            .map(entry -> container(entry, id, claims(written)))
+            .map(entry -> container(entry, controllerId, claims(controllerValues)))
             .toList();
     if (containers.isEmpty()) {
       return;
     }
-    ConfigNode labels = labels(id);
+    ConfigNode labels = labels(controllerId);
     ConfigNode pod =
         mapping(
             "metadata", mapping("labels", labels),
             "spec", mapping("containers", sequence(containers), "volumes", sequence(volumes())));
     List<ConfigNode.Entry> spec = new ArrayList<>();
-    written.entry("replicas").ifPresent(spec::add);
-    update(written, type).ifPresent(spec::add);
+    controllerValues.entry("replicas").ifPresent(spec::add);
+    update(controllerValues, type).ifPresent(spec::add);
     spec.add(entry("selector", mapping("matchLabels", labels)));
-    if (!claims(written).isEmpty()) {
+    if (!claims(controllerValues).isEmpty()) {
       List<ConfigNode> templates =
-          claims(written).stream()
+          claims(controllerValues).stream()
               .map(
                   entry ->
                       mapping(
@@ -185,33 +207,44 @@ public final class AppTemplateChartExpander {
       spec.add(entry("volumeClaimTemplates", sequence(templates)));
     }
     spec.add(entry("template", pod));
-    object("apps/v1", KINDS.getOrDefault(type, "Deployment"), name, ConfigNode.mapping(at, spec));
+    object(
+        "apps/v1",
+        KINDS.getOrDefault(type, "Deployment"),
+        name,
+        ConfigNode.mapping(chartLocation, spec));
   }
 
   /** The update strategy. For a Deployment, the chart's default stops the old pod first. */
-  private Optional<ConfigNode.Entry> update(ConfigNode written, String type) {
+  private Optional<ConfigNode.Entry> update(ConfigNode controllerValues, String type) {
     if (!type.equals("deployment") && !type.equals("statefulset")) {
       return Optional.empty();
     }
     boolean isDeployment = type.equals("deployment");
-    ConfigNode way =
-        written.at("strategy").orElse(text(isDeployment ? "Recreate" : "RollingUpdate"));
+    ConfigNode strategyType =
+        controllerValues.at("strategy").orElse(text(isDeployment ? "Recreate" : "RollingUpdate"));
     List<ConfigNode.Entry> limits = new ArrayList<>();
-    written
+    controllerValues
         .get("rollingUpdate.unavailable")
         .ifPresent(limit -> limits.add(entry("maxUnavailable", limit)));
-    written.get("rollingUpdate.surge").ifPresent(limit -> limits.add(entry("maxSurge", limit)));
-    boolean isLimited = isDeployment && way.written().equals("RollingUpdate") && !limits.isEmpty();
+    controllerValues
+        .get("rollingUpdate.surge")
+        .ifPresent(limit -> limits.add(entry("maxSurge", limit)));
+    boolean isLimited =
+        isDeployment && strategyType.written().equals("RollingUpdate") && !limits.isEmpty();
     ConfigNode strategy =
         isLimited
-            ? mapping("type", way, "rollingUpdate", ConfigNode.mapping(at, limits))
-            : mapping("type", way);
+            ? mapping(
+                "type", strategyType, "rollingUpdate", ConfigNode.mapping(chartLocation, limits))
+            : mapping("type", strategyType);
     return Optional.of(entry(isDeployment ? "strategy" : "updateStrategy", strategy));
   }
 
-  private ConfigNode labels(String id) {
+  private ConfigNode labels(String controllerId) {
     return mapping(
-        "app.kubernetes.io/instance", text(release), "app.kubernetes.io/component", text(id));
+        "app.kubernetes.io/instance",
+        text(fullName),
+        "app.kubernetes.io/component",
+        text(controllerId));
   }
 
   /** Disks of a StatefulSet, one for each pod; in old versions at the top. */
@@ -222,25 +255,31 @@ public final class AppTemplateChartExpander {
         .map(ConfigNode::items)
         .orElse(List.of())
         .stream()
-        .map(one -> new ConfigNode.Entry(one.text("name").orElse("data"), one.place(), one))
+        .map(
+            claimTemplate ->
+                new ConfigNode.Entry(
+                    claimTemplate.text("name").orElse("data"),
+                    claimTemplate.place(),
+                    claimTemplate))
         .toList();
   }
 
   private ConfigNode container(
-      ConfigNode.Entry described, String controller, List<ConfigNode.Entry> claims) {
-    ConfigNode written = described.value();
-    ConfigNode image = written.at("image").orElseThrow();
+      ConfigNode.Entry containerEntry, String controller, List<ConfigNode.Entry> claims) {
+    ConfigNode containerValues = containerEntry.value();
+    ConfigNode image = containerValues.at("image").orElseThrow();
+    // A tag may be pinned to a digest, as in 1.2@sha256:…, which is left out.
     String tag = image.text("tag").map(text -> ":" + text.replaceFirst("@.*", "")).orElse("");
     String name = image.isScalar() ? image.written() : image.text("repository").orElse("") + tag;
     SourceLocation place = image.at("repository").map(ConfigNode::place).orElse(image.place());
     List<ConfigNode.Entry> entries = new ArrayList<>();
-    entries.add(entry("name", text(described.key())));
+    entries.add(entry("name", text(containerEntry.key())));
     entries.add(new ConfigNode.Entry("image", place, ConfigNode.scalar(place, name, true)));
-    for (String same : List.of("command", "args", "envFrom", "resources")) {
-      written.entry(same).ifPresent(entries::add);
+    for (String copiedField : List.of("command", "args", "envFrom", "resources")) {
+      containerValues.entry(copiedField).ifPresent(entries::add);
     }
-    written.at("env").ifPresent(env -> entries.add(entry("env", environment(env))));
-    entries.addAll(probes.of(written));
+    containerValues.at("env").ifPresent(env -> entries.add(entry("env", environment(env))));
+    entries.addAll(probes.of(containerValues));
     entries.add(entry("volumeMounts", sequence(mounts(controller, claims))));
     return ConfigNode.mapping(place, entries);
   }
@@ -254,12 +293,12 @@ public final class AppTemplateChartExpander {
     for (ConfigNode.Entry entry : env.entries()) {
       SourceLocation place = entry.keyPlace();
       ConfigNode value = entry.value();
-      boolean plain = value.isScalar() || value.isUnresolved();
+      boolean isPlainValue = value.isScalar() || value.isUnresolved();
       ConfigNode source =
           value
               .at("valueFrom")
               .orElse(value.at("value").isPresent() ? value.at("value").get() : value);
-      String field = plain || value.at("value").isPresent() ? "value" : "valueFrom";
+      String field = isPlainValue || value.at("value").isPresent() ? "value" : "valueFrom";
       variables.add(
           ConfigNode.mapping(
               place,
@@ -272,7 +311,7 @@ public final class AppTemplateChartExpander {
 
   private List<ConfigNode.Entry> persistence() {
     return values.at("persistence").map(ConfigNode::entries).orElse(List.of()).stream()
-        .filter(entry -> entry.value().isMapping() && isOn(entry.value()))
+        .filter(entry -> entry.value().isMapping() && isEnabled(entry.value()))
         .toList();
   }
 
@@ -314,6 +353,7 @@ public final class AppTemplateChartExpander {
           .flatMap(container -> container.value().items().stream())
           .flatMap(mount -> mount.at("path").stream())
           .forEach(paths::add);
+      // Without a path, the chart mounts a volume at its name.
       if (paths.isEmpty() && entry.value().at("advancedMounts").isEmpty()) {
         paths.add(text("/" + entry.key()));
       }
@@ -323,12 +363,14 @@ public final class AppTemplateChartExpander {
   }
 
   private void services() {
-    List<ConfigNode.Entry> all =
+    List<ConfigNode.Entry> enabledServices =
         values.at("service").map(ConfigNode::entries).orElse(List.of()).stream()
-            .filter(entry -> entry.value().isMapping() && isOn(entry.value()))
+            .filter(entry -> entry.value().isMapping() && isEnabled(entry.value()))
             .toList();
-    for (ConfigNode.Entry entry : all) {
-      boolean alone = all.size() == 1 || entry.key().equals("main") || entry.key().equals("app");
+    for (ConfigNode.Entry entry : enabledServices) {
+      // The only or the main Service is named without a suffix.
+      boolean hasPlainName =
+          enabledServices.size() == 1 || entry.key().equals("main") || entry.key().equals("app");
       List<ConfigNode> ports = new ArrayList<>();
       for (ConfigNode.Entry port :
           entry.value().at("ports").map(ConfigNode::entries).orElse(List.of())) {
@@ -336,7 +378,7 @@ public final class AppTemplateChartExpander {
             .at("port")
             .ifPresent(number -> ports.add(mapping("name", text(port.key()), "port", number)));
       }
-      String id =
+      String controllerId =
           entry
               .value()
               .text("controller")
@@ -348,28 +390,28 @@ public final class AppTemplateChartExpander {
       object(
           "v1",
           "Service",
-          alone ? release : release + "-" + entry.key(),
-          mapping("selector", labels(id), "ports", sequence(ports)));
+          hasPlainName ? fullName : fullName + "-" + entry.key(),
+          mapping("selector", labels(controllerId), "ports", sequence(ports)));
     }
   }
 
-  private void object(String version, String kind, String name, ConfigNode spec) {
-    object(version, kind, mapping("name", text(name)), spec);
+  private void object(String apiVersion, String kind, String name, ConfigNode spec) {
+    object(apiVersion, kind, mapping("name", text(name)), spec);
   }
 
-  private void object(String version, String kind, ConfigNode metadata, ConfigNode spec) {
+  private void object(String apiVersion, String kind, ConfigNode metadata, ConfigNode spec) {
     objects.add(
         ConfigNode.mapping(
-            at,
+            chartLocation,
             List.of(
-                entry("apiVersion", text(version)),
+                entry("apiVersion", text(apiVersion)),
                 entry("kind", text(kind)),
                 entry("metadata", metadata),
                 entry("spec", spec))));
   }
 
   private ConfigNode text(String text) {
-    return ConfigNode.scalar(at, text, true);
+    return ConfigNode.scalar(chartLocation, text, true);
   }
 
   private ConfigNode.Entry entry(String key, ConfigNode value) {
@@ -377,14 +419,16 @@ public final class AppTemplateChartExpander {
   }
 
   private ConfigNode mapping(String key, ConfigNode value) {
-    return ConfigNode.mapping(at, List.of(entry(key, value)));
+    return ConfigNode.mapping(chartLocation, List.of(entry(key, value)));
   }
 
-  private ConfigNode mapping(String key, ConfigNode value, String other, ConfigNode otherValue) {
-    return ConfigNode.mapping(at, List.of(entry(key, value), entry(other, otherValue)));
+  private ConfigNode mapping(
+      String key, ConfigNode value, String secondKey, ConfigNode secondValue) {
+    return ConfigNode.mapping(
+        chartLocation, List.of(entry(key, value), entry(secondKey, secondValue)));
   }
 
   private ConfigNode sequence(List<ConfigNode> items) {
-    return ConfigNode.sequence(at, items);
+    return ConfigNode.sequence(chartLocation, items);
   }
 }

@@ -13,29 +13,39 @@ import java.util.List;
  * version 2, and disabled by default from version 3.
  */
 final class AppTemplateProbes {
-  private static final ChartVersion OFF_FROM = ChartVersion.of("3");
+  private static final ChartVersion DISABLED_FROM_VERSION = ChartVersion.of("3");
 
-  private final boolean areOn;
+  private final boolean areEnabledByDefault;
 
   AppTemplateProbes(ChartName chart) {
-    this.areOn =
-        chart.version().map(ChartVersion::of).filter(v -> v.compareTo(OFF_FROM) >= 0).isEmpty();
+    this.areEnabledByDefault =
+        chart
+            .version()
+            .map(ChartVersion::of)
+            .filter(v -> v.compareTo(DISABLED_FROM_VERSION) >= 0)
+            .isEmpty();
   }
 
-  /** As a container has them: {@code readinessProbe} and others. */
+  /**
+   * Returns the enabled probes as entries of a Kubernetes container, such as {@code
+   * readinessProbe}.
+   */
   List<ConfigNode.Entry> of(ConfigNode container) {
-    List<ConfigNode.Entry> found = new ArrayList<>();
-    SourceLocation at = container.place();
+    List<ConfigNode.Entry> probes = new ArrayList<>();
+    SourceLocation location = container.place();
     for (String kind : List.of("liveness", "readiness", "startup")) {
-      ConfigNode written = container.get("probes." + kind).orElse(ConfigTreeCopier.empty(at));
-      if (written.at("enabled").flatMap(ConfigNode::flag).orElse(areOn)) {
-        boolean isCustom = written.at("custom").flatMap(ConfigNode::flag).orElse(false);
-        ConfigNode spec = written.at("spec").orElse(ConfigTreeCopier.empty(written.place()));
-        String way = written.at("path").isPresent() ? "httpGet" : "tcpSocket";
-        ConfigNode probe = isCustom ? spec : ConfigTreeCopier.with(spec, way, written);
-        found.add(new ConfigNode.Entry(kind + "Probe", written.place(), probe));
+      ConfigNode probeValues =
+          container.get("probes." + kind).orElse(ConfigTreeCopier.empty(location));
+      if (probeValues.at("enabled").flatMap(ConfigNode::flag).orElse(areEnabledByDefault)) {
+        boolean isCustom = probeValues.at("custom").flatMap(ConfigNode::flag).orElse(false);
+        ConfigNode spec =
+            probeValues.at("spec").orElse(ConfigTreeCopier.empty(probeValues.place()));
+        String handlerType = probeValues.at("path").isPresent() ? "httpGet" : "tcpSocket";
+        // A custom probe is given in full; for the others, the chart adds the handler.
+        ConfigNode probe = isCustom ? spec : ConfigTreeCopier.with(spec, handlerType, probeValues);
+        probes.add(new ConfigNode.Entry(kind + "Probe", probeValues.place(), probe));
       }
     }
-    return found;
+    return probes;
   }
 }

@@ -36,12 +36,12 @@ public final class ChartIndex {
    *
    * @throws IOException if the stream fails, or holds no index
    */
-  public static ChartIndex read(InputStream in) throws IOException {
+  public static ChartIndex read(InputStream stream) throws IOException {
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(Integer.MAX_VALUE); // the caller limits the stream
     Parser events =
         new ParserImpl(
-            new StreamReader(new InputStreamReader(in, StandardCharsets.UTF_8)), options);
+            new StreamReader(new InputStreamReader(stream, StandardCharsets.UTF_8)), options);
     try {
       events.getEvent(); // the start of the stream
       events.getEvent(); // the start of the document
@@ -50,6 +50,7 @@ public final class ChartIndex {
           if (text(events).equals("entries")) {
             return readCharts(events);
           }
+          // Skips the value of any other key.
           text(events);
         }
       }
@@ -87,6 +88,7 @@ public final class ChartIndex {
         fields.put(key, text(events));
       } else if (enter(events, Event.ID.SequenceStart)) {
         while (hasMore(events)) {
+          // Of several mirrors, only the first is kept.
           fields.putIfAbsent(key, text(events));
         }
       }
@@ -123,13 +125,13 @@ public final class ChartIndex {
     if (events.peekEvent() == null) {
       return "";
     }
-    Event first = events.getEvent();
-    for (int depth = first instanceof CollectionStartEvent ? 1 : 0; depth > 0; ) {
-      Event next = events.getEvent();
-      depth += next instanceof CollectionStartEvent ? 1 : 0;
-      depth -= next instanceof CollectionEndEvent ? 1 : 0;
+    Event firstEvent = events.getEvent();
+    for (int depth = firstEvent instanceof CollectionStartEvent ? 1 : 0; depth > 0; ) {
+      Event nextEvent = events.getEvent();
+      depth += nextEvent instanceof CollectionStartEvent ? 1 : 0;
+      depth -= nextEvent instanceof CollectionEndEvent ? 1 : 0;
     }
-    return first instanceof ScalarEvent scalar ? scalar.getValue() : "";
+    return firstEvent instanceof ScalarEvent scalar ? scalar.getValue() : "";
   }
 
   private static String key(String name, String version) {

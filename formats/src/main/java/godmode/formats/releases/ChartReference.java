@@ -31,11 +31,11 @@ public record ChartReference(
   }
 
   /** The same reference in another environment. */
-  public ChartReference in(Environment other) {
-    return new ChartReference(chart, folder, release, namespace, values, other, at);
+  public ChartReference in(Environment newEnvironment) {
+    return new ChartReference(chart, folder, release, namespace, values, newEnvironment, at);
   }
 
-  ChartReference withFolder(Optional<String> other) {
-    return new ChartReference(chart, other, release, namespace, values, environment, at);
+  ChartReference withFolder(Optional<String> newFolder) {
+    return new ChartReference(chart, newFolder, release, namespace, values, environment, at);
   }
 }

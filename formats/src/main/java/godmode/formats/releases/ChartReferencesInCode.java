@@ -7,32 +7,38 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Charts that programs and Nix files install. */
+/** Finds the charts that programs, such as those for Pulumi or the CDK, and Nix files install. */
 final class ChartReferencesInCode {
-  /** {@code helm.releases.queue =} of Nix. */
-  private static final Pattern ATTRIBUTE = Pattern.compile("\\breleases\\.([\\w-]+)\\s*=\\s*\\{");
+
+  /**
+   * Matches the start of a release in Nix, such as {@code helm.releases.queue =} and its opening
+   * brace. Group 1 is the release name.
+   */
+  private static final Pattern NIX_RELEASE = Pattern.compile("\\breleases\\.([\\w-]+)\\s*=\\s*\\{");
 
   private ChartReferencesInCode() {}
 
   static List<ChartReference> in(
       ReleaseSyntax syntax, String file, String text, ReferenceResolver references) {
-    List<ChartReference> found = new ArrayList<>();
+    List<ChartReference> chartReferences = new ArrayList<>();
     for (ConfigNode root : roots(syntax, file, text)) {
       for (TreePath.Match match : syntax.matches(root)) {
-        syntax.reference(match, root, references, file).ifPresent(found::add);
+        syntax.reference(match, root, references, file).ifPresent(chartReferences::add);
       }
+      // In a program, the arguments of the call are themselves the description of the release.
       if (!syntax.calls().isEmpty()) {
-        TreePath.Match whole = new TreePath.Match(root, List.of(), List.of());
-        syntax.reference(whole, root, references, file).ifPresent(found::add);
+        TreePath.Match wholeCall = new TreePath.Match(root, List.of(), List.of());
+        syntax.reference(wholeCall, root, references, file).ifPresent(chartReferences::add);
       }
     }
-    return found;
+    return chartReferences;
   }
 
   private static List<ConfigNode> roots(ReleaseSyntax syntax, String file, String text) {
     List<ConfigNode> roots = new ArrayList<>();
     if (!syntax.calls().isEmpty()) {
       String names = String.join("|", syntax.calls().stream().map(Pattern::quote).toList());
+      // Matches a call with optional type arguments, such as "Release(" or "Chart<Values>(".
       Matcher call = Pattern.compile("(?<![\\w])(" + names + ")(<[^>()]*>)?\\s*\\(").matcher(text);
       while (call.find()) {
         roots.add(CodeLiterals.arguments(file, text, call.end() - 1));
@@ -40,16 +46,18 @@ final class ChartReferencesInCode {
       return roots;
     }
     SourceLocation start = SourceLocation.startOf(file);
-    Matcher block = ATTRIBUTE.matcher(text);
+    Matcher block = NIX_RELEASE.matcher(text);
     while (block.find()) {
       ConfigNode body = CodeLiterals.at(file, text, block.end() - 1);
-      List<ConfigNode.Entry> named = new ArrayList<>(body.entries());
+      List<ConfigNode.Entry> entriesWithName = new ArrayList<>(body.entries());
       ConfigNode name = ConfigNode.scalar(body.place(), block.group(1), true);
-      named.add(new ConfigNode.Entry("name", body.place(), name));
-      ConfigNode list =
-          ConfigNode.sequence(start, List.of(ConfigNode.mapping(body.place(), named)));
+      entriesWithName.add(new ConfigNode.Entry("name", body.place(), name));
+      ConfigNode releaseList =
+          ConfigNode.sequence(start, List.of(ConfigNode.mapping(body.place(), entriesWithName)));
+      // The Nix syntax in forms.yaml looks for releases in a list under the key "release.nix".
       roots.add(
-          ConfigNode.mapping(start, List.of(new ConfigNode.Entry("release.nix", start, list))));
+          ConfigNode.mapping(
+              start, List.of(new ConfigNode.Entry("release.nix", start, releaseList))));
     }
     return roots;
   }
