@@ -14,66 +14,77 @@ import java.util.Optional;
 final class VendoredCharts {
   private VendoredCharts() {}
 
-  /** By the folder that they are downloaded to. */
+  /** The charts that the files declare, by the folder that they are downloaded to. */
   static Map<String, ChartName> in(List<SourceFile> files) {
-    Map<String, ChartName> found = new HashMap<>();
+    Map<String, ChartName> chartsByFolder = new HashMap<>();
     for (SourceFile file : files) {
-      boolean vendir = file.name().equals("vendir.yml") || file.name().equals("vendir.yaml");
-      if (vendir || file.name().equals("chartfile.yaml")) {
+      boolean isVendirFile = file.name().equals("vendir.yml") || file.name().equals("vendir.yaml");
+      if (isVendirFile || file.name().equals("chartfile.yaml")) {
         for (ConfigNode root : YamlReader.probe(file).roots()) {
-          if (vendir) {
-            vendir(file.folder(), root, found);
+          if (isVendirFile) {
+            addVendirCharts(file.folder(), root, chartsByFolder);
           } else {
-            tanka(file.folder(), root, found);
+            addTankaCharts(file.folder(), root, chartsByFolder);
           }
         }
       }
     }
-    return found;
+    return chartsByFolder;
   }
 
-  private static void vendir(String folder, ConfigNode root, Map<String, ChartName> into) {
-    for (TreePath.Match one : TreePath.find(root, "directories/[]/contents/[]")) {
-      String outer = one.above().get(one.above().size() - 2).text("path").orElse("");
-      Optional<ConfigNode> chart = one.node().at("helmChart");
+  private static void addVendirCharts(
+      String folder, ConfigNode root, Map<String, ChartName> chartsByFolder) {
+    for (TreePath.Match content : TreePath.find(root, "directories/[]/contents/[]")) {
+      // The last ancestor is the list "contents"; the one before it is the item of "directories".
+      String directoryPath =
+          content.above().get(content.above().size() - 2).text("path").orElse("");
+      Optional<ConfigNode> chart = content.node().at("helmChart");
       chart
-          .flatMap(found -> found.text("name"))
+          .flatMap(helmChart -> helmChart.text("name"))
           .ifPresent(
               name ->
                   put(
                       folder,
-                      RepositoryPath.join(outer, one.node().text("path").orElse("")),
+                      RepositoryPath.join(directoryPath, content.node().text("path").orElse("")),
                       ChartName.of(
                           name,
-                          chart.flatMap(found -> found.text("repository.url")),
-                          chart.flatMap(found -> found.text("version"))),
-                      into));
+                          chart.flatMap(helmChart -> helmChart.text("repository.url")),
+                          chart.flatMap(helmChart -> helmChart.text("version"))),
+                      chartsByFolder));
     }
   }
 
-  private static void tanka(String folder, ConfigNode root, Map<String, ChartName> into) {
-    String below = root.text("directory").orElse("charts");
-    for (TreePath.Match one : TreePath.find(root, "requires/[]")) {
-      Optional<String> written = one.node().text("chart");
-      if (written.isPresent()) {
-        ChartName plain = ChartName.of(written.get(), Optional.empty(), one.node().text("version"));
+  private static void addTankaCharts(
+      String folder, ConfigNode root, Map<String, ChartName> chartsByFolder) {
+    String chartsDirectory = root.text("directory").orElse("charts");
+    for (TreePath.Match requirement : TreePath.find(root, "requires/[]")) {
+      Optional<String> chartReference = requirement.node().text("chart");
+      if (chartReference.isPresent()) {
+        ChartName declaredChart =
+            ChartName.of(
+                chartReference.get(), Optional.empty(), requirement.node().text("version"));
+        // In "bitnami/redis", the first part is an alias that the list "repositories" defines.
         Optional<String> address =
-            plain
+            declaredChart
                 .repository()
                 .flatMap(
                     name ->
                         root.at("repositories")
-                            .flatMap(all -> HelmRepositoryNames.address(all, name)));
+                            .flatMap(
+                                repositories -> HelmRepositoryNames.address(repositories, name)));
         ChartName chart =
-            address.isPresent() ? ChartName.of(plain.name(), address, plain.version()) : plain;
-        String path = one.node().text("directory").orElse(plain.name());
-        put(folder, RepositoryPath.join(below, path), chart, into);
+            address.isPresent()
+                ? ChartName.of(declaredChart.name(), address, declaredChart.version())
+                : declaredChart;
+        String path = requirement.node().text("directory").orElse(declaredChart.name());
+        put(folder, RepositoryPath.join(chartsDirectory, path), chart, chartsByFolder);
       }
     }
   }
 
   private static void put(
-      String folder, String path, ChartName chart, Map<String, ChartName> into) {
-    RepositoryPath.resolve(folder, path).ifPresent(found -> into.put(found, chart));
+      String folder, String path, ChartName chart, Map<String, ChartName> chartsByFolder) {
+    RepositoryPath.resolve(folder, path)
+        .ifPresent(chartFolder -> chartsByFolder.put(chartFolder, chart));
   }
 }

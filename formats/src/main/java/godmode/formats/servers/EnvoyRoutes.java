@@ -17,20 +17,20 @@ import java.util.Map;
 public final class EnvoyRoutes {
   private EnvoyRoutes() {}
 
-  /** The routes of a text that starts at a place. */
+  /** The routes in a configuration text, whose first character is at {@code start}. */
   public static List<ProxyRoute> in(String text, SourceLocation start) {
     List<ProxyRoute> routes = new ArrayList<>();
     for (ConfigNode root : YamlReader.read(start, text).roots()) {
-      Map<String, ConfigNode> clusters = new HashMap<>();
+      Map<String, ConfigNode> clustersByName = new HashMap<>();
       root.below("static_resources.clusters")
-          .forEach(it -> it.text("name").ifPresent(name -> clusters.put(name, it)));
+          .forEach(it -> it.text("name").ifPresent(name -> clustersByName.put(name, it)));
       for (ConfigNode manager :
           root.below("static_resources.listeners.filter_chains.filters.typed_config")) {
         for (ConfigNode host : manager.below("route_config.virtual_hosts")) {
           for (ConfigNode route : host.below("routes")) {
             route
                 .text("route.cluster")
-                .map(clusters::get)
+                .map(clustersByName::get)
                 .ifPresent(cluster -> routes.add(route(route, host, manager, cluster)));
           }
         }
@@ -42,6 +42,8 @@ public final class EnvoyRoutes {
   private static ProxyRoute route(
       ConfigNode route, ConfigNode host, ConfigNode manager, ConfigNode cluster) {
     List<RawSetting> settings = new ArrayList<>(RawSettingParser.ofTree(route));
+    // A route without a retry policy inherits that of its virtual host; earlier settings take
+    // precedence.
     host.at("retry_policy").ifPresent(it -> settings.addAll(prefixed("route.retry_policy.", it)));
     manager
         .at("common_http_protocol_options")

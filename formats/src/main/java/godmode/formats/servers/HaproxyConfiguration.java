@@ -10,14 +10,17 @@ import java.util.regex.Pattern;
 
 /** Reads the backend servers of an HAProxy configuration, section by section. */
 public final class HaproxyConfiguration {
+
+  /** Matches a header such as {@code backend pg}; group 1 is the type, and group 2 the name. */
   private static final Pattern SECTION =
       Pattern.compile("^\\s*(listen|backend|frontend|defaults|global)\\b\\s*(\\S*).*$");
 
+  /** Matches {@code server pg1 db-1:5432 check}; group 1 is the host, and group 2 the port. */
   private static final Pattern SERVER =
       Pattern.compile("^\\s*server\\s+\\S+\\s+(\\w[\\w.-]*)(?::(\\d{1,5}))?(\\s.*)?$");
 
   /** Matches a health check that tests more than liveness. */
-  private static final Pattern ROLE =
+  private static final Pattern ROLE_CHECK =
       Pattern.compile(
           "(?i)^\\s*(option\\s+httpchk\\b.*|http-check\\s.*|tcp-check\\s+expect\\b.*"
               + "|external-check\\s.*|option\\s+external-check\\b.*)$");
@@ -45,6 +48,7 @@ public final class HaproxyConfiguration {
 
     /** Whether its name says that it is not for writes. */
     public boolean isForReads() {
+      // Matches names such as pg_read, pg-ro and replicas, and HAProxy's statistics page.
       return name.matches(
           "(?i).*(read|(^|[-_])ro([-_]|$)|replica|slave|standby|secondary|stats).*");
     }
@@ -57,45 +61,50 @@ public final class HaproxyConfiguration {
 
   /** The same for a text that starts at a place in another file. */
   public static List<Section> read(String text, SourceLocation start) {
-    List<Section> found = new ArrayList<>();
+    List<Section> sections = new ArrayList<>();
     String name = "";
     List<String> servers = new ArrayList<>();
     List<Integer> ports = new ArrayList<>();
-    boolean role = false;
-    boolean standardRole = false;
-    SourceLocation at = start;
+    boolean checksRole = false;
+    boolean defaultsCheckRole = false;
+    SourceLocation firstServerLocation = start;
     String[] lines = text.split("\n", -1);
     for (int i = 0; i <= lines.length; i++) {
       String line = i < lines.length ? lines[i].replaceFirst("#.*$", "").stripTrailing() : "";
+      // An imaginary header after the last line closes the last section.
       Matcher section = SECTION.matcher(i < lines.length ? line : "global");
       if (section.matches()) {
         if (!servers.isEmpty()) {
-          found.add(
+          sections.add(
               new Section(
-                  name, servers, ports.stream().distinct().toList(), role || standardRole, at));
+                  name,
+                  servers,
+                  ports.stream().distinct().toList(),
+                  checksRole || defaultsCheckRole,
+                  firstServerLocation));
         }
-        standardRole = name.equals("defaults") ? role : standardRole;
+        defaultsCheckRole = name.equals("defaults") ? checksRole : defaultsCheckRole;
         name = section.group(1).equals("defaults") ? "defaults" : section.group(2);
         servers.clear();
         ports.clear();
-        role = false;
+        checksRole = false;
       }
       Matcher server = SERVER.matcher(line);
-      if (server.matches() && !isReserve(line)) {
-        at =
+      if (server.matches() && !isBackupServer(line)) {
+        firstServerLocation =
             servers.isEmpty()
                 ? new SourceLocation(
                     start.file(), start.line() + i, start.column() + server.start(1))
-                : at;
+                : firstServerLocation;
         servers.add(server.group(1));
         Optional.ofNullable(server.group(2)).map(Integer::valueOf).ifPresent(ports::add);
       }
-      role |= ROLE.matcher(line).matches();
+      checksRole |= ROLE_CHECK.matcher(line).matches();
     }
-    return found;
+    return sections;
   }
 
-  private static boolean isReserve(String server) {
-    return List.of(server.strip().split("\\s+", -1)).contains("backup");
+  private static boolean isBackupServer(String serverLine) {
+    return List.of(serverLine.strip().split("\\s+", -1)).contains("backup");
   }
 }

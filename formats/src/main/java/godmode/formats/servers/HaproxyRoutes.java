@@ -29,10 +29,18 @@ public final class HaproxyRoutes {
           "cache",
           "mailers",
           "userlist");
-  private static final Pattern PREFIX =
+
+  /** Matches {@code path_beg /api} or {@code path -m beg /api}; group 1 is the path. */
+  private static final Pattern PATH_CONDITION =
       Pattern.compile("\\bpath(?:_beg)?\\s+(?:-[im]\\s+(?:beg\\s+)?)*(/\\S*)");
 
-  /** The later of two equal keywords comes first. */
+  /**
+   * A section of the configuration.
+   *
+   * @param own its settings, last line first, because the later of two equal keywords wins
+   * @param defaults the settings of the {@code defaults} section that it inherits, in the same
+   *     order
+   */
   private record Block(String type, String name, List<RawSetting> own, List<RawSetting> defaults) {
     Stream<RawSetting> all(String key) {
       return own.stream().filter(it -> it.key().equals(key));
@@ -45,7 +53,7 @@ public final class HaproxyRoutes {
 
   private HaproxyRoutes() {}
 
-  /** The routes of a text that starts at a place. */
+  /** The routes in a configuration text, whose first character is at {@code start}. */
   public static List<ProxyRoute> in(String text, SourceLocation start) {
     List<Block> blocks = blocks(text, start);
     List<ProxyRoute> routes = new ArrayList<>();
@@ -55,38 +63,47 @@ public final class HaproxyRoutes {
       if (servers.isEmpty()) {
         continue;
       }
+      // A listen section is its own frontend.
       Block frontend =
-          blocks.stream().filter(it -> choice(it, backend).isPresent()).findFirst().orElse(backend);
+          blocks.stream()
+              .filter(it -> backendSelection(it, backend).isPresent())
+              .findFirst()
+              .orElse(backend);
       List<RawSetting> settings =
           Stream.concat(
-                  frontend.settings().filter(HaproxyRoutes::isOfFrontend),
-                  backend.settings().filter(it -> !isOfFrontend(it)))
+                  frontend.settings().filter(HaproxyRoutes::isClientSideSetting),
+                  backend.settings().filter(it -> !isClientSideSetting(it)))
               .toList();
+      // The address follows the name in "server NAME ADDRESS", and the count in "server-template
+      // PREFIX COUNT ADDRESS".
       List<String> addresses =
           servers.stream().map(it -> word(it.value(), it.key().equals("server") ? 1 : 2)).toList();
-      String path = choice(frontend, backend).map(it -> path(it, frontend)).orElse("");
+      String path = backendSelection(frontend, backend).map(it -> path(it, frontend)).orElse("");
+      // Settings are stored last line first, so the last server is the first in the file.
       routes.add(new ProxyRoute(path, addresses, settings, servers.get(servers.size() - 1).at()));
     }
     return routes;
   }
 
-  private static boolean isOfFrontend(RawSetting setting) {
+  private static boolean isClientSideSetting(RawSetting setting) {
     return Set.of("timeout client", "timeout http-keep-alive", "timeout http-request", "maxconn")
         .contains(setting.key());
   }
 
-  private static Optional<RawSetting> choice(Block frontend, Block backend) {
+  /** The line by which a frontend sends requests to a backend. */
+  private static Optional<RawSetting> backendSelection(Block frontend, Block backend) {
     return Stream.concat(frontend.all("default_backend"), frontend.all("use_backend"))
         .filter(it -> word(it.value(), 0).equals(backend.name()))
         .findFirst();
   }
 
   /** The path that the condition or its ACL asks for; empty if it asks for none. */
-  private static String path(RawSetting choice, Block frontend) {
+  private static String path(RawSetting selection, Block frontend) {
+    // In "use_backend api if is_api", word 2 of the value names the ACL.
     Stream<RawSetting> acls =
-        frontend.all("acl").filter(it -> word(it.value(), 0).equals(word(choice.value(), 2)));
-    return Stream.concat(Stream.of(choice), acls)
-        .flatMap(it -> PREFIX.matcher(it.value()).results())
+        frontend.all("acl").filter(it -> word(it.value(), 0).equals(word(selection.value(), 2)));
+    return Stream.concat(Stream.of(selection), acls)
+        .flatMap(it -> PATH_CONDITION.matcher(it.value()).results())
         .map(it -> it.group(1))
         .findFirst()
         .orElse("");
@@ -96,37 +113,40 @@ public final class HaproxyRoutes {
     List<Block> blocks = new ArrayList<>();
     Map<String, List<RawSetting>> namedDefaults = new HashMap<>();
     List<RawSetting> defaults = List.of();
-    List<RawSetting> current = new ArrayList<>();
-    int line = 0;
+    List<RawSetting> sectionSettings = new ArrayList<>();
+    int lineIndex = 0;
     int offset = 0;
     for (String row : text.split("\n", -1)) {
-      String bare = row.replaceFirst("#.*", "").strip().replaceAll("\\s+", " ");
-      String keyword = word(bare, 0);
+      String normalizedLine = row.replaceFirst("#.*", "").strip().replaceAll("\\s+", " ");
+      String keyword = word(normalizedLine, 0);
       if (SECTIONS.contains(keyword)) {
-        current = new ArrayList<>();
+        sectionSettings = new ArrayList<>();
         if (keyword.equals("defaults")) {
-          defaults = current;
-          namedDefaults.put(word(bare, 1), current);
+          defaults = sectionSettings;
+          namedDefaults.put(word(normalizedLine, 1), sectionSettings);
         } else {
+          // "backend api from web" inherits from the defaults named web, others from the latest
+          // defaults.
           List<RawSetting> inherited =
-              word(bare, 2).equals("from")
-                  ? namedDefaults.getOrDefault(word(bare, 3), List.of())
+              word(normalizedLine, 2).equals("from")
+                  ? namedDefaults.getOrDefault(word(normalizedLine, 3), List.of())
                   : defaults;
-          blocks.add(new Block(keyword, word(bare, 1), current, inherited));
+          blocks.add(new Block(keyword, word(normalizedLine, 1), sectionSettings, inherited));
         }
-      } else if (!bare.isEmpty()) {
-        String key = keyword.equals("timeout") ? (keyword + " " + word(bare, 1)).strip() : keyword;
-        String value = bare.substring(key.length()).strip();
+      } else if (!normalizedLine.isEmpty()) {
+        String key =
+            keyword.equals("timeout") ? (keyword + " " + word(normalizedLine, 1)).strip() : keyword;
+        String value = normalizedLine.substring(key.length()).strip();
         int column = Math.max(0, row.lastIndexOf(value));
-        current.add(
+        sectionSettings.add(
             0,
             new RawSetting(
                 key,
                 value,
-                start.ofPart(text, line, offset + column, offset + column + value.length())));
+                start.ofPart(text, lineIndex, offset + column, offset + column + value.length())));
       }
       offset += row.length() + 1;
-      line++;
+      lineIndex++;
     }
     return blocks.stream().filter(it -> it.type().matches("frontend|backend|listen")).toList();
   }

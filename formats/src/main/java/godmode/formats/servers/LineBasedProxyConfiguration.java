@@ -9,38 +9,44 @@ import java.util.regex.Pattern;
 
 /** Configurations of proxies that name one server in a line: Apache httpd and HAProxy. */
 public final class LineBasedProxyConfiguration {
-  /** The address is the only text with a scheme; the path before it may be left out. */
-  private static final Pattern HTTPD =
+
+  /**
+   * Matches {@code ProxyPass /api http://api:8080/}; group 1 is the address, which is the only text
+   * with a scheme.
+   */
+  private static final Pattern HTTPD_PROXY_TARGET =
       Pattern.compile(
           "(?i)^\\s*(?:ProxyPass|ProxyPassMatch|BalancerMember|RewriteRule)\\s.*?"
               + "\\b((?:https?|ajp|wss?|h2c?)://[^\\s\"]+).*$");
 
-  private static final Pattern HAPROXY =
+  /** Matches {@code server api1 api:8080 check}; group 1 is the address. */
+  private static final Pattern HAPROXY_SERVER =
       Pattern.compile("^\\s*server\\s+\\S+\\s+([A-Za-z][\\w.-]*(?::\\d+)?)(?:\\s.*)?$");
 
   private LineBasedProxyConfiguration() {}
 
   /** The proxy targets of an httpd configuration. */
   public static List<Endpoint> ofHttpd(SourceFile file) {
-    return read(file, HTTPD);
+    return read(file, HTTPD_PROXY_TARGET);
   }
 
   /** The servers of the backends of an HAProxy configuration. */
   public static List<Endpoint> ofHaproxy(SourceFile file) {
-    return read(file, HAPROXY);
+    return read(file, HAPROXY_SERVER);
   }
 
   private static List<Endpoint> read(SourceFile file, Pattern pattern) {
-    List<Endpoint> found = new ArrayList<>();
+    List<Endpoint> endpoints = new ArrayList<>();
     String[] lines = file.text().orElse("").split("\n", -1);
     for (int i = 0; i < lines.length; i++) {
       Matcher matcher = pattern.matcher(lines[i].replaceFirst("\r$", ""));
-      boolean redirect = lines[i].strip().startsWith("RewriteRule") && !lines[i].contains("P");
-      if (matcher.matches() && !redirect) {
-        SourceLocation at = new SourceLocation(file.path(), i + 1, matcher.start(1) + 1);
-        found.add(new Endpoint("", matcher.group(1), at));
+      // A RewriteRule proxies only with the flag [P]; otherwise it redirects the client.
+      boolean isRedirect = lines[i].strip().startsWith("RewriteRule") && !lines[i].contains("P");
+      if (matcher.matches() && !isRedirect) {
+        SourceLocation location = new SourceLocation(file.path(), i + 1, matcher.start(1) + 1);
+        endpoints.add(new Endpoint("", matcher.group(1), location));
       }
     }
-    return found;
+    return endpoints;
   }
 }

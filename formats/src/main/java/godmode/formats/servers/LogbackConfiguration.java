@@ -13,59 +13,70 @@ import java.util.regex.Pattern;
  */
 public final class LogbackConfiguration {
   private static final Pattern COMMENT = Pattern.compile("(?s)<!--.*?-->");
+
+  /** Matches an appender element; group 1 is its class, and group 2 its content. */
   private static final Pattern APPENDER =
       Pattern.compile("(?s)<appender\\b[^>]*\\bclass\\s*=\\s*\"([^\"]+)\"[^>]*>(.*?)</appender>");
+
+  /**
+   * Matches an element such as {@code <destination>logstash:5000</destination>}; the last group is
+   * the address.
+   */
   private static final Pattern ADDRESS =
       Pattern.compile(
           "(?s)<(destination|remoteHost|host|graylogHost|syslogHost|url|bootstrapServers)>"
               + "\\s*([^<]+?)\\s*</");
-  private static final Pattern PRODUCER =
+
+  /** Matches the {@code bootstrap.servers} of a Kafka appender; the last group is the address. */
+  private static final Pattern KAFKA_PRODUCER_SERVERS =
       Pattern.compile("<producerConfig>\\s*bootstrap\\.servers=([^<]+?)\\s*</");
 
   private LogbackConfiguration() {}
 
   /** Addresses with the technology that the appender's class is made for. */
   public static List<Endpoint> read(SourceFile file) {
+    // Comments become blanks, so that offsets and line numbers stay the same.
     String text =
         COMMENT
             .matcher(file.text().orElse(""))
-            .replaceAll(found -> found.group().replaceAll("[^\\n]", " "));
-    List<Endpoint> found = new ArrayList<>();
+            .replaceAll(comment -> comment.group().replaceAll("[^\\n]", " "));
+    List<Endpoint> endpoints = new ArrayList<>();
     Matcher appender = APPENDER.matcher(text);
     while (appender.find()) {
       String technology = technology(appender.group(1));
       if (technology.isEmpty()) {
         continue;
       }
-      for (Pattern pattern : List.of(ADDRESS, PRODUCER)) {
+      for (Pattern pattern : List.of(ADDRESS, KAFKA_PRODUCER_SERVERS)) {
         Matcher address = pattern.matcher(appender.group(2));
         while (address.find()) {
-          int group = address.groupCount();
-          SourceLocation at = place(file, text, appender.start(2) + address.start(group));
-          for (String host : address.group(group).split("\\s*,\\s*", -1)) {
-            found.add(new Endpoint(technology, host, at));
+          int addressGroup = address.groupCount();
+          SourceLocation location =
+              place(file, text, appender.start(2) + address.start(addressGroup));
+          for (String host : address.group(addressGroup).split("\\s*,\\s*", -1)) {
+            endpoints.add(new Endpoint(technology, host, location));
           }
         }
       }
     }
-    return found;
+    return endpoints;
   }
 
-  private static String technology(String type) {
-    String name = type.substring(type.lastIndexOf('.') + 1);
-    if (name.startsWith("Logstash") || type.startsWith("net.logstash.")) {
+  private static String technology(String appenderClass) {
+    String simpleName = appenderClass.substring(appenderClass.lastIndexOf('.') + 1);
+    if (simpleName.startsWith("Logstash") || appenderClass.startsWith("net.logstash.")) {
       return "logstash";
     }
-    if (name.startsWith("Gelf")) {
+    if (simpleName.startsWith("Gelf")) {
       return "graylog";
     }
-    if (name.startsWith("Loki")) {
+    if (simpleName.startsWith("Loki")) {
       return "loki";
     }
-    if (name.startsWith("Kafka")) {
+    if (simpleName.startsWith("Kafka")) {
       return "kafka";
     }
-    return name.startsWith("Fluency") || name.startsWith("DataFluent") ? "fluentd" : "";
+    return simpleName.startsWith("Fluency") || simpleName.startsWith("DataFluent") ? "fluentd" : "";
   }
 
   private static SourceLocation place(SourceFile file, String text, int offset) {

@@ -6,7 +6,10 @@ import godmode.formats.yaml.YamlReader;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Configurations in YAML: Prometheus, data sources of Grafana, and the Beats of Elastic. */
+/**
+ * Reads the target addresses from the YAML configurations of Prometheus, Grafana's data sources and
+ * Elastic's Beats.
+ */
 public final class MonitoringYamlConfiguration {
   private static final int DEPTH_MAX = 20;
 
@@ -14,12 +17,12 @@ public final class MonitoringYamlConfiguration {
 
   /** The static scrape targets of Prometheus. Discovered targets are not in the file. */
   public static List<Endpoint> ofPrometheus(SourceFile file) {
-    List<Endpoint> found = new ArrayList<>();
+    List<Endpoint> endpoints = new ArrayList<>();
     for (ConfigNode root : YamlReader.read(file).roots()) {
       for (ConfigNode job : items(root, "scrape_configs")) {
         for (ConfigNode group : items(job, "static_configs")) {
           for (ConfigNode target : items(group, "targets")) {
-            add(found, "", target);
+            add(endpoints, "", target);
           }
         }
       }
@@ -27,80 +30,83 @@ public final class MonitoringYamlConfiguration {
           .flatMap(alerting -> items(alerting, "alertmanagers").stream())
           .flatMap(manager -> items(manager, "static_configs").stream())
           .flatMap(group -> items(group, "targets").stream())
-          .forEach(target -> add(found, "alertmanager", target));
+          .forEach(target -> add(endpoints, "alertmanager", target));
     }
-    return found;
+    return endpoints;
   }
 
   /** The data sources that Grafana is provisioned with. */
   public static List<Endpoint> ofGrafana(SourceFile file) {
-    List<Endpoint> found = new ArrayList<>();
+    List<Endpoint> endpoints = new ArrayList<>();
     for (ConfigNode root : YamlReader.read(file).roots()) {
       for (ConfigNode source : items(root, "datasources")) {
-        source.at("url").ifPresent(url -> add(found, source.text("type").orElse(""), url));
+        source.at("url").ifPresent(url -> add(endpoints, source.text("type").orElse(""), url));
       }
     }
-    return found;
+    return endpoints;
   }
 
   /** Where a Beat such as Filebeat sends what it reads, in the form of any of its versions. */
   public static List<Endpoint> ofBeat(SourceFile file) {
-    List<Endpoint> found = new ArrayList<>();
+    List<Endpoint> endpoints = new ArrayList<>();
     for (ConfigNode root : YamlReader.read(file).roots()) {
       for (String output : List.of("logstash", "elasticsearch", "kafka", "redis")) {
-        at(root, "output." + output)
+        valuesAt(root, "output." + output)
             .forEach(
                 settings -> {
-                  boolean on = !settings.text("enabled").orElse("true").equals("false");
-                  if (on) {
-                    items(settings, "hosts").forEach(host -> add(found, output, host));
+                  boolean isEnabled = !settings.text("enabled").orElse("true").equals("false");
+                  if (isEnabled) {
+                    items(settings, "hosts").forEach(host -> add(endpoints, output, host));
                   }
                 });
-        for (ConfigNode parent : parents(root)) {
+        // Beats also accept dotted keys: "output.logstash.hosts", or "logstash.hosts" under
+        // "output".
+        for (ConfigNode parent : rootAndOutput(root)) {
           String key = (parent == root ? "output." : "") + output + ".hosts";
-          items(parent, key).forEach(host -> add(found, output, host));
+          items(parent, key).forEach(host -> add(endpoints, output, host));
         }
       }
     }
-    return found;
+    return endpoints;
   }
 
-  private static List<ConfigNode> parents(ConfigNode root) {
-    List<ConfigNode> found = new ArrayList<>(List.of(root));
-    root.at("output").ifPresent(found::add);
-    return found;
+  private static List<ConfigNode> rootAndOutput(ConfigNode root) {
+    List<ConfigNode> nodes = new ArrayList<>(List.of(root));
+    root.at("output").ifPresent(nodes::add);
+    return nodes;
   }
 
   /** The value at a path with dots, whether it is written as one key or as several. */
-  private static List<ConfigNode> at(ConfigNode root, String path) {
-    List<ConfigNode> found = new ArrayList<>();
-    root.at(path).ifPresent(found::add);
+  private static List<ConfigNode> valuesAt(ConfigNode root, String path) {
+    List<ConfigNode> values = new ArrayList<>();
+    root.at(path).ifPresent(values::add);
     int dot = path.indexOf('.');
     if (dot > 0) {
-      root.at(path.substring(0, dot)).ifPresent(v -> found.addAll(at(v, path.substring(dot + 1))));
+      root.at(path.substring(0, dot))
+          .ifPresent(child -> values.addAll(valuesAt(child, path.substring(dot + 1))));
     }
-    return found;
+    return values;
   }
 
   private static List<ConfigNode> items(ConfigNode parent, String key) {
-    List<ConfigNode> found = new ArrayList<>();
-    parent.at(key).ifPresent(value -> flatten(value, 0, found));
-    return found;
+    List<ConfigNode> values = new ArrayList<>();
+    parent.at(key).ifPresent(value -> flatten(value, 0, values));
+    return values;
   }
 
-  private static void flatten(ConfigNode value, int depth, List<ConfigNode> into) {
+  private static void flatten(ConfigNode value, int depth, List<ConfigNode> leaves) {
     if (value.items().isEmpty() || depth > DEPTH_MAX) {
-      into.add(value);
+      leaves.add(value);
     } else {
-      value.items().forEach(item -> flatten(item, depth + 1, into));
+      value.items().forEach(item -> flatten(item, depth + 1, leaves));
     }
   }
 
-  private static void add(List<Endpoint> found, String technology, ConfigNode value) {
+  private static void add(List<Endpoint> endpoints, String technology, ConfigNode value) {
     value
         .text()
         .map(String::strip)
         .filter(text -> !text.isEmpty())
-        .ifPresent(text -> found.add(new Endpoint(technology, text, value.place())));
+        .ifPresent(text -> endpoints.add(new Endpoint(technology, text, value.place())));
   }
 }

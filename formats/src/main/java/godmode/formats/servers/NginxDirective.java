@@ -25,44 +25,55 @@ public record NginxDirective(
           "#[^\\n]*+|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'"
               + "|(?:\\$\\{[^{}\\n]*+}|\\{\\{[^{}\\n]*+}}|[^\\s;{}])++|[;{}]");
 
-  /** The directives of a text that starts at a place. Blocks that are not closed end with it. */
+  /**
+   * The directives in a text, whose first character is at {@code start}. Unclosed blocks end with
+   * the text.
+   */
   public static List<NginxDirective> read(String text, SourceLocation start) {
-    List<NginxDirective> top = new ArrayList<>();
-    Deque<List<NginxDirective>> outer = new ArrayDeque<>();
-    List<NginxDirective> current = top;
+    List<NginxDirective> topLevel = new ArrayList<>();
+    Deque<List<NginxDirective>> enclosingBlocks = new ArrayDeque<>();
+    List<NginxDirective> currentBlock = topLevel;
     List<String> words = new ArrayList<>();
-    SourceLocation at = start;
-    int lines = 0;
-    int counted = 0;
+    SourceLocation directiveLocation = start;
+    int lineIndex = 0;
+    int countedUpToOffset = 0;
     Matcher token = TOKEN.matcher(text);
-    while (token.find() && outer.size() < DEPTH_MAX) {
+    while (token.find() && enclosingBlocks.size() < DEPTH_MAX) {
       String word = token.group();
       if (word.equals("}")) {
-        current = outer.isEmpty() ? top : outer.pop();
+        currentBlock = enclosingBlocks.isEmpty() ? topLevel : enclosingBlocks.pop();
         words.clear();
       } else if (word.equals(";") || word.equals("{")) {
         List<NginxDirective> block = new ArrayList<>();
         if (!words.isEmpty()) {
-          current.add(
+          currentBlock.add(
               new NginxDirective(
-                  words.get(0), List.copyOf(words.subList(1, words.size())), block, at));
+                  words.get(0),
+                  List.copyOf(words.subList(1, words.size())),
+                  block,
+                  directiveLocation));
         }
         if (word.equals("{")) {
-          outer.push(current);
-          current = block;
+          enclosingBlocks.push(currentBlock);
+          currentBlock = block;
         }
         words.clear();
       } else if (!word.startsWith("#")) {
         if (words.size() < 2) { // The place is that of the first argument.
-          lines +=
-              (int) text.substring(counted, token.start()).chars().filter(c -> c == '\n').count();
-          counted = token.start();
-          at = start.ofPart(text, lines, token.start(), token.end());
+          lineIndex +=
+              (int)
+                  text.substring(countedUpToOffset, token.start())
+                      .chars()
+                      .filter(c -> c == '\n')
+                      .count();
+          countedUpToOffset = token.start();
+          directiveLocation = start.ofPart(text, lineIndex, token.start(), token.end());
         }
+        // A quoted argument loses its quotes.
         words.add(word.matches("(?s)\".*\"|'.*'") ? word.substring(1, word.length() - 1) : word);
       }
     }
-    return top;
+    return topLevel;
   }
 
   /** Empty if it has no such argument. */
@@ -71,7 +82,7 @@ public record NginxDirective(
   }
 
   /** The directives of a name in its block. */
-  public Stream<NginxDirective> children(String wanted) {
-    return block.stream().filter(it -> it.name().equals(wanted));
+  public Stream<NginxDirective> children(String childName) {
+    return block.stream().filter(it -> it.name().equals(childName));
   }
 }

@@ -19,7 +19,10 @@ import java.util.regex.Pattern;
  * files.
  */
 public final class NginxRoutes {
-  private static final Pattern PASS = Pattern.compile("(proxy|fastcgi|grpc|uwsgi|scgi)_pass");
+  private static final Pattern PASS_DIRECTIVE =
+      Pattern.compile("(proxy|fastcgi|grpc|uwsgi|scgi)_pass");
+
+  /** Matches an address such as {@code http://api:8080/v1}; group 1 is the host. */
   private static final Pattern HOST = Pattern.compile("(?:[a-z]+://)?([^/:]*).*");
 
   /**
@@ -28,93 +31,112 @@ public final class NginxRoutes {
   private static final Pattern HARMLESS_INCLUDE =
       Pattern.compile("mime\\.types|\\w+_params|fastcgi.*\\.conf|options-ssl-nginx\\.conf|.*\\*.*");
 
-  private static final String HEADER = "proxy_set_header";
+  private static final String SET_HEADER_DIRECTIVE = "proxy_set_header";
+
+  /** Bounds the work if files include each other many times. */
   private static final int DIRECTIVES_MAX = 20_000;
 
-  private final Map<String, List<NginxDirective>> files;
+  private static final int DEPTH_MAX = 20;
+
+  /** Variables that refer to each other must not grow an address without bound. */
+  private static final int ADDRESS_LENGTH_MAX = 1000;
+
+  private final Map<String, List<NginxDirective>> directivesByFileName;
   private final Map<String, NginxDirective> upstreams = new HashMap<>();
   private final List<ProxyRoute> routes = new ArrayList<>();
-  private int visited;
+  private int visitedDirectiveCount;
 
   private NginxRoutes(Map<String, List<NginxDirective>> files) {
-    this.files = files;
+    this.directivesByFileName = files;
   }
 
   /** The routes in the files of one server, which are given by their names without folders. */
   public static List<ProxyRoute> in(Map<String, List<NginxDirective>> files) {
     NginxRoutes reader = new NginxRoutes(files);
-    List<NginxDirective> top = files.values().stream().flatMap(List::stream).toList();
+    List<NginxDirective> topLevel = files.values().stream().flatMap(List::stream).toList();
     // Files of servers are included into the http block, wherever they are mounted.
-    List<NginxDirective> http = new ArrayList<>();
-    top.stream().filter(it -> it.name().equals("http")).forEach(it -> http.addAll(it.block()));
-    Set<String> included = new HashSet<>();
-    includes(top, included);
+    List<NginxDirective> httpDirectives = new ArrayList<>();
+    topLevel.stream()
+        .filter(it -> it.name().equals("http"))
+        .forEach(it -> httpDirectives.addAll(it.block()));
+    Set<String> includedFileNames = new HashSet<>();
+    collectIncludedNames(topLevel, includedFileNames);
     files.forEach(
         (name, directives) -> {
-          if (!included.contains(name)
+          if (!includedFileNames.contains(name)
               && directives.stream().noneMatch(it -> it.name().equals("http"))) {
-            http.addAll(directives);
+            httpDirectives.addAll(directives);
           }
         });
-    List<NginxDirective> all = reader.expanded(http, new HashSet<>());
-    all.stream()
+    List<NginxDirective> expandedDirectives = reader.expanded(httpDirectives, new HashSet<>());
+    expandedDirectives.stream()
         .filter(it -> it.name().equals("upstream"))
         .forEach(it -> reader.upstreams.put(it.argument(0), it));
-    List<RawSetting> ofMainFile =
-        top.stream()
+    List<RawSetting> httpBlockMarkers =
+        topLevel.stream()
             .filter(it -> it.name().equals("http"))
             .map(it -> new RawSetting("block", it.name(), it.at()))
             .toList();
-    reader.visit(all, "", ofMainFile, 0);
+    reader.visit(expandedDirectives, "", httpBlockMarkers, 0);
     return reader.routes;
   }
 
-  private static void includes(List<NginxDirective> directives, Set<String> names) {
+  private static void collectIncludedNames(List<NginxDirective> directives, Set<String> names) {
     for (NginxDirective directive : directives) {
       if (directive.name().equals("include")) {
         names.add(RepositoryPath.name(directive.argument(0)));
       }
-      includes(directive.block(), names);
+      collectIncludedNames(directive.block(), names);
     }
   }
 
-  /** Leaves only the includes that are not found. */
-  private List<NginxDirective> expanded(List<NginxDirective> directives, Set<String> seen) {
-    List<NginxDirective> all = new ArrayList<>();
+  /**
+   * Replaces each include by the directives of its file. Only those that are unresolved and may set
+   * limits remain.
+   */
+  private List<NginxDirective> expanded(List<NginxDirective> directives, Set<String> visitedFiles) {
+    List<NginxDirective> result = new ArrayList<>();
     for (NginxDirective directive : directives) {
       String file = RepositoryPath.name(directive.argument(0));
       if (!directive.name().equals("include")) {
-        all.add(directive);
-      } else if (files.containsKey(file) && seen.add(file)) {
-        all.addAll(expanded(files.getOrDefault(file, List.of()), seen));
+        result.add(directive);
+      } else if (directivesByFileName.containsKey(file) && visitedFiles.add(file)) {
+        result.addAll(expanded(directivesByFileName.getOrDefault(file, List.of()), visitedFiles));
       } else if (!HARMLESS_INCLUDE.matcher(file).matches()) {
-        all.add(directive);
+        result.add(directive);
       }
     }
-    return all;
+    return result;
   }
 
   private void visit(
       List<NginxDirective> block, String path, List<RawSetting> inherited, int depth) {
     List<NginxDirective> directives = expanded(block, new HashSet<>());
-    visited += directives.size();
-    if (visited > DIRECTIVES_MAX || depth > 20) {
+    visitedDirectiveCount += directives.size();
+    if (visitedDirectiveCount > DIRECTIVES_MAX || depth > DEPTH_MAX) {
       return;
     }
     List<RawSetting> settings = new ArrayList<>(settings("", directives));
     // A block that sets any header inherits none.
-    boolean setsHeaders = directives.stream().anyMatch(it -> it.name().equals(HEADER));
+    boolean setsHeaders =
+        directives.stream().anyMatch(it -> it.name().equals(SET_HEADER_DIRECTIVE));
     inherited.stream()
         .filter(it -> !(setsHeaders && it.key().startsWith("header.")))
         .forEach(settings::add);
     for (NginxDirective directive : directives) {
-      if (PASS.matcher(directive.name()).matches()) {
+      if (PASS_DIRECTIVE.matcher(directive.name()).matches()) {
         routes.add(route(directive, path, settings));
       } else if (directive.name().equals("server") || directive.name().equals("if")) {
         visit(directive.block(), path, settings, depth + 1);
       } else if (directive.name().equals("location")) {
-        String own = directive.argument(directive.arguments().size() - 1);
-        visit(directive.block(), own.startsWith("@") ? "" : own, settings, depth + 1);
+        // The path follows an optional modifier, as in "location = /health". A named location such
+        // as @fallback has none.
+        String locationPath = directive.argument(directive.arguments().size() - 1);
+        visit(
+            directive.block(),
+            locationPath.startsWith("@") ? "" : locationPath,
+            settings,
+            depth + 1);
       }
     }
   }
@@ -122,7 +144,8 @@ public final class NginxRoutes {
   private ProxyRoute route(NginxDirective pass, String path, List<RawSetting> inherited) {
     String address = pass.argument(0);
     for (RawSetting variable : inherited) {
-      if (variable.key().startsWith("$") && address.length() < 1000) {
+      // A "set" directive is stored as a setting whose key is the variable, such as $backend.
+      if (variable.key().startsWith("$") && address.length() < ADDRESS_LENGTH_MAX) {
         address =
             address.replaceFirst(
                 Pattern.quote(variable.key()) + "\\b", Matcher.quoteReplacement(variable.value()));
@@ -147,7 +170,7 @@ public final class NginxRoutes {
                 switch (it.name()) {
                   case "include" -> RawSetting.unread("an included file is missing", it.at());
                   case "set" -> new RawSetting(it.argument(0), it.argument(1), it.at());
-                  case HEADER ->
+                  case SET_HEADER_DIRECTIVE ->
                       new RawSetting(
                           "header." + it.argument(0).toLowerCase(Locale.ROOT),
                           it.argument(1),

@@ -23,21 +23,37 @@ public final class Assignments {
   /** The value of a name that is assigned under a condition, or in several ways. */
   private static final String UNDECIDED = "${undecided}";
 
+  /** Bounds the evaluation of a value, because names may refer to each other in a cycle. */
   private static final int STEPS_MAX = 8;
+
   private static final int NAMES_MAX = 1000;
-  private static final int LINE_MAX = 400;
-  private static final Pattern LINE =
+  private static final int LINE_LENGTH_MAX = 400;
+
+  /**
+   * Matches {@code workers = 4}, {@code export N=4}, {@code :concurrency: 5} or {@code threads 1,
+   * 5}. Group 1 is the indent, group 2 the name and group 3 the value.
+   */
+  private static final Pattern ASSIGNMENT_LINE =
       Pattern.compile(
           "(\\s*+)(?:export\\s++)?:?[\"']?([\\w.-]++)[\"']?(?:\\s*+[=:]|\\s|(?=\\())\\s*+(.*)");
-  private static final Pattern WRAPPED =
+
+  /**
+   * Matches a value in a conversion, an ERB tag or quotes, such as {@code int(x)} or {@code
+   * x.to_i}. The one group that matches is the inner value.
+   */
+  private static final Pattern WRAPPED_VALUE =
       Pattern.compile(
           "(?:int|float|Integer|Number|parseInt)?\\((.*)\\)|<%=(.*)%>|(.*)\\.to_i|\"([^\"]*)\"|'([^']*)'");
 
+  /** Matches a product of whole numbers, such as {@code 60 * 1_000}. */
   private static final Pattern PRODUCT =
       Pattern.compile("\\d[\\d_]*+(?:\\s*+\\*\\s*+\\d[\\d_]*+)*+");
 
-  /** A variable and its fallback in a shell, Python, Ruby or JavaScript. */
-  private static final List<Pattern> VARIABLE =
+  /**
+   * The ways to read a variable in a shell, Python, Ruby or JavaScript. Group 1 is its name, and
+   * group 2 its fallback.
+   */
+  private static final List<Pattern> VARIABLE_SPELLINGS =
       Stream.of(
               "\\$\\{(\\w+)(?::?[-=]([^}]*))?}",
               "\\$\\(?(\\w+)\\)?()",
@@ -61,44 +77,54 @@ public final class Assignments {
     boolean isYaml = fileName.matches(".*\\.ya?ml");
     boolean isProgram = fileName.matches(".*\\.(py|rb)");
     boolean isScript = (text.startsWith("#!") && !isProgram) || fileName.endsWith(".sh");
-    Map<String, RawSetting> found = new LinkedHashMap<>();
+    Map<String, RawSetting> settingsByKey = new LinkedHashMap<>();
     TreeMap<Integer, String> keysByIndent = new TreeMap<>();
-    int number = -1;
+    int lineIndex = -1;
     int offset = 0;
     for (String row : text.split("\n", -1)) {
-      number++;
+      lineIndex++;
       int rowStart = offset;
       offset += row.length() + 1;
-      Matcher line = LINE.matcher(row.stripTrailing());
-      if (row.length() > LINE_MAX || !line.matches() || found.size() > NAMES_MAX) {
+      Matcher assignment = ASSIGNMENT_LINE.matcher(row.stripTrailing());
+      if (row.length() > LINE_LENGTH_MAX
+          || !assignment.matches()
+          || settingsByKey.size() > NAMES_MAX) {
         continue;
       }
-      boolean isIndented = !line.group(1).isEmpty();
-      keysByIndent.tailMap(isYaml ? line.group(1).length() : 0).clear();
-      keysByIndent.put(line.group(1).length(), line.group(2));
+      boolean isIndented = !assignment.group(1).isEmpty();
+      // Only YAML nests keys by indent; in other files each name stands alone.
+      keysByIndent.tailMap(isYaml ? assignment.group(1).length() : 0).clear();
+      keysByIndent.put(assignment.group(1).length(), assignment.group(2));
       String key = String.join(".", keysByIndent.values());
-      String written = line.group(3).replaceFirst("\\s+(#|//).*", "").replaceFirst("[,;]$", "");
-      SourceLocation at =
+      // Drops a trailing comment, and then a trailing comma or semicolon.
+      String valueText =
+          assignment.group(3).replaceFirst("\\s+(#|//).*", "").replaceFirst("[,;]$", "");
+      SourceLocation valueLocation =
           start.ofPart(
-              text, number, rowStart + line.start(3), rowStart + line.start(3) + written.length());
-      List<RawSetting> known =
-          Stream.concat(found.values().stream(), environment.stream()).toList();
-      RawSetting setting = evaluated(new RawSetting(key, written, at), known);
-      RawSetting earlier = found.get(key);
-      boolean replaces = (isProgram || isScript) && !isIndented;
+              text,
+              lineIndex,
+              rowStart + assignment.start(3),
+              rowStart + assignment.start(3) + valueText.length());
+      List<RawSetting> visibleSettings =
+          Stream.concat(settingsByKey.values().stream(), environment.stream()).toList();
+      RawSetting setting =
+          evaluated(new RawSetting(key, valueText, valueLocation), visibleSettings);
+      RawSetting earlier = settingsByKey.get(key);
+      boolean overridesEarlier = (isProgram || isScript) && !isIndented;
+      // An indented assignment in code is inside a condition or a function, so it may not run.
       boolean isUndecided =
           ((isProgram || isScript) && isIndented)
-              || (!replaces && earlier != null && !earlier.value().equals(setting.value()));
-      found.put(key, isUndecided ? new RawSetting(key, UNDECIDED, at) : setting);
+              || (!overridesEarlier && earlier != null && !earlier.value().equals(setting.value()));
+      settingsByKey.put(key, isUndecided ? new RawSetting(key, UNDECIDED, valueLocation) : setting);
     }
-    return List.copyOf(found.values());
+    return List.copyOf(settingsByKey.values());
   }
 
   /** The setting with the value that it stands for, at the place where that value is written. */
-  public static RawSetting evaluated(RawSetting setting, List<RawSetting> known) {
+  public static RawSetting evaluated(RawSetting setting, List<RawSetting> visibleSettings) {
     RawSetting current = setting;
-    for (int i = 0; i < STEPS_MAX && current.value().length() <= LINE_MAX; i++) {
-      Optional<RawSetting> next = step(current, known);
+    for (int i = 0; i < STEPS_MAX && current.value().length() <= LINE_LENGTH_MAX; i++) {
+      Optional<RawSetting> next = evaluatedOnce(current, visibleSettings);
       if (next.isEmpty()) {
         break;
       }
@@ -107,9 +133,10 @@ public final class Assignments {
     return new RawSetting(setting.key(), current.value().strip(), current.at());
   }
 
-  private static Optional<RawSetting> step(RawSetting setting, List<RawSetting> known) {
+  private static Optional<RawSetting> evaluatedOnce(
+      RawSetting setting, List<RawSetting> visibleSettings) {
     String text = setting.value().strip();
-    Matcher wrapped = WRAPPED.matcher(text);
+    Matcher wrapped = WRAPPED_VALUE.matcher(text);
     if (wrapped.matches()) {
       return IntStream.rangeClosed(1, wrapped.groupCount())
           .mapToObj(wrapped::group)
@@ -117,12 +144,12 @@ public final class Assignments {
           .findFirst()
           .map(inner -> new RawSetting("", inner, setting.at()));
     }
-    for (Pattern spelling : VARIABLE) {
+    for (Pattern spelling : VARIABLE_SPELLINGS) {
       Matcher variable = spelling.matcher(text);
       if (variable.matches()) {
         Optional<String> fallback =
             Optional.ofNullable(variable.group(2)).filter(it -> !it.isBlank());
-        return named(variable.group(1), known)
+        return named(variable.group(1), visibleSettings)
             .filter(it -> !it.value().isEmpty())
             .or(() -> fallback.map(it -> new RawSetting("", it, setting.at())));
       }
@@ -137,20 +164,21 @@ public final class Assignments {
     // Puma takes the fewest and the most threads, and Celery the most and the fewest processes.
     String[] bounds = text.split("\\s*,\\s*|(?<=\\d):", -1);
     if (bounds.length == 2) {
+      // The larger bound counts. Comparing lengths first orders digit strings as numbers.
       return Stream.of(bounds)
           .map(
               it ->
-                  step(new RawSetting("", it, setting.at()), known)
+                  evaluatedOnce(new RawSetting("", it, setting.at()), visibleSettings)
                       .orElse(new RawSetting("", it, setting.at())))
           .max(
               Comparator.comparing((RawSetting it) -> it.value().length())
                   .thenComparing(RawSetting::value))
           .filter(unused -> text.matches("[\\w\\s,:]+"));
     }
-    return named(text, known);
+    return named(text, visibleSettings);
   }
 
-  private static Optional<RawSetting> named(String name, List<RawSetting> known) {
-    return known.stream().filter(it -> it.key().equals(name)).findFirst();
+  private static Optional<RawSetting> named(String name, List<RawSetting> visibleSettings) {
+    return visibleSettings.stream().filter(it -> it.key().equals(name)).findFirst();
   }
 }

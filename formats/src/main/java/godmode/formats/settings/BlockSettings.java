@@ -15,33 +15,37 @@ import java.util.regex.Pattern;
  * {@code storage.raft.path}.
  */
 final class BlockSettings {
-  private static final Pattern BLOCK =
+
+  /** Matches a line that opens a block, such as <code>storage "raft" &#123;</code>. */
+  private static final Pattern BLOCK_HEADER =
       Pattern.compile("(?m)^\\h*+[\\w-]++(?:\\h++\"[^\"\\n]*+\"){0,5}\\h*+\\{\\h*+$");
 
   private BlockSettings() {}
 
   /** Whether a text has blocks, whatever its file is called. */
   static boolean isIn(String text) {
-    return BLOCK.matcher(text).find();
+    return BLOCK_HEADER.matcher(text).find();
   }
 
   static List<RawSetting> read(String text, SourceLocation start) {
-    List<RawSetting> found = new ArrayList<>();
-    add("", ServerConfigBlockParser.parse(start, text), found);
-    found.sort(Comparator.comparing(RawSetting::at));
-    return found;
+    List<RawSetting> settings = new ArrayList<>();
+    add("", ServerConfigBlockParser.parse(start, text), settings);
+    settings.sort(Comparator.comparing(RawSetting::at));
+    return settings;
   }
 
   /** A block is a setting, too: {@code storage} is {@code raft}. */
-  private static void add(String prefix, Body body, List<RawSetting> found) {
+  private static void add(String prefix, Body body, List<RawSetting> settings) {
     for (Body.Attribute attribute : body.attributes()) {
-      found.add(new RawSetting(prefix + attribute.name(), text(attribute.value()), attribute.at()));
+      settings.add(
+          new RawSetting(prefix + attribute.name(), text(attribute.value()), attribute.at()));
     }
     for (Body.Block block : body.blocks()) {
       String key = prefix + block.type();
-      found.add(new RawSetting(key, block.labels().isEmpty() ? "{}" : block.label(0), block.at()));
+      settings.add(
+          new RawSetting(key, block.labels().isEmpty() ? "{}" : block.label(0), block.at()));
       String labels = block.labels().isEmpty() ? "" : "." + String.join(".", block.labels());
-      add(key + labels + ".", block.body(), found);
+      add(key + labels + ".", block.body(), settings);
     }
   }
 

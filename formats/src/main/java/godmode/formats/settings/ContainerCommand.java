@@ -12,15 +12,22 @@ import java.util.stream.Stream;
 
 /** The command of a container, without the words that no program receives. */
 public final class ContainerCommand {
-  private static final Pattern WORD =
+
+  /**
+   * Matches one word of a shell, including its quoted parts and escapes, such as {@code --name="a
+   * b"}.
+   */
+  private static final Pattern SHELL_WORD =
       Pattern.compile("(?s)(?:\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*+'|\\\\\\S|[^\\s\\\\])++");
+
   private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^[ \\t]*#.*");
 
   private ContainerCommand() {}
 
   /** The words of a command that is one text, as in Compose. Outer quotes are removed. */
   public static List<String> words(String command) {
-    return WORD.matcher(command)
+    return SHELL_WORD
+        .matcher(command)
         .results()
         .map(it -> RawSettingParser.unquoted(it.group()))
         .toList();
@@ -37,38 +44,40 @@ public final class ContainerCommand {
    * The words of a Dockerfile's {@code ENTRYPOINT}. Docker runs one that is no JSON list with
    * {@code /bin/sh -c}.
    */
-  public static List<String> ofEntrypoint(String written) {
-    return written.matches("(?s)\\[\\s*\".*]")
+  public static List<String> ofEntrypoint(String entrypoint) {
+    // The JSON form ["redis-server", "--save"] is turned into quoted words.
+    return entrypoint.matches("(?s)\\[\\s*\".*]")
         ? ShellWords.ofCommand(
-            written.substring(1, written.length() - 1).replaceAll("\"\\s*,\\s*\"", "\" \""))
-        : List.of("/bin/sh", "-c", written);
+            entrypoint.substring(1, entrypoint.length() - 1).replaceAll("\"\\s*,\\s*\"", "\" \""))
+        : List.of("/bin/sh", "-c", entrypoint);
   }
 
   /**
    * The fields without the comments of a shell's script, and without the words after the script
    * that it does not use.
    *
-   * @param ofImage the words of the image's entry point, if they come first
+   * @param imageEntrypoint the words of the image's entry point, if they come first
    * @param fields {@code entrypoint} and {@code command}, or {@code command} and {@code args}
    */
-  public static List<ConfigNode> effective(List<String> ofImage, List<ConfigNode> fields) {
+  public static List<ConfigNode> effective(List<String> imageEntrypoint, List<ConfigNode> fields) {
     Optional<ShellScript> script =
         ShellScript.in(
-            Stream.concat(ofImage.stream(), fields.stream().flatMap(it -> words(it).stream()))
+            Stream.concat(
+                    imageEntrypoint.stream(), fields.stream().flatMap(it -> words(it).stream()))
                 .toList());
     if (script.isEmpty()) {
       return fields;
     }
-    List<ConfigNode> effective = new ArrayList<>();
-    int first = ofImage.size();
+    List<ConfigNode> effectiveFields = new ArrayList<>();
+    int firstWordIndex = imageEntrypoint.size();
     for (ConfigNode field : fields) {
-      effective.add(
+      effectiveFields.add(
           field.isSequence()
-              ? usedItems(field, first, script.get())
-              : usedText(field, first, script.get()));
-      first += words(field).size();
+              ? usedItems(field, firstWordIndex, script.get())
+              : usedText(field, firstWordIndex, script.get()));
+      firstWordIndex += words(field).size();
     }
-    return effective;
+    return effectiveFields;
   }
 
   /** The effective items of {@code command} and {@code args} of a Kubernetes container. */
@@ -92,31 +101,36 @@ public final class ContainerCommand {
     if (script.isEmpty()) {
       return command;
     }
-    MatchResult word = WORD.matcher(command.written()).results().toList().get(script.get().index());
-    boolean isQuoted = script.get().text().length() < word.group().length();
-    String bare = isQuoted ? " " + script.get().text() + " " : word.group();
+    MatchResult scriptWord =
+        SHELL_WORD.matcher(command.written()).results().toList().get(script.get().index());
+    boolean isQuoted = script.get().text().length() < scriptWord.group().length();
+    // Blanks replace the quotes, so that the options keep their columns.
+    String unquotedScript = isQuoted ? " " + script.get().text() + " " : scriptWord.group();
     return withText(
         command,
-        new StringBuilder(command.written()).replace(word.start(), word.end(), bare).toString());
+        new StringBuilder(command.written())
+            .replace(scriptWord.start(), scriptWord.end(), unquotedScript)
+            .toString());
   }
 
-  private static ConfigNode usedItems(ConfigNode list, int first, ShellScript script) {
-    List<ConfigNode> used = new ArrayList<>();
+  private static ConfigNode usedItems(ConfigNode list, int firstWordIndex, ShellScript script) {
+    List<ConfigNode> keptItems = new ArrayList<>();
     for (int i = 0; i < list.items().size(); i++) {
       ConfigNode item = list.items().get(i);
-      if (script.uses(first + i)) {
-        used.add(first + i == script.index() ? withoutComments(item, item.written()) : item);
+      if (script.uses(firstWordIndex + i)) {
+        keptItems.add(
+            firstWordIndex + i == script.index() ? withoutComments(item, item.written()) : item);
       }
     }
-    return ConfigNode.sequence(list.place(), used);
+    return ConfigNode.sequence(list.place(), keptItems);
   }
 
   /** Unused words become blanks, so that the others keep their places. */
-  private static ConfigNode usedText(ConfigNode command, int first, ShellScript script) {
+  private static ConfigNode usedText(ConfigNode command, int firstWordIndex, ShellScript script) {
     StringBuilder text = new StringBuilder(command.written());
-    int position = first;
-    for (MatchResult word : WORD.matcher(command.written()).results().toList()) {
-      if (!script.uses(position++)) {
+    int wordIndex = firstWordIndex;
+    for (MatchResult word : SHELL_WORD.matcher(command.written()).results().toList()) {
+      if (!script.uses(wordIndex++)) {
         text.replace(word.start(), word.end(), word.group().replaceAll("[^\\n]", " "));
       }
     }

@@ -11,10 +11,17 @@ import java.util.regex.Pattern;
  * @param value as written; an expression that has no value in the repository stays as it is
  */
 public record RawSetting(String key, String value, SourceLocation at) {
-  private static final String UNSEEN = "?";
-  private static final String UNREAD = "??";
 
-  /** What a shell, a template or a program fills in. */
+  /** The key of the marker that {@link #unseen} creates. */
+  private static final String UNSEEN_KEY = "?";
+
+  /** The key of the marker that {@link #unread} creates. */
+  private static final String UNREAD_KEY = "??";
+
+  /**
+   * Matches the start of a part that a shell, a template or a program fills in, such as {@code
+   * $HOST} or {@code %(name)s}.
+   */
   private static final Pattern EXPRESSION = Pattern.compile("\\$[{(A-Za-z_]|\\{\\{|\\{%|<%|%\\(|`");
 
   /** The usual variables for the name or address of a pod or a host. */
@@ -25,10 +32,10 @@ public record RawSetting(String key, String value, SourceLocation at) {
   /**
    * Marks the defaults of an image, a chart or an operator, so that omitted settings are unknown.
    *
-   * @param what one clause
+   * @param reason one clause
    */
-  public static RawSetting unseen(String what, SourceLocation at) {
-    return new RawSetting(UNSEEN, what, at);
+  public static RawSetting unseen(String reason, SourceLocation at) {
+    return new RawSetting(UNSEEN_KEY, reason, at);
   }
 
   /**
@@ -36,20 +43,20 @@ public record RawSetting(String key, String value, SourceLocation at) {
    * chart, which the catalog describes as far as they affect replication, these can change
    * anything.
    *
-   * @param why one clause
+   * @param reason one clause
    */
-  public static RawSetting unread(String why, SourceLocation at) {
-    return new RawSetting(UNREAD, why, at);
+  public static RawSetting unread(String reason, SourceLocation at) {
+    return new RawSetting(UNREAD_KEY, reason, at);
   }
 
   /** Whether it stands for settings that are not known, whoever wrote them. */
   public boolean isUnseen() {
-    return key.equals(UNSEEN) || isUnread();
+    return key.equals(UNSEEN_KEY) || isUnread();
   }
 
   /** Whether it stands for the user's own settings that could not be read. */
   public boolean isUnread() {
-    return key.equals(UNREAD);
+    return key.equals(UNREAD_KEY);
   }
 
   /** Whether its value is made elsewhere. */

@@ -20,30 +20,43 @@ import java.util.stream.IntStream;
 
 /** Takes settings out of command lines and configuration files. */
 public final class RawSettingParser {
-  /** What a script writes into the configuration of a Sentinel. */
-  private static final Pattern MONITOR =
+
+  /**
+   * Matches {@code sentinel monitor mymaster redis 6379 2}, which scripts write into the
+   * configuration of a Redis Sentinel.
+   */
+  private static final Pattern SENTINEL_MONITOR =
       Pattern.compile("sentinel\\s+(monitor\\s+\\S+\\s+\\S+\\s+\\d+\\s+\\d+)");
 
-  private static final Pattern OWN_DEFAULTS =
+  /** Matches images that generate their own configuration, such as {@code bitnami/kafka:3.7}. */
+  private static final Pattern IMAGE_WITH_OWN_DEFAULTS =
       Pattern.compile(
           "(.*/)?((bitnami[a-z]*|wurstmeister|spotify|landoop|lensesio|obsidiandynamics"
               + "|apachepulsar|streamnative)/|spilo).*");
 
-  /** {@code {key, value}} and {@code {key, {[items], ...}}}; other values are left empty. */
-  private static final Pattern TERM =
+  /**
+   * Matches the Erlang terms {@code {key, value}} and {@code {key, {[items], ...}}}. Group 1 is the
+   * key, group 2 the items and group 3 a plain value.
+   */
+  private static final Pattern ERLANG_PAIR =
       Pattern.compile("\\{\\s*(\\w+)\\s*,\\s*(?:\\{\\s*\\[([^\\[\\]]*)]|\"?([\\w.]*))");
 
   /** An image without a tag, or with one that names no version. */
-  private static final Pattern FLOATING =
+  private static final Pattern UNPINNED_IMAGE =
       Pattern.compile("(?:docker\\.io/)?(?:library/)?([\\w/-]+)(?::(?:latest|alpine))?");
 
   private static final Pattern WORD = Pattern.compile("[^\\s\\\\]+");
 
-  private static final Pattern PROPERTY = Pattern.compile("(?:^|\\s)-D([\\w.-]+)=(\\S+)");
+  /** Matches {@code -Dkey=value}; group 1 is the key, and group 2 the value. */
+  private static final Pattern SYSTEM_PROPERTY = Pattern.compile("(?:^|\\s)-D([\\w.-]+)=(\\S+)");
 
   /** Variables that images append to the server's command line, such as {@code REDIS_ARGS}. */
-  private static final Pattern FLAGS = Pattern.compile("[A-Z\\d_]+_(FLAGS|ARGS)");
+  private static final Pattern ARGUMENTS_VARIABLE = Pattern.compile("[A-Z\\d_]+_(FLAGS|ARGS)");
 
+  /**
+   * Matches {@code --key=value}, {@code --key value} and PostgreSQL's {@code -c key=value}; group 1
+   * is the key, and group 2 the value, if any.
+   */
   private static final Pattern LONG_OPTION =
       Pattern.compile("(?<!\\S)(?:--|-c\\s+)([\\w.-]+)(?:(?:=|\\s+(?!-))(\\S+))?");
 
@@ -71,36 +84,44 @@ public final class RawSettingParser {
               && argument.written().matches("(?s).*\\s-.*")
               && !argument.written().contains("{{");
       (hasVariable ? Optional.of(argument.written()) : argument.text())
-          .ifPresent(text -> split(text, argument.textPlace(), words));
+          .ifPresent(text -> splitIntoWords(text, argument.textPlace(), words));
     }
-    List<RawSetting> found = new ArrayList<>();
+    List<RawSetting> settings = new ArrayList<>();
     for (int i = 0; i < words.size(); i++) {
       RawSetting word = words.get(i);
       String text = word.value();
-      int equals = text.indexOf('=');
-      boolean option = text.startsWith("-") && text.length() > 1;
-      if (!option && equals <= 0) {
+      int equalsIndex = text.indexOf('=');
+      boolean isOption = text.startsWith("-") && text.length() > 1;
+      if (!isOption && equalsIndex <= 0) {
         continue;
       }
-      String bare =
+      // Java takes -Dkey=value, and Elasticsearch -Ekey=value.
+      String withoutPrefix =
           text.startsWith("-D") || text.matches("-E[a-z].*=.*")
               ? text.substring(2)
               : text.replaceFirst("^-+", "");
-      if (bare.indexOf('=') > 0) {
-        int at = bare.indexOf('=');
-        found.add(
-            setting(bare.substring(0, at), bare.substring(at + 1), text, text.length(), word.at()));
+      if (withoutPrefix.indexOf('=') > 0) {
+        int separatorIndex = withoutPrefix.indexOf('=');
+        settings.add(
+            setting(
+                withoutPrefix.substring(0, separatorIndex),
+                withoutPrefix.substring(separatorIndex + 1),
+                text,
+                text.length(),
+                word.at()));
       } else if (i + 1 < words.size() && !words.get(i + 1).value().startsWith("-")) {
         RawSetting next = words.get(i + 1);
-        found.add(setting(bare, next.value(), next.value(), next.value().length(), next.at()));
-      } else if (option && bare.length() > 2) {
-        found.add(new RawSetting(bare, "true", word.at()));
+        settings.add(
+            setting(withoutPrefix, next.value(), next.value(), next.value().length(), next.at()));
+        // A name of one or two letters, such as -v, is a short option and names no setting.
+      } else if (isOption && withoutPrefix.length() > 2) {
+        settings.add(new RawSetting(withoutPrefix, "true", word.at()));
       }
     }
     for (ConfigNode argument : arguments) {
-      argument.text().ifPresent(text -> found.addAll(ofScript(text, argument.textPlace())));
+      argument.text().ifPresent(text -> settings.addAll(ofScript(text, argument.textPlace())));
     }
-    return found;
+    return settings;
   }
 
   /**
@@ -108,10 +129,10 @@ public final class RawSettingParser {
    * product's default. With {@code FLOATING_IMAGE}, marks that its version may change on any pull.
    */
   public static List<RawSetting> ofImage(String image, SourceLocation at) {
-    if (OWN_DEFAULTS.matcher(image).matches()) {
+    if (IMAGE_WITH_OWN_DEFAULTS.matcher(image).matches()) {
       return List.of(RawSetting.unseen("image " + image + " sets defaults of its own", at));
     }
-    Matcher floating = FLOATING.matcher(image);
+    Matcher floating = UNPINNED_IMAGE.matcher(image);
     return floating.matches()
         ? List.of(new RawSetting("FLOATING_IMAGE", floating.group(1), at))
         : List.of();
@@ -124,13 +145,15 @@ public final class RawSettingParser {
   public static List<RawSetting> ofCommand(List<ConfigNode> arguments) {
     List<RawSetting> words = new ArrayList<>();
     for (ConfigNode argument : arguments) {
-      argument.text().ifPresent(text -> split(text, argument.textPlace(), words));
+      argument.text().ifPresent(text -> splitIntoWords(text, argument.textPlace(), words));
     }
     for (int i = words.size() - 1; i > 0; i--) {
-      String before = words.get(i - 1).value();
-      if (before.startsWith("-")
-          && !before.contains("=")
-          && (Secrets.isSecretName(before)
+      String previousWord = words.get(i - 1).value();
+      // Removes the value of an option. After a secret's option, even a word like a subcommand is
+      // its value.
+      if (previousWord.startsWith("-")
+          && !previousWord.contains("=")
+          && (Secrets.isSecretName(previousWord)
               || !COMMAND_WORD.matcher(words.get(i).value()).matches())) {
         words.remove(i);
       }
@@ -152,10 +175,10 @@ public final class RawSettingParser {
   public static List<RawSetting> ofContainer(String name, Optional<ConfigNode> value) {
     return value.stream()
         .map(
-            one ->
-                one.isScalar()
-                    ? one.written()
-                    : one.items().stream()
+            node ->
+                node.isScalar()
+                    ? node.written()
+                    : node.items().stream()
                         .map(ConfigNode::written)
                         .collect(Collectors.joining(" ")))
         .map(text -> new RawSetting(name, text, value.get().place()))
@@ -166,29 +189,30 @@ public final class RawSettingParser {
    * Adds the settings that are embedded in the value of another, such as {@code
    * wsrep_provider_options}, {@code JAVA_OPTS} or {@code MYSQL_EXTRA_FLAGS}.
    */
-  public static List<RawSetting> withEmbedded(List<RawSetting> written) {
-    List<RawSetting> all = new ArrayList<>(written);
-    for (RawSetting setting : written) {
+  public static List<RawSetting> withEmbedded(List<RawSetting> outerSettings) {
+    List<RawSetting> allSettings = new ArrayList<>(outerSettings);
+    for (RawSetting setting : outerSettings) {
+      // Galera's wsrep_provider_options holds pairs such as "gcache.size=1G; pc.weight=2".
       if (setting.key().toLowerCase(Locale.ROOT).replace('-', '_').endsWith("_options")) {
-        int end = -1;
+        int optionEnd = -1;
         for (String option : setting.value().split(";", -1)) {
-          end += option.length() + 1;
-          String[] sides = option.split("=", 2);
-          if (sides.length == 2) {
-            String value = sides[1].strip();
-            int start = end - sides[1].stripLeading().length();
-            all.add(
+          optionEnd += option.length() + 1;
+          String[] keyAndValue = option.split("=", 2);
+          if (keyAndValue.length == 2) {
+            String value = keyAndValue[1].strip();
+            int start = optionEnd - keyAndValue[1].stripLeading().length();
+            allSettings.add(
                 new RawSetting(
-                    sides[0].strip(),
+                    keyAndValue[0].strip(),
                     value,
                     setting.at().ofPart(setting.value(), 0, start, start + value.length())));
           }
         }
       }
-      if (FLAGS.matcher(setting.key()).matches()) {
+      if (ARGUMENTS_VARIABLE.matcher(setting.key()).matches()) {
         Matcher option = LONG_OPTION.matcher(setting.value());
         while (option.find()) {
-          all.add(
+          allSettings.add(
               option.group(2) == null
                   ? new RawSetting(
                       option.group(1),
@@ -202,29 +226,31 @@ public final class RawSettingParser {
                       setting.at()));
         }
       }
-      Matcher property = PROPERTY.matcher(setting.value());
+      Matcher property = SYSTEM_PROPERTY.matcher(setting.value());
       while (property.find()) {
-        SourceLocation at =
+        SourceLocation valueLocation =
             setting.at().ofPart(setting.value(), 0, property.start(2), property.end(2));
-        all.add(new RawSetting(property.group(1), property.group(2), at));
+        allSettings.add(new RawSetting(property.group(1), property.group(2), valueLocation));
       }
     }
-    return all;
+    return allSettings;
   }
 
   /** The settings that a script visibly writes into a configuration file. */
   private static List<RawSetting> ofScript(String text, SourceLocation start) {
-    return MONITOR
+    return SENTINEL_MONITOR
         .matcher(text)
         .results()
         .map(
-            it -> new RawSetting("sentinel", it.group(1), below(start, text, it.start(), it.end())))
+            it ->
+                new RawSetting(
+                    "sentinel", it.group(1), locationOfRange(start, text, it.start(), it.end())))
         .toList();
   }
 
-  private static void split(String text, SourceLocation at, List<RawSetting> into) {
+  private static void splitIntoWords(String text, SourceLocation location, List<RawSetting> words) {
     if (!text.contains(" ") && !text.contains("\n")) {
-      into.add(new RawSetting("", text, at));
+      words.add(new RawSetting("", text, location));
       return;
     }
     int line = 0;
@@ -232,11 +258,11 @@ public final class RawSettingParser {
     for (String row : text.split("\n", -1)) {
       Matcher word = WORD.matcher(row);
       while (word.find()) {
-        into.add(
+        words.add(
             new RawSetting(
                 "",
                 word.group(),
-                at.ofPart(text, line, rowStart + word.start(), rowStart + word.end())));
+                location.ofPart(text, line, rowStart + word.start(), rowStart + word.end())));
       }
       rowStart += row.length() + 1;
       line++;
@@ -245,10 +271,11 @@ public final class RawSettingParser {
 
   /** A setting whose value, perhaps in quotes, ends at an offset of a text. */
   private static RawSetting setting(
-      String key, String written, String text, int end, SourceLocation at) {
-    String value = unquoted(written);
-    int start = end - (written.length() + value.length()) / 2;
-    return new RawSetting(key, value, at.ofPart(text, 0, start, start + value.length()));
+      String key, String rawValue, String text, int valueEnd, SourceLocation textLocation) {
+    String value = unquoted(rawValue);
+    // Without quotes, this is valueEnd minus the length; with them, one character further left.
+    int start = valueEnd - (rawValue.length() + value.length()) / 2;
+    return new RawSetting(key, value, textLocation.ofPart(text, 0, start, start + value.length()));
   }
 
   static String unquoted(String value) {
@@ -268,28 +295,29 @@ public final class RawSettingParser {
    */
   public static List<RawSetting> ofFile(String fileName, String text, SourceLocation start) {
     String name = fileName.toLowerCase(Locale.ROOT);
-    List<RawSetting> found = new ArrayList<>();
+    List<RawSetting> settings = new ArrayList<>();
     if (name.endsWith(".yaml") || name.endsWith(".yml") || name.endsWith(".json")) {
       YamlFile yaml = YamlReader.read(start, text);
-      yaml.roots().forEach(root -> flatten("", withOrigins(root, text, start), found));
+      yaml.roots().forEach(root -> flatten("", withOrigins(root, text, start), settings));
       if (!yaml.problems().isEmpty()) {
-        found.add(
+        settings.add(
             RawSetting.unread(fileName + " could not be parsed", yaml.problems().get(0).at()));
       }
-      return found;
+      return settings;
     }
     if (name.endsWith(".xml")) {
-      found.addAll(ofXml(text, start));
-      if (!found.isEmpty()) {
-        return found;
+      settings.addAll(ofXml(text, start));
+      if (!settings.isEmpty()) {
+        return settings;
       }
     }
     if (name.endsWith(".hcl") || (name.endsWith(".conf") && BlockSettings.isIn(text))) {
       return BlockSettings.read(text, start);
     }
-    if (name.endsWith(".config") && TERM.matcher(text).find()) {
-      return ofTerms(text, start);
+    if (name.endsWith(".config") && ERLANG_PAIR.matcher(text).find()) {
+      return ofErlangTerms(text, start);
     }
+    // MongoDB's configuration is YAML despite its extension.
     if (name.equals("mongod.conf")) {
       return ofFile("mongod.yaml", text, start);
     }
@@ -302,12 +330,12 @@ public final class RawSettingParser {
     int line = 0;
     int rowStart = 0;
     for (String row : text.split("\n", -1)) {
-      SourceLocation at = start.ofPart(text, line, rowStart, rowStart + row.length());
-      ofLine(row, at).ifPresent(found::add);
+      SourceLocation lineLocation = start.ofPart(text, line, rowStart, rowStart + row.length());
+      ofLine(row, lineLocation).ifPresent(settings::add);
       rowStart += row.length() + 1;
       line++;
     }
-    return found;
+    return settings;
   }
 
   /** Gives the scalars of an embedded YAML file the origins that their text has in that file. */
@@ -335,93 +363,98 @@ public final class RawSettingParser {
   }
 
   /** Pairs in Erlang's notation. What a template adds to the name of a node is left out. */
-  private static List<RawSetting> ofTerms(String text, SourceLocation start) {
-    String bare = text.replaceAll("(?m)^[ \t]*%.*$|(?<=\\w)\\{\\{[^{}\\n]*}}", "");
-    return TERM.matcher(bare)
+  private static List<RawSetting> ofErlangTerms(String text, SourceLocation start) {
+    // Removes comment lines, which start with "%", and template expressions that follow a word.
+    String cleanedText = text.replaceAll("(?m)^[ \t]*%.*$|(?<=\\w)\\{\\{[^{}\\n]*}}", "");
+    return ERLANG_PAIR
+        .matcher(cleanedText)
         .results()
         .map(
             term ->
                 new RawSetting(
                     term.group(1),
                     term.group(term.group(2) == null ? 3 : 2),
-                    below(start.withoutOrigins(), bare, term.start(), term.end())))
+                    locationOfRange(start.withoutOrigins(), cleanedText, term.start(), term.end())))
         .toList();
   }
 
   /** The location of a range of a text. */
-  private static SourceLocation below(SourceLocation start, String text, int offset, int end) {
+  private static SourceLocation locationOfRange(
+      SourceLocation start, String text, int offset, int end) {
     int lines = (int) text.chars().limit(offset).filter(c -> c == '\n').count();
     return start.ofPart(text, lines, offset, end);
   }
 
   /** The settings of a part of a document that was read already. */
   public static List<RawSetting> ofTree(ConfigNode root) {
-    List<RawSetting> found = new ArrayList<>();
-    flatten("", root, found);
-    return found;
+    List<RawSetting> settings = new ArrayList<>();
+    flatten("", root, settings);
+    return settings;
   }
 
-  private static Optional<RawSetting> ofLine(String line, SourceLocation at) {
-    String row = line.strip();
-    if (row.isEmpty() || "#;!/[".indexOf(row.charAt(0)) >= 0) {
+  private static Optional<RawSetting> ofLine(String line, SourceLocation lineLocation) {
+    String strippedLine = line.strip();
+    // These characters start a comment, an include such as MySQL's !include, or a section header.
+    if (strippedLine.isEmpty() || "#;!/[".indexOf(strippedLine.charAt(0)) >= 0) {
       return Optional.empty();
     }
-    int end = 0;
-    while (end < row.length() && "=: \t".indexOf(row.charAt(end)) < 0) {
-      end++;
+    int keyEnd = 0;
+    while (keyEnd < strippedLine.length() && "=: \t".indexOf(strippedLine.charAt(keyEnd)) < 0) {
+      keyEnd++;
     }
-    String value = row.substring(end).strip();
+    String value = strippedLine.substring(keyEnd).strip();
     if (value.startsWith("=") || value.startsWith(":")) {
       value = value.substring(1).strip();
     }
-    if (end == 0) {
+    if (keyEnd == 0) {
       return Optional.empty();
     }
     // A comment after the value says nothing about where the value comes from.
-    int comment = value.indexOf(" #");
-    String bare = comment < 0 ? value : value.substring(0, comment).stripTrailing();
-    int bareEnd = line.stripTrailing().length() - value.length() + bare.length();
-    SourceLocation valueAt = setting("", bare, line, bareEnd, at).at();
-    return Optional.of(new RawSetting(row.substring(0, end), unquoted(value), valueAt));
+    int commentStart = value.indexOf(" #");
+    String valueWithoutComment =
+        commentStart < 0 ? value : value.substring(0, commentStart).stripTrailing();
+    int valueEnd = line.stripTrailing().length() - value.length() + valueWithoutComment.length();
+    SourceLocation valueAt = setting("", valueWithoutComment, line, valueEnd, lineLocation).at();
+    return Optional.of(new RawSetting(strippedLine.substring(0, keyEnd), unquoted(value), valueAt));
   }
 
   /** The settings of a data grid, as keys with dots; none where the XML is anything else. */
   public static List<RawSetting> ofXml(String text, SourceLocation start) {
-    List<RawSetting> found = new ArrayList<>();
+    List<RawSetting> settings = new ArrayList<>();
     XmlReader.read(start, text)
-        .filter(root -> ofGrid(root.name()))
-        .ifPresent(root -> flatten(root.name(), root, found));
-    return found;
+        .filter(root -> isDataGridRoot(root.name()))
+        .ifPresent(root -> flatten(root.name(), root, settings));
+    return settings;
   }
 
-  private static boolean ofGrid(String root) {
-    return root.equals("hazelcast") || root.equals("infinispan");
+  private static boolean isDataGridRoot(String elementName) {
+    return elementName.equals("hazelcast") || elementName.equals("infinispan");
   }
 
   /** Attributes become keys as elements do. */
-  private static void flatten(String path, XmlElement element, List<RawSetting> into) {
+  private static void flatten(String path, XmlElement element, List<RawSetting> settings) {
     if (element.children().isEmpty()) {
-      into.add(new RawSetting(path, element.text(), element.place()));
+      settings.add(new RawSetting(path, element.text(), element.place()));
     }
     element
         .attributes()
         .forEach(
-            (key, value) -> into.add(new RawSetting(path + "." + key, value, element.place())));
-    element.children().forEach(child -> flatten(path + "." + child.name(), child, into));
+            (key, value) -> settings.add(new RawSetting(path + "." + key, value, element.place())));
+    element.children().forEach(child -> flatten(path + "." + child.name(), child, settings));
   }
 
-  private static void flatten(String path, ConfigNode value, List<RawSetting> into) {
-    value.text().ifPresent(text -> into.add(new RawSetting(path, text, value.place())));
+  private static void flatten(String path, ConfigNode value, List<RawSetting> settings) {
+    value.text().ifPresent(text -> settings.add(new RawSetting(path, text, value.place())));
     for (ConfigNode.Entry entry : value.entries()) {
-      flatten(path.isEmpty() ? entry.key() : path + "." + entry.key(), entry.value(), into);
+      flatten(path.isEmpty() ? entry.key() : path + "." + entry.key(), entry.value(), settings);
     }
     if (!value.items().isEmpty() && value.items().stream().allMatch(ConfigNode::isScalar)) {
       List<String> items = value.items().stream().map(ConfigNode::written).toList();
-      into.add(new RawSetting(path, String.join(",", items), value.place()));
-    } else if (into.size() < ITEMS_MAX) {
+      settings.add(new RawSetting(path, String.join(",", items), value.place()));
+    } else if (settings.size() < ITEMS_MAX) {
       value.items().stream()
           .filter(ConfigNode::isMapping)
-          .forEach(item -> flatten(path, item, into)); // each list item is a separate setting
+          .forEach(item -> flatten(path, item, settings)); // each list item is a separate setting
     }
   }
 }

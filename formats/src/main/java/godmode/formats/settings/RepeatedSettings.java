@@ -14,47 +14,59 @@ public final class RepeatedSettings {
   /** Other values, such as addresses and the lines of {@code save}, usually add up to a list. */
   private static final Pattern SINGLE_WORD = Pattern.compile("[\\w-]+");
 
-  /** Options of different programs, or settings of different sections, do not override. */
+  /**
+   * Matches a separator of commands, or a line that starts a new one. The options of different
+   * programs do not override each other.
+   */
   private static final Pattern SEVERAL_COMMANDS = Pattern.compile("[;|&]|(?<!\\\\)\\n\\s*[^\\s-]");
 
+  /**
+   * Matches a section header such as {@code [mysqld]}, or an indented line. Settings of different
+   * sections do not override each other.
+   */
   private static final Pattern SECTION = Pattern.compile("(?m)^(\\[|[ \\t]+[^\\s#])");
+
   private static final Pattern FLAT_FILE = Pattern.compile(".*\\.(conf|cnf|cfg|properties)");
 
   private RepeatedSettings() {}
 
-  /** The variables of a container, the one that counts first. */
+  /** The variables of a container, with the effective value of each name first. */
   public static List<RawSetting> ofVariables(List<RawSetting> variables) {
     return lastFirst(variables, RawSetting::isVariable);
   }
 
-  /** The options of a command, the one that counts first. */
+  /** The options of a command, with the effective value of each name first. */
   static List<RawSetting> ofCommand(List<RawSetting> options, String command) {
-    return SEVERAL_COMMANDS.matcher(command).find() ? options : ofWords(options);
+    return SEVERAL_COMMANDS.matcher(command).find() ? options : lastSingleWordFirst(options);
   }
 
-  /** The settings of a file, the one that counts first. */
+  /** The settings of a file, with the effective value of each key first. */
   public static List<RawSetting> ofFile(String name, String text, SourceLocation start) {
     List<RawSetting> settings = RawSettingParser.ofFile(name, text, start);
+    // With at most one section header, all settings belong to the same section.
     return FLAT_FILE.matcher(name).matches() && SECTION.matcher(text).results().limit(2).count() < 2
-        ? ofWords(settings)
+        ? lastSingleWordFirst(settings)
         : settings;
   }
 
-  private static List<RawSetting> ofWords(List<RawSetting> settings) {
+  private static List<RawSetting> lastSingleWordFirst(List<RawSetting> settings) {
     return lastFirst(
         settings, it -> SINGLE_WORD.matcher(it.value().replaceFirst("\\s+#.*", "")).matches());
   }
 
+  /** Swaps the first and the last occurrence of each key, among the settings that override. */
   private static List<RawSetting> lastFirst(
       List<RawSetting> settings, Predicate<RawSetting> overrides) {
-    Map<String, List<Integer>> positions = new LinkedHashMap<>();
+    Map<String, List<Integer>> positionsByKey = new LinkedHashMap<>();
     for (int i = 0; i < settings.size(); i++) {
       if (overrides.test(settings.get(i))) {
-        positions.computeIfAbsent(settings.get(i).key(), it -> new ArrayList<>()).add(i);
+        positionsByKey.computeIfAbsent(settings.get(i).key(), it -> new ArrayList<>()).add(i);
       }
     }
     List<RawSetting> ordered = new ArrayList<>(settings);
-    positions.values().forEach(it -> Collections.swap(ordered, it.get(0), it.get(it.size() - 1)));
+    positionsByKey
+        .values()
+        .forEach(it -> Collections.swap(ordered, it.get(0), it.get(it.size() - 1)));
     return ordered;
   }
 }

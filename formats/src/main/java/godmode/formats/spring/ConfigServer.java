@@ -12,110 +12,139 @@ import java.util.regex.Pattern;
 /**
  * A Spring Cloud Config server whose served files are in this repository.
  *
+ * @param folder the folder of the server's module
  * @param folders the folders of the served files, lowest precedence first
  */
 record ConfigServer(String folder, List<String> folders) {
-  private static final String NATIVE = "spring.cloud.config.server.native.searchlocations";
+  private static final String NATIVE_LOCATIONS =
+      "spring.cloud.config.server.native.searchlocations";
   private static final String GIT_URI = "spring.cloud.config.server.git.uri";
   private static final String GIT_PATHS = "spring.cloud.config.server.git.searchpaths";
+
+  /**
+   * Matches the rest of a path from its first placeholder or wildcard, such as <code>/{application}
+   * </code>.
+   */
   private static final Pattern FROM_PLACEHOLDER = Pattern.compile("/?[{$*].*$");
 
-  /** Matches the machine's or Maven's name for the repository's location. */
-  private static final Pattern AT_START = Pattern.compile("^file:(//)?(\\$\\{[^}]*}|@[^@]*@)");
+  /**
+   * Matches a variable or Maven token for the repository's location, as in {@code file:${user.dir}}
+   * or {@code file:@project.basedir@}.
+   */
+  private static final Pattern LEADING_PLACEHOLDER =
+      Pattern.compile("^file:(//)?(\\$\\{[^}]*}|@[^@]*@)");
 
   /** What a module serves; empty if it is no config server. */
   static Optional<ConfigServer> of(SpringApplication module, RepositorySnapshot snapshot) {
-    SpringConfiguration view = module.view(SpringApplication.Activation.NONE);
-    if (view.below("spring.cloud.config.server.").isEmpty()
-        && !view.profiles().contains("native")) {
+    SpringConfiguration settings = module.view(SpringApplication.Activation.NONE);
+    if (settings.below("spring.cloud.config.server.").isEmpty()
+        && !settings.profiles().contains("native")) {
       return Optional.empty();
     }
-    TreeSet<String> existing = new TreeSet<>();
-    snapshot.files().forEach(file -> existing.add(file.folder()));
-    List<String> found = new ArrayList<>();
-    for (ConfigNode location : view.list(NATIVE)) {
-      addIfThere(found, existing, nativeFolder(module.folder(), location.written(), existing));
+    TreeSet<String> existingFolders = new TreeSet<>();
+    snapshot.files().forEach(file -> existingFolders.add(file.folder()));
+    List<String> servedFolders = new ArrayList<>();
+    for (ConfigNode location : settings.list(NATIVE_LOCATIONS)) {
+      addIfThere(
+          servedFolders,
+          existingFolders,
+          nativeFolder(module.folder(), location.written(), existingFolders));
     }
-    if (view.list(NATIVE).isEmpty() && view.profiles().contains("native")) {
-      addIfThere(found, existing, Optional.of(resources(module.folder(), "config")));
-      addIfThere(found, existing, Optional.of(resources(module.folder(), "")));
+    // Without search locations, the native profile serves classpath:/ and classpath:/config/.
+    if (settings.list(NATIVE_LOCATIONS).isEmpty() && settings.profiles().contains("native")) {
+      addIfThere(servedFolders, existingFolders, Optional.of(resources(module.folder(), "config")));
+      addIfThere(servedFolders, existingFolders, Optional.of(resources(module.folder(), "")));
     }
-    view.get(GIT_URI)
-        .ifPresent(uri -> git(module.folder(), uri.written(), view, existing).forEach(found::add));
-    return Optional.of(new ConfigServer(module.folder(), found.stream().distinct().toList()));
+    settings
+        .get(GIT_URI)
+        .ifPresent(
+            uri ->
+                gitFolders(module.folder(), uri.written(), settings, existingFolders)
+                    .forEach(servedFolders::add));
+    return Optional.of(
+        new ConfigServer(module.folder(), servedFolders.stream().distinct().toList()));
   }
 
   /** Whether a file belongs to the clients and not to the server itself. */
   boolean serves(SourceFile file) {
-    String own = resources(folder, "");
+    String ownResources = resources(folder, "");
     return folders.stream()
         .anyMatch(
             served ->
-                !served.equals(own)
+                !served.equals(ownResources)
                     && (file.folder().equals(served) || file.folder().startsWith(served + "/")));
   }
 
-  private static List<String> git(
-      String folder, String uri, SpringConfiguration view, TreeSet<String> existing) {
+  private static List<String> gitFolders(
+      String folder, String uri, SpringConfiguration settings, TreeSet<String> existingFolders) {
     List<String> paths = new ArrayList<>();
-    for (ConfigNode path : view.list(GIT_PATHS)) {
+    for (ConfigNode path : settings.list(GIT_PATHS)) {
       paths.add(FROM_PLACEHOLDER.matcher(path.written()).replaceFirst(""));
     }
-    List<String> found = new ArrayList<>();
+    List<String> servedFolders = new ArrayList<>();
     if (uri.startsWith("file:") || uri.startsWith(".")) {
       String base = uri.replaceFirst("^file:(//)?", "");
       for (String path : paths.isEmpty() ? List.of("") : paths) {
-        addIfThere(found, existing, local(folder, base + "/" + path, existing));
+        addIfThere(
+            servedFolders,
+            existingFolders,
+            localFolder(folder, base + "/" + path, existingFolders));
       }
     } else {
       // The repository that it fetches is often this one, so the folder is local.
       for (String path : paths) {
-        addIfThere(found, existing, Optional.of(path).filter(text -> !text.isEmpty()));
+        addIfThere(
+            servedFolders, existingFolders, Optional.of(path).filter(text -> !text.isEmpty()));
       }
     }
-    return found;
+    return servedFolders;
   }
 
   private static Optional<String> nativeFolder(
-      String folder, String location, TreeSet<String> existing) {
-    String text = AT_START.matcher(location.strip()).replaceFirst("file:");
+      String folder, String location, TreeSet<String> existingFolders) {
+    String text = LEADING_PLACEHOLDER.matcher(location.strip()).replaceFirst("file:");
     String path = FROM_PLACEHOLDER.matcher(text).replaceFirst("");
     if (path.startsWith("classpath:")) {
       return Optional.of(resources(folder, trimmed(path.substring("classpath:".length()))));
     }
-    return local(folder, path.replaceFirst("^file:(//)?", ""), existing);
+    return localFolder(folder, path.replaceFirst("^file:(//)?", ""), existingFolders);
   }
 
   /**
    * Resolves a path under the module or the root, dropping the unknown prefix at which the
    * repository is checked out or mounted.
    */
-  private static Optional<String> local(String folder, String path, TreeSet<String> existing) {
-    String plain =
+  private static Optional<String> localFolder(
+      String folder, String path, TreeSet<String> existingFolders) {
+    // Drops a leading variable, and the segments "." and "..".
+    String remainingPath =
         trimmed(path.replaceFirst("^\\$\\{[^}]*}", "").replaceAll("(^|/)\\.{1,2}(?=/|$)", ""));
-    while (!plain.isEmpty()) {
-      String inside = folder.isEmpty() ? plain : folder + "/" + plain;
-      if (isThere(existing, inside)) {
-        return Optional.of(inside);
+    while (!remainingPath.isEmpty()) {
+      String pathInModule = folder.isEmpty() ? remainingPath : folder + "/" + remainingPath;
+      if (containsFiles(existingFolders, pathInModule)) {
+        return Optional.of(pathInModule);
       }
-      if (isThere(existing, plain)) {
-        return Optional.of(plain);
+      if (containsFiles(existingFolders, remainingPath)) {
+        return Optional.of(remainingPath);
       }
-      plain = plain.contains("/") ? plain.substring(plain.indexOf('/') + 1) : "";
+      remainingPath =
+          remainingPath.contains("/")
+              ? remainingPath.substring(remainingPath.indexOf('/') + 1)
+              : "";
     }
     return Optional.empty();
   }
 
   private static void addIfThere(
-      List<String> found, TreeSet<String> existing, Optional<String> folder) {
-    folder.filter(path -> isThere(existing, path)).ifPresent(found::add);
+      List<String> servedFolders, TreeSet<String> existingFolders, Optional<String> folder) {
+    folder.filter(path -> containsFiles(existingFolders, path)).ifPresent(servedFolders::add);
   }
 
-  private static boolean isThere(TreeSet<String> existing, String folder) {
-    String next = existing.ceiling(folder);
-    String inside = existing.ceiling(folder + "/");
-    return (next != null && next.equals(folder))
-        || (inside != null && inside.startsWith(folder + "/"));
+  private static boolean containsFiles(TreeSet<String> existingFolders, String folder) {
+    String firstFromFolder = existingFolders.ceiling(folder);
+    String firstBelowFolder = existingFolders.ceiling(folder + "/");
+    return (firstFromFolder != null && firstFromFolder.equals(folder))
+        || (firstBelowFolder != null && firstBelowFolder.startsWith(folder + "/"));
   }
 
   private static String resources(String folder, String path) {

@@ -22,18 +22,23 @@ import java.util.regex.Pattern;
  * @param base the name without suffix: {@code application-docker}
  */
 record ConfigurationFile(SourceFile file, String base, boolean isYaml) {
-  private static final Pattern NAME = Pattern.compile("(.+)\\.(ya?ml|properties)");
+  private static final Pattern FILE_NAME = Pattern.compile("(.+)\\.(ya?ml|properties)");
 
-  /** A token that the build replaces, which YAML does not allow outside quotes. */
+  /**
+   * Matches a line such as {@code version: @project.version@}, which the build fills in and YAML
+   * does not allow without quotes. Group 1 is the key part, and group 2 the value.
+   */
   private static final Pattern BARE_TOKEN =
       Pattern.compile("(?m)^([ \\t]*[^#\\s:][^:\\n]*:[ \\t]+)(@[^@\\s]+@[^\\s#]*)[ \\t]*$");
 
-  private static final Pattern TOKEN = Pattern.compile("@[\\w.-]+@");
-  private static final Set<String> CONDITIONS =
+  private static final Pattern MAVEN_TOKEN = Pattern.compile("@[\\w.-]+@");
+
+  /** The normalized keys that restrict a document to profiles, since and before Spring Boot 2.4. */
+  private static final Set<String> PROFILE_CONDITION_KEYS =
       Set.of("spring.config.activate.onprofile", "spring.profiles");
 
   static Optional<ConfigurationFile> of(SourceFile file) {
-    Matcher name = NAME.matcher(file.name());
+    Matcher name = FILE_NAME.matcher(file.name());
     return name.matches()
         ? Optional.of(
             new ConfigurationFile(file, name.group(1), !name.group(2).equals("properties")))
@@ -43,24 +48,24 @@ record ConfigurationFile(SourceFile file, String base, boolean isYaml) {
   /** The documents of the file as layers that all have one rank. */
   List<PropertyLayer> layers(
       Optional<String> profile, int rank, MavenResourceTokens tokens, ProblemSink problems) {
-    List<PropertyLayer> found = new ArrayList<>();
+    List<PropertyLayer> layers = new ArrayList<>();
     for (List<Property> settings : documents(problems)) {
-      List<Property> kept = new ArrayList<>();
+      List<Property> ordinaryProperties = new ArrayList<>();
       List<String> conditions = new ArrayList<>();
       for (Property property : settings) {
-        if (CONDITIONS.contains(withoutPosition(RelaxedKey.of(property.key())))) {
+        if (PROFILE_CONDITION_KEYS.contains(withoutListIndex(RelaxedKey.of(property.key())))) {
           conditions.add(property.value().written());
         } else {
-          kept.add(withoutTokens(property, tokens));
+          ordinaryProperties.add(withoutTokens(property, tokens));
         }
       }
       Optional<ProfileExpression> condition =
           conditions.isEmpty()
               ? Optional.empty()
               : Optional.of(new ProfileExpression(String.join(",", conditions)));
-      found.add(new PropertyLayer(file.path(), profile, condition, rank, kept));
+      layers.add(new PropertyLayer(file.path(), profile, condition, rank, ordinaryProperties));
     }
-    return found;
+    return layers;
   }
 
   private List<List<Property>> documents(ProblemSink problems) {
@@ -73,25 +78,25 @@ record ConfigurationFile(SourceFile file, String base, boolean isYaml) {
             godmode.core.fact.SourceLocation.startOf(file.path()),
             BARE_TOKEN.matcher(text).replaceAll("$1'$2'"));
     problems.acceptAll(yaml.problemsAndNotices());
-    List<List<Property>> found = new ArrayList<>();
+    List<List<Property>> documents = new ArrayList<>();
     for (YamlDocument document : yaml.documents()) {
-      found.add(YamlFlattener.of(document.root()));
+      documents.add(YamlFlattener.of(document.root()));
     }
-    return found;
+    return documents;
   }
 
-  private static String withoutPosition(String key) {
-    int position = key.lastIndexOf('[');
-    return position >= 0 && key.endsWith("]") ? key.substring(0, position) : key;
+  private static String withoutListIndex(String key) {
+    int bracketIndex = key.lastIndexOf('[');
+    return bracketIndex >= 0 && key.endsWith("]") ? key.substring(0, bracketIndex) : key;
   }
 
   private Property withoutTokens(Property property, MavenResourceTokens tokens) {
     ConfigNode value = property.value();
-    if (!value.isScalar() || !TOKEN.matcher(value.written()).find()) {
+    if (!value.isScalar() || !MAVEN_TOKEN.matcher(value.written()).find()) {
       return property;
     }
     String text = tokens.replaced(file.folder(), value.written());
-    Matcher token = TOKEN.matcher(text);
+    Matcher token = MAVEN_TOKEN.matcher(text);
     return property.with(
         token.find()
             ? ConfigNode.unresolved(

@@ -18,11 +18,20 @@ import java.util.stream.Stream;
  * when the importing file is, and overrides it.
  */
 final class ImportedFiles {
+
+  /** Bounds the chain of imports, which may be a cycle. */
   private static final int DEPTH_MAX = 5;
 
-  private static final Pattern KEY = Pattern.compile("spring\\.config\\.import(\\[\\d+])?");
+  private static final Pattern IMPORT_KEY = Pattern.compile("spring\\.config\\.import(\\[\\d+])?");
+
+  /**
+   * Matches {@code optional:classpath:/db.yml}, perhaps with an extension hint such as {@code
+   * [.yaml]}. Group 1 is the scheme, and group 2 the path.
+   */
   private static final Pattern LOCATION =
       Pattern.compile("(?:optional:)?(classpath:/*|file:)?([^:]*?)(?:\\[\\.\\w+])?");
+
+  /** Matches a folder in a module's resources; group 1 is the root of the class path. */
   private static final Pattern RESOURCES = Pattern.compile("((?:.*/)?src/main/resources)(?:/.*)?");
 
   private final RepositorySnapshot snapshot;
@@ -35,60 +44,67 @@ final class ImportedFiles {
     this.problems = problems;
   }
 
-  /** What these import, and what that imports in turn. */
+  /** The layers that these layers import, directly or indirectly. */
   List<PropertyLayer> of(List<PropertyLayer> layers) {
-    List<PropertyLayer> found = new ArrayList<>();
-    List<PropertyLayer> next = layers;
-    for (int depth = 0; depth < DEPTH_MAX && !next.isEmpty(); depth++) {
-      next = next.stream().flatMap(layer -> importedBy(layer).stream()).toList();
-      found.addAll(next);
+    List<PropertyLayer> importedLayers = new ArrayList<>();
+    List<PropertyLayer> currentLevel = layers;
+    for (int depth = 0; depth < DEPTH_MAX && !currentLevel.isEmpty(); depth++) {
+      currentLevel = currentLevel.stream().flatMap(layer -> importedBy(layer).stream()).toList();
+      importedLayers.addAll(currentLevel);
     }
-    return found;
+    return importedLayers;
   }
 
   private List<PropertyLayer> importedBy(PropertyLayer layer) {
-    List<PropertyLayer> found = new ArrayList<>();
+    List<PropertyLayer> importedLayers = new ArrayList<>();
     for (Property property : layer.settings()) {
-      if (KEY.matcher(RelaxedKey.of(property.key())).matches() && property.value().isScalar()) {
+      if (IMPORT_KEY.matcher(RelaxedKey.of(property.key())).matches()
+          && property.value().isScalar()) {
         for (String location : property.value().written().split(",", -1)) {
-          files(location.strip(), layer.file()).forEach(file -> found.addAll(layers(file, layer)));
+          files(location.strip(), layer.file())
+              .forEach(file -> importedLayers.addAll(layers(file, layer)));
         }
       }
     }
-    return found;
+    return importedLayers;
   }
 
   /** The file itself, then its variants: {@code db.yml}, {@code db-prod.yml}. */
-  private List<SourceFile> files(String location, String from) {
+  private List<SourceFile> files(String location, String importingFile) {
     Matcher parts = LOCATION.matcher(location);
     if (!parts.matches() || parts.group(2).isBlank() || parts.group(2).contains("$")) {
       return List.of(); // a config server, a vault, or a place that only the deployment knows
     }
     String path =
         parts.group(2).endsWith("/") ? parts.group(2) + "application.yml" : parts.group(2);
-    String folder = RepositoryPath.folder(from);
+    String folder = RepositoryPath.folder(importingFile);
     Matcher resources = RESOURCES.matcher(folder);
-    String root = resources.matches() ? resources.group(1) : folder;
-    String module = root.replaceFirst("/?src/main/resources$", "");
-    String kind = parts.group(1) == null ? "" : parts.group(1);
-    Stream<String> places =
-        kind.startsWith("classpath")
-            ? Stream.of(root)
-            : kind.startsWith("file") ? Stream.of(module, "") : Stream.of(folder);
-    Optional<SourceFile> found =
-        places
+    String classpathRoot = resources.matches() ? resources.group(1) : folder;
+    String module = classpathRoot.replaceFirst("/?src/main/resources$", "");
+    String scheme = parts.group(1) == null ? "" : parts.group(1);
+    // A file: path is relative to the working directory, usually the module or the repository. A
+    // path without a scheme is relative to the importing file.
+    Stream<String> baseFolders =
+        scheme.startsWith("classpath")
+            ? Stream.of(classpathRoot)
+            : scheme.startsWith("file") ? Stream.of(module, "") : Stream.of(folder);
+    Optional<SourceFile> importedFile =
+        baseFolders
             .flatMap(place -> RepositoryPath.resolve(place, path).stream())
             .flatMap(resolved -> snapshot.file(resolved).stream())
             .findFirst();
-    return found.stream().flatMap(file -> Stream.concat(Stream.of(file), variants(file))).toList();
+    return importedFile.stream()
+        .flatMap(file -> Stream.concat(Stream.of(file), variants(file)))
+        .toList();
   }
 
   private Stream<SourceFile> variants(SourceFile file) {
-    String start = stem(file) + "-";
-    String end = file.name().substring(stem(file).length());
+    String namePrefix = stem(file) + "-";
+    String extension = file.name().substring(stem(file).length());
     return snapshot.files().stream()
-        .filter(other -> other.folder().equals(file.folder()))
-        .filter(other -> other.name().startsWith(start) && other.name().endsWith(end));
+        .filter(sibling -> sibling.folder().equals(file.folder()))
+        .filter(
+            sibling -> sibling.name().startsWith(namePrefix) && sibling.name().endsWith(extension));
   }
 
   private static String stem(SourceFile file) {
@@ -97,25 +113,28 @@ final class ImportedFiles {
   }
 
   private List<PropertyLayer> layers(SourceFile file, PropertyLayer importing) {
-    Optional<ConfigurationFile> read = ConfigurationFile.of(file);
-    if (read.isEmpty()) {
+    Optional<ConfigurationFile> configurationFile = ConfigurationFile.of(file);
+    if (configurationFile.isEmpty()) {
       return List.of();
     }
-    List<PropertyLayer> found = new ArrayList<>();
+    List<PropertyLayer> importedLayers = new ArrayList<>();
     for (PropertyLayer layer :
-        read.get().layers(profile(file), importing.rank() + 1, tokens, problems)) {
-      found.add(layer.onlyWith(importing));
+        configurationFile.get().layers(profile(file), importing.rank() + 1, tokens, problems)) {
+      importedLayers.add(layer.onlyWith(importing));
     }
-    return found;
+    return importedLayers;
   }
 
-  /** The end of a variant's name; the file without it is there, too. */
+  /**
+   * The profile of a variant, such as {@code prod} for {@code db-prod.yml}. A file is a variant
+   * only if {@code db.yml} exists, too.
+   */
   private Optional<String> profile(SourceFile file) {
     String stem = stem(file);
-    String end = file.name().substring(stem.length());
+    String extension = file.name().substring(stem.length());
     for (int dash = stem.indexOf('-'); dash > 0; dash = stem.indexOf('-', dash + 1)) {
-      String plain = RepositoryPath.join(file.folder(), stem.substring(0, dash) + end);
-      if (snapshot.file(plain).isPresent()) {
+      String basePath = RepositoryPath.join(file.folder(), stem.substring(0, dash) + extension);
+      if (snapshot.file(basePath).isPresent()) {
         return Optional.of(stem.substring(dash + 1));
       }
     }

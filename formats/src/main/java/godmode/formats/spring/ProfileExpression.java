@@ -13,16 +13,16 @@ import java.util.function.Predicate;
 final class ProfileExpression {
   private final String text;
   private final List<String> names = new ArrayList<>();
-  private final Predicate<Set<String>> meaning;
-  private int at;
+  private final Predicate<Set<String>> predicate;
+  private int parseOffset;
 
   ProfileExpression(String text) {
     this.text = text;
-    this.meaning = either();
+    this.predicate = parseOr();
   }
 
-  boolean holds(Set<String> active) {
-    return meaning.test(active);
+  boolean holds(Set<String> activeProfiles) {
+    return predicate.test(activeProfiles);
   }
 
   /** The profiles it names, negated ones included. */
@@ -30,36 +30,36 @@ final class ProfileExpression {
     return new TreeSet<>(names);
   }
 
-  private Predicate<Set<String>> either() {
-    Predicate<Set<String>> result = both();
-    while (skipped('|') || skipped(',')) {
-      result = result.or(both());
+  private Predicate<Set<String>> parseOr() {
+    Predicate<Set<String>> result = parseAnd();
+    while (consume('|') || consume(',')) {
+      result = result.or(parseAnd());
     }
     return result;
   }
 
-  private Predicate<Set<String>> both() {
-    Predicate<Set<String>> result = one();
-    while (skipped('&')) {
-      result = result.and(one());
+  private Predicate<Set<String>> parseAnd() {
+    Predicate<Set<String>> result = parseOperand();
+    while (consume('&')) {
+      result = result.and(parseOperand());
     }
     return result;
   }
 
-  private Predicate<Set<String>> one() {
-    if (skipped('!')) {
-      return one().negate();
+  private Predicate<Set<String>> parseOperand() {
+    if (consume('!')) {
+      return parseOperand().negate();
     }
-    if (skipped('(')) {
-      Predicate<Set<String>> inner = either();
-      skipped(')');
+    if (consume('(')) {
+      Predicate<Set<String>> inner = parseOr();
+      consume(')');
       return inner;
     }
-    int start = at;
-    while (at < text.length() && "|,&!()".indexOf(text.charAt(at)) < 0) {
-      at++;
+    int start = parseOffset;
+    while (parseOffset < text.length() && "|,&!()".indexOf(text.charAt(parseOffset)) < 0) {
+      parseOffset++;
     }
-    String name = text.substring(start, at).strip();
+    String name = text.substring(start, parseOffset).strip();
     if (name.isEmpty()) {
       return active -> false;
     }
@@ -67,13 +67,13 @@ final class ProfileExpression {
     return active -> active.contains(name);
   }
 
-  private boolean skipped(char wanted) {
-    while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
-      at++;
+  private boolean consume(char expected) {
+    while (parseOffset < text.length() && Character.isWhitespace(text.charAt(parseOffset))) {
+      parseOffset++;
     }
-    boolean found = at < text.length() && text.charAt(at) == wanted;
-    at += found ? 1 : 0;
-    return found;
+    boolean isNext = parseOffset < text.length() && text.charAt(parseOffset) == expected;
+    parseOffset += isNext ? 1 : 0;
+    return isNext;
   }
 
   @Override

@@ -31,9 +31,10 @@ record PropertyLayer(
     settings = List.copyOf(settings);
   }
 
-  boolean counts(Set<String> active) {
-    return profileOfFile.map(active::contains).orElse(true)
-        && condition.map(wanted -> wanted.holds(active)).orElse(true);
+  /** Whether the layer applies when these profiles are active. */
+  boolean counts(Set<String> activeProfiles) {
+    return profileOfFile.map(activeProfiles::contains).orElse(true)
+        && condition.map(expression -> expression.holds(activeProfiles)).orElse(true);
   }
 
   /** Whether some profile has to be active for it. */
@@ -43,17 +44,17 @@ record PropertyLayer(
 
   /** A copy that is active only when another layer is. */
   PropertyLayer onlyWith(PropertyLayer other) {
-    Stream<String> wanted =
+    Stream<String> requiredConditions =
         Stream.of(condition, other.condition, other.profileOfFile.map(ProfileExpression::new))
             .flatMap(Optional::stream)
-            .map(each -> "(" + each + ")");
-    String all = wanted.collect(Collectors.joining(" & "));
-    Optional<ProfileExpression> both =
-        all.isEmpty() ? Optional.empty() : Optional.of(new ProfileExpression(all));
-    return new PropertyLayer(file, profileOfFile, both, rank, settings);
+            .map(expression -> "(" + expression + ")");
+    String conjunction = requiredConditions.collect(Collectors.joining(" & "));
+    Optional<ProfileExpression> combinedCondition =
+        conjunction.isEmpty() ? Optional.empty() : Optional.of(new ProfileExpression(conjunction));
+    return new PropertyLayer(file, profileOfFile, combinedCondition, rank, settings);
   }
 
-  PropertyLayer ranked(int other) {
-    return new PropertyLayer(file, profileOfFile, condition, other, settings);
+  PropertyLayer ranked(int newRank) {
+    return new PropertyLayer(file, profileOfFile, condition, newRank, settings);
   }
 }

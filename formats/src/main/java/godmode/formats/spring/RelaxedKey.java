@@ -16,13 +16,13 @@ final class RelaxedKey {
    * ROUTES_0_URI} and {@code routes[0].uri} do, too.
    */
   static String ofVariable(String name) {
-    StringBuilder out = new StringBuilder();
+    StringBuilder normalized = new StringBuilder();
     for (char c : name.toLowerCase(Locale.ROOT).toCharArray()) {
       if (Character.isLetterOrDigit(c)) {
-        out.append(c);
+        normalized.append(c);
       }
     }
-    return out.toString();
+    return normalized.toString();
   }
 
   /** Whether an environment variable's name can be meant for a property. */
