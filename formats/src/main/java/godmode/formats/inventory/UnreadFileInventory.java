@@ -72,15 +72,15 @@ public final class UnreadFileInventory {
   /**
    * The problems of all readers, and one for each file that they passed over; sorted by place.
    *
-   * @param isCited the files that evidence points at
+   * @param citedFiles the files that evidence points at
    */
-  public static List<ReadProblem> unread(ParsedRepository repository, Set<String> isCited) {
+  public static List<ReadProblem> unread(ParsedRepository repository, Set<String> citedFiles) {
     UnreadFileInventory inventory = new UnreadFileInventory(repository.snapshot());
     inventory.problems.addAll(repository.problems());
     repository.snapshot().problems().stream()
         .filter(problem -> inventory.isRelevant(problem.at().file()))
         .forEach(inventory.problems::add);
-    inventory.addPassedOver(isCited);
+    inventory.addPassedOver(citedFiles);
     for (SkippedFile skipped : repository.snapshot().skipped()) {
       if (inventory.isRelevant(skipped.path()) || isHiddenConfiguration(skipped.path())) {
         inventory.problems.add(
@@ -102,7 +102,7 @@ public final class UnreadFileInventory {
         || snapshot.file(path).filter(SourceFile::isExplicit).isPresent();
   }
 
-  private void addPassedOver(Set<String> isCited) {
+  private void addPassedOver(Set<String> citedFiles) {
     Set<String> reportedFiles = new HashSet<>();
     problems.forEach(problem -> reportedFiles.add(problem.at().file()));
     for (SourceFile file : snapshot.files()) {
@@ -110,7 +110,7 @@ public final class UnreadFileInventory {
       if (!snapshot.isRead(file.realPath())
           && !reportedFiles.contains(path)
           && !IRRELEVANT_EXTENSIONS.contains(FileTypes.extension(path))) {
-        problem(file, isCited.contains(path)).ifPresent(problems::add);
+        problem(file, citedFiles.contains(path)).ifPresent(problems::add);
       }
     }
   }

@@ -18,11 +18,11 @@ final class CodeLiterals {
   private static final int DEPTH_MAX = 60;
 
   /** Functions that read the file whose name they are given. */
-  private static final Set<String> READERS =
+  private static final Set<String> FILE_READING_FUNCTIONS =
       Set.of("file", "readfilesync", "readfile", "open", "read_text", "fileasset");
 
   private final CodeTokens tokens;
-  private int next;
+  private int tokenIndex;
   private int depth;
 
   private CodeLiterals(CodeTokens tokens) {
@@ -36,22 +36,23 @@ final class CodeLiterals {
 
   /** The arguments that begin at a parenthesis: by number and name, with the fields of the last. */
   static ConfigNode arguments(String file, String text, int parenthesis) {
-    CodeLiterals code = new CodeLiterals(CodeTokens.of(file, text, parenthesis));
-    SourceLocation at = code.place();
-    code.next++;
-    return flat(ConfigNode.mapping(at, code.entries(")")));
+    CodeLiterals parser = new CodeLiterals(CodeTokens.of(file, text, parenthesis));
+    SourceLocation at = parser.place();
+    parser.tokenIndex++;
+    return flat(ConfigNode.mapping(at, parser.entries(")")));
   }
 
   /** Objects among the arguments are what other languages write as named arguments. */
   private static ConfigNode flat(ConfigNode arguments) {
-    List<ConfigNode.Entry> all = new ArrayList<>();
+    List<ConfigNode.Entry> entries = new ArrayList<>();
     for (ConfigNode.Entry entry : arguments.entries()) {
-      all.add(entry);
+      entries.add(entry);
+      // Positional arguments have their number as their key.
       if (entry.key().matches("\\d+") && entry.value().isMapping()) {
-        all.addAll(entry.value().entries());
+        entries.addAll(entry.value().entries());
       }
     }
-    return ConfigNode.mapping(arguments.place(), all);
+    return ConfigNode.mapping(arguments.place(), entries);
   }
 
   private SourceLocation place() {
@@ -59,7 +60,7 @@ final class CodeLiterals {
   }
 
   private Token peek() {
-    return tokens.get(next);
+    return tokens.get(tokenIndex);
   }
 
   private ConfigNode value() {
@@ -70,8 +71,9 @@ final class CodeLiterals {
     }
     ConfigNode first = operand();
     depth--;
-    boolean ends = peek().breaks() || peek().kind() == Kind.END || endsValue(peek());
-    return ends ? first : skipped(at);
+    // If an operator or anything else follows, the operand is only a part of a computed expression.
+    boolean isValueComplete = peek().breaks() || peek().kind() == Kind.END || endsValue(peek());
+    return isValueComplete ? first : skipped(at);
   }
 
   private static boolean endsValue(Token token) {
@@ -80,16 +82,16 @@ final class CodeLiterals {
 
   /** Skips a computed expression and returns it as unresolved. */
   private ConfigNode skipped(SourceLocation at) {
-    int open = 0;
+    int openBrackets = 0;
     while (peek().kind() != Kind.END) {
       Token token = peek();
-      if (open == 0 && (endsValue(token) || token.breaks())) {
+      if (openBrackets == 0 && (endsValue(token) || token.breaks())) {
         break;
       }
       if (token.kind() == Kind.SIGN) {
-        open += "([{".contains(token.text()) ? 1 : ")]}".contains(token.text()) ? -1 : 0;
+        openBrackets += "([{".contains(token.text()) ? 1 : ")]}".contains(token.text()) ? -1 : 0;
       }
-      next++;
+      tokenIndex++;
     }
     return ConfigNode.unresolved(at, "", "it is computed by code");
   }
@@ -97,9 +99,9 @@ final class CodeLiterals {
   private ConfigNode operand() {
     Token token = peek();
     SourceLocation at = place();
-    next++;
+    tokenIndex++;
     if (token.kind() == Kind.TEXT) {
-      return calls(ConfigNode.scalar(at, token.text(), true));
+      return withBuilderCalls(ConfigNode.scalar(at, token.text(), true));
     }
     if (token.kind() == Kind.WORD) {
       return word(token, at);
@@ -116,10 +118,11 @@ final class CodeLiterals {
         return inside.size() == 1 ? inside.get(0).value() : ConfigNode.mapping(at, inside);
       }
       case "&", "*", "|" -> {
+        // Go's pointer operators and similar prefixes do not change the value.
         return operand();
       }
       default -> {
-        next--;
+        tokenIndex--;
         return skipped(at);
       }
     }
@@ -131,39 +134,41 @@ final class CodeLiterals {
     }
     if (peek().is("<") && !peek().breaks()) {
       while (peek().kind() != Kind.END && !peek().is(">")) {
-        next++; // the type of a collection
+        tokenIndex++; // the type of a collection
       }
-      next++;
+      tokenIndex++;
     }
     while (peek().is("[")
-        && tokens.get(next + 1).kind() == Kind.WORD
-        && tokens.get(next + 2).is("]")
+        && tokens.get(tokenIndex + 1).kind() == Kind.WORD
+        && tokens.get(tokenIndex + 2).is("]")
         && !peek().breaks()) {
-      next += 3; // map[string]any
+      tokenIndex += 3; // map[string]any
     }
     if (peek().is("(") && !peek().breaks()) {
-      next++;
-      return calls(call(word.text(), ConfigNode.mapping(at, entries(")"))));
+      tokenIndex++;
+      return withBuilderCalls(call(word.text(), ConfigNode.mapping(at, entries(")"))));
     }
     if (peek().is("{") && !peek().breaks()) {
-      next++;
+      tokenIndex++;
       return ConfigNode.mapping(at, entries("}"));
     }
-    boolean constant = word.text().matches("[-\\d.]+|(?i)true|false|null|none|nil");
-    return constant
+    // None and nil are the null of Python and Go.
+    boolean isConstant = word.text().matches("[-\\d.]+|(?i)true|false|null|none|nil");
+    return isConstant
         ? ConfigNode.scalar(at, word.text().replaceFirst("(?i)^(none|nil)$", "null"), false)
         : ConfigNode.unresolved(at, word.text(), word.text() + " has no value there");
   }
 
   /** The result of a function call, if it is obvious from the arguments. */
   private static ConfigNode call(String name, ConfigNode arguments) {
-    String last = name.substring(name.lastIndexOf('.') + 1);
-    Optional<ConfigNode> only = arguments.at("0");
-    if (READERS.contains(last.toLowerCase(Locale.ROOT))
-        && only.filter(ConfigNode::isScalar).isPresent()) {
-      return only.get().withTag(ValueLayers.FILE);
+    String functionName = name.substring(name.lastIndexOf('.') + 1);
+    Optional<ConfigNode> firstArgument = arguments.at("0");
+    if (FILE_READING_FUNCTIONS.contains(functionName.toLowerCase(Locale.ROOT))
+        && firstArgument.filter(ConfigNode::isScalar).isPresent()) {
+      return firstArgument.get().withTag(ValueLayers.FILE);
     }
-    if (last.equals("of") && arguments.entries().size() % 2 == 0) {
+    // Java's Map.of takes keys and values in turns.
+    if (functionName.equals("of") && arguments.entries().size() % 2 == 0) {
       List<ConfigNode.Entry> pairs = new ArrayList<>();
       for (int i = 0; i + 1 < arguments.entries().size(); i += 2) {
         ConfigNode key = arguments.entries().get(i).value();
@@ -173,116 +178,124 @@ final class CodeLiterals {
       }
       return ConfigNode.mapping(arguments.place(), pairs);
     }
-    return only.isPresent() && arguments.entries().size() == 1 ? only.get() : arguments;
+    // A call with one argument, such as pulumi.String("x"), is taken for a wrapper of it.
+    return firstArgument.isPresent() && arguments.entries().size() == 1
+        ? firstArgument.get()
+        : arguments;
   }
 
   /** Builders name a field in each call: {@code .chart("rabbitmq").version("16.0.16")}. */
-  private ConfigNode calls(ConfigNode start) {
+  private ConfigNode withBuilderCalls(ConfigNode start) {
     ConfigNode built = start;
     while (peek().is(".") || (peek().kind() == Kind.WORD && peek().text().startsWith("."))) {
       if (peek().is(".")) {
-        next++;
+        tokenIndex++;
       }
       Token name = peek();
       SourceLocation at = place();
-      next++;
+      tokenIndex++;
       if (!peek().is("(")) {
         return ConfigNode.unresolved(at, "", "it is computed by code");
       }
-      next++;
+      tokenIndex++;
       ConfigNode arguments = ConfigNode.mapping(at, entries(")"));
       if (built.isMapping() && !arguments.entries().isEmpty()) {
-        List<ConfigNode.Entry> more = new ArrayList<>(built.entries());
-        more.add(new ConfigNode.Entry(name.text(), at, call(name.text(), arguments)));
-        built = ConfigNode.mapping(built.place(), more);
+        List<ConfigNode.Entry> fields = new ArrayList<>(built.entries());
+        fields.add(new ConfigNode.Entry(name.text(), at, call(name.text(), arguments)));
+        built = ConfigNode.mapping(built.place(), fields);
       }
     }
     return built;
   }
 
   /** Named and numbered values up to a closing bracket. */
-  private List<ConfigNode.Entry> entries(String close) {
-    List<ConfigNode.Entry> found = new ArrayList<>();
-    int number = 0;
+  private List<ConfigNode.Entry> entries(String closingBracket) {
+    List<ConfigNode.Entry> entries = new ArrayList<>();
+    int position = 0;
     while (peek().kind() != Kind.END) {
       Token token = peek();
-      if (token.is(close)) {
-        next++;
-        return found;
+      if (token.is(closingBracket)) {
+        tokenIndex++;
+        return entries;
       }
       if (token.kind() == Kind.SIGN && ",;".contains(token.text())) {
-        next++;
+        tokenIndex++;
         continue;
       }
-      int before = next;
+      int startIndex = tokenIndex;
       SourceLocation at = place();
       Optional<String> key = key();
       if (key.isPresent()) {
-        add(found, key.get(), at, value());
+        add(entries, key.get(), at, value());
       } else {
-        add(found, String.valueOf(number++), at, value());
+        add(entries, String.valueOf(position++), at, value());
       }
-      if (next == before) {
-        next++;
+      // A token that starts no value, such as a stray bracket, must not stall the loop.
+      if (tokenIndex == startIndex) {
+        tokenIndex++;
       }
     }
-    return found;
+    return entries;
   }
 
   private static void add(
-      List<ConfigNode.Entry> found, String key, SourceLocation at, ConfigNode value) {
-    String first = key;
-    ConfigNode own = value;
+      List<ConfigNode.Entry> entries, String key, SourceLocation at, ConfigNode value) {
+    String topKey = key;
+    ConfigNode topValue = value;
     int dot = key.indexOf('.');
+    // A dotted key, such as auth.enabled in Nix, stands for nested mappings.
     if (dot > 0 && key.matches("[A-Za-z_][\\w-]*(\\.[A-Za-z_][\\w-]*)+")) {
-      first = key.substring(0, dot);
-      own = HelmSetPaths.tree(key.substring(dot + 1), value);
+      topKey = key.substring(0, dot);
+      topValue = HelmSetPaths.tree(key.substring(dot + 1), value);
     }
-    for (int i = 0; i < found.size(); i++) {
-      ConfigNode.Entry other = found.get(i);
-      if (other.key().equals(first) && own.isMapping() && other.value().isMapping()) {
-        found.set(i, new ConfigNode.Entry(first, other.keyPlace(), merged(other.value(), own)));
+    for (int i = 0; i < entries.size(); i++) {
+      ConfigNode.Entry existing = entries.get(i);
+      if (existing.key().equals(topKey) && topValue.isMapping() && existing.value().isMapping()) {
+        entries.set(
+            i,
+            new ConfigNode.Entry(topKey, existing.keyPlace(), merged(existing.value(), topValue)));
         return;
       }
     }
-    found.add(new ConfigNode.Entry(first, at, own));
+    entries.add(new ConfigNode.Entry(topKey, at, topValue));
   }
 
   /** Two paths into one mapping are that mapping. */
-  private static ConfigNode merged(ConfigNode one, ConfigNode other) {
-    List<ConfigNode.Entry> entries = new ArrayList<>(one.entries());
-    for (ConfigNode.Entry entry : other.entries()) {
+  private static ConfigNode merged(ConfigNode first, ConfigNode second) {
+    List<ConfigNode.Entry> entries = new ArrayList<>(first.entries());
+    for (ConfigNode.Entry entry : second.entries()) {
       add(entries, entry.key(), entry.keyPlace(), entry.value());
     }
-    return ConfigNode.mapping(one.place(), entries);
+    return ConfigNode.mapping(first.place(), entries);
   }
 
   /** The name before a value: {@code name =}, {@code "name":}, {@code ["name"] =}. */
   private Optional<String> key() {
     Token token = peek();
-    Token after = tokens.get(next + 1);
+    Token nextToken = tokens.get(tokenIndex + 1);
     if (token.is("[")
-        && after.kind() == Kind.TEXT
-        && tokens.get(next + 2).is("]")
-        && divides(tokens.get(next + 3))) {
-      next += 4;
-      return Optional.of(after.text());
+        && nextToken.kind() == Kind.TEXT
+        && tokens.get(tokenIndex + 2).is("]")
+        && separatesKeyFromValue(tokens.get(tokenIndex + 3))) {
+      tokenIndex += 4;
+      return Optional.of(nextToken.text());
     }
     if (token.kind() != Kind.WORD && token.kind() != Kind.TEXT) {
       return Optional.empty();
     }
-    if (divides(after)) {
-      next += 2;
+    if (separatesKeyFromValue(nextToken)) {
+      tokenIndex += 2;
       return Optional.of(token.text());
     }
-    if (after.is("+") && divides(tokens.get(next + 2))) {
-      next += 3;
+    // Jsonnet extends an inherited field with "name+:".
+    if (nextToken.is("+") && separatesKeyFromValue(tokens.get(tokenIndex + 2))) {
+      tokenIndex += 3;
       return Optional.of(token.text());
     }
     return Optional.empty();
   }
 
-  private static boolean divides(Token token) {
+  private static boolean separatesKeyFromValue(Token token) {
     return token.kind() == Kind.SIGN && Set.of("=", ":", "=>", "::", ":=").contains(token.text());
   }
 }

@@ -20,7 +20,8 @@ final class CodeTokens {
   /**
    * A token.
    *
-   * @param text without quotes
+   * @param text its text, without quotes
+   * @param offset where it starts in the text of the file
    * @param breaks whether a line ends before it
    */
   record Token(Kind kind, String text, int offset, boolean breaks) {
@@ -34,31 +35,31 @@ final class CodeTokens {
   private final String file;
   private final String text;
   private final List<Token> tokens = new ArrayList<>();
-  private int at;
-  private boolean breaks;
+  private int position;
+  private boolean hasSkippedLineBreak;
 
   private CodeTokens(String file, String text, int start) {
     this.file = file;
     this.text = text;
-    this.at = start;
+    this.position = start;
   }
 
   /** The tokens from an opening bracket to the one that closes it. */
   static CodeTokens of(String file, String text, int start) {
-    CodeTokens all = new CodeTokens(file, text, start);
+    CodeTokens tokenizer = new CodeTokens(file, text, start);
     int depth = 0;
     do {
-      Token token = all.next();
-      all.tokens.add(token);
+      Token token = tokenizer.next();
+      tokenizer.tokens.add(token);
       if (token.kind() == Kind.SIGN && "([{".contains(token.text())) {
         depth++;
       } else if (token.kind() == Kind.SIGN && ")]}".contains(token.text())) {
         depth--;
       }
     } while (depth > 0
-        && all.tokens.size() < TOKENS_MAX
-        && all.tokens.get(all.tokens.size() - 1).kind() != Kind.END);
-    return all;
+        && tokenizer.tokens.size() < TOKENS_MAX
+        && tokenizer.tokens.get(tokenizer.tokens.size() - 1).kind() != Kind.END);
+    return tokenizer;
   }
 
   Token get(int index) {
@@ -67,45 +68,48 @@ final class CodeTokens {
 
   SourceLocation place(int offset) {
     int line = 1;
-    int start = 0;
+    int lineStart = 0;
     for (int i = 0; i < offset && i < text.length(); i++) {
       if (text.charAt(i) == '\n') {
         line++;
-        start = i + 1;
+        lineStart = i + 1;
       }
     }
-    return new SourceLocation(file, line, offset - start + 1);
+    return new SourceLocation(file, line, offset - lineStart + 1);
   }
 
   private Token next() {
-    breaks = false;
+    hasSkippedLineBreak = false;
     skipBlanks();
-    if (at >= text.length()) {
-      return new Token(Kind.END, "", at, true);
+    if (position >= text.length()) {
+      return new Token(Kind.END, "", position, true);
     }
-    char c = text.charAt(at);
-    int start = at;
+    char c = text.charAt(position);
+    int start = position;
+    // Longer quotes come first. Jsonnet encloses text blocks in |||, and Nix in two single quotes.
     for (String quote : List.of("\"\"\"", "'''", "|||", "''", "\"", "'", "`")) {
-      boolean empty = quote.equals("''") && !text.startsWith("''\n", at);
-      if (text.startsWith(quote, at) && !empty) {
+      // Two single quotes open a Nix block only at the end of a line.
+      boolean isEmptyString = quote.equals("''") && !text.startsWith("''\n", position);
+      if (text.startsWith(quote, position) && !isEmptyString) {
         return quoted(quote);
       }
     }
     if (Character.isLetterOrDigit(c) || c == '_' || c == '$') {
-      while (at < text.length() && isWord(text.charAt(at))) {
-        at++;
+      while (position < text.length() && isWord(text.charAt(position))) {
+        position++;
       }
-      return new Token(Kind.WORD, text.substring(start, at), start, breaks);
+      return new Token(Kind.WORD, text.substring(start, position), start, hasSkippedLineBreak);
     }
-    at++;
-    if (c == '=' && at < text.length() && text.charAt(at) == '>') {
-      at++;
+    position++;
+    // The signs =>, := and :: have two characters.
+    if (c == '=' && position < text.length() && text.charAt(position) == '>') {
+      position++;
     } else if (c == ':'
-        && at < text.length()
-        && (text.charAt(at) == '=' || text.charAt(at) == ':')) {
-      at++;
+        && position < text.length()
+        && (text.charAt(position) == '=' || text.charAt(position) == ':')) {
+      position++;
     }
-    return new Token(Kind.SIGN, text.substring(start, at), start, breaks);
+    return new Token(Kind.SIGN, text.substring(start, position), start, hasSkippedLineBreak);
   }
 
   private static boolean isWord(char c) {
@@ -113,19 +117,19 @@ final class CodeTokens {
   }
 
   private void skipBlanks() {
-    while (at < text.length()) {
-      char c = text.charAt(at);
+    while (position < text.length()) {
+      char c = text.charAt(position);
       if (c == '\n') {
-        breaks = true;
+        hasSkippedLineBreak = true;
       }
       if (Character.isWhitespace(c)) {
-        at++;
-      } else if (c == '#' || text.startsWith("//", at)) {
-        int end = text.indexOf('\n', at);
-        at = end < 0 ? text.length() : end;
-      } else if (text.startsWith("/*", at)) {
-        int end = text.indexOf("*/", at + 2);
-        at = end < 0 ? text.length() : end + 2;
+        position++;
+      } else if (c == '#' || text.startsWith("//", position)) {
+        int end = text.indexOf('\n', position);
+        position = end < 0 ? text.length() : end;
+      } else if (text.startsWith("/*", position)) {
+        int end = text.indexOf("*/", position + 2);
+        position = end < 0 ? text.length() : end + 2;
       } else {
         return;
       }
@@ -133,19 +137,21 @@ final class CodeTokens {
   }
 
   private Token quoted(String quote) {
-    int start = at + quote.length();
+    int start = position + quote.length();
     int end = start;
     while (end < text.length() && !text.startsWith(quote, end)) {
       end += text.charAt(end) == '\\' && quote.length() == 1 ? 2 : 1;
     }
     end = Math.min(end, text.length());
-    at = Math.min(text.length(), end + quote.length());
+    position = Math.min(text.length(), end + quote.length());
     String inside = text.substring(start, end);
-    String plain =
+    String unescaped =
         quote.equals("\"") || quote.equals("'")
             ? inside.replace("\\n", "\n").replace("\\\"", "\"").replace("\\'", "'")
             : inside;
-    int lead = quote.length() > 1 && plain.startsWith("\n") ? 1 : 0;
-    return new Token(Kind.TEXT, plain.substring(lead), start + lead, breaks);
+    // The line break after the opening quotes of a text block is not part of the text.
+    int skippedLength = quote.length() > 1 && unescaped.startsWith("\n") ? 1 : 0;
+    return new Token(
+        Kind.TEXT, unescaped.substring(skippedLength), start + skippedLength, hasSkippedLineBreak);
   }
 }

@@ -24,6 +24,10 @@ import java.util.regex.Pattern;
  * files regardless of argument order.
  */
 final class HelmCommands {
+
+  /**
+   * Matches {@code helm --debug upgrade ...}; group 1 is the subcommand, and group 2 its arguments.
+   */
   private static final Pattern COMMAND =
       Pattern.compile(
           "\\bhelm3?(?:\\s+--?[\\w-]+(?:[= ][^\\s-]\\S*)?)*\\s+(upgrade|install|template)\\b"
@@ -31,11 +35,15 @@ final class HelmCommands {
               + ScriptCommands.ARGUMENTS
               + ")");
 
+  /** Matches {@code helm repo add NAME URL}; group 1 is the name, and group 2 the address. */
   private static final Pattern REPOSITORY =
       Pattern.compile(
           "\\bhelm3?\\s+repo\\s+add\\s+(?:--\\S+\\s+)*([\\w.-]+)\\s+[\"']?([^\\s\"']+)");
 
-  /** The path of a values file with one variable after its start. */
+  /**
+   * The path of a values file with one variable, such as {@code values-$STAGE.yaml}. Groups 1 and 2
+   * are the texts before and after the variable.
+   */
   private static final Pattern VARYING_PATH =
       Pattern.compile(
           "(?:\\./)?(\\w[\\w./-]*+)" + ScriptCommands.ANY_VARIABLE + "([\\w./-]*\\.ya?ml)");
@@ -81,7 +89,7 @@ final class HelmCommands {
 
   private final String file;
   private final ReferenceResolver references;
-  private final Map<String, String> repositories = new HashMap<>();
+  private final Map<String, String> addressesByAlias = new HashMap<>();
 
   private HelmCommands(String file, ReferenceResolver references) {
     this.file = file;
@@ -100,41 +108,45 @@ final class HelmCommands {
       ReferenceResolver references,
       Map<String, ChartName> vendored,
       boolean deploys) {
-    List<MatchResult> written = ScriptCommands.find("helm", COMMAND, text);
-    if (written.isEmpty()) {
+    List<MatchResult> matches = ScriptCommands.find("helm", COMMAND, text);
+    if (matches.isEmpty()) {
       return List.of();
     }
     HelmCommands commands = new HelmCommands(file, references);
     ScriptCommands.find("helm", REPOSITORY, text)
-        .forEach(add -> commands.repositories.put(add.group(1), add.group(2)));
+        .forEach(repoAdd -> commands.addressesByAlias.put(repoAdd.group(1), repoAdd.group(2)));
     ScriptCommands script = new ScriptCommands(file, text);
-    List<ChartReference> found = new ArrayList<>();
-    for (MatchResult match : written) {
+    List<ChartReference> charts = new ArrayList<>();
+    for (MatchResult match : matches) {
       Command command = script.read(match.start(2), match.end(2), SWITCHES);
       boolean installs =
           deploys
               && !match.group(1).equals("template")
               && !match.group(2).contains("--dry-run")
               && !script.isInComment(match.start());
-      found.addAll(commands.references(command, vendored, installs));
+      charts.addAll(commands.references(command, vendored, installs));
     }
-    return found;
+    return charts;
   }
 
   private List<ChartReference> references(
       Command command, Map<String, ChartName> vendored, boolean installs) {
-    List<String> plain = command.arguments().stream().map(Word::value).toList();
-    if (plain.isEmpty()) {
+    List<String> positionalArguments = command.arguments().stream().map(Word::value).toList();
+    if (positionalArguments.isEmpty()) {
       return List.of();
     }
-    SourceLocation at = command.arguments().get(plain.size() - 1).at();
+    SourceLocation at = command.arguments().get(positionalArguments.size() - 1).at();
     // Without a name, Helm generates one.
-    String written = plain.get(Math.min(1, plain.size() - 1));
-    String release = plain.size() > 1 && !plain.get(0).contains("$") ? plain.get(0) : "";
-    Optional<String> address = command.literal("--repo");
+    String chartArgument = positionalArguments.get(Math.min(1, positionalArguments.size() - 1));
+    String release =
+        positionalArguments.size() > 1 && !positionalArguments.get(0).contains("$")
+            ? positionalArguments.get(0)
+            : "";
+    Optional<String> repositoryAddress = command.literal("--repo");
     Optional<ChartName> chart =
-        vendored(written, vendored).or(() -> named(written, address, command.literal("--version")));
-    Optional<String> folder = folder(written);
+        vendored(chartArgument, vendored)
+            .or(() -> named(chartArgument, repositoryAddress, command.literal("--version")));
+    Optional<String> folder = folder(chartArgument);
     String namespace = command.literal("-n", "--namespace").orElse("");
     if (folder.isEmpty()) {
       return chart.stream()
@@ -150,12 +162,12 @@ final class HelmCommands {
                       at))
           .toList();
     }
-    List<ChartReference> found = new ArrayList<>();
+    List<ChartReference> releases = new ArrayList<>();
     for (String variant : installs ? variants(command) : List.<String>of()) {
       List<ConfigNode> values = values(command, variant);
       // Without all its values, a release would say less than the values files beside the chart.
       if (values.stream().noneMatch(ConfigNode::isUnresolved)) {
-        found.add(
+        releases.add(
             new ChartReference(
                 Optional.empty(),
                 folder,
@@ -166,31 +178,35 @@ final class HelmCommands {
                 at));
       }
     }
-    return found;
+    return releases;
   }
 
   /** The chart of the repository at a path, as seen from the script or a folder above it. */
-  private Optional<String> folder(String written) {
-    String path = written.replaceFirst("^" + ScriptCommands.ANY_VARIABLE + "/", "");
+  private Optional<String> folder(String chartArgument) {
+    // A leading variable, as in $ROOT/charts/shop, is assumed to name one of these folders.
+    String path = chartArgument.replaceFirst("^" + ScriptCommands.ANY_VARIABLE + "/", "");
     for (String from = RepositoryPath.folder(file); ; from = RepositoryPath.folder(from)) {
-      Optional<String> found = RepositoryPath.resolve(from, path).filter(references::isChart);
-      if (found.isPresent() || from.isEmpty()) {
-        return found;
+      Optional<String> chartFolder = RepositoryPath.resolve(from, path).filter(references::isChart);
+      if (chartFolder.isPresent() || from.isEmpty()) {
+        return chartFolder;
       }
     }
   }
 
-  /** The texts for which {@code values-$STAGE.yaml} names a file; one empty text without such. */
+  /**
+   * The values of the variable for which a path such as {@code values-$STAGE.yaml} names a file. It
+   * is one empty text if no path has a variable.
+   */
   private List<String> variants(Command command) {
     for (Word option : command.options("-f", "--values")) {
       Matcher variable = VARYING_PATH.matcher(option.value());
       if (variable.matches()) {
-        String start = variable.group(1);
-        String end = variable.group(2);
+        String prefix = variable.group(1);
+        String suffix = variable.group(2);
         Pattern path =
-            Pattern.compile(Pattern.quote(start) + "([\\w-]+)" + Pattern.quote(end) + "$");
-        return references.files("**/" + start + "*" + end).stream()
-            .flatMap(found -> path.matcher(found.path()).results())
+            Pattern.compile(Pattern.quote(prefix) + "([\\w-]+)" + Pattern.quote(suffix) + "$");
+        return references.files("**/" + prefix + "*" + suffix).stream()
+            .flatMap(valuesFile -> path.matcher(valuesFile.path()).results())
             .map(result -> result.group(1))
             .distinct()
             .toList();
@@ -220,25 +236,28 @@ final class HelmCommands {
     return values.strongestFirst();
   }
 
-  private Optional<ChartName> vendored(String written, Map<String, ChartName> vendored) {
-    return RepositoryPath.resolve(RepositoryPath.folder(file), written)
+  private Optional<ChartName> vendored(String chartArgument, Map<String, ChartName> vendored) {
+    return RepositoryPath.resolve(RepositoryPath.folder(file), chartArgument)
         .flatMap(folder -> Optional.ofNullable(vendored.get(folder)))
-        .or(() -> Optional.ofNullable(vendored.get(written.replaceFirst("^\\./", ""))));
+        .or(() -> Optional.ofNullable(vendored.get(chartArgument.replaceFirst("^\\./", ""))));
   }
 
   private Optional<ChartName> named(
-      String written, Optional<String> address, Optional<String> version) {
-    boolean remote = written.matches("[\\w.-]+/[\\w.-]+|(oci|https?)://\\S+/[\\w.:@+-]+");
-    if (!remote && (address.isEmpty() || !written.matches("[\\w-]+"))) {
+      String chartArgument, Optional<String> address, Optional<String> version) {
+    // Matches bitnami/redis and oci://host/charts/redis. A bare name needs --repo.
+    boolean isRemote = chartArgument.matches("[\\w.-]+/[\\w.-]+|(oci|https?)://\\S+/[\\w.:@+-]+");
+    if (!isRemote && (address.isEmpty() || !chartArgument.matches("[\\w-]+"))) {
       return Optional.empty();
     }
-    if (written.contains("$") || written.startsWith(".")) {
+    if (chartArgument.contains("$") || chartArgument.startsWith(".")) {
       return Optional.empty();
     }
-    ChartName plain = ChartName.of(written, address, version);
-    Optional<String> known =
-        plain.repository().flatMap(name -> Optional.ofNullable(repositories.get(name)));
+    ChartName chartName = ChartName.of(chartArgument, address, version);
+    Optional<String> aliasAddress =
+        chartName.repository().flatMap(name -> Optional.ofNullable(addressesByAlias.get(name)));
     return Optional.of(
-        known.isPresent() ? ChartName.of(plain.name(), known, plain.version()) : plain);
+        aliasAddress.isPresent()
+            ? ChartName.of(chartName.name(), aliasAddress, chartName.version())
+            : chartName);
   }
 }

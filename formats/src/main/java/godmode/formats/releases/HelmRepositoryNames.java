@@ -8,12 +8,12 @@ final class HelmRepositoryNames {
   private HelmRepositoryNames() {}
 
   /** The address under a name, in a mapping or in a list of {@code {name, url}}. */
-  static Optional<String> address(ConfigNode all, String name) {
-    return all.isMapping()
-        ? all.text(name)
-        : all.items().stream()
-            .filter(one -> one.text("name").filter(name::equals).isPresent())
-            .flatMap(one -> one.text("url").stream())
+  static Optional<String> address(ConfigNode repositories, String name) {
+    return repositories.isMapping()
+        ? repositories.text(name)
+        : repositories.items().stream()
+            .filter(repository -> repository.text("name").filter(name::equals).isPresent())
+            .flatMap(repository -> repository.text("url").stream())
             .findFirst();
   }
 }

@@ -6,19 +6,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Single values by path, as {@code --set} takes them: {@code a.b=c,d[0].e=f}. */
+/** Parses single Helm values by path, as {@code --set} takes them: {@code a.b=c,d[0].e=f}. */
 final class HelmSetPaths {
   private HelmSetPaths() {}
 
   /** Parses a string of assignments into trees, in order. */
   static List<ConfigNode> of(ConfigNode text) {
     List<ConfigNode> trees = new ArrayList<>();
-    for (String one : text.written().split("(?<!\\\\),(?![^{]*})|\\R", -1)) {
-      int equals = one.indexOf('=');
-      if (equals > 0) {
-        String value = one.substring(equals + 1).strip().replace("\\,", ",");
+    // Splits at line breaks, and at commas that are neither escaped nor within a list such as
+    // {a,b}.
+    for (String assignment : text.written().split("(?<!\\\\),(?![^{]*})|\\R", -1)) {
+      int equalsIndex = assignment.indexOf('=');
+      if (equalsIndex > 0) {
+        String value = assignment.substring(equalsIndex + 1).strip().replace("\\,", ",");
         trees.add(
-            tree(one.substring(0, equals).strip(), ConfigNode.scalar(text.place(), value, false)));
+            tree(
+                assignment.substring(0, equalsIndex).strip(),
+                ConfigNode.scalar(text.place(), value, false)));
       }
     }
     return trees;
@@ -26,15 +30,16 @@ final class HelmSetPaths {
 
   /** A value under a path, as a tree that holds nothing else. */
   static ConfigNode tree(String path, ConfigNode value) {
+    // An escaped dot is part of a key, as in prometheus\.io/scrape.
     String[] keys = path.split("(?<!\\\\)\\.", -1);
     ConfigNode tree = value;
     SourceLocation at = value.place();
     for (int i = keys.length - 1; i >= 0; i--) {
       String key = keys[i].replace("\\.", ".");
-      int index = key.indexOf('[');
-      if (index > 0) {
+      int bracketIndex = key.indexOf('[');
+      if (bracketIndex > 0) {
         tree = ConfigNode.sequence(at, List.of(tree));
-        key = key.substring(0, index);
+        key = key.substring(0, bracketIndex);
       }
       tree = ConfigNode.mapping(at, List.of(new ConfigNode.Entry(key, at, tree)));
     }
@@ -42,10 +47,10 @@ final class HelmSetPaths {
   }
 
   /** An assignment in parts: {@code {name: a.b, value: c}}. */
-  static Optional<ConfigNode> ofParts(ConfigNode written) {
+  static Optional<ConfigNode> ofParts(ConfigNode assignment) {
     Optional<String> path =
-        written.text("name").or(() -> written.text("key")).or(() -> written.text("path"));
-    Optional<ConfigNode> value = written.at("value").or(() -> written.at("values"));
+        assignment.text("name").or(() -> assignment.text("key")).or(() -> assignment.text("path"));
+    Optional<ConfigNode> value = assignment.at("value").or(() -> assignment.at("values"));
     return path.isPresent() && value.isPresent()
         ? Optional.of(tree(path.get(), value.get()))
         : Optional.empty();

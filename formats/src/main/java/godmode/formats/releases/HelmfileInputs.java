@@ -22,7 +22,10 @@ final class HelmfileInputs {
   private final RepositorySnapshot snapshot;
   private final ReferenceResolver references;
   private final FileIndex index;
+
+  /** Counts the rendering steps of all templates together. */
   private final AtomicLong steps = new AtomicLong();
+
   private final Map<String, NonChartGoTemplates> templatesByFolder = new HashMap<>();
 
   HelmfileInputs(RepositorySnapshot snapshot, ReferenceResolver references) {
@@ -44,8 +47,8 @@ final class HelmfileInputs {
   }
 
   /** The files that a path with wildcards names, in the order of their paths. */
-  List<SourceFile> files(String folder, String written) {
-    String path = RepositoryPath.resolve(folder, written).orElse("");
+  List<SourceFile> files(String folder, String pathPattern) {
+    String path = RepositoryPath.resolve(folder, pathPattern).orElse("");
     if (!path.contains("*")) {
       return snapshot.file(path).stream().toList();
     }
@@ -108,12 +111,13 @@ final class HelmfileInputs {
   }
 
   private static ConfigNode withoutCiphertext(ConfigNode values) {
-    return values.at("sops").isPresent() ? decrypted(values) : values;
+    return values.at("sops").isPresent() ? withCiphertextUnresolved(values) : values;
   }
 
-  private static ConfigNode decrypted(ConfigNode node) {
+  /** SOPS replaces each secret with a text such as {@code ENC[AES256_GCM,data:...]}. */
+  private static ConfigNode withCiphertextUnresolved(ConfigNode node) {
     return node.written().startsWith("ENC[")
         ? ConfigNode.unresolved(node.place(), "", "it is encrypted")
-        : ConfigTreeCopier.map(node, HelmfileInputs::decrypted);
+        : ConfigTreeCopier.map(node, HelmfileInputs::withCiphertextUnresolved);
   }
 }

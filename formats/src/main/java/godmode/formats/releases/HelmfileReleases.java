@@ -42,38 +42,42 @@ final class HelmfileReleases {
   }
 
   /** A release with all its values inline; empty if it is switched off. */
-  Optional<ConfigNode> resolved(ConfigNode written) {
-    if (!written.isMapping()) {
-      return Optional.of(written);
+  Optional<ConfigNode> resolved(ConfigNode declaredRelease) {
+    if (!declaredRelease.isMapping()) {
+      return Optional.of(declaredRelease);
     }
-    ConfigNode release = inherited(written, defaultTemplates(), new HashSet<>());
+    ConfigNode release = inherited(declaredRelease, defaultTemplates(), new HashSet<>());
     ConfigNode computed = withFields(release);
     ConfigNode data = data(computed);
-    List<ConfigNode> entries = new ArrayList<>();
-    items(release, "valuesTemplate").forEach(entry -> entries.add(templates.fill(entry, data)));
+    List<ConfigNode> valueEntries = new ArrayList<>();
+    items(release, "valuesTemplate")
+        .forEach(entry -> valueEntries.add(templates.fill(entry, data)));
     Stream.concat(items(release, "values").stream(), items(release, "secrets").stream())
-        .forEach(entry -> entries.add(entry.isScalar() ? templates.fill(entry, data) : entry));
+        .forEach(entry -> valueEntries.add(entry.isScalar() ? templates.fill(entry, data) : entry));
     if (isOff(release, data)) {
+      // Its chart and values files count as used, so that they are not reviewed on their own.
       computed
           .at("chart")
           .filter(ConfigNode::isScalar)
-          .ifPresent(chart -> entries.add(chart.withText(chart.written() + "/Chart.yaml")));
-      inputs.markUsed(state.folder(), entries);
+          .ifPresent(chart -> valueEntries.add(chart.withText(chart.written() + "/Chart.yaml")));
+      inputs.markUsed(state.folder(), valueEntries);
       return Optional.empty();
     }
     List<ConfigNode> sets = new ArrayList<>();
     items(release, "setTemplate").forEach(entry -> sets.add(templates.fill(entry, data)));
     sets.addAll(items(release, "set"));
     List<ConfigNode> layers =
-        inputs.layers(state.folder(), entries, data, state.mayBeMissing(release));
-    computed = ConfigTreeCopier.with(computed, "set", ConfigNode.sequence(written.place(), sets));
+        inputs.layers(state.folder(), valueEntries, data, state.mayBeMissing(release));
+    computed =
+        ConfigTreeCopier.with(computed, "set", ConfigNode.sequence(declaredRelease.place(), sets));
     return Optional.of(
-        ConfigTreeCopier.with(computed, "values", ConfigNode.sequence(written.place(), layers)));
+        ConfigTreeCopier.with(
+            computed, "values", ConfigNode.sequence(declaredRelease.place(), layers)));
   }
 
   /** A release that Helmfile uninstalls. It leaves one alone whose condition is off. */
-  Optional<ConfigNode> uninstalled(ConfigNode written) {
-    return Optional.of(written)
+  Optional<ConfigNode> uninstalled(ConfigNode declaredRelease) {
+    return Optional.of(declaredRelease)
         .filter(ConfigNode::isMapping)
         .map(it -> withFields(inherited(it, defaultTemplates(), new HashSet<>())))
         .filter(it -> isUninstalled(it, data(it)) && !isSkipped(it, data(it)));
@@ -98,19 +102,24 @@ final class HelmfileReleases {
   }
 
   /** A release over the templates that it inherits from. Their lists come before its own. */
-  private ConfigNode inherited(ConfigNode release, List<ConfigNode> implicit, Set<String> seen) {
+  private ConfigNode inherited(
+      ConfigNode release, List<ConfigNode> defaultParents, Set<String> visitedTemplates) {
     List<ConfigNode> parents = new ArrayList<>(items(release, "inherit"));
     release.at("inherit").filter(ConfigNode::isMapping).ifPresent(parents::add);
-    Set<Optional<String>> explicit = new HashSet<>();
-    parents.forEach(parent -> explicit.add(parent.text("template")));
+    Set<Optional<String>> explicitTemplates = new HashSet<>();
+    parents.forEach(parent -> explicitTemplates.add(parent.text("template")));
     parents.addAll(
-        0, implicit.stream().filter(one -> !explicit.contains(one.text("template"))).toList());
+        0,
+        defaultParents.stream()
+            .filter(parent -> !explicitTemplates.contains(parent.text("template")))
+            .toList());
     ConfigNode merged = ConfigTreeCopier.empty(release.place());
     for (ConfigNode parent : parents) {
       String name = parent.text("template").orElse("");
-      Optional<ConfigNode> template = state.root().at("templates").flatMap(all -> all.at(name));
-      if (template.isPresent() && seen.add(name)) {
-        ConfigNode fields = inherited(template.get(), List.of(), seen);
+      Optional<ConfigNode> template =
+          state.root().at("templates").flatMap(templatesByName -> templatesByName.at(name));
+      if (template.isPresent() && visitedTemplates.add(name)) {
+        ConfigNode fields = inherited(template.get(), List.of(), visitedTemplates);
         for (ConfigNode excepted : items(parent, "except")) {
           fields = ConfigTreeCopier.without(fields, excepted.written());
         }
@@ -120,19 +129,21 @@ final class HelmfileReleases {
     return appended(release, merged);
   }
 
-  private static ConfigNode appended(ConfigNode strong, ConfigNode weak) {
-    ConfigNode merged = ConfigTreeCopier.over(strong, weak);
-    for (ConfigNode.Entry entry : weak.entries()) {
+  private static ConfigNode appended(ConfigNode overriding, ConfigNode base) {
+    ConfigNode merged = ConfigTreeCopier.over(overriding, base);
+    for (ConfigNode.Entry entry : base.entries()) {
       if (entry.value().isSequence()) {
-        List<ConfigNode> both = new ArrayList<>(entry.value().items());
-        both.addAll(items(strong, entry.key()));
+        List<ConfigNode> joinedItems = new ArrayList<>(entry.value().items());
+        joinedItems.addAll(items(overriding, entry.key()));
         merged =
-            ConfigTreeCopier.with(merged, entry.key(), ConfigNode.sequence(strong.place(), both));
+            ConfigTreeCopier.with(
+                merged, entry.key(), ConfigNode.sequence(overriding.place(), joinedItems));
       }
     }
     return merged;
   }
 
+  /** The data that the expressions of a release see: that of the Helmfile, and {@code .Release}. */
   private ConfigNode data(ConfigNode release) {
     Map<String, ConfigNode> fields = new TreeMap<>();
     ConfigNode blank = ConfigNode.scalar(release.place(), "", true);
@@ -162,6 +173,9 @@ final class HelmfileReleases {
         .isPresent();
   }
 
+  /**
+   * The rendered value of a field. A variant such as {@code installedTemplate} takes precedence.
+   */
   private Optional<ConfigNode> filled(ConfigNode release, String key, ConfigNode data) {
     return release
         .at(key + "Template")

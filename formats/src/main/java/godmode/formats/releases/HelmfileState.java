@@ -24,10 +24,15 @@ import java.util.regex.Pattern;
 final class HelmfileState {
   private static final Pattern SEPARATOR = Pattern.compile("(?m)^---\\h*$");
 
-  /** Version 0 renders every file, so expressions for a release are escaped in it. */
+  /**
+   * Matches an action that quotes another action. Helmfile 0.x renders every file, so expressions
+   * for a release are escaped that way.
+   */
   private static final Pattern ESCAPED = Pattern.compile("\\{\\{-?\\s*[`\"][^`\"]*\\{\\{");
 
-  private static final Set<String> APPENDED = Set.of("releases", "helmfiles", "repositories");
+  /** The lists that later parts extend instead of replacing them. */
+  private static final Set<String> APPENDED_LIST_KEYS =
+      Set.of("releases", "helmfiles", "repositories");
 
   private final HelmfileInputs inputs;
   private final ProblemSink problems;
@@ -37,7 +42,7 @@ final class HelmfileState {
   private final Set<String> files = new HashSet<>();
   private ConfigNode root;
   private ConfigNode defaults;
-  private ConfigNode ofEnvironment;
+  private ConfigNode environmentValues;
 
   /**
    * @param inherited what it takes over from the Helmfile that includes it
@@ -57,7 +62,7 @@ final class HelmfileState {
     this.overrides = overrides;
     this.root = inherited;
     this.defaults = ConfigTreeCopier.empty(inherited.place());
-    this.ofEnvironment = inherited.at("values").orElse(defaults);
+    this.environmentValues = inherited.at("values").orElse(defaults);
     load(file);
   }
 
@@ -83,7 +88,7 @@ final class HelmfileState {
   }
 
   ConfigNode values() {
-    return ConfigTreeCopier.over(overrides, ConfigTreeCopier.over(ofEnvironment, defaults));
+    return ConfigTreeCopier.over(overrides, ConfigTreeCopier.over(environmentValues, defaults));
   }
 
   /** What its templates see. */
@@ -124,6 +129,7 @@ final class HelmfileState {
     }
     file.markRead();
     String text = file.text().orElse("");
+    // An unescaped .Release expression in a plain file is rendered later, for each release.
     boolean isTemplate =
         text.contains("{{")
             && (file.name().endsWith(".gotmpl")
@@ -150,41 +156,44 @@ final class HelmfileState {
     items(part, "bases").forEach(base -> included(base).forEach(this::load));
     for (ConfigNode.Entry entry : part.entries()) {
       ConfigNode value = entry.value();
-      if (APPENDED.contains(entry.key())) {
-        List<ConfigNode> all = new ArrayList<>(items(root, entry.key()));
-        all.addAll(items(part, entry.key()));
-        value = ConfigNode.sequence(value.place(), all);
+      if (APPENDED_LIST_KEYS.contains(entry.key())) {
+        List<ConfigNode> joinedItems = new ArrayList<>(items(root, entry.key()));
+        joinedItems.addAll(items(part, entry.key()));
+        value = ConfigNode.sequence(value.place(), joinedItems);
       } else if (root.at(entry.key()).isPresent()) {
         value = ConfigTreeCopier.over(value, root.at(entry.key()).get());
       }
       root = ConfigTreeCopier.with(root, entry.key(), value);
     }
     defaults = merged(items(part, "values"), part, defaults);
-    Optional<ConfigNode> own = part.at("environments").flatMap(all -> all.at(environment));
-    if (own.isPresent()) {
-      List<ConfigNode> entries = new ArrayList<>(items(own.get(), "values"));
-      if (own.get().text("mergeStrategy").filter("fallback"::equals).isPresent()) {
+    Optional<ConfigNode> environmentSpec =
+        part.at("environments").flatMap(environments -> environments.at(environment));
+    if (environmentSpec.isPresent()) {
+      List<ConfigNode> entries = new ArrayList<>(items(environmentSpec.get(), "values"));
+      // With this strategy, earlier values take precedence over later ones.
+      if (environmentSpec.get().text("mergeStrategy").filter("fallback"::equals).isPresent()) {
         Collections.reverse(entries);
       }
-      entries.addAll(items(own.get(), "secrets"));
+      entries.addAll(items(environmentSpec.get(), "secrets"));
       for (ConfigNode entry : entries) {
-        ofEnvironment = merged(List.of(entry), own.get(), ofEnvironment);
+        environmentValues = merged(List.of(entry), environmentSpec.get(), environmentValues);
       }
     }
   }
 
   /** The bases or Helmfiles that a path names. One that is not in the repository is reported. */
   List<SourceFile> included(ConfigNode path) {
-    List<SourceFile> found =
-        path.text().map(written -> inputs.files(folder, written)).orElse(List.of());
-    if (found.isEmpty() && (!mayBeMissing(root) || !path.written().matches("[\\w./*-]+"))) {
+    List<SourceFile> matchingFiles =
+        path.text().map(pathPattern -> inputs.files(folder, pathPattern)).orElse(List.of());
+    // A remote or computed path is reported even if files are optional, because it may well exist.
+    if (matchingFiles.isEmpty() && (!mayBeMissing(root) || !path.written().matches("[\\w./*-]+"))) {
       problems.accept(
           new ReadProblem(
               path.place(),
               "the Helmfile that is included here is computed or not in the reviewed directory;"
                   + " review the output of `helmfile template`"));
     }
-    return found;
+    return matchingFiles;
   }
 
   /**
@@ -192,17 +201,17 @@ final class HelmfileState {
    *
    * @param owner the mapping that lists them
    */
-  ConfigNode merged(List<ConfigNode> entries, ConfigNode owner, ConfigNode below) {
-    ConfigNode all = below;
+  ConfigNode merged(List<ConfigNode> entries, ConfigNode owner, ConfigNode baseValues) {
+    ConfigNode mergedValues = baseValues;
     for (ConfigNode layer : inputs.layers(folder, entries, data(), mayBeMissing(owner))) {
       if (layer.isMapping()) {
-        all = ConfigTreeCopier.over(layer, all);
+        mergedValues = ConfigTreeCopier.over(layer, mergedValues);
       } else if (layer.isUnresolved()) {
         problems.accept(
             new ReadProblem(layer.place(), layer.reason() + ", so its values are missing"));
       }
     }
-    return all;
+    return mergedValues;
   }
 
   /** Whether the files that an environment or a release lists are optional. */

@@ -25,10 +25,16 @@ import java.util.regex.Pattern;
 
 /** Reads the releases of a Helmfile and of those that it includes, once for each environment. */
 final class Helmfiles {
+
+  /**
+   * Matches {@code helmfile.yaml}, {@code helmfile-prod.yaml.gotmpl} and {@code
+   * helmfile.d/db.yaml}.
+   */
   private static final Pattern NAME =
       Pattern.compile(
           "(.*/)?(helmfile[^/]*\\.ya?ml(\\.gotmpl)?|helmfile\\.d/[^/]+\\.ya?ml(\\.gotmpl)?)");
 
+  /** A key of which every Helmfile with releases has at least one. */
   private static final Pattern KEYS = Pattern.compile("(?m)^\\s*(releases|helmfiles|bases):");
 
   private static final String DEFAULT = "default";
@@ -39,18 +45,18 @@ final class Helmfiles {
 
   private final HelmfileInputs inputs;
   private final ReferenceResolver references;
-  private final SourceFile top;
+  private final SourceFile rootFile;
   private final ReleaseSyntax syntax = ReleaseSyntax.of("helmfile.yaml");
-  private final Set<String> included = new HashSet<>();
-  private final List<Found> found = new ArrayList<>();
+  private final Set<String> includedPaths = new HashSet<>();
+  private final List<Found> installed = new ArrayList<>();
   private final List<UninstalledRelease> uninstalled = new ArrayList<>();
   private final Set<ReadProblem> problems = new LinkedHashSet<>();
-  private int visited;
+  private int visitedCount;
 
   private Helmfiles(HelmfileInputs inputs, ReferenceResolver references, SourceFile top) {
     this.inputs = inputs;
     this.references = references;
-    this.top = top;
+    this.rootFile = top;
   }
 
   static boolean isHelmfile(SourceFile file) {
@@ -61,7 +67,7 @@ final class Helmfiles {
   static List<Found> in(
       RepositorySnapshot snapshot, List<SourceFile> files, ReferenceResolver references) {
     return trees(snapshot, files, references).stream()
-        .flatMap(tree -> tree.found.stream())
+        .flatMap(tree -> tree.installed.stream())
         .toList();
   }
 
@@ -79,37 +85,38 @@ final class Helmfiles {
       return List.of();
     }
     HelmfileInputs inputs = new HelmfileInputs(snapshot, references);
-    Set<String> included = new HashSet<>();
+    Set<String> includedPaths = new HashSet<>();
     List<Helmfiles> trees = new ArrayList<>();
     // A file usually includes those below it, which then need not be read on their own.
     Comparator<SourceFile> byDepth =
         Comparator.comparing(file -> file.path().split("/", -1).length);
     for (SourceFile file : files.stream().sorted(byDepth).toList()) {
-      if (!included.contains(file.path())) {
+      if (!includedPaths.contains(file.path())) {
         Helmfiles tree = new Helmfiles(inputs, references, file);
         tree.read();
-        tree.included.remove(file.path());
-        included.addAll(tree.included);
+        tree.includedPaths.remove(file.path());
+        includedPaths.addAll(tree.includedPaths);
         trees.add(tree);
       }
     }
-    trees.removeIf(tree -> included.contains(tree.top.path()));
+    trees.removeIf(tree -> includedPaths.contains(tree.rootFile.path()));
     trees.forEach(tree -> tree.problems.forEach(references::report));
     return trees;
   }
 
   private void read() {
-    Set<String> names = new LinkedHashSet<>();
-    visit(DEFAULT, unused -> {}, (file, state) -> names.addAll(state.environments()));
-    if (names.size() > ENVIRONMENTS_MAX) {
+    Set<String> environmentNames = new LinkedHashSet<>();
+    visit(DEFAULT, unused -> {}, (file, state) -> environmentNames.addAll(state.environments()));
+    if (environmentNames.size() > ENVIRONMENTS_MAX) {
       report(
-          SourceLocation.startOf(top.path()),
+          SourceLocation.startOf(rootFile.path()),
           "only "
               + ENVIRONMENTS_MAX
               + " of its environments were read; review the output of `helmfile template` for the others");
     }
+    // Production comes first, so that the limit never drops it.
     List<String> ordered =
-        names.stream()
+        environmentNames.stream()
             .sorted(Comparator.comparing(name -> !Environment.named(name).isProduction()))
             .limit(ENVIRONMENTS_MAX)
             .toList();
@@ -120,23 +127,25 @@ final class Helmfiles {
   }
 
   /** Names that usually mean the same, such as uat and staging, stay apart if both are declared. */
-  private static Environment environment(String name, List<String> all) {
-    Environment usual = Environment.named(name);
-    String owner =
-        all.contains(usual.name())
-            ? usual.name()
-            : all.stream()
-                .filter(one -> Environment.named(one).equals(usual))
+  private static Environment environment(String name, List<String> declaredNames) {
+    Environment canonical = Environment.named(name);
+    // Only one declared name gets the canonical environment: its exact name, or else the first
+    // alias.
+    String canonicalOwner =
+        declaredNames.contains(canonical.name())
+            ? canonical.name()
+            : declaredNames.stream()
+                .filter(declaredName -> Environment.named(declaredName).equals(canonical))
                 .findFirst()
                 .orElse(name);
-    return owner.equals(name) ? usual : new Environment(name.toLowerCase(Locale.ROOT));
+    return canonicalOwner.equals(name) ? canonical : new Environment(name.toLowerCase(Locale.ROOT));
   }
 
   private void visit(
       String environment, ProblemSink sink, BiConsumer<SourceFile, HelmfileState> visitor) {
-    visited = 0;
-    ConfigNode empty = ConfigTreeCopier.empty(SourceLocation.startOf(top.path()));
-    new Walk(environment, sink, visitor, new HashSet<>()).enter(top, empty, empty);
+    visitedCount = 0;
+    ConfigNode empty = ConfigTreeCopier.empty(SourceLocation.startOf(rootFile.path()));
+    new Walk(environment, sink, visitor, new HashSet<>()).enter(rootFile, empty, empty);
   }
 
   /** One pass over the Helmfiles of an environment. */
@@ -144,44 +153,46 @@ final class Helmfiles {
     private final String environment;
     private final ProblemSink sink;
     private final BiConsumer<SourceFile, HelmfileState> visitor;
-    private final Set<String> open;
+    private final Set<String> pathsInProgress;
 
     Walk(
         String environment,
         ProblemSink sink,
         BiConsumer<SourceFile, HelmfileState> visitor,
-        Set<String> open) {
+        Set<String> pathsInProgress) {
       this.environment = environment;
       this.sink = sink;
       this.visitor = visitor;
-      this.open = open;
+      this.pathsInProgress = pathsInProgress;
     }
 
     void enter(SourceFile file, ConfigNode inherited, ConfigNode overrides) {
-      if (++visited > INCLUDED_MAX || !open.add(file.path())) {
+      if (++visitedCount > INCLUDED_MAX || !pathsInProgress.add(file.path())) {
         report(
-            SourceLocation.startOf(top.path()),
+            SourceLocation.startOf(rootFile.path()),
             "its Helmfiles include each other endlessly or too often, so releases may be missing");
         return;
       }
-      List<ReadProblem> own = new ArrayList<>();
+      List<ReadProblem> fileProblems = new ArrayList<>();
       HelmfileState state =
-          new HelmfileState(inputs, file, environment, inherited, overrides, own::add);
-      included.addAll(state.files());
+          new HelmfileState(inputs, file, environment, inherited, overrides, fileProblems::add);
+      includedPaths.addAll(state.files());
       // Helmfile skips a file that declares environments, but not this one.
-      List<String> declared = state.environments();
-      if (declared.isEmpty() || declared.contains(environment) || environment.equals(DEFAULT)) {
+      List<String> declaredEnvironments = state.environments();
+      if (declaredEnvironments.isEmpty()
+          || declaredEnvironments.contains(environment)
+          || environment.equals(DEFAULT)) {
         visitor.accept(file, state);
         for (ConfigNode entry : items(state.root(), "helmfiles")) {
-          ConfigNode passed =
+          ConfigNode passedValues =
               state.merged(items(entry, "values"), entry, ConfigTreeCopier.empty(entry.place()));
           for (SourceFile child : state.included(entry.at("path").orElse(entry))) {
-            enter(child, inheritance(state, entry), passed);
+            enter(child, inheritance(state, entry), passedValues);
           }
         }
-        sink.acceptAll(own);
+        sink.acceptAll(fileProblems);
       }
-      open.remove(file.path());
+      pathsInProgress.remove(file.path());
     }
   }
 
@@ -193,36 +204,38 @@ final class Helmfiles {
     ConfigNode inherited =
         ConfigNode.mapping(
             entry.place(),
-            state.root().entries().stream().filter(one -> keys.contains(one.key())).toList());
+            state.root().entries().stream().filter(field -> keys.contains(field.key())).toList());
     return hasValues ? ConfigTreeCopier.with(inherited, "values", state.values()) : inherited;
   }
 
   private void addReleases(SourceFile file, HelmfileState state, Environment environment) {
     HelmfileReleases releases = new HelmfileReleases(inputs, state);
-    for (ConfigNode written : items(state.root(), "releases")) {
-      Optional<ConfigNode> release = releases.resolved(written);
+    for (ConfigNode declaredRelease : items(state.root(), "releases")) {
+      Optional<ConfigNode> release = releases.resolved(declaredRelease);
       if (release.isEmpty()) {
         releases
-            .uninstalled(written)
-            .flatMap(one -> UninstalledRelease.of(one, environment))
+            .uninstalled(declaredRelease)
+            .flatMap(spec -> UninstalledRelease.of(spec, environment))
             .ifPresent(uninstalled::add);
       }
-      Optional<ConfigNode> computed =
-          release.map(one -> one.at("chart").orElse(one)).filter(ConfigNode::isUnresolved);
-      if (computed.isPresent()) {
-        report(computed.get().place(), computed.get().reason() + ", so this release is unknown");
+      Optional<ConfigNode> unresolvedChart =
+          release.map(spec -> spec.at("chart").orElse(spec)).filter(ConfigNode::isUnresolved);
+      if (unresolvedChart.isPresent()) {
+        report(
+            unresolvedChart.get().place(),
+            unresolvedChart.get().reason() + ", so this release is unknown");
         continue;
       }
       Optional<String> folder =
           release
-              .flatMap(one -> one.text("chart"))
+              .flatMap(spec -> spec.text("chart"))
               .flatMap(chart -> RepositoryPath.resolve(state.folder(), chart))
               .filter(references::isChart);
       release
-          .map(one -> new TreePath.Match(one, List.of(), List.of()))
+          .map(spec -> new TreePath.Match(spec, List.of(), List.of()))
           .flatMap(match -> syntax.reference(match, state.root(), references, file.path()))
           .map(reference -> reference.in(environment).withFolder(folder))
-          .ifPresent(reference -> found.add(new Found(file.path(), reference, false)));
+          .ifPresent(reference -> installed.add(new Found(file.path(), reference, false)));
     }
   }
 

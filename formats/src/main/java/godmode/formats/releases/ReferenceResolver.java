@@ -6,7 +6,7 @@ import godmode.formats.yaml.ConfigNode;
 import java.util.List;
 import java.util.Optional;
 
-/** Resolves the targets of references. */
+/** Gives the readers of chart releases access to the files and objects that a release refers to. */
 public interface ReferenceResolver {
   /** The mapping that a YAML file of the repository holds. */
   Optional<ConfigNode> values(String path);

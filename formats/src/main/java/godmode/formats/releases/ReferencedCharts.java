@@ -21,17 +21,24 @@ import java.util.regex.Pattern;
 
 /** Finds the charts that files refer to, except references in Kubernetes objects. */
 public final class ReferencedCharts {
+
+  /**
+   * The paths of the pipeline files of common CI systems, such as {@code
+   * .github/workflows/deploy.yml}.
+   */
   private static final Pattern CI =
       Pattern.compile(
           "\\.github/(workflows|actions)/.*\\.ya?ml|\\.gitlab/.*\\.ya?ml|\\.circleci/config\\.yml"
               + "|(.*/)?(\\.gitlab-ci[^/]*|\\.travis|\\.drone|azure-pipelines[^/]*"
               + "|bitbucket-pipelines|cloudbuild[^/]*|buildspec[^/]*|\\.woodpecker[^/]*)\\.ya?ml");
 
+  /** Documentation files, such as {@code README.md}, whose commands nothing runs. */
   private static final Pattern INSTRUCTIONS =
       Pattern.compile("(?i)(.*/)?[^/]+\\.(md|adoc|txt)(\\.gotmpl)?");
+
   private static final Pattern YAML = Pattern.compile(".*\\.(?i:ya?ml)(\\.gotmpl)?");
 
-  private static final Set<String> ENDINGS =
+  private static final Set<String> READABLE_EXTENSIONS =
       Set.of(
           "yaml",
           "yml",
@@ -50,8 +57,11 @@ public final class ReferencedCharts {
           "gnumakefile",
           "justfile");
 
-  /** Clusters that exist for one run of a script. */
-  private static final Pattern TRIAL =
+  /**
+   * Commands and CI actions that use a cluster for one run of a script, such as {@code kind
+   * create}.
+   */
+  private static final Pattern TEMPORARY_CLUSTER =
       Pattern.compile(
           "(?m)\\b(kind\\s+create|minikube\\s+start|k3d\\s+cluster|ct\\s+install"
               + "|helm/kind-action|setup-minikube|k3d-action|microk8s-action)\\b");
@@ -68,15 +78,15 @@ public final class ReferencedCharts {
   /** The charts that a Kubernetes object asks for. */
   public static List<ChartReference> of(
       ConfigNode object, String group, String kind, String file, ReferenceResolver references) {
-    List<ChartReference> found = new ArrayList<>();
+    List<ChartReference> charts = new ArrayList<>();
     for (ReleaseSyntax syntax : ReleaseSyntax.all()) {
       if (syntax.isKind(group, kind)) {
         for (TreePath.Match match : syntax.matches(object)) {
-          syntax.reference(match, object, references, file).ifPresent(found::add);
+          syntax.reference(match, object, references, file).ifPresent(charts::add);
         }
       }
     }
-    return found;
+    return charts;
   }
 
   /**
@@ -86,13 +96,14 @@ public final class ReferencedCharts {
    */
   public static List<Found> in(
       RepositorySnapshot snapshot, Predicate<String> deployed, ReferenceResolver references) {
-    List<Found> found = new ArrayList<>();
+    List<Found> charts = new ArrayList<>();
     Map<String, ChartName> vendored = VendoredCharts.in(snapshot.files());
     List<SourceFile> helmfiles = new ArrayList<>();
     List<SourceFile> candidates = new ArrayList<>();
     for (SourceFile file : snapshot.files()) {
       String path = file.path();
-      if (isRead(path) && (isCi(path) || deployed.test(path) || ReleaseSyntax.isBuildFile(path))) {
+      if (mayReferToChart(path)
+          && (isCi(path) || deployed.test(path) || ReleaseSyntax.isBuildFile(path))) {
         candidates.add(file);
       }
     }
@@ -103,19 +114,19 @@ public final class ReferencedCharts {
             .iterator();
     for (SourceFile file : candidates) {
       boolean mentionsChart = mentions.next();
-      boolean ci = isCi(file.path());
-      if (!ci && Helmfiles.isHelmfile(file)) {
+      boolean isCiFile = isCi(file.path());
+      if (!isCiFile && Helmfiles.isHelmfile(file)) {
         helmfiles.add(file);
       } else if (mentionsChart) {
         String text = file.text().orElse("");
-        for (ChartReference reference : in(snapshot, file, text, ci, vendored, references)) {
-          found.add(new Found(file.path(), reference, false));
+        for (ChartReference reference : in(snapshot, file, text, isCiFile, vendored, references)) {
+          charts.add(new Found(file.path(), reference, false));
         }
       }
     }
-    found.addAll(Helmfiles.in(snapshot, helmfiles, references));
-    found.addAll(TerraformReleases.in(snapshot, references));
-    return found;
+    charts.addAll(Helmfiles.in(snapshot, helmfiles, references));
+    charts.addAll(TerraformReleases.in(snapshot, references));
+    return charts;
   }
 
   /** All CI files are YAML; testing that first spares the other files the pattern. */
@@ -131,16 +142,16 @@ public final class ReferencedCharts {
 
   /** Whether a file may hold commands that deploy the system: a script, Makefile or CI file. */
   public static boolean isScript(String path) {
-    return isRead(path)
+    return mayReferToChart(path)
         && !ReleaseSyntax.isCode(path)
         && !INSTRUCTIONS.matcher(path).matches()
         && (isCi(path) || DeployablePathFilter.isDeployed(path));
   }
 
   /** Decides by the file name's suffix, because this is called for every file. */
-  private static boolean isRead(String path) {
+  private static boolean mayReferToChart(String path) {
     String name = path.substring(path.lastIndexOf('/') + 1);
-    return ENDINGS.contains(FileTypes.extension(name))
+    return READABLE_EXTENSIONS.contains(FileTypes.extension(name))
         || name.startsWith("Jenkinsfile")
         || ReleaseSyntax.isCode(path);
   }
@@ -149,38 +160,40 @@ public final class ReferencedCharts {
       RepositorySnapshot snapshot,
       SourceFile file,
       String text,
-      boolean ci,
+      boolean isCiFile,
       Map<String, ChartName> vendored,
       ReferenceResolver references) {
     String path = file.path();
-    List<ChartReference> found = new ArrayList<>();
-    List<ReleaseSyntax> forms =
+    List<ChartReference> charts = new ArrayList<>();
+    List<ReleaseSyntax> syntaxes =
         ReleaseSyntax.all().stream().filter(syntax -> syntax.isIn(path, text)).toList();
     if (YAML.matcher(path).matches()) {
-      List<ConfigNode> roots = forms.isEmpty() ? List.of() : YamlReader.probe(file).roots();
-      for (ReleaseSyntax syntax : forms) {
+      List<ConfigNode> roots = syntaxes.isEmpty() ? List.of() : YamlReader.probe(file).roots();
+      for (ReleaseSyntax syntax : syntaxes) {
         for (ConfigNode root : roots) {
           syntax
               .matches(root)
-              .forEach(one -> syntax.reference(one, root, references, path).ifPresent(found::add));
+              .forEach(
+                  match -> syntax.reference(match, root, references, path).ifPresent(charts::add));
         }
       }
     } else {
-      forms.forEach(
-          syntax -> found.addAll(ChartReferencesInCode.in(syntax, path, text, references)));
+      syntaxes.forEach(
+          syntax -> charts.addAll(ChartReferencesInCode.in(syntax, path, text, references)));
     }
-    boolean manifest = text.contains("apiVersion:") && text.contains("kind:") && !ci;
-    if (!ReleaseSyntax.isCode(path) && text.contains("helm") && !manifest) {
-      boolean told = INSTRUCTIONS.matcher(path).matches();
-      boolean deploys = !told && !TRIAL.matcher(text).find();
+    // A CI file may hold an inline manifest beside its commands.
+    boolean isManifest = text.contains("apiVersion:") && text.contains("kind:") && !isCiFile;
+    if (!ReleaseSyntax.isCode(path) && text.contains("helm") && !isManifest) {
+      boolean isDocumentation = INSTRUCTIONS.matcher(path).matches();
+      boolean deploys = !isDocumentation && !TEMPORARY_CLUSTER.matcher(text).find();
       List<ChartReference> commands =
           HelmCommands.in(path, text, references, vendored, deploys).stream()
-              .filter(one -> !told || hasOwnFile(one, path, snapshot))
+              .filter(command -> !isDocumentation || hasOwnFile(command, path, snapshot))
               .toList();
-      boolean isTrial = !commands.isEmpty() && TRIAL.matcher(text).find();
-      commands.forEach(one -> found.add(isTrial ? one.in(Environment.TEST) : one));
+      boolean isTrial = !commands.isEmpty() && TEMPORARY_CLUSTER.matcher(text).find();
+      commands.forEach(command -> charts.add(isTrial ? command.in(Environment.TEST) : command));
     }
-    return found;
+    return charts;
   }
 
   /**
@@ -208,7 +221,7 @@ public final class ReferencedCharts {
    *     chart
    */
   public static List<Found> assumed(RepositorySnapshot snapshot, Predicate<SourceFile> candidate) {
-    List<Found> found = new ArrayList<>();
+    List<Found> charts = new ArrayList<>();
     for (SourceFile file : snapshot.files()) {
       if (YAML.matcher(file.path()).matches() && candidate.test(file)) {
         UnreferencedValuesFiles.chart(file)
@@ -217,6 +230,7 @@ public final class ReferencedCharts {
                     YamlReader.read(file).roots().stream()
                         .findFirst()
                         .filter(ConfigNode::isMapping)
+                        // A file with an apiVersion is a manifest, and holds no values.
                         .filter(root -> root.at("apiVersion").isEmpty())
                         .map(
                             root ->
@@ -228,9 +242,10 @@ public final class ReferencedCharts {
                                     List.of(root),
                                     Environment.DEFAULT,
                                     root.place()))
-                        .ifPresent(one -> found.add(new Found(file.path(), one, true))));
+                        .ifPresent(
+                            reference -> charts.add(new Found(file.path(), reference, true))));
       }
     }
-    return found;
+    return charts;
   }
 }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /** One tool's syntax for referring to a chart, as defined in {@code forms.yaml}. */
 final class ReleaseSyntax {
-  private static final Set<String> CODE =
+  private static final Set<String> CODE_EXTENSIONS =
       Set.of(
           "tilt",
           "star",
@@ -33,20 +33,24 @@ final class ReleaseSyntax {
           "jsonnet",
           "libsonnet");
 
+  /** Holds the syntaxes, so that they are loaded only when they are first used. */
   private static final class Once {
     static final List<ReleaseSyntax> ALL = read();
   }
 
-  private final ConfigNode described;
-  private final Optional<Pattern> files;
-  private final List<String> says;
+  private final ConfigNode definition;
+  private final Optional<Pattern> pathPattern;
+
+  /** A file in this syntax contains at least one of these words; empty if any file may be. */
+  private final List<String> markerWords;
+
   private final List<String> kinds;
 
-  private ReleaseSyntax(ConfigNode described) {
-    this.described = described;
-    this.files = described.text("files").map(Pattern::compile);
-    this.says = texts(described, "says");
-    this.kinds = texts(described, "kinds");
+  private ReleaseSyntax(ConfigNode definition) {
+    this.definition = definition;
+    this.pathPattern = definition.text("files").map(Pattern::compile);
+    this.markerWords = texts(definition, "says");
+    this.kinds = texts(definition, "kinds");
   }
 
   static List<ReleaseSyntax> all() {
@@ -75,17 +79,20 @@ final class ReleaseSyntax {
 
   /** Whether a file is written in a language that some form is about. */
   static boolean isCode(String path) {
-    return CODE.contains(path.substring(path.lastIndexOf('.') + 1)) || path.endsWith("Tiltfile");
+    return CODE_EXTENSIONS.contains(path.substring(path.lastIndexOf('.') + 1))
+        || path.endsWith("Tiltfile");
   }
 
   /** Whether a tool of its own reads this file, which describes no part of the system itself. */
   static boolean isBuildFile(String path) {
     return path.contains("skaffold")
+        // Matches skaffold.yaml, unless it is in a top-level folder that is hidden or holds
+        // dependencies or tests.
         && path.matches("(?:(?!\\.|node_modules|tests?/).*/)?skaffold[^/]*\\.ya?ml");
   }
 
-  private boolean isAt(String path) {
-    return files.filter(pattern -> pattern.matcher(path).matches()).isPresent();
+  private boolean matchesPath(String path) {
+    return pathPattern.filter(pattern -> pattern.matcher(path).matches()).isPresent();
   }
 
   /** Whether objects of this kind refer to charts in this form. */
@@ -95,7 +102,8 @@ final class ReleaseSyntax {
 
   /** Whether a file may refer to charts in this form, by its path and text. */
   boolean isIn(String path, String text) {
-    return isAt(path) && (says.isEmpty() || says.stream().anyMatch(text::contains));
+    return matchesPath(path)
+        && (markerWords.isEmpty() || markerWords.stream().anyMatch(text::contains));
   }
 
   /** Functions and types of code that take a chart. */
@@ -109,11 +117,11 @@ final class ReleaseSyntax {
   }
 
   private List<String> texts(String key) {
-    return texts(described, key);
+    return texts(definition, key);
   }
 
-  private static List<String> texts(ConfigNode described, String key) {
-    return described.at(key).map(ConfigNode::items).orElse(List.of()).stream()
+  private static List<String> texts(ConfigNode definition, String key) {
+    return definition.at(key).map(ConfigNode::items).orElse(List.of()).stream()
         .map(ConfigNode::written)
         .toList();
   }
@@ -129,81 +137,92 @@ final class ReleaseSyntax {
       return Optional.empty();
     }
     Optional<ConfigNode> chart = field("chart", match, root);
-    Optional<ConfigNode> asked = chart;
+    Optional<ConfigNode> declaredChart = chart;
     Optional<ConfigNode> repository = field("repository", match, root);
     Optional<String> version = field("version", match, root).flatMap(ConfigNode::text);
+    // Flux's chartRef names another object, such as an OCIRepository, which has the chart and its
+    // version.
     Optional<ConfigNode> source =
         chart.filter(ConfigNode::isMapping).flatMap(ref -> object(ref, references));
     if (source.isPresent()) {
-      chart = source.flatMap(found -> found.get("spec.url").or(() -> found.get("spec.chart")));
+      chart =
+          source.flatMap(
+              sourceObject ->
+                  sourceObject.get("spec.url").or(() -> sourceObject.get("spec.chart")));
       version =
           source
-              .flatMap(found -> found.text("spec.ref.tag"))
-              .or(() -> source.flatMap(found -> found.text("spec.ref.semver")))
-              .or(() -> source.flatMap(found -> found.text("spec.version")));
+              .flatMap(sourceObject -> sourceObject.text("spec.ref.tag"))
+              .or(() -> source.flatMap(sourceObject -> sourceObject.text("spec.ref.semver")))
+              .or(() -> source.flatMap(sourceObject -> sourceObject.text("spec.version")));
     }
     Optional<String> folder = field("folder", match, root).flatMap(ConfigNode::text);
     Optional<String> name = chart.flatMap(ConfigNode::text);
     if (name.isEmpty() && folder.isEmpty()) {
       return Optional.empty();
     }
-    String seenFrom =
+    // For a chart that is given only by its folder, values files are relative to that folder.
+    String valuesFolder =
         name.isEmpty()
             ? folder.flatMap(path -> RepositoryPath.resolve("", path)).orElse("")
             : RepositoryPath.folder(file);
-    ValueLayers values = new ValueLayers(references, seenFrom);
+    ValueLayers values = new ValueLayers(references, valuesFolder);
     for (String path : texts("values")) {
+      // In forms.yaml, "=name" stands for a file of that name beside the referring file.
       if (path.startsWith("=")) {
-        String beside = RepositoryPath.join(RepositoryPath.folder(file), path.substring(1));
-        references.values(beside).ifPresent(values::add);
+        String siblingPath = RepositoryPath.join(RepositoryPath.folder(file), path.substring(1));
+        references.values(siblingPath).ifPresent(values::add);
       } else {
-        one(path, match, root).ifPresent(values::add);
+        firstValue(path, match, root).ifPresent(values::add);
       }
     }
     for (String path : texts("sets")) {
-      one(path, match, root).ifPresent(values::set);
+      firstValue(path, match, root).ifPresent(values::set);
     }
     Optional<String> address = repository.flatMap(written -> address(written, references));
-    Optional<String> at = version;
+    Optional<String> finalVersion = version;
     return Optional.of(
         new ChartReference(
-            name.map(written -> named(written, address, at, root)),
+            name.map(written -> named(written, address, finalVersion, root)),
             folder.or(() -> name.filter(written -> written.contains("/"))),
             field("release", match, root).flatMap(ConfigNode::text).orElse(""),
             field("namespace", match, root)
                 .flatMap(ConfigNode::text)
+                // Anything else, such as an unfilled expression, is no valid namespace.
                 .filter(text -> text.matches("[a-z0-9-]+"))
                 .orElse(""),
             values.strongestFirst(),
-            described.text("environment").map(Environment::named).orElse(Environment.DEFAULT),
-            asked.map(ConfigNode::place).orElse(match.node().place())));
+            definition.text("environment").map(Environment::named).orElse(Environment.DEFAULT),
+            declaredChart.map(ConfigNode::place).orElse(match.node().place())));
   }
 
   /** {@code bitnami/rabbitmq} with the address that the document gives to {@code bitnami}. */
   private ChartName named(
-      String written, Optional<String> address, Optional<String> version, ConfigNode root) {
-    ChartName plain = ChartName.of(written, address, version);
-    Optional<String> known =
+      String chartText, Optional<String> address, Optional<String> version, ConfigNode root) {
+    ChartName chartName = ChartName.of(chartText, address, version);
+    Optional<String> aliasAddress =
         address.isPresent()
             ? Optional.empty()
-            : plain
+            : chartName
                 .repository()
                 .flatMap(
                     alias ->
-                        described
+                        definition
                             .text("repositories")
                             .flatMap(path -> TreePath.get(root, path.substring(1)))
-                            .flatMap(all -> HelmRepositoryNames.address(all, alias)));
-    return known.isPresent() ? ChartName.of(plain.name(), known, plain.version()) : plain;
+                            .flatMap(
+                                repositories -> HelmRepositoryNames.address(repositories, alias)));
+    return aliasAddress.isPresent()
+        ? ChartName.of(chartName.name(), aliasAddress, chartName.version())
+        : chartName;
   }
 
-  private static Optional<String> address(ConfigNode written, ReferenceResolver references) {
-    if (!written.isMapping()) {
-      return written.text();
+  private static Optional<String> address(ConfigNode repository, ReferenceResolver references) {
+    if (!repository.isMapping()) {
+      return repository.text();
     }
-    return object(written, references)
+    return object(repository, references)
         .flatMap(source -> source.text("spec.url"))
-        .or(() -> written.text("name"));
+        .or(() -> repository.text("name"));
   }
 
   /** The object that {@code {kind: OCIRepository, name: shop}} means. */
@@ -214,22 +233,27 @@ final class ReleaseSyntax {
   }
 
   private Optional<ConfigNode> field(String key, TreePath.Match match, ConfigNode root) {
-    return described.text(key).flatMap(path -> one(path, match, root));
+    return definition.text(key).flatMap(path -> firstValue(path, match, root));
   }
 
   /** The first of several paths that has a value, preferring known values. */
-  private static Optional<ConfigNode> one(String paths, TreePath.Match match, ConfigNode root) {
-    Optional<ConfigNode> computed = Optional.empty();
+  private static Optional<ConfigNode> firstValue(
+      String paths, TreePath.Match match, ConfigNode root) {
+    Optional<ConfigNode> firstUnresolved = Optional.empty();
     for (String path : paths.split("\\|", -1)) {
-      Optional<ConfigNode> found = at(path, match, root).filter(value -> !value.isNull());
-      if (found.filter(value -> !value.isUnresolved()).isPresent()) {
-        return found;
+      Optional<ConfigNode> candidate = at(path, match, root).filter(value -> !value.isNull());
+      if (candidate.filter(value -> !value.isUnresolved()).isPresent()) {
+        return candidate;
       }
-      computed = computed.or(() -> found);
+      firstUnresolved = firstUnresolved.or(() -> candidate);
     }
-    return computed;
+    return firstUnresolved;
   }
 
+  /**
+   * The value at a path of {@code forms.yaml}. {@code @} is the key of the match and {@code @@} the
+   * key above it; {@code ..} starts at its parent, and {@code /} at the root of the document.
+   */
   private static Optional<ConfigNode> at(String path, TreePath.Match match, ConfigNode root) {
     if (path.startsWith("@")) {
       int index = match.keys().size() - path.length();

@@ -18,7 +18,7 @@ final class TerraformReleases {
 
   static List<ReferencedCharts.Found> in(
       RepositorySnapshot snapshot, ReferenceResolver references) {
-    List<ReferencedCharts.Found> found = new ArrayList<>();
+    List<ReferencedCharts.Found> charts = new ArrayList<>();
     for (Stack stack : TerraformReader.resourcesOfType(snapshot, "helm_release")) {
       for (Resource resource : stack.resources()) {
         String file = resource.at().file();
@@ -35,10 +35,10 @@ final class TerraformReleases {
                             file)
                         .stream())
             .map(reference -> ReferencedCharts.in(reference, stack.environment()))
-            .forEach(reference -> found.add(new ReferencedCharts.Found(file, reference, false)));
+            .forEach(reference -> charts.add(new ReferencedCharts.Found(file, reference, false)));
       }
     }
-    return found;
+    return charts;
   }
 
   private static ConfigNode release(Resource resource, Stack stack) {
@@ -80,6 +80,7 @@ final class TerraformReleases {
       return YamlValueConverter.node(values);
     }
     return Optional.of(values.span())
+        // A text that was read from a file has an empty range at the start of that file.
         .filter(span -> span.start().equals(span.end()) && values.isKnown())
         .map(span -> ConfigNode.scalar(span.start(), span.start().file(), true))
         .map(path -> path.withTag(ValueLayers.FILE))

@@ -22,62 +22,63 @@ final class TreePath {
    */
   record Match(ConfigNode node, List<String> keys, List<ConfigNode> above) {
     private Match below(String key, ConfigNode value) {
-      List<String> longer = new ArrayList<>(keys);
-      longer.add(key);
-      return new Match(value, longer, higher());
+      List<String> extendedKeys = new ArrayList<>(keys);
+      extendedKeys.add(key);
+      return new Match(value, extendedKeys, ancestorsOfChild());
     }
 
     private Match item(ConfigNode value) {
-      return new Match(value, keys, higher());
+      return new Match(value, keys, ancestorsOfChild());
     }
 
-    private List<ConfigNode> higher() {
-      List<ConfigNode> higher = new ArrayList<>(above);
-      higher.add(node);
-      return higher;
+    private List<ConfigNode> ancestorsOfChild() {
+      List<ConfigNode> ancestors = new ArrayList<>(above);
+      ancestors.add(node);
+      return ancestors;
     }
   }
 
   static List<Match> find(ConfigNode root, String path) {
-    List<Match> found = new ArrayList<>();
+    List<Match> matches = new ArrayList<>();
     Match start = new Match(root, List.of(), List.of());
     if (path.equals(".")) {
-      found.add(start);
+      matches.add(start);
     } else {
-      find(start, List.of(path.split("/", -1)), found);
+      find(start, List.of(path.split("/", -1)), matches);
     }
-    return found;
+    return matches;
   }
 
-  private static void find(Match at, List<String> path, List<Match> into) {
+  private static void find(Match match, List<String> path, List<Match> matches) {
     if (path.isEmpty()) {
-      into.add(at);
+      matches.add(match);
       return;
     }
     List<String> rest = path.subList(1, path.size());
     switch (path.get(0)) {
-      case "[]" -> at.node().items().forEach(item -> find(at.item(item), rest, into));
-      case "*" -> at.node().entries().forEach(e -> find(at.below(e.key(), e.value()), rest, into));
+      case "[]" -> match.node().items().forEach(item -> find(match.item(item), rest, matches));
+      case "*" ->
+          match.node().entries().forEach(e -> find(match.below(e.key(), e.value()), rest, matches));
       case "**" -> {
-        find(at, rest, into);
-        if (at.above().size() < DEPTH_MAX) {
-          at.node().items().forEach(item -> find(at.item(item), path, into));
-          at.node().entries().forEach(e -> find(at.below(e.key(), e.value()), path, into));
+        find(match, rest, matches);
+        if (match.above().size() < DEPTH_MAX) {
+          match.node().items().forEach(item -> find(match.item(item), path, matches));
+          match.node().entries().forEach(e -> find(match.below(e.key(), e.value()), path, matches));
         }
       }
       default ->
-          child(at.node(), path.get(0))
-              .ifPresent(value -> find(at.below(path.get(0), value), rest, into));
+          child(match.node(), path.get(0))
+              .ifPresent(value -> find(match.below(path.get(0), value), rest, matches));
     }
   }
 
   /** The one value under a path of keys and indexes. */
   static Optional<ConfigNode> get(ConfigNode node, String path) {
-    Optional<ConfigNode> here = Optional.of(node);
+    Optional<ConfigNode> current = Optional.of(node);
     for (String key : path.split("/", -1)) {
-      here = here.flatMap(one -> child(one, key));
+      current = current.flatMap(parent -> child(parent, key));
     }
-    return here;
+    return current;
   }
 
   /** By key, or by number in a list; {@code repo_url} in code may be {@code RepoUrl}. */
@@ -90,12 +91,15 @@ final class TreePath {
         .or(
             () ->
                 node.entries().stream()
-                    .filter(entry -> folded(entry.key()).equalsIgnoreCase(folded(key)))
+                    .filter(
+                        entry ->
+                            withoutUnderscores(entry.key())
+                                .equalsIgnoreCase(withoutUnderscores(key)))
                     .map(ConfigNode.Entry::value)
                     .findFirst());
   }
 
-  private static String folded(String key) {
+  private static String withoutUnderscores(String key) {
     return key.replace("_", "");
   }
 }

@@ -14,20 +14,33 @@ import java.util.regex.Pattern;
  * name, folder or a comment identifies the chart.
  */
 final class UnreferencedValuesFiles {
+
+  /**
+   * Matches {@code values-redis.yaml} and {@code redis-values.yaml}; the group that matches is the
+   * chart.
+   */
   private static final Pattern NAMED =
       Pattern.compile(
           "(?:values[-_.](?<after>[a-z][a-z0-9-]+)|(?<before>[a-z][a-z0-9-]+)[-_.]values)\\.(?i:ya?ml)");
 
-  private static final Pattern BARE = Pattern.compile("values([-_.][\\w-]+)?\\.ya?ml");
-  private static final Pattern WORLD = Pattern.compile("(?i)(values|helm|helm-values|charts?)");
+  /** Matches {@code values.yaml} and {@code values-prod.yaml}. */
+  private static final Pattern VALUES_FILE = Pattern.compile("values([-_.][\\w-]+)?\\.ya?ml");
 
-  /** {@code # https://github.com/bitnami/charts/tree/main/bitnami/redis}. */
+  /** Folder names that say that values are in them, but not for which chart. */
+  private static final Pattern GENERIC_FOLDER =
+      Pattern.compile("(?i)(values|helm|helm-values|charts?)");
+
+  /**
+   * A link to a chart in the first comment lines, such as {@code #
+   * https://github.com/bitnami/charts/tree/main/bitnami/redis}. Group 1 is the repository, if
+   * present, and group 2 the chart.
+   */
   private static final Pattern SOURCE =
       Pattern.compile(
           "(?m)\\A(?:\\s*#.*\\R){0,12}?\\s*#.*?(?:charts/(?:tree|blob)/[\\w.-]+/(?:charts/)?"
               + "|artifacthub\\.io/packages/helm/)(?:([\\w-]+)/)?([a-z][a-z0-9-]+)/?[\\w.]*\\s*$");
 
-  private static final Set<String> WORLDS =
+  private static final Set<String> ENVIRONMENT_NAMES =
       Set.of("prod", "production", "staging", "stage", "dev", "development", "test", "local", "qa");
 
   private UnreferencedValuesFiles() {}
@@ -43,16 +56,20 @@ final class UnreferencedValuesFiles {
     Matcher named = NAMED.matcher(name);
     if (named.matches()) {
       String chart = named.group("after") == null ? named.group("before") : named.group("after");
-      if (!WORLDS.contains(chart)) {
+      if (!ENVIRONMENT_NAMES.contains(chart)) {
         return Optional.of(new ChartName(chart, Optional.empty(), Optional.empty()));
       }
     }
     String folder = RepositoryPath.name(file.folder()).toLowerCase(Locale.ROOT);
-    if (BARE.matcher(name).matches() && !folder.isEmpty() && !WORLD.matcher(folder).matches()) {
+    if (VALUES_FILE.matcher(name).matches()
+        && !folder.isEmpty()
+        && !GENERIC_FOLDER.matcher(folder).matches()) {
       return Optional.of(new ChartName(folder, Optional.empty(), Optional.empty()));
     }
-    boolean among = WORLD.matcher(folder).matches() && name.matches("[a-z][a-z0-9-]+\\.ya?ml");
-    return among && !BARE.matcher(name).matches()
+    // In a generic folder, the file is named after its chart, as in helm-values/redis.yaml.
+    boolean isInGenericFolder =
+        GENERIC_FOLDER.matcher(folder).matches() && name.matches("[a-z][a-z0-9-]+\\.ya?ml");
+    return isInGenericFolder && !VALUES_FILE.matcher(name).matches()
         ? Optional.of(
             new ChartName(
                 name.substring(0, name.lastIndexOf('.')), Optional.empty(), Optional.empty()))

@@ -22,16 +22,17 @@ final class ValueLayers {
   /** The tag of the name of a file that code reads. */
   static final String FILE = "!file";
 
-  private static final Pattern TEXT =
+  /** Matches a text that starts like YAML, such as {@code replicas: 3}, and so is no file name. */
+  private static final Pattern INLINE_YAML =
       Pattern.compile("(?s)\\s*(#.*\\R\\s*)*([\"'\\w./-]+:(\\s|$)|\\{|---).*");
 
   /** Folder expressions that refer to the file's folder or the repository. */
-  private static final Pattern HERE =
+  private static final Pattern BASE_FOLDER_PREFIX =
       Pattern.compile(
           "^(\\$\\{?(path\\.(module|root|cwd)|get_terragrunt_dir\\(\\)|PWD|GITHUB_WORKSPACE"
               + "|CI_PROJECT_DIR|ROOT_DIR|SCRIPT_DIR|__dirname)}?|\\$\\(pwd\\)|\\$\\(CURDIR\\)|\\./)/*");
 
-  private static final Set<String> MAPS =
+  private static final Set<String> OBJECT_REFERENCE_KEYS =
       Set.of("configMapRef", "configMapKeyRef", "secretRef", "secretKeyRef");
 
   private final ReferenceResolver references;
@@ -49,79 +50,81 @@ final class ValueLayers {
   }
 
   /** Adds a layer that overrides all earlier ones. */
-  void add(ConfigNode written) {
-    if (written.isSequence()) {
-      written.items().forEach(this::add);
-    } else if (written.isUnresolved()) {
-      layers.add(written);
-    } else if (written.isMapping()) {
-      if (!object(written)) {
-        layers.add(written);
+  void add(ConfigNode layer) {
+    if (layer.isSequence()) {
+      layer.items().forEach(this::add);
+    } else if (layer.isUnresolved()) {
+      layers.add(layer);
+    } else if (layer.isMapping()) {
+      if (!addIfObjectReference(layer)) {
+        layers.add(layer);
       }
-    } else if (written.tag().equals(FILE) || !TEXT.matcher(written.written()).matches()) {
-      written.text().ifPresent(path -> file(path, written.place()));
+    } else if (layer.tag().equals(FILE) || !INLINE_YAML.matcher(layer.written()).matches()) {
+      layer.text().ifPresent(path -> file(path, layer.place()));
     } else {
-      text(written);
+      addYamlText(layer);
     }
   }
 
   /** Adds single values by path. */
-  void set(ConfigNode written) {
-    if (written.isSequence()) {
-      written.items().forEach(this::set);
-    } else if (written.isScalar()) {
-      layers.addAll(HelmSetPaths.of(written));
-    } else if (written.isMapping()) {
-      Optional<ConfigNode> parts = HelmSetPaths.ofParts(written);
+  void set(ConfigNode assignments) {
+    if (assignments.isSequence()) {
+      assignments.items().forEach(this::set);
+    } else if (assignments.isScalar()) {
+      layers.addAll(HelmSetPaths.of(assignments));
+    } else if (assignments.isMapping()) {
+      Optional<ConfigNode> parts = HelmSetPaths.ofParts(assignments);
       if (parts.isPresent()) {
         layers.add(parts.get());
       } else {
-        written.entries().forEach(e -> layers.add(HelmSetPaths.tree(e.key(), e.value())));
+        assignments.entries().forEach(e -> layers.add(HelmSetPaths.tree(e.key(), e.value())));
       }
     } else {
-      layers.add(written);
+      layers.add(assignments);
     }
   }
 
-  private void text(ConfigNode written) {
-    YamlFile yaml = YamlReader.read(written.textPlace(), written.written());
+  private void addYamlText(ConfigNode yamlText) {
+    YamlFile yaml = YamlReader.read(yamlText.textPlace(), yamlText.written());
     if (!yaml.problems().isEmpty()) {
-      gap(written.place(), "its values are a template or invalid YAML");
+      addUnresolved(yamlText.place(), "its values are a template or invalid YAML");
       return;
     }
     yaml.roots().stream().filter(ConfigNode::isMapping).forEach(layers::add);
   }
 
-  void file(String written, SourceLocation at) {
-    String path = written.strip().replaceFirst("^(secrets?|file)(\\+[\\w-]+)?://", "");
-    Optional<ConfigNode> found = find(path).flatMap(references::values);
-    if (found.isPresent()) {
-      layers.add(found.get());
+  void file(String declaredPath, SourceLocation at) {
+    // The helm-secrets plugin takes paths such as secrets://values.yaml.
+    String path = declaredPath.strip().replaceFirst("^(secrets?|file)(\\+[\\w-]+)?://", "");
+    Optional<ConfigNode> values = find(path).flatMap(references::values);
+    if (values.isPresent()) {
+      layers.add(values.get());
     } else {
-      gap(at, "values file " + written + " is not in the reviewed directory");
+      addUnresolved(at, "values file " + declaredPath + " is not in the reviewed directory");
     }
   }
 
-  private void gap(SourceLocation at, String why) {
-    layers.add(ConfigNode.unresolved(at, "", why));
+  private void addUnresolved(SourceLocation at, String reason) {
+    layers.add(ConfigNode.unresolved(at, "", reason));
   }
 
   /**
    * Resolves a path against the reference's folder or its ancestors. For another repository's
    * reference to this one, it resolves against the root or a subfolder.
    */
-  private Optional<String> find(String written) {
-    String path = HERE.matcher(written).replaceFirst("");
-    boolean referred = path.matches("\\$[A-Za-z][\\w-]*/.*");
-    path = referred ? path.substring(path.indexOf('/') + 1) : path;
+  private Optional<String> find(String declaredPath) {
+    String path = BASE_FOLDER_PREFIX.matcher(declaredPath).replaceFirst("");
+    // In Argo CD, $values/path is relative to the root of the source with that ref.
+    boolean startsWithSourceRef = path.matches("\\$[A-Za-z][\\w-]*/.*");
+    path = startsWithSourceRef ? path.substring(path.indexOf('/') + 1) : path;
     if (path.contains("$") || path.contains("{{") || path.contains("://")) {
       return Optional.empty();
     }
-    String from = referred ? "" : folder;
+    String from = startsWithSourceRef ? "" : folder;
     while (true) {
-      Optional<String> found = RepositoryPath.resolve(from, path).filter(this::exists);
-      if (found.isPresent() || from.isEmpty()) {
-        return found.isPresent() || !referred ? found : shortened(path);
+      Optional<String> resolvedPath = RepositoryPath.resolve(from, path).filter(this::exists);
+      if (resolvedPath.isPresent() || from.isEmpty()) {
+        return resolvedPath.isPresent() || !startsWithSourceRef ? resolvedPath : shortened(path);
       }
       from = RepositoryPath.folder(from);
     }
@@ -143,39 +146,51 @@ final class ValueLayers {
     return references.values(path).isPresent();
   }
 
-  /** A ConfigMap or Secret with values in it: {@code {kind: ConfigMap, name: shop}}. */
-  private boolean object(ConfigNode written) {
+  /**
+   * Adds the values of a ConfigMap or Secret such as {@code {kind: ConfigMap, name: shop}}. Returns
+   * false if the mapping is no such reference.
+   */
+  private boolean addIfObjectReference(ConfigNode reference) {
     Optional<ConfigNode.Entry> entry =
-        written.entries().stream().filter(one -> MAPS.contains(one.key())).findFirst();
+        reference.entries().stream()
+            .filter(field -> OBJECT_REFERENCE_KEYS.contains(field.key()))
+            .findFirst();
     String kind =
         entry
-            .map(one -> one.key().startsWith("secret") ? "Secret" : "ConfigMap")
-            .orElse(written.text("kind").orElse(""));
-    ConfigNode named = entry.map(ConfigNode.Entry::value).orElse(written);
-    Optional<String> name = named.text("name");
+            .map(field -> field.key().startsWith("secret") ? "Secret" : "ConfigMap")
+            .orElse(reference.text("kind").orElse(""));
+    ConfigNode objectReference = entry.map(ConfigNode.Entry::value).orElse(reference);
+    Optional<String> name = objectReference.text("name");
     if (name.isEmpty() || !(kind.equals("ConfigMap") || kind.equals("Secret"))) {
       return false;
     }
-    String key = named.text("valuesKey").or(() -> named.text("key")).orElse("values.yaml");
+    // Flux reads the key values.yaml by default.
+    String key =
+        objectReference
+            .text("valuesKey")
+            .or(() -> objectReference.text("key"))
+            .orElse("values.yaml");
     Optional<ConfigNode> object = references.object(kind, name.get());
-    Optional<ConfigNode> data = object.flatMap(found -> data(found, key));
-    Optional<String> target = written.text("targetPath");
-    if (data.isPresent() && target.isPresent()) {
-      layers.add(HelmSetPaths.tree(target.get(), data.get()));
+    Optional<ConfigNode> data = object.flatMap(manifest -> data(manifest, key));
+    Optional<String> targetPath = reference.text("targetPath");
+    if (data.isPresent() && targetPath.isPresent()) {
+      layers.add(HelmSetPaths.tree(targetPath.get(), data.get()));
     } else if (data.isPresent()) {
-      text(data.get());
-    } else if (target.isPresent()) {
+      addYamlText(data.get());
+    } else if (targetPath.isPresent()) {
       layers.add(
           HelmSetPaths.tree(
-              target.get(), ConfigNode.unresolved(written.place(), "", "it is in a " + kind)));
-    } else if (!written.at("optional").flatMap(ConfigNode::flag).orElse(false)) {
-      gap(written.place(), kind + " " + name.get() + " with its values is not in the repository");
+              targetPath.get(),
+              ConfigNode.unresolved(reference.place(), "", "it is in a " + kind)));
+    } else if (!reference.at("optional").flatMap(ConfigNode::flag).orElse(false)) {
+      addUnresolved(
+          reference.place(), kind + " " + name.get() + " with its values is not in the repository");
     }
     return true;
   }
 
   private static Optional<ConfigNode> data(ConfigNode object, String key) {
-    Optional<ConfigNode> plain =
+    Optional<ConfigNode> plainText =
         object
             .at("stringData")
             .flatMap(data -> data.at(key))
@@ -186,7 +201,8 @@ final class ValueLayers {
                         .filter("ConfigMap"::equals)
                         .flatMap(unused -> object.at("data"))
                         .flatMap(data -> data.at(key)));
-    return plain
+    // The data of a Secret is encoded in Base64.
+    return plainText
         .or(() -> object.at("data").flatMap(data -> data.at(key)).flatMap(ValueLayers::decoded))
         .filter(ConfigNode::isScalar);
   }
