@@ -9,14 +9,18 @@ final class SyntaxErrors {
   static final String INVALID = "not valid ";
   static final String FALSE_SPACES = "it has non-breaking spaces; replace them with ordinary ones";
 
-  /** Characters that look like a space or like nothing, and are text to YAML. */
+  /** Matches a "false space": a character that looks blank, but that YAML reads as text. */
   private static final String FALSE_SPACE = "[\u00A0\u2000-\u200B\u202F\u205F\u3000]";
 
-  /** Such a character where YAML needs a space: as indentation, or after a colon or a dash. */
-  private static final Pattern MISPLACED =
+  /**
+   * Matches a false space where YAML needs a real one: as indentation, or after a colon or a dash.
+   */
+  private static final Pattern MISPLACED_FALSE_SPACE =
       Pattern.compile("(?m)^ *+(?:- *+)?(?:[\\w./-]++: *+)?" + FALSE_SPACE);
 
-  private static final Pattern TRAILING = Pattern.compile("\\S++" + "(?<=" + FALSE_SPACE + ")");
+  /** Matches one word that ends with a false space, such as a value copied from a web page. */
+  private static final Pattern ENDS_WITH_FALSE_SPACE =
+      Pattern.compile("\\S++" + "(?<=" + FALSE_SPACE + ")");
 
   /** A part of the parser's message, and what to print instead. The first match counts. */
   private static final List<Map.Entry<String, String>> MESSAGES =
@@ -40,19 +44,22 @@ final class SyntaxErrors {
 
   private SyntaxErrors() {}
 
-  /** Whether a plain scalar holds what was meant as indentation or as a separator. */
+  /** Whether a plain scalar has a false space that was meant as indentation or as a separator. */
   static boolean hasFalseSpace(String scalar) {
     for (int i = 0; i < scalar.length(); i++) {
+      // No false space comes before U+00A0, so ASCII text skips the regular expressions.
       if (scalar.charAt(i) >= '\u00A0') {
-        return MISPLACED.matcher(scalar).lookingAt() || TRAILING.matcher(scalar).matches();
+        return MISPLACED_FALSE_SPACE.matcher(scalar).lookingAt()
+            || ENDS_WITH_FALSE_SPACE.matcher(scalar).matches();
       }
     }
     return false;
   }
 
-  /** What is wrong and what to do. */
+  /** Returns a message that says what is wrong with the YAML text and how to correct it. */
   static String describe(String parserMessage, String text) {
-    if (MISPLACED.matcher(text).find()) {
+    // The parser's message does not name these two causes, which come from pasted text.
+    if (MISPLACED_FALSE_SPACE.matcher(text).find()) {
       return FALSE_SPACES;
     }
     if (text.startsWith("```") || text.stripTrailing().endsWith("\n```")) {

@@ -5,62 +5,79 @@ import java.util.regex.Pattern;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
- * Repairs text that other YAML parsers accept. Line numbers are preserved, and columns almost
- * always.
+ * Repairs text that the YAML parser rejects although other parsers accept it. Line numbers are
+ * preserved, and columns almost always.
  */
 final class YamlRepairer {
+
+  /** Matches blanks that end with a tab and follow an indicator, as in {@code "key:\tvalue"}. */
   private static final Pattern TAB_AFTER_INDICATOR = Pattern.compile("(?<=[:,\\-\\[{])[ \t]*\t");
+
+  /** Matches the blanks at the end of a line if they include a tab. */
   private static final Pattern TAB_AT_END =
       Pattern.compile("(?<![ \t]) *+\t[ \t]*+$", Pattern.MULTILINE);
+
+  /**
+   * Matches an unquoted Maven placeholder, as in {@code version: @project.version@}. Group 1 is any
+   * extra space before the value, and group 2 is the value.
+   */
   private static final Pattern MAVEN_TOKEN =
       Pattern.compile("(?<=[:\\-][ \t])([ \t]*)(@[\\w.\\-]+@[^\\s#'\"]*)", Pattern.MULTILINE);
 
   private YamlRepairer() {}
 
-  /** Control characters, mostly from Windows code pages, would make the whole file unreadable. */
+  /**
+   * Drops the byte order mark and replaces control characters with U+FFFD. Such characters, mostly
+   * from Windows code pages, would make the whole file unreadable.
+   */
   static String printable(String text) {
-    StringBuilder clean = null;
+    StringBuilder repaired = null;
     String body = text.startsWith("\uFEFF") ? text.substring(1) : text;
     for (int i = 0; i < body.length(); ) {
-      char ascii = body.charAt(i);
-      if (ascii >= ' ' && ascii <= '~') {
+      char character = body.charAt(i);
+      // Printable ASCII is the common case, and needs no decoding of code points.
+      if (character >= ' ' && character <= '~') {
         i++;
         continue;
       }
-      int c = body.codePointAt(i);
-      int width = Character.charCount(c);
-      if (!StreamReader.isPrintable(c)) {
-        if (clean == null) {
-          clean = new StringBuilder(body);
+      int codePoint = body.codePointAt(i);
+      int width = Character.charCount(codePoint);
+      if (!StreamReader.isPrintable(codePoint)) {
+        if (repaired == null) {
+          repaired = new StringBuilder(body);
         }
         for (int j = i; j < i + width; j++) {
-          clean.setCharAt(j, '\uFFFD');
+          repaired.setCharAt(j, '\uFFFD');
         }
       }
       i += width;
     }
-    return clean == null ? body : clean.toString();
+    return repaired == null ? body : repaired.toString();
   }
 
   /** A repaired text to try after a parse error; empty if nothing would change. */
-  static Optional<String> after(String complaint, String text) {
+  static Optional<String> after(String parserMessage, String text) {
     String repaired = text;
-    if (complaint.contains("TAB") || complaint.contains("\\t")) {
-      repaired = json(text) ? text.replace('\t', ' ') : withoutTabs(text);
-    } else if (complaint.contains("'@'")) {
+    if (parserMessage.contains("TAB") || parserMessage.contains("\\t")) {
+      // JSON allows a tab wherever it allows a space, whereas YAML forbids tabs as indentation.
+      repaired = looksLikeJson(text) ? text.replace('\t', ' ') : withoutTabs(text);
+    } else if (parserMessage.contains("'@'")) {
+      // YAML reserves '@', but Maven replaces these placeholders before the file is parsed.
       repaired = MAVEN_TOKEN.matcher(text).replaceAll("$1\"$2\"");
     }
     return repaired.equals(text) ? Optional.empty() : Optional.of(repaired);
   }
 
-  private static boolean json(String text) {
+  private static boolean looksLikeJson(String text) {
     String start = text.stripLeading();
     return start.startsWith("{") || start.startsWith("[");
   }
 
   private static String withoutTabs(String text) {
-    String between =
+    String withSpacesAfterIndicators =
         TAB_AFTER_INDICATOR.matcher(text).replaceAll(tabs -> " ".repeat(tabs.group().length()));
-    return TAB_AT_END.matcher(between).replaceAll(tabs -> " ".repeat(tabs.group().length()));
+    return TAB_AT_END
+        .matcher(withSpacesAfterIndicators)
+        .replaceAll(tabs -> " ".repeat(tabs.group().length()));
   }
 }
