@@ -19,11 +19,13 @@ import java.util.TreeSet;
  * repository holds for it.
  */
 public final class SpringApplication {
+
+  /** Limits the rounds in which included profiles may include further profiles. */
   private static final int INCLUDES_MAX = 100;
 
   private final String folder;
   private final List<PropertyLayer> layers;
-  private final Map<Activation, SpringConfiguration> views = new HashMap<>();
+  private final Map<Activation, SpringConfiguration> viewsByActivation = new HashMap<>();
 
   SpringApplication(String folder, List<PropertyLayer> layers) {
     this.folder = folder;
@@ -51,13 +53,14 @@ public final class SpringApplication {
 
   /** The profiles that file names and documents mention without negation. */
   public SortedSet<String> profiles() {
-    TreeSet<String> found = new TreeSet<>();
+    TreeSet<String> profiles = new TreeSet<>();
     for (PropertyLayer layer : layers) {
-      layer.profileOfFile().ifPresent(found::add);
-      layer.condition().ifPresent(condition -> found.addAll(condition.names()));
+      layer.profileOfFile().ifPresent(profiles::add);
+      layer.condition().ifPresent(condition -> profiles.addAll(condition.names()));
     }
-    found.remove("default");
-    return Collections.unmodifiableSortedSet(found);
+    // Spring activates "default" when no profile is set, so it names no environment.
+    profiles.remove("default");
+    return Collections.unmodifiableSortedSet(profiles);
   }
 
   /**
@@ -65,21 +68,22 @@ public final class SpringApplication {
    * activate apply, or else {@code default}.
    */
   public SpringConfiguration view(Activation activation) {
-    SpringConfiguration known = views.get(activation);
-    if (known == null) {
-      known = find(activation);
-      views.put(activation, known);
+    SpringConfiguration view = viewsByActivation.get(activation);
+    if (view == null) {
+      view = computeView(activation);
+      viewsByActivation.put(activation, view);
     }
-    return known;
+    return view;
   }
 
-  private SpringConfiguration find(Activation activation) {
+  private SpringConfiguration computeView(Activation activation) {
     Set<String> active = new LinkedHashSet<>(activation.profiles());
+    // Spring's order: the deployment's profiles, those that files activate, then the default.
     if (active.isEmpty()) {
-      active.addAll(listed("spring.profiles.active", Set.of(), activation));
+      active.addAll(listItems("spring.profiles.active", Set.of(), activation));
     }
     if (active.isEmpty()) {
-      active.addAll(listed("spring.profiles.default", Set.of(), activation));
+      active.addAll(listItems("spring.profiles.default", Set.of(), activation));
     }
     if (active.isEmpty()) {
       active.add("default");
@@ -88,22 +92,24 @@ public final class SpringApplication {
     return new SpringConfiguration(List.copyOf(active), settings(active), activation.variables());
   }
 
+  /** Adds the profiles that the active ones include or group, until no more are added. */
   private Set<String> withIncluded(Set<String> active, Activation activation) {
-    Set<String> all = new LinkedHashSet<>(active);
+    Set<String> profiles = new LinkedHashSet<>(active);
     for (int i = 0; i < INCLUDES_MAX; i++) {
-      Set<String> more = new LinkedHashSet<>(listed("spring.profiles.include", all, activation));
-      for (String profile : all) {
-        more.addAll(listed("spring.profiles.group." + profile, all, activation));
+      Set<String> included =
+          new LinkedHashSet<>(listItems("spring.profiles.include", profiles, activation));
+      for (String profile : profiles) {
+        included.addAll(listItems("spring.profiles.group." + profile, profiles, activation));
       }
-      if (!all.addAll(more)) {
+      if (!profiles.addAll(included)) {
         break;
       }
     }
-    return all;
+    return profiles;
   }
 
   /** The items of a comma-separated or indexed list. */
-  private List<String> listed(String key, Set<String> active, Activation activation) {
+  private List<String> listItems(String key, Set<String> active, Activation activation) {
     return new SpringConfiguration(List.copyOf(active), settings(active), activation.variables())
         .list(key).stream()
             .filter(ConfigNode::isScalar)
@@ -114,25 +120,27 @@ public final class SpringApplication {
 
   /** The active settings, lowest precedence first. Profile-specific settings take precedence. */
   private List<Property> settings(Set<String> active) {
-    List<Property> found = new ArrayList<>();
+    List<Property> settings = new ArrayList<>();
     for (PropertyLayer layer : layers) {
       if (!layer.isForProfiles() && layer.counts(active)) {
-        found.addAll(layer.settings());
+        settings.addAll(layer.settings());
       }
     }
-    List<String> order = List.copyOf(active);
-    List<PropertyLayer> forProfiles = new ArrayList<>();
+    List<String> activationOrder = List.copyOf(active);
+    List<PropertyLayer> profileLayers = new ArrayList<>();
     for (PropertyLayer layer : layers) {
       if (layer.isForProfiles() && layer.counts(active)) {
-        forProfiles.add(layer);
+        profileLayers.add(layer);
       }
     }
-    forProfiles.sort(
+    // The file of a later profile wins. A conditional document in a general file ranks lowest (-1).
+    profileLayers.sort(
         java.util.Comparator.comparingInt(
-                (PropertyLayer layer) -> layer.profileOfFile().map(order::indexOf).orElse(-1))
+                (PropertyLayer layer) ->
+                    layer.profileOfFile().map(activationOrder::indexOf).orElse(-1))
             .thenComparing(PropertyLayer.WEAK_FIRST));
-    forProfiles.forEach(layer -> found.addAll(layer.settings()));
-    return found;
+    profileLayers.forEach(layer -> settings.addAll(layer.settings()));
+    return settings;
   }
 
   /**
@@ -148,9 +156,9 @@ public final class SpringApplication {
 
     public Activation {
       profiles = List.copyOf(profiles);
-      TreeMap<String, ConfigNode> given = new TreeMap<>(variables);
-      given.values().removeIf(ConfigNode::isNull);
-      variables = Collections.unmodifiableMap(given);
+      TreeMap<String, ConfigNode> withValues = new TreeMap<>(variables);
+      withValues.values().removeIf(ConfigNode::isNull);
+      variables = Collections.unmodifiableMap(withValues);
     }
 
     /** These profiles and no variables. */

@@ -26,12 +26,16 @@ import java.util.regex.Pattern;
 @AutoService(FormatReader.class)
 @SuppressWarnings("rawtypes")
 public final class SpringApplicationReader implements FormatReader<SpringApplication> {
+
+  /** Matches {@code orders/src/main/resources/config}; the groups are the module and "config". */
   private static final Pattern RESOURCES =
       Pattern.compile("(?:(.*)/)?src/main/resources(?:/(config))?");
-  private static final Pattern OWN = Pattern.compile("(application|bootstrap)(?:-(.+))?");
 
-  // A config server overrides the files of its clients; a .properties file wins over YAML beside
-  // it.
+  /** Matches {@code application-prod}; group 1 is the kind of file, and group 2 the profile. */
+  private static final Pattern OWN_FILE_NAME = Pattern.compile("(application|bootstrap)(?:-(.+))?");
+
+  // These weights add up to the rank of a file, and the higher rank wins. A config server
+  // overrides the files of its clients; a .properties file wins over YAML beside it.
   private static final int BOOTSTRAP = 0;
   private static final int APPLICATION = 100;
   private static final int IN_CONFIG_FOLDER = 20;
@@ -47,7 +51,7 @@ public final class SpringApplicationReader implements FormatReader<SpringApplica
 
   @Override
   public List<SpringApplication> read(RepositorySnapshot snapshot, ProblemSink problems) {
-    TreeMap<String, List<PropertyLayer>> own = new TreeMap<>();
+    TreeMap<String, List<PropertyLayer>> layersByModule = new TreeMap<>();
     MavenResourceTokens tokens = new MavenResourceTokens(snapshot);
     for (SourceFile file : snapshot.files()) {
       Matcher folder = RESOURCES.matcher(file.folder());
@@ -56,32 +60,35 @@ public final class SpringApplicationReader implements FormatReader<SpringApplica
         int rank = folder.group(2) == null ? 0 : IN_CONFIG_FOLDER;
         List<PropertyLayer> layers = ownLayers(file, rank, tokens, problems);
         if (!layers.isEmpty()) {
-          own.computeIfAbsent(module, unused -> new ArrayList<>()).addAll(layers);
+          layersByModule.computeIfAbsent(module, unused -> new ArrayList<>()).addAll(layers);
         }
       }
     }
-    besideThePrograms(own, snapshot, tokens, problems);
+    addFilesBesidePrograms(layersByModule, snapshot, tokens, problems);
     ImportedFiles imported = new ImportedFiles(snapshot, tokens, problems);
-    own.values().forEach(layers -> layers.addAll(imported.of(layers)));
-    List<ConfigServer> servers = servers(own, snapshot);
+    layersByModule.values().forEach(layers -> layers.addAll(imported.of(layers)));
+    List<ConfigServer> servers = servers(layersByModule, snapshot);
+    // The files that a config server serves configure its clients, not the module that holds them.
     for (ConfigServer server : servers) {
-      own.values().forEach(layers -> layers.removeIf(layer -> isServed(server, layer, snapshot)));
+      layersByModule
+          .values()
+          .forEach(layers -> layers.removeIf(layer -> isServed(server, layer, snapshot)));
     }
-    return withServed(own, servers, snapshot, tokens, problems);
+    return withServed(layersByModule, servers, snapshot, tokens, problems);
   }
 
-  /** Started in its own folder, an application also reads the files there and in config. */
-  private static void besideThePrograms(
-      Map<String, List<PropertyLayer>> own,
+  /** Adds the files in each module's folder and its {@code config}, which Spring reads on start. */
+  private static void addFilesBesidePrograms(
+      Map<String, List<PropertyLayer>> layersByModule,
       RepositorySnapshot snapshot,
       MavenResourceTokens tokens,
       ProblemSink problems) {
     for (SourceFile file : snapshot.files()) {
-      boolean config = RepositoryPath.name(file.folder()).equals("config");
-      String module = config ? RepositoryPath.folder(file.folder()) : file.folder();
-      List<PropertyLayer> layers = own.get(module);
+      boolean isConfigFolder = RepositoryPath.name(file.folder()).equals("config");
+      String module = isConfigFolder ? RepositoryPath.folder(file.folder()) : file.folder();
+      List<PropertyLayer> layers = layersByModule.get(module);
       if (layers != null && !RESOURCES.matcher(file.folder()).matches()) {
-        int rank = BESIDE_THE_PROGRAM + (config ? IN_CONFIG_FOLDER : 0);
+        int rank = BESIDE_THE_PROGRAM + (isConfigFolder ? IN_CONFIG_FOLDER : 0);
         layers.addAll(ownLayers(file, rank, tokens, problems));
       }
     }
@@ -89,25 +96,26 @@ public final class SpringApplicationReader implements FormatReader<SpringApplica
 
   private static List<PropertyLayer> ownLayers(
       SourceFile file, int rank, MavenResourceTokens tokens, ProblemSink problems) {
-    Optional<ConfigurationFile> found = ConfigurationFile.of(file);
-    Matcher name = OWN.matcher(found.map(ConfigurationFile::base).orElse(""));
-    if (found.isEmpty() || !name.matches()) {
+    Optional<ConfigurationFile> configurationFile = ConfigurationFile.of(file);
+    Matcher name = OWN_FILE_NAME.matcher(configurationFile.map(ConfigurationFile::base).orElse(""));
+    if (configurationFile.isEmpty() || !name.matches()) {
       return List.of();
     }
-    int kind = name.group(1).equals("bootstrap") ? BOOTSTRAP : APPLICATION;
-    int suffix = found.get().isYaml() ? 0 : PROPERTIES;
-    return found
+    int kindRank = name.group(1).equals("bootstrap") ? BOOTSTRAP : APPLICATION;
+    int formatRank = configurationFile.get().isYaml() ? 0 : PROPERTIES;
+    return configurationFile
         .get()
-        .layers(Optional.ofNullable(name.group(2)), kind + rank + suffix, tokens, problems);
+        .layers(Optional.ofNullable(name.group(2)), kindRank + rank + formatRank, tokens, problems);
   }
 
   private static List<ConfigServer> servers(
-      Map<String, List<PropertyLayer>> own, RepositorySnapshot snapshot) {
-    List<ConfigServer> found = new ArrayList<>();
-    own.forEach(
+      Map<String, List<PropertyLayer>> layersByModule, RepositorySnapshot snapshot) {
+    List<ConfigServer> servers = new ArrayList<>();
+    layersByModule.forEach(
         (folder, layers) ->
-            ConfigServer.of(new SpringApplication(folder, layers), snapshot).ifPresent(found::add));
-    return found;
+            ConfigServer.of(new SpringApplication(folder, layers), snapshot)
+                .ifPresent(servers::add));
+    return servers;
   }
 
   private static boolean isServed(
@@ -116,87 +124,105 @@ public final class SpringApplicationReader implements FormatReader<SpringApplica
   }
 
   private static List<SpringApplication> withServed(
-      Map<String, List<PropertyLayer>> own,
+      Map<String, List<PropertyLayer>> layersByModule,
       List<ConfigServer> servers,
       RepositorySnapshot snapshot,
       MavenResourceTokens tokens,
       ProblemSink problems) {
-    List<SpringApplication> plain = new ArrayList<>();
-    own.forEach(
+    List<SpringApplication> withOwnFilesOnly = new ArrayList<>();
+    layersByModule.forEach(
         (folder, layers) -> {
           if (!layers.isEmpty()) {
-            plain.add(new SpringApplication(folder, layers));
+            withOwnFilesOnly.add(new SpringApplication(folder, layers));
           }
         });
-    List<String> names =
-        plain.stream().flatMap(each -> each.name().stream()).map(ConfigNode::written).toList();
-    Map<ConfigServer, List<SourceFile>> files = new HashMap<>();
+    List<String> applicationNames =
+        withOwnFilesOnly.stream()
+            .flatMap(application -> application.name().stream())
+            .map(ConfigNode::written)
+            .toList();
+    Map<ConfigServer, List<SourceFile>> filesByServer = new HashMap<>();
     for (ConfigServer server : servers) {
-      files.put(server, below(server, snapshot));
+      filesByServer.put(server, filesBelow(server, snapshot));
     }
-    List<SpringApplication> found = new ArrayList<>();
-    for (SpringApplication application : plain) {
-      List<PropertyLayer> all = new ArrayList<>(application.layers());
+    List<SpringApplication> applications = new ArrayList<>();
+    for (SpringApplication application : withOwnFilesOnly) {
+      List<PropertyLayer> layers = new ArrayList<>(application.layers());
       for (ConfigServer server : servers) {
         if (!server.folder().equals(application.folder())) {
-          List<SourceFile> below = Optional.ofNullable(files.get(server)).orElseThrow();
-          all.addAll(served(server, application, names, below, tokens, problems));
+          List<SourceFile> serverFiles =
+              Optional.ofNullable(filesByServer.get(server)).orElseThrow();
+          layers.addAll(
+              servedLayers(server, application, applicationNames, serverFiles, tokens, problems));
         }
       }
-      found.add(new SpringApplication(application.folder(), all));
+      applications.add(new SpringApplication(application.folder(), layers));
     }
-    return found;
+    return applications;
   }
 
   /** The configuration files in the folders of a server and in those below. */
-  private static List<SourceFile> below(ConfigServer server, RepositorySnapshot snapshot) {
+  private static List<SourceFile> filesBelow(ConfigServer server, RepositorySnapshot snapshot) {
     return snapshot.files().stream()
         .filter(file -> server.folders().stream().anyMatch(f -> isBelow(file.folder(), f)))
         .filter(file -> ConfigurationFile.of(file).isPresent())
         .toList();
   }
 
-  private static boolean isBelow(String folder, String served) {
-    return folder.equals(served) || folder.startsWith(served + "/");
+  private static boolean isBelow(String folder, String servedFolder) {
+    return folder.equals(servedFolder) || folder.startsWith(servedFolder + "/");
   }
 
-  private static List<PropertyLayer> served(
+  /** The layers that a server supplies to one application, from its own and the shared files. */
+  private static List<PropertyLayer> servedLayers(
       ConfigServer server,
       SpringApplication client,
-      List<String> names,
+      List<String> applicationNames,
       List<SourceFile> files,
       MavenResourceTokens tokens,
       ProblemSink problems) {
     Optional<String> name = client.name().map(ConfigNode::written);
-    List<PropertyLayer> toOne = new ArrayList<>();
-    List<PropertyLayer> toAll = new ArrayList<>();
+    List<PropertyLayer> clientLayers = new ArrayList<>();
+    List<PropertyLayer> sharedLayers = new ArrayList<>();
     for (SourceFile file : files) {
-      int folder = server.folders().indexOf(servedFolder(server, file, name.orElse("")));
-      if (folder < 0) {
+      int folderIndex = server.folders().indexOf(servedFolder(server, file, name.orElse("")));
+      if (folderIndex < 0) {
         continue;
       }
       ConfigurationFile.of(file)
           .ifPresent(
-              found -> {
-                boolean inRoot = isOwnFile(server, file);
-                boolean ofClient = name.isPresent() && owner(found.base(), names).equals(name);
-                if (ofClient) {
-                  String profile = found.base().substring(name.get().length());
-                  toOne.addAll(layers(found, profile, SERVED_TO_ONE + folder, tokens, problems));
-                } else if (!inRoot && isFor(found.base(), "application")) {
-                  String profile = found.base().substring("application".length());
+              configurationFile -> {
+                boolean isServersOwnFile = isOwnFile(server, file);
+                boolean belongsToClient =
+                    name.isPresent()
+                        && owner(configurationFile.base(), applicationNames).equals(name);
+                if (belongsToClient) {
+                  String profile = configurationFile.base().substring(name.get().length());
+                  clientLayers.addAll(
+                      layers(
+                          configurationFile,
+                          profile,
+                          SERVED_TO_ONE + folderIndex,
+                          tokens,
+                          problems));
+                } else if (!isServersOwnFile && isFor(configurationFile.base(), "application")) {
+                  String profile = configurationFile.base().substring("application".length());
+                  // An "application" file in a folder named after the client is for that client
+                  // alone.
                   int rank =
                       file.folder().endsWith("/" + name.orElse("/"))
                           ? SERVED_TO_ONE
                           : SERVED_TO_ALL;
-                  toAll.addAll(layers(found, profile, rank + folder, tokens, problems));
+                  sharedLayers.addAll(
+                      layers(configurationFile, profile, rank + folderIndex, tokens, problems));
                 }
               });
     }
-    boolean isClient = !toOne.isEmpty() || asksForConfiguration(client);
-    List<PropertyLayer> result = new ArrayList<>(isClient ? toAll : List.of());
-    result.addAll(toOne);
-    return result;
+    // Shared files apply only to a module that shows some sign of using the config server.
+    boolean isClient = !clientLayers.isEmpty() || asksForConfiguration(client);
+    List<PropertyLayer> servedLayers = new ArrayList<>(isClient ? sharedLayers : List.of());
+    servedLayers.addAll(clientLayers);
+    return servedLayers;
   }
 
   /** The served folder a file lies in for this client; also {@code <folder>/<client>}. */
@@ -216,18 +242,19 @@ public final class SpringApplicationReader implements FormatReader<SpringApplica
 
   private static List<PropertyLayer> layers(
       ConfigurationFile file,
-      String profile,
+      String profileSuffix,
       int rank,
       MavenResourceTokens tokens,
       ProblemSink problems) {
-    Optional<String> named =
-        profile.isEmpty() ? Optional.empty() : Optional.of(profile.substring(1));
-    return file.layers(named, rank, tokens, problems);
+    // The suffix begins with a hyphen, as in "-prod".
+    Optional<String> profile =
+        profileSuffix.isEmpty() ? Optional.empty() : Optional.of(profileSuffix.substring(1));
+    return file.layers(profile, rank, tokens, problems);
   }
 
   /** The application that owns a file: the longest name that is a prefix of it. */
-  private static Optional<String> owner(String base, List<String> names) {
-    return names.stream()
+  private static Optional<String> owner(String base, List<String> applicationNames) {
+    return applicationNames.stream()
         .filter(name -> isFor(base, name))
         .max(Comparator.comparingInt(String::length));
   }

@@ -16,6 +16,8 @@ import java.util.Optional;
  * default is unresolved and carries the reason; its other placeholders are still replaced.
  */
 public final class SpringConfiguration {
+
+  /** Placeholders that are nested deeper than this are taken to be circular. */
   private static final int NESTING_MAX = 20;
 
   /**
@@ -36,23 +38,25 @@ public final class SpringConfiguration {
       String key = RelaxedKey.of(property.key());
       if (key.endsWith("[0]")) {
         // A stronger list replaces a weaker one as a whole.
-        String list = key.substring(0, key.length() - 2);
-        byKey.keySet().removeIf(known -> known.startsWith(list));
+        String itemKeyPrefix = key.substring(0, key.length() - 2);
+        byKey.keySet().removeIf(existingKey -> existingKey.startsWith(itemKeyPrefix));
       }
+      // Removing the key first moves it to the end, which keeps the weakest settings first.
       byKey.remove(key);
       byKey.put(key, property);
     }
     variables.forEach(this::addVariable);
   }
 
+  /** Overrides the setting that an environment variable stands for, or adds that setting. */
   private void addVariable(String name, ConfigNode value) {
     if (!RelaxedKey.isVariable(name)) {
       return;
     }
-    String flat = RelaxedKey.ofVariable(name);
-    for (Map.Entry<String, Property> known : byKey.entrySet()) {
-      if (RelaxedKey.ofVariable(known.getKey()).equals(flat)) {
-        known.setValue(new Property(known.getValue().key(), value.place(), value));
+    String variableForm = RelaxedKey.ofVariable(name);
+    for (Map.Entry<String, Property> existing : byKey.entrySet()) {
+      if (RelaxedKey.ofVariable(existing.getKey()).equals(variableForm)) {
+        existing.setValue(new Property(existing.getValue().key(), value.place(), value));
         return;
       }
     }
@@ -82,12 +86,13 @@ public final class SpringConfiguration {
 
   /** The items of a list, written in one line with commas or with an index each. */
   public List<ConfigNode> list(String key) {
-    List<ConfigNode> found = new ArrayList<>();
-    property(key).ifPresent(property -> found.addAll(split(property.value())));
-    for (int i = 0; found.size() == i; i++) {
-      get(key + "[" + i + "]").ifPresent(found::add);
+    List<ConfigNode> items = new ArrayList<>();
+    property(key).ifPresent(property -> items.addAll(split(property.value())));
+    // Reads key[0], key[1] and so on until one is missing; skipped if the key itself had items.
+    for (int i = 0; items.size() == i; i++) {
+      get(key + "[" + i + "]").ifPresent(items::add);
     }
-    return found;
+    return items;
   }
 
   /** All settings, the weakest layer first, values resolved or unresolved. */
@@ -97,9 +102,9 @@ public final class SpringConfiguration {
 
   /** The settings whose key has this prefix, in any spelling. The prefix must end with a dot. */
   public List<Property> below(String prefix) {
-    String relaxed = RelaxedKey.of(prefix);
+    String relaxedPrefix = RelaxedKey.of(prefix);
     return byKey.entrySet().stream()
-        .filter(entry -> entry.getKey().startsWith(relaxed))
+        .filter(entry -> entry.getKey().startsWith(relaxedPrefix))
         .map(entry -> resolved(entry.getValue()))
         .toList();
   }
@@ -124,32 +129,33 @@ public final class SpringConfiguration {
 
   /** The settings that the placeholders of a text name, and those that these name in turn. */
   public List<Property> namedIn(String text) {
-    List<Property> found = new ArrayList<>();
-    namedIn(text, 0, found);
-    return found;
+    List<Property> referenced = new ArrayList<>();
+    namedIn(text, 0, referenced);
+    return referenced;
   }
 
-  private void namedIn(String text, int depth, List<Property> found) {
+  private void namedIn(String text, int depth, List<Property> referenced) {
     int start = text.indexOf("${");
     while (start >= 0 && depth < NESTING_MAX) {
-      int end = closing(text, start + 2);
+      int end = closingBraceIndex(text, start + 2);
       if (end < 0) {
         return;
       }
-      String inner = text.substring(start + 2, end);
-      int colon = separator(inner);
-      String name = colon < 0 ? inner : inner.substring(0, colon);
-      Optional<Property> named =
+      String placeholderBody = text.substring(start + 2, end);
+      int colon = defaultColonIndex(placeholderBody);
+      String name = colon < 0 ? placeholderBody : placeholderBody.substring(0, colon);
+      Optional<Property> property =
           Optional.ofNullable(variables.get(name))
               .map(value -> new Property(name, value.place(), value))
               .or(() -> setting(name));
-      if (named.isPresent() && !found.contains(named.get())) {
-        found.add(named.get());
-        if (named.get().value().isScalar()) {
-          namedIn(named.get().value().written(), depth + 1, found);
+      if (property.isPresent() && !referenced.contains(property.get())) {
+        referenced.add(property.get());
+        if (property.get().value().isScalar()) {
+          namedIn(property.get().value().written(), depth + 1, referenced);
         }
-      } else if (named.isEmpty() && colon >= 0) {
-        namedIn(inner.substring(colon + 1), depth + 1, found);
+      } else if (property.isEmpty() && colon >= 0) {
+        // The default applies only without a value, and may hold placeholders itself.
+        namedIn(placeholderBody.substring(colon + 1), depth + 1, referenced);
       }
       start = text.indexOf("${", end);
     }
@@ -173,37 +179,42 @@ public final class SpringConfiguration {
     /** Why some have no value. */
     final List<String> missing = new ArrayList<>();
 
+    /** The characters produced so far, which {@link #LENGTH_MAX} limits. */
     long length;
   }
 
   private String replaced(String text, int depth, Expansion expansion) {
     StringBuilder out = new StringBuilder();
-    int at = 0;
-    while (at < text.length()) {
-      int start = text.indexOf("${", at);
-      int end = start < 0 ? -1 : closing(text, start + 2);
+    int position = 0;
+    while (position < text.length()) {
+      int start = text.indexOf("${", position);
+      int end = start < 0 ? -1 : closingBraceIndex(text, start + 2);
       if (end < 0) {
         break;
       }
-      out.append(text, at, start);
-      out.append(placeholder(text.substring(start + 2, end), depth, expansion));
-      at = end + 1;
+      out.append(text, position, start);
+      out.append(expandPlaceholder(text.substring(start + 2, end), depth, expansion));
+      position = end + 1;
     }
-    return out.append(text.substring(Math.min(at, text.length()))).toString();
+    return out.append(text.substring(Math.min(position, text.length()))).toString();
   }
 
-  private String placeholder(String inner, int depth, Expansion expansion) {
+  private String expandPlaceholder(String placeholderBody, int depth, Expansion expansion) {
     if (depth >= NESTING_MAX) {
-      expansion.missing.add("${" + inner + "} is circular");
+      expansion.missing.add("${" + placeholderBody + "} is circular");
       return "";
     }
-    expansion.length += inner.length() + 1;
+    expansion.length += placeholderBody.length() + 1;
     if (expansion.length > LENGTH_MAX) {
       expansion.missing.add("its placeholders expand to more than " + LENGTH_MAX + " characters");
-      return "${" + inner + "}";
+      return "${" + placeholderBody + "}";
     }
-    int colon = separator(inner);
-    String name = replaced(colon < 0 ? inner : inner.substring(0, colon), depth + 1, expansion);
+    int colon = defaultColonIndex(placeholderBody);
+    String name =
+        replaced(
+            colon < 0 ? placeholderBody : placeholderBody.substring(0, colon),
+            depth + 1,
+            expansion);
     Optional<ConfigNode> value =
         Optional.ofNullable(variables.get(name))
             .or(() -> setting(name).map(Property::value))
@@ -213,7 +224,7 @@ public final class SpringConfiguration {
       return replaced(value.get().written(), depth + 1, expansion);
     }
     if (colon >= 0 && value.isEmpty()) {
-      return replaced(inner.substring(colon + 1), depth + 1, expansion);
+      return replaced(placeholderBody.substring(colon + 1), depth + 1, expansion);
     }
     expansion.missing.add(
         value
@@ -224,25 +235,25 @@ public final class SpringConfiguration {
 
   /** {@code ${SECRET}} means the variable, never a key {@code secret}, so case counts there. */
   private Optional<Property> setting(String name) {
-    boolean capitals = name.equals(name.toUpperCase(Locale.ROOT));
+    boolean isUpperCase = name.equals(name.toUpperCase(Locale.ROOT));
     return Optional.ofNullable(byKey.get(RelaxedKey.of(name)))
-        .filter(found -> !capitals || found.key().equals(name));
+        .filter(property -> !isUpperCase || property.key().equals(name));
   }
 
   private Optional<ConfigNode> variable(String name) {
-    String flat = RelaxedKey.ofVariable(name);
+    String variableForm = RelaxedKey.ofVariable(name);
     return variables.entrySet().stream()
-        .filter(entry -> RelaxedKey.ofVariable(entry.getKey()).equals(flat))
+        .filter(entry -> RelaxedKey.ofVariable(entry.getKey()).equals(variableForm))
         .map(Map.Entry::getValue)
         .findFirst();
   }
 
   /** The colon in front of the default, not one inside a nested placeholder. */
-  private static int separator(String inner) {
+  private static int defaultColonIndex(String placeholderBody) {
     int depth = 0;
-    for (int i = 0; i < inner.length(); i++) {
-      char c = inner.charAt(i);
-      depth += inner.startsWith("${", i) ? 1 : c == '}' ? -1 : 0;
+    for (int i = 0; i < placeholderBody.length(); i++) {
+      char c = placeholderBody.charAt(i);
+      depth += placeholderBody.startsWith("${", i) ? 1 : c == '}' ? -1 : 0;
       if (c == ':' && depth == 0) {
         return i;
       }
@@ -250,7 +261,7 @@ public final class SpringConfiguration {
     return -1;
   }
 
-  private static int closing(String text, int from) {
+  private static int closingBraceIndex(String text, int from) {
     int depth = 1;
     for (int i = from; i < text.length(); i++) {
       if (text.startsWith("${", i)) {

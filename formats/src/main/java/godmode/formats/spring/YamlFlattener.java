@@ -11,26 +11,27 @@ final class YamlFlattener {
   private YamlFlattener() {}
 
   static List<Property> of(ConfigNode root) {
-    List<Property> found = new ArrayList<>();
-    flatten("", root.place(), root, found);
-    return found;
+    List<Property> properties = new ArrayList<>();
+    flatten("", root.place(), root, properties);
+    return properties;
   }
 
   private static void flatten(
-      String key, SourceLocation keyPlace, ConfigNode value, List<Property> found) {
+      String key, SourceLocation keyPlace, ConfigNode value, List<Property> properties) {
     if (value.isMapping()) {
       for (ConfigNode.Entry entry : value.entries()) {
         String name = entry.key();
+        // Spring appends a key in brackets without a dot, as in "map[a.b]".
         String path = key.isEmpty() ? name : name.startsWith("[") ? key + name : key + "." + name;
-        flatten(path, entry.keyPlace(), entry.value(), found);
+        flatten(path, entry.keyPlace(), entry.value(), properties);
       }
     } else if (value.isSequence()) {
       List<ConfigNode> items = value.items();
       for (int i = 0; i < items.size(); i++) {
-        flatten(key + "[" + i + "]", items.get(i).place(), items.get(i), found);
+        flatten(key + "[" + i + "]", items.get(i).place(), items.get(i), properties);
       }
     } else if (!key.isEmpty() && !value.isNull()) {
-      found.add(new Property(key, keyPlace, value));
+      properties.add(new Property(key, keyPlace, value));
     }
   }
 }

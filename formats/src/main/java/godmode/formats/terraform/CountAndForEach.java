@@ -26,7 +26,13 @@ record CountAndForEach(Shape shape, List<Instance> instances, Span at, String re
     UNKNOWN
   }
 
-  /** {@code suffix} ends the address: {@code [0]}, {@code ["eu"]} or nothing. */
+  /**
+   * One instance of the block.
+   *
+   * @param key the index or the {@code for_each} key; empty for a single or unknown instance
+   * @param suffix the end of the address: {@code [0]}, {@code ["eu"]} or nothing
+   * @param evaluator an evaluator in which {@code count} or {@code each} has this instance's value
+   */
   record Instance(String key, String suffix, Evaluator evaluator) {}
 
   static CountAndForEach of(Body.Block block, Evaluator evaluator) {
@@ -47,12 +53,14 @@ record CountAndForEach(Shape shape, List<Instance> instances, Span at, String re
 
   private static CountAndForEach counted(Value count, Evaluator evaluator, Span at) {
     // Terraform 0.11 counted true as 1.
-    double number = count.number().or(() -> count.flag().map(on -> on ? 1.0 : 0.0)).orElse(-1.0);
-    if (number < 0 || number > Stack.INSTANCES_MAX) {
+    double instanceCount =
+        count.number().or(() -> count.flag().map(isTrue -> isTrue ? 1.0 : 0.0)).orElse(-1.0);
+    // A negative number stands for a count that is unknown or not a number.
+    if (instanceCount < 0 || instanceCount > Stack.INSTANCES_MAX) {
       return unknown("count", count, evaluator, at);
     }
     List<Instance> instances = new ArrayList<>();
-    for (int i = 0; i < number; i++) {
+    for (int i = 0; i < instanceCount; i++) {
       Value index = Value.map(at, Map.of("index", Value.of(count.span(), i)));
       instances.add(new Instance(String.valueOf(i), "[" + i + "]", evaluator.with("count", index)));
     }
@@ -60,6 +68,7 @@ record CountAndForEach(Shape shape, List<Instance> instances, Span at, String re
   }
 
   private static CountAndForEach keyed(Value collection, Evaluator evaluator, Span at) {
+    // Terraform accepts only a map or a set of strings, whose items become the keys.
     if ((!collection.isMap() && !collection.isList())
         || collection.items().size() + collection.entries().size() > Stack.INSTANCES_MAX
         || collection.items().stream().anyMatch(item -> item.text().isEmpty())) {
@@ -68,19 +77,24 @@ record CountAndForEach(Shape shape, List<Instance> instances, Span at, String re
     Map<String, Instance> instances = new LinkedHashMap<>();
     for (Element element : Evaluator.elements(collection)) {
       Value key = collection.isList() ? element.value() : element.key();
-      Evaluator inner =
+      Evaluator instanceEvaluator =
           evaluator.with("each", BlockEvaluator.each(new Element(key, element.value()), at));
       String name = key.partialText();
-      instances.put(name, new Instance(name, "[\"" + name + "\"]", inner));
+      instances.put(name, new Instance(name, "[\"" + name + "\"]", instanceEvaluator));
     }
     return new CountAndForEach(Shape.MAP, List.copyOf(instances.values()), at, "");
   }
 
-  private static CountAndForEach unknown(String name, Value written, Evaluator evaluator, Span at) {
-    String reason = written.isKnown() ? "the number of instances is unknown" : written.reason();
-    Value unknown = Value.unknown(written.span(), reason).derivedFrom(List.of(written));
-    Instance any = new Instance("", "", evaluator.with(name, unknown));
-    return new CountAndForEach(Shape.UNKNOWN, List.of(any), at, reason);
+  private static CountAndForEach unknown(
+      String iteratorName, Value countOrCollection, Evaluator evaluator, Span at) {
+    String reason =
+        countOrCollection.isKnown()
+            ? "the number of instances is unknown"
+            : countOrCollection.reason();
+    Value unknown =
+        Value.unknown(countOrCollection.span(), reason).derivedFrom(List.of(countOrCollection));
+    Instance representative = new Instance("", "", evaluator.with(iteratorName, unknown));
+    return new CountAndForEach(Shape.UNKNOWN, List.of(representative), at, reason);
   }
 
   boolean isCertain() {

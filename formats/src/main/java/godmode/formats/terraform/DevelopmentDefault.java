@@ -14,10 +14,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A root whose {@code stage} is {@code dev} by default gets its real stage from a script. What that
- * default decides about backups and protection says nothing about any other deployment.
+ * Ignores backup and protection settings that follow only from a default stage of {@code dev}.
+ *
+ * <p>A root module whose variable {@code stage} defaults to {@code dev} gets its real stage from a
+ * script, so the default says nothing about other deployments. The root is therefore evaluated a
+ * second time with the stage <em>open</em> (unknown), and those settings are taken from that run.
  */
 final class DevelopmentDefault {
+
+  /** Matches within argument names such as {@code backup_retention_period}. */
   private static final Pattern PRECAUTION =
       Pattern.compile(
           "backup|snapshot|versioning|point_in_time_recovery|retention_(period|policy)"
@@ -27,22 +32,24 @@ final class DevelopmentDefault {
 
   /** The invocation with such variables unknown; empty if it has none, or is for development. */
   static Optional<Invocation> leftOpen(Invocation invocation) {
-    Map<String, Expression> open = new LinkedHashMap<>();
+    Map<String, Expression> unknownStages = new LinkedHashMap<>();
     for (String name : StageVariables.NAMES) {
-      Body.Block declared = invocation.root().variables.get(name);
-      if (declared != null && invocation.inputs().get(name).isEmpty() && hasIt(declared)) {
-        String why = "var." + name + " has only a default for development";
-        open.put(name, Inputs.literal(Value.unknown(Span.at(declared.at()), why)));
+      Body.Block declaration = invocation.root().variables.get(name);
+      if (declaration != null
+          && invocation.inputs().get(name).isEmpty()
+          && defaultsToDevelopment(declaration)) {
+        String reason = "var." + name + " has only a default for development";
+        unknownStages.put(name, Inputs.literal(Value.unknown(Span.at(declaration.at()), reason)));
       }
     }
-    if (open.isEmpty() || invocation.environment().isForDevelopment()) {
+    if (unknownStages.isEmpty() || invocation.environment().isForDevelopment()) {
       return Optional.empty();
     }
-    Inputs inputs = invocation.inputs().overriddenBy(new Inputs(open, Optional.empty()));
+    Inputs inputs = invocation.inputs().overriddenBy(new Inputs(unknownStages, Optional.empty()));
     return Optional.of(StageVariables.with(invocation, invocation.environment(), inputs));
   }
 
-  private static boolean hasIt(Body.Block variable) {
+  private static boolean defaultsToDevelopment(Body.Block variable) {
     return Module.constant(variable, "default")
         .flatMap(EnvironmentFromStackPath::stage)
         .filter(Environment::isForDevelopment)
@@ -50,21 +57,23 @@ final class DevelopmentDefault {
   }
 
   /** The stack, with the backup and protection arguments that it has when the stage is open. */
-  static Stack withPrecautionsOf(Stack open, Stack stack) {
-    Map<String, Map<String, Value>> arguments = new HashMap<>();
-    open.resources().forEach(it -> arguments.put(it.address(), it.attributes()));
+  static Stack withPrecautionsOf(Stack openStack, Stack stack) {
+    Map<String, Map<String, Value>> openArgumentsByAddress = new HashMap<>();
+    openStack.resources().forEach(it -> openArgumentsByAddress.put(it.address(), it.attributes()));
     List<Resource> resources = new ArrayList<>();
-    for (Resource it : stack.resources()) {
+    for (Resource resource : stack.resources()) {
       resources.add(
           new Resource(
-              it.type(),
-              it.address(),
-              it.at(),
-              merged(it.attributes(), arguments.getOrDefault(it.address(), it.attributes())),
-              it.conditions(),
-              it.computed(),
-              it.installedBy(),
-              it.lifecycle()));
+              resource.type(),
+              resource.address(),
+              resource.at(),
+              merged(
+                  resource.attributes(),
+                  openArgumentsByAddress.getOrDefault(resource.address(), resource.attributes())),
+              resource.conditions(),
+              resource.computed(),
+              resource.installedBy(),
+              resource.lifecycle()));
     }
     return new Stack(
         stack.path(),
@@ -75,29 +84,30 @@ final class DevelopmentDefault {
         stack.state());
   }
 
-  private static Map<String, Value> merged(Map<String, Value> own, Map<String, Value> open) {
-    Map<String, Value> all = new LinkedHashMap<>(own);
-    open.forEach(
+  private static Map<String, Value> merged(
+      Map<String, Value> arguments, Map<String, Value> openArguments) {
+    Map<String, Value> merged = new LinkedHashMap<>(arguments);
+    openArguments.forEach(
         (name, value) -> {
           if (PRECAUTION.matcher(name).find()) {
-            all.put(name, value);
+            merged.put(name, value);
           } else {
-            all.computeIfPresent(name, (unused, block) -> mergedBlock(block, value));
+            merged.computeIfPresent(name, (unused, block) -> mergedBlock(block, value));
           }
         });
-    return all;
+    return merged;
   }
 
   /** Cloud SQL, for one, has these arguments in its one {@code settings} block. */
-  private static Value mergedBlock(Value own, Value open) {
-    if (!isOneBlock(own) || !isOneBlock(open)) {
-      return own;
+  private static Value mergedBlock(Value original, Value withOpenStage) {
+    if (!isOneBlock(original) || !isOneBlock(withOpenStage)) {
+      return original;
     }
-    Value block = own.items().get(0);
-    Map<String, Value> entries = merged(block.entries(), open.items().get(0).entries());
+    Value block = original.items().get(0);
+    Map<String, Value> entries = merged(block.entries(), withOpenStage.items().get(0).entries());
     return entries.equals(block.entries())
-        ? own
-        : Value.list(own.span(), List.of(Value.map(block.span(), entries)));
+        ? original
+        : Value.list(original.span(), List.of(Value.map(block.span(), entries)));
   }
 
   private static boolean isOneBlock(Value value) {

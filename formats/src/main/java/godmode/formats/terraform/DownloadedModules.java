@@ -24,8 +24,8 @@ final class DownloadedModules implements ModuleStore {
   private final Downloads downloads;
   private final ModuleStore installed;
   private final ProblemSink problems;
-  private final Map<Downloads.Item, Contents> packages = new HashMap<>();
-  private final Map<RemoteModule, Downloads.Item> items = new HashMap<>();
+  private final Map<Downloads.Item, Contents> contentsByItem = new HashMap<>();
+  private final Map<RemoteModule, Downloads.Item> itemsByModule = new HashMap<>();
 
   DownloadedModules(RepositorySnapshot snapshot, ProblemSink problems) {
     this.downloads = snapshot.downloads();
@@ -37,7 +37,7 @@ final class DownloadedModules implements ModuleStore {
   public Optional<Contents> find(RemoteModule module) {
     Downloads.Item item = item(module);
     Downloads.Lookup lookup = downloads.find(item, module.at());
-    return lookup.isLocked() ? locked(item, lookup, module) : installed.find(module);
+    return lookup.isLocked() ? lockedContents(item, lookup, module) : installed.find(module);
   }
 
   /** Also lists the module as not checked, if the lock file or the cache is out of date. */
@@ -52,25 +52,32 @@ final class DownloadedModules implements ModuleStore {
 
   /** The modules in the folders of one package share its download. */
   private Downloads.Item item(RemoteModule module) {
-    return items.computeIfAbsent(
+    return itemsByModule.computeIfAbsent(
         module,
-        it ->
+        remote ->
             new Downloads.Item(
-                Downloads.Kind.MODULE, it.source().replaceFirst("(?<!:)//.*", ""), it.version()));
+                // Drops the subfolder of "https://host/repo//modules/vpc", but not the "//" of the
+                // scheme.
+                Downloads.Kind.MODULE,
+                remote.source().replaceFirst("(?<!:)//.*", ""),
+                remote.version()));
   }
 
-  private Optional<Contents> locked(
+  private Optional<Contents> lockedContents(
       Downloads.Item item, Downloads.Lookup lookup, RemoteModule module) {
     if (!lookup.isReadable()) {
       return Optional.empty();
     }
-    Contents whole = packages.computeIfAbsent(item, unused -> mounted(item, lookup.files()));
+    Contents packageContents =
+        contentsByItem.computeIfAbsent(item, unused -> mounted(item, lookup.files()));
     return RepositoryPath.resolve("", module.subfolder())
-        .flatMap(subfolder -> RepositoryPath.resolve(whole.folder(), subfolder))
-        .map(folder -> new Contents(folder, whole.filesIn()));
+        .flatMap(subfolder -> RepositoryPath.resolve(packageContents.folder(), subfolder))
+        .map(folder -> new Contents(folder, packageContents.filesIn()));
   }
 
+  /** Presents the files of a download as if they lay in a folder below {@link #FOLDER}. */
   private static Contents mounted(Downloads.Item item, Map<String, byte[]> files) {
+    // Slashes and spaces become "~", so that the source and version form one folder name.
     String root = FOLDER + (item.source() + "@" + item.version()).replaceAll("[/\\\\\\s]", "~");
     Map<String, List<SourceFile>> byFolder =
         files.entrySet().stream()

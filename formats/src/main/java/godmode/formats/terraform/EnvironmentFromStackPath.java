@@ -10,8 +10,11 @@ import java.util.regex.Pattern;
 
 /** What the path of infrastructure code says about where it is deployed. */
 public final class EnvironmentFromStackPath {
+
+  /** Folders whose subfolders are environments whatever their names, as in {@code envs/blue}. */
   private static final Set<String> ENVIRONMENT_PARENTS =
       Set.of("env", "envs", "environment", "environments", "stages", "workspaces");
+
   static final Set<String> ENVIRONMENT_WORDS =
       Set.of(
           "prod",
@@ -27,7 +30,11 @@ public final class EnvironmentFromStackPath {
           "development",
           "sandbox",
           "nonprod");
+
+  /** Matches folder names such as {@code examples}, {@code _sample} and {@code demo}. */
   private static final Pattern EXAMPLES = Pattern.compile("_?(examples?|samples?|demos?)");
+
+  /** Matches folder names such as {@code docs}, {@code __snapshots__} and {@code .terraform}. */
   private static final Pattern NOT_DEPLOYED =
       Pattern.compile(
           "docs?|tests?|testdata|fixtures?|__\\w+__|cdk\\.out|\\.(aws-sam|serverless|terra.*)");
@@ -43,6 +50,7 @@ public final class EnvironmentFromStackPath {
     List<String> segments = segments(folder);
     for (int i = 0; i < segments.size(); i++) {
       String name = segments.get(i);
+      // In "envs/test", "test" is an environment, not a folder of tests.
       boolean isEnvironment = i > 0 && ENVIRONMENT_PARENTS.contains(segments.get(i - 1));
       if (!isEnvironment && (NOT_DEPLOYED.matcher(name).matches() || TestFolders.isIn(name))) {
         return false;
@@ -57,24 +65,29 @@ public final class EnvironmentFromStackPath {
 
   /** Whether a folder lies where modules are kept for others to call. */
   static boolean isLibrary(String folder) {
+    // Matches "modules" and "terraform-modules".
     return segments(folder).stream().anyMatch(name -> name.matches("(.*[-_])?modules?"));
   }
 
   /** The environment that a folder, or a file without its extension, is named for. */
   public static Environment environment(String path) {
     List<String> segments = segments(path);
-    Environment found = Environment.DEFAULT;
+    Environment environment = Environment.DEFAULT;
     for (int i = 0; i < segments.size(); i++) {
       String name = segments.get(i);
-      boolean isListed = i > 0 && ENVIRONMENT_PARENTS.contains(segments.get(i - 1));
-      found = word(name).orElse(isListed ? Environment.named(name) : found);
+      boolean isInEnvironmentsFolder = i > 0 && ENVIRONMENT_PARENTS.contains(segments.get(i - 1));
+      // The deepest segment that names an environment wins.
+      environment =
+          environmentInName(name)
+              .orElse(isInEnvironmentsFolder ? Environment.named(name) : environment);
     }
-    return isExample(path) ? found.within(Environment.DEMO) : found;
+    return isExample(path) ? environment.within(Environment.DEMO) : environment;
   }
 
   /** The environment that one word of a name stands for: {@code prod} of {@code eu-prod}. */
-  private static Optional<Environment> word(String name) {
+  private static Optional<Environment> environmentInName(String name) {
     return Pattern.compile("[-_.]")
+        // "non-prod" and "pre_prod" must stay one word, or they would count as production.
         .splitAsStream(name.replaceAll("(non|pre)[-_]prod", "$1prod"))
         .filter(ENVIRONMENT_WORDS::contains)
         .findFirst()
@@ -96,14 +109,16 @@ public final class EnvironmentFromStackPath {
   /** The path without what names an environment: equal for the environments of one system. */
   public static String withoutEnvironment(String path) {
     List<String> segments = segments(path);
-    StringBuilder rest = new StringBuilder();
+    StringBuilder remainingPath = new StringBuilder();
     for (int i = 0; i < segments.size(); i++) {
       String name = segments.get(i);
-      boolean isListed = i > 0 && ENVIRONMENT_PARENTS.contains(segments.get(i - 1));
-      if (!ENVIRONMENT_WORDS.contains(name) && !(isListed && word(name).isEmpty())) {
-        rest.append(name).append('/');
+      boolean isInEnvironmentsFolder = i > 0 && ENVIRONMENT_PARENTS.contains(segments.get(i - 1));
+      // A name such as "envs/eu-prod" stays, because it says more than the environment.
+      if (!ENVIRONMENT_WORDS.contains(name)
+          && !(isInEnvironmentsFolder && environmentInName(name).isEmpty())) {
+        remainingPath.append(name).append('/');
       }
     }
-    return rest.toString();
+    return remainingPath.toString();
   }
 }

@@ -9,37 +9,40 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What becomes of Terragrunt's inputs, which reach Terraform as text in {@code TF_VAR_} variables.
+ * Converts Terragrunt's inputs to the values that Terraform receives. Terragrunt passes them as
+ * text in {@code TF_VAR_} environment variables, which can change their type.
  */
 final class EnvironmentInputs {
   private EnvironmentInputs() {}
 
   /** An input that is null is not passed, so the variable keeps its default. */
   static Inputs of(TerragruntInputs inputs, Optional<Module> root) {
-    Map<String, Expression> given = new LinkedHashMap<>();
+    Map<String, Expression> expressionsByName = new LinkedHashMap<>();
     inputs
         .known()
         .forEach(
             (name, value) -> {
               if (value.kind() == Value.Kind.ERROR) {
-                given.put(name, Inputs.literal(Value.unknown(value.span(), value.reason())));
+                expressionsByName.put(
+                    name, Inputs.literal(Value.unknown(value.span(), value.reason())));
               } else if (!value.isNull()) {
-                given.put(
+                expressionsByName.put(
                     name,
                     root.map(module -> module.variables.get(name))
-                        .map(declared -> received(value, declared))
+                        .map(declaration -> received(value, declaration))
                         .orElseGet(() -> Inputs.literal(value)));
               }
             });
-    return new Inputs(given, inputs.rest());
+    return new Inputs(expressionsByName, inputs.rest());
   }
 
   /** Terraform keeps the text for a variable without a type, and parses it for a collection. */
-  private static Expression received(Value value, Body.Block declared) {
-    Optional<Expression> type = declared.body().attribute("type");
+  private static Expression received(Value value, Body.Block declaration) {
+    Optional<Expression> type = declaration.body().attribute("type");
     if (type.isEmpty() && value.text().isPresent() && value.kind() != Value.Kind.STRING) {
       return Inputs.literal(Value.of(value.span(), value.partialText()));
     }
+    // A structured type is written like a call: list(string), map(any), object({...}).
     boolean isStructured = type.filter(Expression.Call.class::isInstance).isPresent();
     if (isStructured && value.kind() == Value.Kind.STRING) {
       return HclParser.expression(value.span().start(), value.partialText());

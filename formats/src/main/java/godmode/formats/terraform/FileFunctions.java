@@ -41,20 +41,23 @@ record FileFunctions(
 
   /** Empty if the function is not one of these. */
   Optional<Value> call(String function, List<Value> arguments, Span at) {
-    boolean renders = function.equals("templatefile") && arguments.size() == 2;
-    if (!renders && !(function.equals("file") && arguments.size() == 1)) {
+    boolean isTemplateFile = function.equals("templatefile") && arguments.size() == 2;
+    if (!isTemplateFile && !(function.equals("file") && arguments.size() == 1)) {
       return Optional.empty();
     }
     Value name = arguments.get(0);
-    Optional<String> path = name.text().flatMap(written -> resolve(folder, written));
-    Optional<String> text = path.flatMap(found -> files.text(found, origin));
+    Optional<String> path = name.text().flatMap(pathText -> resolve(folder, pathText));
+    Optional<String> text = path.flatMap(resolvedPath -> files.text(resolvedPath, origin));
     if (text.isEmpty()) {
-      String why = name.isKnown() ? "a file is not in the reviewed directory" : name.reason();
+      String reason = name.isKnown() ? "a file is not in the reviewed directory" : name.reason();
       return Optional.of(
-          name.kind() == Value.Kind.ERROR ? name : Value.unknown(at, why).derivedFrom(arguments));
+          name.kind() == Value.Kind.ERROR
+              ? name
+              : Value.unknown(at, reason).derivedFrom(arguments));
     }
+    // Reading costs one evaluation step for every 16 characters.
     budget.spend(text.get().length() / 16);
-    if (!renders) {
+    if (!isTemplateFile) {
       return Optional.of(Value.of(Span.at(SourceLocation.startOf(path.get())), text.get()));
     }
     return Optional.of(render(path.get(), text.get(), arguments.get(1)));
@@ -71,6 +74,7 @@ record FileFunctions(
   }
 
   private Value render(String path, String text, Value variables) {
+    // A template sees only the variables passed to it, which the first name of a reference selects.
     Scope scope = (names, place) -> new Scope.Found(variables.get(names.get(0), place), 1);
     return new Evaluator(scope, budget, typing).evaluate(files.template(path, text));
   }

@@ -10,6 +10,7 @@ import java.util.Optional;
 /**
  * The values that the variables of a root module are given.
  *
+ * @param given the expression of each variable that is set, by the variable's name
  * @param rest an unknown value for all other variables, if an input that may set them is unknown
  */
 record Inputs(Map<String, Expression> given, Optional<Value> rest) {
@@ -22,8 +23,8 @@ record Inputs(Map<String, Expression> given, Optional<Value> rest) {
   }
 
   /** Inputs that may set any variable to anything. */
-  static Inputs unknown(Value why) {
-    return new Inputs(Map.of(), Optional.of(Value.unknown(why.span(), why.reason())));
+  static Inputs unknown(Value cause) {
+    return new Inputs(Map.of(), Optional.of(Value.unknown(cause.span(), cause.reason())));
   }
 
   static Expression literal(Value value) {
@@ -31,12 +32,13 @@ record Inputs(Map<String, Expression> given, Optional<Value> rest) {
   }
 
   Inputs overriddenBy(Inputs later) {
+    // Unknown later inputs may override any variable, so no earlier value is certain.
     if (later.rest.isPresent()) {
       return later;
     }
-    Map<String, Expression> all = new LinkedHashMap<>(given);
-    all.putAll(later.given);
-    return new Inputs(all, rest);
+    Map<String, Expression> merged = new LinkedHashMap<>(given);
+    merged.putAll(later.given);
+    return new Inputs(merged, rest);
   }
 
   Optional<Expression> get(String name) {

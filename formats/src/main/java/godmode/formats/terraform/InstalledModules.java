@@ -14,13 +14,14 @@ import java.util.Optional;
 
 /** The modules that {@code terraform init} has installed, as {@code modules.json} names them. */
 public final class InstalledModules implements ModuleStore {
-  /** Where they are, below a root module. */
+
+  /** The folder of the installed modules, relative to a root module. */
   public static final String FOLDER = ".terraform/modules";
 
   private record Entry(RemoteModule module, String folder) {}
 
   private final RepositorySnapshot snapshot;
-  private final Map<String, List<Entry>> byRoot = new HashMap<>();
+  private final Map<String, List<Entry>> entriesByRoot = new HashMap<>();
 
   public InstalledModules(RepositorySnapshot snapshot) {
     this.snapshot = snapshot;
@@ -29,7 +30,7 @@ public final class InstalledModules implements ModuleStore {
   /** Of several versions that fit, Terraform installs the newest. */
   @Override
   public Optional<Contents> find(RemoteModule wanted) {
-    return byRoot.computeIfAbsent(wanted.rootFolder(), this::entries).stream()
+    return entriesByRoot.computeIfAbsent(wanted.rootFolder(), this::entries).stream()
         .filter(entry -> fits(entry.module(), wanted))
         .max(Comparator.comparing(entry -> entry.module().version(), VersionConstraint.ORDER))
         .map(entry -> new Contents(entry.folder(), snapshot::installedFiles));
@@ -37,7 +38,7 @@ public final class InstalledModules implements ModuleStore {
 
   /** After a change of the source or version, what is installed is out of date. */
   private static boolean fits(RemoteModule installed, RemoteModule wanted) {
-    return comparable(installed).equals(comparable(wanted))
+    return normalizedAddress(installed).equals(normalizedAddress(wanted))
         && installed.isInRegistry() == wanted.isInRegistry()
         && (wanted.isInRegistry()
             ? VersionConstraint.allows(wanted.version(), installed.version())
@@ -45,7 +46,8 @@ public final class InstalledModules implements ModuleStore {
   }
 
   /** Terraform records a shorthand such as {@code github.com/a/b} as a whole URL. */
-  private static String comparable(RemoteModule module) {
+  private static String normalizedAddress(RemoteModule module) {
+    // Makes "host:a/b.git//sub" equal to "host/a/b//sub".
     return module.address().replace(':', '/').replaceFirst("\\.git(?=$|//)", "");
   }
 
@@ -64,6 +66,7 @@ public final class InstalledModules implements ModuleStore {
                     item.place());
             item.text("Dir")
                 .flatMap(path -> RepositoryPath.resolve(root, path))
+                // The manifest also lists local modules, which lie outside the folder.
                 .filter(path -> path.startsWith(folder + "/"))
                 .ifPresent(path -> entries.add(new Entry(module, path)));
           }

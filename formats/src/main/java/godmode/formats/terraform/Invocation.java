@@ -16,7 +16,7 @@ record Invocation(
     Inputs inputs,
     Optional<String> workspace) {
 
-  Invocation inWorkspace(String name, Environment itsEnvironment) {
-    return new Invocation(folder, root, itsEnvironment, inputs, Optional.of(name));
+  Invocation inWorkspace(String name, Environment workspaceEnvironment) {
+    return new Invocation(folder, root, workspaceEnvironment, inputs, Optional.of(name));
   }
 }

@@ -15,15 +15,22 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the ways in which a repository runs Terraform: which root, with which variables. */
+/**
+ * Finds the ways in which a repository runs Terraform: which root module, with which variable
+ * files.
+ *
+ * <p>A variable file is <em>scripted</em> if a command in a script passes it to the root, and
+ * <em>matched</em> if only its name or place links it to the root. A {@code Group} holds the files
+ * of one command. An instance collects the files of one root.
+ */
 final class Invocations {
   private final TerraformFiles files;
   private final Module root;
 
   /** The files for all environments of the root; later ones win. */
-  private final List<SourceFile> shared = new ArrayList<>();
+  private final List<SourceFile> sharedFiles = new ArrayList<>();
 
-  private final SortedMap<Environment, Group> named = new TreeMap<>();
+  private final SortedMap<Environment, Group> groupsByEnvironment = new TreeMap<>();
 
   private Invocations(TerraformFiles files, Module root) {
     this.files = files;
@@ -34,33 +41,34 @@ final class Invocations {
     Scripts scripts = new Scripts(files.snapshot());
     List<TerragruntUnit> units = TerragruntUnits.in(files, scripts);
     List<Module> roots = RootModules.in(files, units);
-    List<Invocation> ofUnits =
+    List<Invocation> unitInvocations =
         units.stream()
             .filter(unit -> !unit.isSkipped())
             .flatMap(unit -> unit.invocation(files).stream())
             .toList();
-    Map<Module, List<Group>> scripted = ScriptedVariableFiles.of(roots, files, scripts);
-    Set<String> passed = new HashSet<>();
-    scripted.values().stream()
+    Map<Module, List<Group>> scriptedGroupsByRoot = ScriptedVariableFiles.of(roots, files, scripts);
+    Set<String> scriptedPaths = new HashSet<>();
+    scriptedGroupsByRoot.values().stream()
         .flatMap(List::stream)
-        .forEach(group -> group.files().forEach(file -> passed.add(file.path())));
-    Map<Module, List<SourceFile>> matched = new VariableFiles(files, roots).match();
+        .forEach(group -> group.files().forEach(file -> scriptedPaths.add(file.path())));
+    Map<Module, List<SourceFile>> matchedFilesByRoot = new VariableFiles(files, roots).match();
     List<Invocation> invocations = new ArrayList<>();
     for (Module root : roots) {
-      Invocations ofRoot = new Invocations(files, root);
-      List<Group> groups = scripted.getOrDefault(root, List.of());
-      ofRoot.addScripted(groups);
-      ofRoot.addMatched(
-          matched.getOrDefault(root, List.of()).stream()
+      Invocations rootInvocations = new Invocations(files, root);
+      List<Group> groups = scriptedGroupsByRoot.getOrDefault(root, List.of());
+      rootInvocations.addScripted(groups);
+      rootInvocations.addMatched(
+          matchedFilesByRoot.getOrDefault(root, List.of()).stream()
               .filter(
                   file ->
-                      !passed.contains(file.path())
-                          || (groups.isEmpty() && ofRoot.mayAlsoUse(file)))
+                      !scriptedPaths.contains(file.path())
+                          || (groups.isEmpty() && rootInvocations.mayAlsoUse(file)))
               .toList());
-      invocations.addAll(ofRoot.all());
+      invocations.addAll(rootInvocations.invocations());
     }
     VariableFiles.reportUnused(files);
-    return Stream.concat(StageVariables.apply(invocations, files).stream(), ofUnits.stream())
+    return Stream.concat(
+            StageVariables.apply(invocations, files).stream(), unitInvocations.stream())
         .toList();
   }
 
@@ -73,21 +81,27 @@ final class Invocations {
         || file.path().startsWith(root.folder + "/");
   }
 
-  /** Files that are passed together are one environment. A part of a longer command is none. */
+  /**
+   * Treats the files of one command as one environment, unless a longer command passes them too.
+   */
   private void addScripted(List<Group> groups) {
-    List<Group> whole =
+    List<Group> completeGroups =
         groups.stream()
             .filter(group -> groups.stream().noneMatch(other -> isPart(group, other)))
             .toList();
-    Map<Environment, Long> counts =
-        whole.stream().collect(Collectors.groupingBy(this::mainEnvironment, Collectors.counting()));
-    for (Group group : whole) {
-      Environment main = mainEnvironment(group);
-      if (main.equals(Environment.DEFAULT)) {
-        shared.addAll(group.files());
+    Map<Environment, Long> groupCounts =
+        completeGroups.stream()
+            .collect(Collectors.groupingBy(this::mainEnvironment, Collectors.counting()));
+    for (Group group : completeGroups) {
+      Environment environment = mainEnvironment(group);
+      if (environment.equals(Environment.DEFAULT)) {
+        sharedFiles.addAll(group.files());
       } else {
-        named.putIfAbsent(
-            counts.getOrDefault(main, 0L) == 1 ? main : qualified(main, group, whole), group);
+        groupsByEnvironment.putIfAbsent(
+            groupCounts.getOrDefault(environment, 0L) == 1
+                ? environment
+                : qualified(environment, group, completeGroups),
+            group);
       }
     }
   }
@@ -108,22 +122,25 @@ final class Invocations {
 
   /** A stage such as production, or else what the last file is named for. */
   private Environment mainEnvironment(Group group) {
-    List<Environment> all = environments(group).toList();
-    Environment own = EnvironmentFromStackPath.environment(root.folder);
-    return all.stream()
+    List<Environment> environments = environments(group).toList();
+    Environment rootEnvironment = EnvironmentFromStackPath.environment(root.folder);
+    return environments.stream()
         .filter(environment -> EnvironmentFromStackPath.stage(environment.name()).isPresent())
         .reduce((first, last) -> last)
-        .orElse(all.isEmpty() ? own : all.get(all.size() - 1));
+        .orElse(
+            environments.isEmpty() ? rootEnvironment : environments.get(environments.size() - 1));
   }
 
   /** {@code production-eu}, if production is also deployed with the file of another region. */
-  private Environment qualified(Environment main, Group group, List<Group> all) {
-    List<Group> rivals = all.stream().filter(one -> mainEnvironment(one).equals(main)).toList();
+  private Environment qualified(Environment main, Group group, List<Group> groups) {
+    List<Group> rivals =
+        groups.stream().filter(other -> mainEnvironment(other).equals(main)).toList();
     Stream<Environment> distinctive =
         environments(group)
             .filter(
-                one ->
-                    !rivals.stream().allMatch(rival -> environments(rival).anyMatch(one::equals)));
+                environment ->
+                    !rivals.stream()
+                        .allMatch(rival -> environments(rival).anyMatch(environment::equals)));
     return Environment.named(
         Stream.concat(Stream.of(main), distinctive)
             .flatMap(part -> Stream.of(part.name().split("-", -1)))
@@ -131,60 +148,64 @@ final class Invocations {
             .collect(Collectors.joining("-")));
   }
 
-  /** What scripts say about an environment is complete. General files come first. */
+  /** Adds the matched files, except for environments that a script already describes completely. */
   private void addMatched(List<SourceFile> matched) {
-    Set<Environment> scripted = Set.copyOf(named.keySet());
-    List<SourceFile> general = new ArrayList<>();
-    SortedMap<Environment, List<SourceFile>> specific = new TreeMap<>();
+    Set<Environment> scriptedEnvironments = Set.copyOf(groupsByEnvironment.keySet());
+    List<SourceFile> generalFiles = new ArrayList<>();
+    SortedMap<Environment, List<SourceFile>> filesByEnvironment = new TreeMap<>();
+    // General files come first, so that the more specific ones override them.
     for (SourceFile file :
         matched.stream()
-            .sorted(Comparator.comparing(one -> !VariableFileNames.isGeneral(one)))
+            .sorted(Comparator.comparing(candidate -> !VariableFileNames.isGeneral(candidate)))
             .toList()) {
       Environment environment = VariableFileNames.environment(root, file, files);
       if (environment.equals(Environment.DEFAULT)) {
-        general.add(file);
-      } else if (!scripted.contains(environment)) {
-        specific.computeIfAbsent(environment, unused -> new ArrayList<>()).add(file);
+        generalFiles.add(file);
+      } else if (!scriptedEnvironments.contains(environment)) {
+        filesByEnvironment.computeIfAbsent(environment, unused -> new ArrayList<>()).add(file);
       }
     }
-    shared.addAll(0, general);
+    sharedFiles.addAll(0, generalFiles);
     // What every command passes also goes with an environment that no command names.
-    List<SourceFile> always = new ArrayList<>(shared);
-    named.values().stream()
+    List<SourceFile> commonFiles = new ArrayList<>(sharedFiles);
+    groupsByEnvironment.values().stream()
         .findFirst()
         .ifPresent(
-            first ->
-                first.files().stream()
+            firstGroup ->
+                firstGroup.files().stream()
                     .filter(
                         file ->
                             VariableFileNames.environment(root, file, files)
                                 .equals(Environment.DEFAULT))
-                    .forEach(always::add));
-    specific.forEach(
-        (environment, own) ->
-            named.put(
+                    .forEach(commonFiles::add));
+    filesByEnvironment.forEach(
+        (environment, environmentFiles) ->
+            groupsByEnvironment.put(
                 environment,
                 new Group(
-                    Stream.concat(always.stream(), own.stream()).toList(), Optional.empty())));
+                    Stream.concat(commonFiles.stream(), environmentFiles.stream()).toList(),
+                    Optional.empty())));
   }
 
-  private List<Invocation> all() {
-    Environment own = EnvironmentFromStackPath.environment(root.folder);
-    List<Invocation> all = new ArrayList<>();
-    if (!named.containsKey(own)
-        && named.keySet().stream().allMatch(Environment::isForDevelopment)) {
-      all.add(invocation(own, new Group(shared, Optional.empty())));
+  private List<Invocation> invocations() {
+    Environment rootEnvironment = EnvironmentFromStackPath.environment(root.folder);
+    List<Invocation> invocations = new ArrayList<>();
+    // If variable files exist only for development, the root's defaults are a deployment too.
+    if (!groupsByEnvironment.containsKey(rootEnvironment)
+        && groupsByEnvironment.keySet().stream().allMatch(Environment::isForDevelopment)) {
+      invocations.add(invocation(rootEnvironment, new Group(sharedFiles, Optional.empty())));
     }
     boolean isExample = EnvironmentFromStackPath.isExample(root.folder);
-    named.forEach(
+    groupsByEnvironment.forEach(
         (environment, group) ->
-            all.add(
+            invocations.add(
                 invocation(
-                    isExample && !environment.equals(own)
+                    // The "prod" files of an example must not count as production.
+                    isExample && !environment.equals(rootEnvironment)
                         ? Environment.named("demo-" + environment)
                         : environment,
                     group)));
-    return all;
+    return invocations;
   }
 
   private Invocation invocation(Environment environment, Group group) {

@@ -18,7 +18,7 @@ import java.util.function.Function;
 /** Reads {@code .tf.json} and {@code .tfvars.json} into the syntax tree of HCL. */
 final class JsonSyntax {
   /** The number of labels of each top-level block. */
-  private static final Map<String, Integer> LABELS =
+  private static final Map<String, Integer> LABEL_COUNTS =
       Map.of(
           "resource",
           2,
@@ -47,8 +47,8 @@ final class JsonSyntax {
     List<Body.Block> blocks = new ArrayList<>();
     for (ConfigNode root : YamlReader.read(file).roots()) {
       for (ConfigNode.Entry entry : root.entries()) {
-        if (LABELS.containsKey(entry.key())) {
-          blocks(entry.key(), List.of(), entry, entry.value(), blocks);
+        if (LABEL_COUNTS.containsKey(entry.key())) {
+          collectBlocks(entry.key(), List.of(), entry, entry.value(), blocks);
         }
       }
     }
@@ -62,22 +62,23 @@ final class JsonSyntax {
         .orElse(Body.EMPTY);
   }
 
-  private static void blocks(
+  /** Descends one JSON object for each label, as in {@code "resource": {"type": {"name": {}}}}. */
+  private static void collectBlocks(
       String type,
       List<String> labels,
       ConfigNode.Entry entry,
       ConfigNode node,
       List<Body.Block> into) {
     if (node.isSequence()) {
-      node.items().forEach(item -> blocks(type, labels, entry, item, into));
-    } else if (labels.size() == LABELS.getOrDefault(type, 0)) {
+      node.items().forEach(item -> collectBlocks(type, labels, entry, item, into));
+    } else if (labels.size() == LABEL_COUNTS.getOrDefault(type, 0)) {
       Body body = type.equals("variable") ? variable(node) : body(node, JsonSyntax::expression);
       into.add(new Body.Block(type, labels, entry.keyPlace(), body));
     } else {
-      for (ConfigNode.Entry named : node.entries()) {
-        List<String> more = new ArrayList<>(labels);
-        more.add(named.key());
-        blocks(type, more, named, named.value(), into);
+      for (ConfigNode.Entry labelEntry : node.entries()) {
+        List<String> extendedLabels = new ArrayList<>(labels);
+        extendedLabels.add(labelEntry.key());
+        collectBlocks(type, extendedLabels, labelEntry, labelEntry.value(), into);
       }
     }
   }
@@ -102,8 +103,8 @@ final class JsonSyntax {
     List<Body.Block> blocks = new ArrayList<>();
     for (ConfigNode.Entry entry : node.entries()) {
       if (entry.key().equals("dynamic")) {
-        for (ConfigNode.Entry named : entry.value().entries()) {
-          blocks.add(dynamic(named, reader));
+        for (ConfigNode.Entry dynamicEntry : entry.value().entries()) {
+          blocks.add(dynamic(dynamicEntry, reader));
         }
       } else {
         attributes.add(
@@ -114,10 +115,10 @@ final class JsonSyntax {
   }
 
   private static Body.Block dynamic(
-      ConfigNode.Entry named, Function<ConfigNode, Expression> reader) {
+      ConfigNode.Entry dynamicEntry, Function<ConfigNode, Expression> reader) {
     List<Body.Attribute> attributes = new ArrayList<>();
     List<Body.Block> content = new ArrayList<>();
-    for (ConfigNode.Entry entry : named.value().entries()) {
+    for (ConfigNode.Entry entry : dynamicEntry.value().entries()) {
       if (entry.key().equals("content")) {
         content.add(
             new Body.Block("content", List.of(), entry.keyPlace(), body(entry.value(), reader)));
@@ -127,7 +128,10 @@ final class JsonSyntax {
       }
     }
     return new Body.Block(
-        "dynamic", List.of(named.key()), named.keyPlace(), new Body(attributes, content));
+        "dynamic",
+        List.of(dynamicEntry.key()),
+        dynamicEntry.keyPlace(),
+        new Body(attributes, content));
   }
 
   private static Expression constant(ConfigNode node) {

@@ -67,7 +67,7 @@ final class Module {
   /** False for a folder of shared variables or provider settings, which is never applied. */
   boolean createsResources() {
     return !calls.isEmpty()
-        || resources.values().stream().anyMatch(one -> one.type().equals("resource"));
+        || resources.values().stream().anyMatch(block -> block.type().equals("resource"));
   }
 
   /** How many of these inputs it declares. */
@@ -107,12 +107,13 @@ final class Module {
       return base; // Terraform refuses the duplicate
     }
     Map<String, Body.Attribute> attributes = new LinkedHashMap<>();
-    base.body().attributes().forEach(one -> attributes.put(one.name(), one));
-    override.body().attributes().forEach(one -> attributes.put(one.name(), one));
+    base.body().attributes().forEach(attribute -> attributes.put(attribute.name(), attribute));
+    override.body().attributes().forEach(attribute -> attributes.put(attribute.name(), attribute));
+    // In an override file, nested blocks replace all original blocks of their type.
     List<Body.Block> blocks = new ArrayList<>(override.body().blocks());
-    Set<String> replaced = blocks.stream().map(Body.Block::type).collect(Collectors.toSet());
+    Set<String> replacedTypes = blocks.stream().map(Body.Block::type).collect(Collectors.toSet());
     base.body().blocks().stream()
-        .filter(one -> !replaced.contains(one.type()))
+        .filter(block -> !replacedTypes.contains(block.type()))
         .forEach(blocks::add);
     Body body = new Body(List.copyOf(attributes.values()), blocks);
     return new Body.Block(base.type(), base.labels(), base.at(), body);
@@ -120,7 +121,7 @@ final class Module {
 
   /** A type in quotes, such as {@code "string"}, marks a module for Terraform 0.11. */
   Typing typing() {
-    return variables.values().stream().anyMatch(one -> constant(one, "type").isPresent())
+    return variables.values().stream().anyMatch(variable -> constant(variable, "type").isPresent())
         ? Typing.TEXTUAL
         : Typing.STRICT;
   }
@@ -139,6 +140,7 @@ final class Module {
   }
 
   static boolean isLocal(Body.Block call) {
+    // Matches ".", "..", "./vpc" and "..\vpc".
     return source(call).matches("\\.\\.?([/\\\\].*)?");
   }
 

@@ -54,15 +54,18 @@ final class ModuleInstance implements Scope {
   private final Run run;
   private final Module module;
   private final Function<String, Optional<Value>> inputs;
-  private final String prefix;
+  private final String addressPrefix;
   private final int depth;
+
+  /** The addresses of the enclosing module calls whose number of instances is unknown. */
   private final Set<String> conditions;
+
   private final Optional<OwnCall> ownCall;
   private final ProviderRegions regions;
   private final Evaluator evaluator;
   private final FileFunctions fileFunctions;
-  private final Map<String, Value> values = new HashMap<>();
-  private final Map<String, Optional<Children>> children = new HashMap<>();
+  private final Map<String, Value> valuesByReference = new HashMap<>();
+  private final Map<String, Optional<Children>> childrenByCall = new HashMap<>();
 
   ModuleInstance(Run run, Module root, Function<String, Optional<Value>> inputs) {
     this(run, root, inputs, "", 0, Set.of(), Optional.empty(), Optional.empty());
@@ -72,7 +75,7 @@ final class ModuleInstance implements Scope {
       Run run,
       Module module,
       Function<String, Optional<Value>> inputs,
-      String prefix,
+      String addressPrefix,
       int depth,
       Set<String> conditions,
       Optional<OwnCall> ownCall,
@@ -80,7 +83,7 @@ final class ModuleInstance implements Scope {
     this.run = run;
     this.module = module;
     this.inputs = inputs;
-    this.prefix = prefix;
+    this.addressPrefix = addressPrefix;
     this.depth = depth;
     this.conditions = conditions;
     this.ownCall = ownCall;
@@ -95,7 +98,7 @@ final class ModuleInstance implements Scope {
   /** Adds all resources of this module and the modules below it to the run. */
   void evaluateAll() {
     run.budget().spend(module.stateBlocks.size());
-    run.state().add(module, prefix);
+    run.state().add(module, addressPrefix);
     module.resources.forEach(
         (name, block) -> {
           if (block.type().equals("resource")) {
@@ -106,7 +109,7 @@ final class ModuleInstance implements Scope {
         (name, call) ->
             children(call)
                 .ifPresentOrElse(
-                    local -> local.instances().forEach(ModuleInstance::evaluateAll),
+                    called -> called.instances().forEach(ModuleInstance::evaluateAll),
                     () -> remoteModule(call, Span.at(call.at()))));
   }
 
@@ -117,18 +120,21 @@ final class ModuleInstance implements Scope {
   @Override
   public Found resolve(List<String> path, Span at) {
     String name = path.size() > 1 ? path.get(1) : "";
-    int names = Math.min(path.size(), path.get(0).equals("data") ? 3 : 2);
-    String reference = String.join(".", path.subList(0, names));
+    // "data.type.name" has three parts; "var.name" and "type.name" have two.
+    int referenceLength = Math.min(path.size(), path.get(0).equals("data") ? 3 : 2);
+    String reference = String.join(".", path.subList(0, referenceLength));
     Value value =
         switch (path.get(0)) {
-          case "var" -> once(reference, at, () -> variable(name, at));
-          case "local" -> once(reference, at, () -> local(name, at));
+          case "var" -> evaluateOnce(reference, at, () -> variable(name, at));
+          case "local" -> evaluateOnce(reference, at, () -> local(name, at));
           case "module" -> moduleCall(name, path.size() > 2 ? path.get(2) : "", at);
           case "path" -> Value.of(at, name.equals("module") ? relativeFolder() : ".");
           case "terraform" ->
+              // "terraform.env" is the old name of "terraform.workspace".
               name.matches("workspace|env") ? workspace(at) : resource(reference, at);
           default -> resource(reference, at);
         };
+    // The five parts of data.terraform_remote_state.NAME.outputs.OUTPUT.
     boolean isRemoteOutput =
         reference.startsWith("data.terraform_remote_state.")
             && path.size() > 4
@@ -136,7 +142,7 @@ final class ModuleInstance implements Scope {
             && value.isOfResource();
     return isRemoteOutput
         ? new Found(remoteOutput(value, path.get(4), at), 5)
-        : new Found(value, names);
+        : new Found(value, referenceLength);
   }
 
   /** Its value is unknown, but it refers to the output, which another root module may declare. */
@@ -159,33 +165,35 @@ final class ModuleInstance implements Scope {
     run.workspaces().observe(operation, operands, at);
   }
 
-  private Value once(String key, Span at, Supplier<Value> evaluation) {
-    Value value = values.get(key);
+  private Value evaluateOnce(String key, Span at, Supplier<Value> evaluation) {
+    Value value = valuesByReference.get(key);
     if (value == null) {
-      values.put(key, Value.unknown(at, key + " refers to itself"));
+      // This placeholder ends the recursion if the evaluation reaches the same key again.
+      valuesByReference.put(key, Value.unknown(at, key + " refers to itself"));
       value = evaluation.get();
-      values.put(key, value);
+      valuesByReference.put(key, value);
     }
     return value;
   }
 
   private Value variable(String name, Span at) {
-    Body.Block declared = module.variables.get(name);
-    if (declared == null) {
+    Body.Block declaration = module.variables.get(name);
+    if (declaration == null) {
       return Value.unknown(at, "var." + name + " is not declared");
     }
-    run.budget().spend(declared.body().attributes().size());
-    boolean refusesNull = Module.constant(declared, "nullable").equals(Optional.of("false"));
+    run.budget().spend(declaration.body().attributes().size());
+    // With nullable = false, Terraform replaces a null input with the default.
+    boolean refusesNull = Module.constant(declaration, "nullable").equals(Optional.of("false"));
     Value value =
         inputs
             .apply(name)
-            .filter(given -> !(refusesNull && given.isNull()))
-            .or(() -> declared.body().attribute("default").map(evaluator::evaluate))
+            .filter(input -> !(refusesNull && input.isNull()))
+            .or(() -> declaration.body().attribute("default").map(evaluator::evaluate))
             .orElseGet(() -> Value.unknown(at, "var." + name + " has no value"));
-    return hidden(
-        declared,
+    return concealIfSensitive(
+        declaration,
         at,
-        declared
+        declaration
             .body()
             .attribute("type")
             .map(type -> new Conversion(run.budget()).convert(value, Type.of(type, evaluator)))
@@ -193,9 +201,9 @@ final class ModuleInstance implements Scope {
   }
 
   /** A sensitive value is dropped where it enters, so that nothing can print it. */
-  private static Value hidden(Body.Block declared, Span at, Value value) {
-    return Module.constant(declared, "sensitive").equals(Optional.of("true")) && !value.isNull()
-        ? value.concealed(at, declared.label(0) + " is sensitive")
+  private static Value concealIfSensitive(Body.Block declaration, Span at, Value value) {
+    return Module.constant(declaration, "sensitive").equals(Optional.of("true")) && !value.isNull()
+        ? value.concealed(at, declaration.label(0) + " is sensitive")
         : value;
   }
 
@@ -211,7 +219,7 @@ final class ModuleInstance implements Scope {
       return Value.unknown(at, reference + " has no value");
     }
     String type = reference.substring(0, reference.lastIndexOf('.'));
-    return once(reference, at, () -> instantiate(type, reference, block));
+    return evaluateOnce(reference, at, () -> instantiate(type, reference, block));
   }
 
   private Value remoteModule(Body.Block call, Span at) {
@@ -221,7 +229,7 @@ final class ModuleInstance implements Scope {
       noteUndetermined(reference, call);
       return Value.unknown(at, reference + " was not read");
     }
-    return once(reference, at, () -> instantiate(remote.address(), reference, call));
+    return evaluateOnce(reference, at, () -> instantiate(remote.address(), reference, call));
   }
 
   private Value instantiate(String type, String reference, Body.Block block) {
@@ -231,18 +239,18 @@ final class ModuleInstance implements Scope {
     for (CountAndForEach.Instance instance : repetition.instances()) {
       run.budget().spend(INSTANCE_STEPS);
       Map<String, Value> attributes = BlockEvaluator.arguments(block.body(), instance.evaluator());
-      String address = prefix + reference + instance.suffix();
-      Set<String> open = conditions(repetition, reference);
-      run.resources().add(resource(type, address, block, attributes, open));
+      String address = addressPrefix + reference + instance.suffix();
+      Set<String> undecidedConditions = conditions(repetition, reference);
+      run.resources().add(resource(type, address, block, attributes, undecidedConditions));
       // The outputs of a module have nothing to do with its arguments of the same name.
-      Map<String, Value> visible =
+      Map<String, Value> visibleAttributes =
           new LinkedHashMap<>(block.type().equals("module") ? Map.of() : attributes);
       if (type.equals("data.template_file")) {
         fileFunctions
             .rendered(Value.map(Span.at(block.at()), attributes))
-            .ifPresent(text -> visible.put("rendered", text));
+            .ifPresent(text -> visibleAttributes.put("rendered", text));
       }
-      instances.add(Value.map(Span.at(block.at()), visible).ofResource(address));
+      instances.add(Value.map(Span.at(block.at()), visibleAttributes).ofResource(address));
     }
     return repetition.collect(instances);
   }
@@ -252,17 +260,17 @@ final class ModuleInstance implements Scope {
       String address,
       Body.Block block,
       Map<String, Value> attributes,
-      Set<String> open) {
-    Map<String, Value> located = new LinkedHashMap<>(attributes);
-    located.replaceAll((name, value) -> inOwnFiles(value));
+      Set<String> undecidedConditions) {
+    Map<String, Value> relocatedAttributes = new LinkedHashMap<>(attributes);
+    relocatedAttributes.replaceAll((name, value) -> inOwnFiles(value));
     Map<String, Value> lifecycle = new HashMap<>(StateBlocks.lifecycle(block, evaluator));
     regions.of(type, block).ifPresent(it -> lifecycle.put("provider_region", it));
     return new Resource(
         type,
         address,
         inOwnFiles(block.at()),
-        located,
-        open,
+        relocatedAttributes,
+        undecidedConditions,
         Map.of(),
         ownCall.map(OwnCall::address),
         lifecycle);
@@ -273,6 +281,7 @@ final class ModuleInstance implements Scope {
     if (ownCall.isEmpty()) {
       return value;
     }
+    // Relocating visits the whole value, so its cost grows with the value's size.
     run.budget().spend(value.weight() / 4);
     return value.relocated(
         span -> run.files().isInstalled(span.start()), Span.at(ownCall.get().at()));
@@ -289,16 +298,19 @@ final class ModuleInstance implements Scope {
     }
     // A published module switches off most of its resources, which is nothing to report.
     if (repetition.instances().isEmpty() && ownCall.isEmpty()) {
-      run.disabled().add(resource(type, prefix + name, block, Map.of(), conditions));
+      run.disabled().add(resource(type, addressPrefix + name, block, Map.of(), conditions));
     }
   }
 
   private void noteUndetermined(String name, Body.Block block) {
-    run.state().addUndetermined(new StateHandling.Address(prefix + name, inOwnFiles(block.at())));
+    run.state()
+        .addUndetermined(new StateHandling.Address(addressPrefix + name, inOwnFiles(block.at())));
   }
 
   private Set<String> conditions(CountAndForEach repetition, String reference) {
-    return repetition.isCertain() ? conditions : Resource.with(conditions, prefix + reference);
+    return repetition.isCertain()
+        ? conditions
+        : Resource.with(conditions, addressPrefix + reference);
   }
 
   /** Evaluates only the output that is asked for: modules may use each other's outputs. */
@@ -307,68 +319,69 @@ final class ModuleInstance implements Scope {
     if (call == null) {
       return Value.unknown(at, "module." + name + " is not declared");
     }
-    Optional<Children> local = children(call);
-    if (local.isEmpty()) {
+    Optional<Children> called = children(call);
+    if (called.isEmpty()) {
       return remoteModule(call, at);
     }
     List<Value> outputs = new ArrayList<>();
-    for (ModuleInstance child : local.get().instances()) {
+    for (ModuleInstance child : called.get().instances()) {
       Collection<String> names = child.module.outputs.keySet();
       outputs.add(child.outputs(names.contains(output) ? List.of(output) : names, at));
     }
-    return local.get().repetition().collect(outputs);
+    return called.get().repetition().collect(outputs);
   }
 
   private Value outputs(Collection<String> names, Span at) {
     run.budget().spend(1L + names.size());
     Map<String, Value> outputs = new LinkedHashMap<>();
     for (String name : names) {
-      Body.Block declared = module.outputs.get(name);
-      if (declared != null) {
-        outputs.put(name, once("output." + name, at, () -> output(declared, at)));
+      Body.Block declaration = module.outputs.get(name);
+      if (declaration != null) {
+        outputs.put(name, evaluateOnce("output." + name, at, () -> output(declaration, at)));
       }
     }
     return Value.map(at, outputs);
   }
 
-  private Value output(Body.Block declared, Span at) {
-    run.budget().spend(declared.body().attributes().size());
+  private Value output(Body.Block declaration, Span at) {
+    run.budget().spend(declaration.body().attributes().size());
     Value value =
-        declared.body().attribute("value").map(evaluator::evaluate).orElse(Value.nothing(at));
-    return inOwnFiles(hidden(declared, at, value));
+        declaration.body().attribute("value").map(evaluator::evaluate).orElse(Value.nothing(at));
+    return inOwnFiles(concealIfSensitive(declaration, at, value));
   }
 
   /** Empty if the module is neither in the repository nor installed. */
   private Optional<Children> children(Body.Block call) {
     String name = call.label(0);
-    Optional<Children> known = children.get(name);
-    if (known == null) {
-      children.put(name, Optional.empty());
-      known = called(call).map(called -> children(call, called));
-      children.put(name, known);
+    Optional<Children> result = childrenByCall.get(name);
+    if (result == null) {
+      // This placeholder ends the recursion if the call's count refers to the call itself.
+      childrenByCall.put(name, Optional.empty());
+      result = called(call).map(called -> children(call, called));
+      childrenByCall.put(name, result);
     }
-    return known;
+    return result;
   }
 
   private Optional<Module> called(Body.Block call) {
     Optional<Module> called = run.resolver().called(module, call, inOwnFiles(call.at()));
-    String what = "module." + call.label(0);
+    String reference = "module." + call.label(0);
     if (called.isEmpty() && Module.isLocal(call)) {
-      String why =
+      String reason =
           module
               .folderOf(call)
               .flatMap(folder -> GitSubmodules.whyMissing(run.files().snapshot(), folder))
               .orElse(" is not in the reviewed directory, so its resources are unknown");
-      report(call.at(), what + why);
+      report(call.at(), reference + reason);
     } else if (called.isPresent() && depth >= Stack.NESTING_MAX) {
-      report(call.at(), what + " is nested more than " + Stack.NESTING_MAX + " levels deep");
+      report(call.at(), reference + " is nested more than " + Stack.NESTING_MAX + " levels deep");
       return Optional.empty();
     }
     return called;
   }
 
-  private void report(SourceLocation at, String what) {
-    run.files().report(inOwnFiles(at), what);
+  private void report(SourceLocation at, String problem) {
+    run.files().report(inOwnFiles(at), problem);
   }
 
   private Children children(Body.Block call, Module called) {
@@ -385,7 +398,7 @@ final class ModuleInstance implements Scope {
     call.body().attributes().forEach(argument -> arguments.put(argument.name(), argument));
     List<ModuleInstance> instances = new ArrayList<>();
     for (CountAndForEach.Instance instance : repetition.instances()) {
-      String address = prefix + "module." + call.label(0) + instance.suffix();
+      String address = addressPrefix + "module." + call.label(0) + instance.suffix();
       instances.add(
           new ModuleInstance(
               run,
@@ -414,6 +427,8 @@ final class ModuleInstance implements Scope {
 
   @Override
   public Optional<Value> call(String function, List<Value> arguments, Span at) {
+    // A path that depends on the workspace, such as "${terraform.workspace}.yaml", reveals the
+    // names of the workspaces through the files that fit it.
     if (function.endsWith("file") && !arguments.isEmpty() && !arguments.get(0).isKnown()) {
       Value path = arguments.get(0);
       FileFunctions.resolve(run.rootModule(), path.partialText())

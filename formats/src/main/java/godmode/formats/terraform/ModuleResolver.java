@@ -42,8 +42,12 @@ record ModuleResolver(TerraformFiles files, ModuleStore store, String rootFolder
         .or(
             () ->
                 ownCopy(remote)
-                    .filter(own -> caller.origin.isEmpty() && !own.folder.equals(caller.folder))
-                    .filter(own -> own.variables.keySet().containsAll(arguments)));
+                    // A folder of the repository stands in for the remote module only if the
+                    // repository's own
+                    // code calls it from another folder, and it declares every argument of the
+                    // call.
+                    .filter(copy -> caller.origin.isEmpty() && !copy.folder.equals(caller.folder))
+                    .filter(copy -> copy.variables.keySet().containsAll(arguments)));
   }
 
   Optional<ModuleStore.Contents> stored(RemoteModule remote) {
@@ -54,6 +58,7 @@ record ModuleResolver(TerraformFiles files, ModuleStore store, String rootFolder
     return isDetermined(remote) && store.withholds(remote);
   }
 
+  /** Whether the source and the version are known, without a computed part. */
   private static boolean isDetermined(RemoteModule remote) {
     return !remote.source().isEmpty() && !remote.version().contains(Value.GAP);
   }
@@ -78,9 +83,9 @@ record ModuleResolver(TerraformFiles files, ModuleStore store, String rootFolder
   private void collectRemote(
       Module module,
       Optional<SourceLocation> ownCall,
-      Set<Module> seen,
+      Set<Module> visited,
       Collection<RemoteModule> into) {
-    if (!seen.add(module)) {
+    if (!visited.add(module)) {
       return;
     }
     for (Body.Block call : module.calls.values()) {
@@ -89,7 +94,7 @@ record ModuleResolver(TerraformFiles files, ModuleStore store, String rootFolder
         into.add(remote(call, at));
       }
       called(module, call, at)
-          .ifPresent(child -> collectRemote(child, child.origin.map(unused -> at), seen, into));
+          .ifPresent(child -> collectRemote(child, child.origin.map(unused -> at), visited, into));
     }
   }
 }

@@ -11,8 +11,8 @@ public interface ModuleStore {
   ModuleStore NONE = module -> Optional.empty();
 
   /**
-   * A module in the package that it came with. Its paths are relative like those of the repository
-   * and equal none of them. They appear in no report.
+   * A module within its downloaded package. Its paths are relative, like those of the repository,
+   * but never equal to one of them, and appear in no report.
    *
    * @param folder the folder of the module
    * @param filesIn the files directly in any folder of the package
