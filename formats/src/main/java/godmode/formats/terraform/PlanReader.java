@@ -22,24 +22,34 @@ import java.util.regex.Pattern;
 
 /**
  * Reads the output of {@code terraform show -json}. The values come from {@code planned_values}, or
- * from {@code values} of a state, and {@code configuration} says which of them were written and
- * what they refer to.
+ * from {@code values} of a state. The section {@code configuration} shows which of them the user
+ * wrote, and which resources they refer to.
  */
 final class PlanReader {
+
+  /** Matches the instance key in an address, such as {@code [0]} or {@code ["eu"]}. */
   private static final Pattern INDEX = Pattern.compile("\\[(\"[^\"]*+\"|\\d++)]");
+
+  /** Matches a reference to a resource, such as {@code aws_subnet.private[0]}. */
   private static final Pattern RESOURCE = Pattern.compile("[\\w-]++\\.[\\w-]++(" + INDEX + ")?");
 
-  /** The configuration of a module, and the call through which its variables are set. */
+  /**
+   * The configuration of a module.
+   *
+   * @param prefix the start of its resources' addresses, such as {@code module.db.}
+   * @param call the call that sets its variables; empty for the root module
+   */
   private record Configured(ConfigNode module, String prefix, Optional<Call> call) {}
 
   private record Call(ConfigNode arguments, Configured caller) {}
 
   private final EvaluationBudget budget;
-  private final List<ConfigNode> planned = new ArrayList<>();
+  private final List<ConfigNode> plannedResources = new ArrayList<>();
 
   /** The addresses of the instances of each resource, by its address without indexes. */
   private final Map<String, List<String>> instances = new HashMap<>();
 
+  /** The argument expressions and the module of each resource, by its address without indexes. */
   private final Map<String, Map.Entry<ConfigNode, Configured>> expressions = new HashMap<>();
 
   private PlanReader(EvaluationBudget budget) {
@@ -47,10 +57,12 @@ final class PlanReader {
   }
 
   static boolean isPlan(SourceFile file) {
+    // A file that the user names explicitly may have any extension.
     if (!file.isExplicit() && !file.name().toLowerCase(Locale.ROOT).endsWith(".json")) {
       return false;
     }
     String text = file.text().orElse("");
+    // Terraform prints format_version first, so other JSON files need no full search.
     String head = text.substring(0, Math.min(text.length(), 300));
     return head.contains("\"format_version\"") && text.contains("\"root_module\"");
   }
@@ -71,7 +83,7 @@ final class PlanReader {
       root.get("configuration.root_module")
           .ifPresent(module -> index(new Configured(module, "", Optional.empty())));
     }
-    List<Resource> resources = planned.stream().map(this::resource).toList();
+    List<Resource> resources = plannedResources.stream().map(this::resource).toList();
     return new Stack(
         file.path(),
         EnvironmentFromStackPath.environment(file.path()),
@@ -89,9 +101,10 @@ final class PlanReader {
 
   private void collect(ConfigNode module) {
     for (ConfigNode resource : items(module, "resources")) {
+      // The other mode is "data", and a data source creates nothing.
       if (resource.text("mode").orElse("managed").equals("managed")) {
         String address = resource.text("address").orElse("");
-        planned.add(resource);
+        plannedResources.add(resource);
         instances.computeIfAbsent(withoutIndexes(address), k -> new ArrayList<>()).add(address);
       }
     }
@@ -101,9 +114,9 @@ final class PlanReader {
   private void index(Configured configured) {
     for (ConfigNode resource : items(configured.module(), "resources")) {
       String address = configured.prefix() + resource.text("address").orElse("");
-      ConfigNode written =
+      ConfigNode arguments =
           resource.at("expressions").orElse(ConfigNode.mapping(resource.place(), List.of()));
-      expressions.put(address, Map.entry(written, configured));
+      expressions.put(address, Map.entry(arguments, configured));
     }
     for (ConfigNode.Entry call :
         configured.module().at("module_calls").map(ConfigNode::entries).orElse(List.of())) {
@@ -112,14 +125,15 @@ final class PlanReader {
   }
 
   private static Optional<Configured> child(Configured parent, String name) {
-    Optional<ConfigNode> call = parent.module().at("module_calls").flatMap(all -> all.at(name));
-    return call.flatMap(one -> one.at("module"))
+    Optional<ConfigNode> call = parent.module().at("module_calls").flatMap(calls -> calls.at(name));
+    return call.flatMap(moduleCall -> moduleCall.at("module"))
         .map(
             module ->
                 new Configured(
                     module,
                     parent.prefix() + "module." + name + ".",
-                    call.flatMap(one -> one.at("expressions")).map(all -> new Call(all, parent))));
+                    call.flatMap(moduleCall -> moduleCall.at("expressions"))
+                        .map(arguments -> new Call(arguments, parent))));
   }
 
   private Resource resource(ConfigNode resource) {
@@ -127,21 +141,27 @@ final class PlanReader {
     Optional<ConfigNode> sensitive = resource.at("sensitive_values");
     Map<String, Value> attributes =
         new LinkedHashMap<>(
-            resource.at("values").map(all -> value(all, sensitive).entries()).orElse(Map.of()));
+            resource
+                .at("values")
+                .map(values -> value(values, sensitive).entries())
+                .orElse(Map.of()));
     Map.Entry<ConfigNode, Configured> configured = expressions.get(withoutIndexes(address));
     Map<String, Value> computed = new LinkedHashMap<>();
     if (configured != null) {
       Span at = Span.at(resource.place());
+      // The planned values that the configuration does not set were filled in by the provider.
       computed.putAll(attributes);
-      attributes = written(attributes, List.of(configured.getKey()));
+      attributes = writtenAttributes(attributes, List.of(configured.getKey()));
       computed.keySet().removeAll(attributes.keySet());
       for (ConfigNode.Entry argument : configured.getKey().entries()) {
+        // Terraform treats an argument that is null as omitted.
         if (isNull(argument.value())) {
           continue;
         }
         List<Value> targets = new ArrayList<>();
         for (String target : targets(argument.value(), configured.getValue()).references()) {
-          nearest(target, address).forEach(one -> targets.add(Value.nothing(at).ofResource(one)));
+          nearestInstances(target, address)
+              .forEach(instance -> targets.add(Value.nothing(at).ofResource(instance)));
         }
         Value value =
             attributes.getOrDefault(argument.key(), Value.unknown(at, "it is known after apply"));
@@ -163,30 +183,35 @@ final class PlanReader {
    * The attributes that one of these blocks of the configuration sets. A nested block that is not
    * listed is kept, because the configuration leaves out dynamic blocks.
    */
-  private static Map<String, Value> written(Map<String, Value> planned, List<ConfigNode> blocks) {
-    Map<String, Value> written = new LinkedHashMap<>();
+  private static Map<String, Value> writtenAttributes(
+      Map<String, Value> planned, List<ConfigNode> blocks) {
+    Map<String, Value> attributes = new LinkedHashMap<>();
     planned.forEach(
         (name, value) -> {
           List<ConfigNode> expressions =
               blocks.stream()
                   .flatMap(block -> block.at(name).stream())
-                  .filter(one -> !isNull(one))
+                  .filter(expression -> !isNull(expression))
                   .toList();
-          List<ConfigNode> nested =
-              expressions.stream().flatMap(one -> one.items().stream()).toList();
+          List<ConfigNode> nestedBlocks =
+              expressions.stream().flatMap(expression -> expression.items().stream()).toList();
           boolean isBlocks =
               !value.items().isEmpty() && value.items().stream().allMatch(Value::isMap);
-          if (isBlocks && nested.size() == value.items().size()) {
+          // If the counts differ, some blocks are dynamic, and their arguments are not listed.
+          if (isBlocks && nestedBlocks.size() == value.items().size()) {
             List<Value> items =
                 value.items().stream()
-                    .map(block -> Value.map(block.span(), written(block.entries(), nested)))
+                    .map(
+                        block ->
+                            Value.map(
+                                block.span(), writtenAttributes(block.entries(), nestedBlocks)))
                     .toList();
-            written.put(name, Value.list(value.span(), items));
+            attributes.put(name, Value.list(value.span(), items));
           } else if (isBlocks || !expressions.isEmpty()) {
-            written.put(name, value);
+            attributes.put(name, value);
           }
         });
-    return written;
+    return attributes;
   }
 
   private static boolean isNull(ConfigNode expression) {
@@ -207,50 +232,61 @@ final class PlanReader {
     } else if (!node.isSequence()) {
       return YamlValueConverter.value(node).asComputed();
     }
-    List<ConfigNode> marks = sensitive.map(ConfigNode::items).orElse(List.of());
+    List<ConfigNode> sensitiveItems = sensitive.map(ConfigNode::items).orElse(List.of());
     List<Value> items = new ArrayList<>();
     for (ConfigNode item : node.items()) {
       int i = items.size();
-      items.add(value(item, i < marks.size() ? Optional.of(marks.get(i)) : Optional.empty()));
+      items.add(
+          value(
+              item,
+              i < sensitiveItems.size() ? Optional.of(sensitiveItems.get(i)) : Optional.empty()));
     }
     return Value.list(at, items);
   }
 
-  /** A value that refers to what the expressions in a tree do, through variables and outputs. */
+  /**
+   * Returns a value that refers to the same resources as the expressions in a tree. It follows
+   * variables and module outputs.
+   */
   private Value targets(ConfigNode tree, Configured scope) {
     Span at = Span.at(tree.place());
     return budget.nested(at, () -> Value.nothing(at).derivedFrom(targets(tree, scope, at)));
   }
 
   private List<Value> targets(ConfigNode tree, Configured scope, Span at) {
-    List<Value> found = new ArrayList<>();
+    List<Value> referencedValues = new ArrayList<>();
     String previous = "";
     for (ConfigNode reference : items(tree, "references")) {
       budget.spend(1);
       // The plan lists each reference and then its shorter forms.
-      String written = reference.written();
-      if (!previous.startsWith(written + ".") && !previous.startsWith(written + "[")) {
-        target(written, scope, at).ifPresent(found::add);
+      String referenceText = reference.written();
+      if (!previous.startsWith(referenceText + ".") && !previous.startsWith(referenceText + "[")) {
+        target(referenceText, scope, at).ifPresent(referencedValues::add);
       }
-      previous = written;
+      previous = referenceText;
     }
+    // Without either key, the tree is a nested block or a list of blocks, not an expression.
     if (tree.at("references").isEmpty() && tree.at("constant_value").isEmpty()) {
-      tree.items().forEach(item -> found.add(targets(item, scope)));
-      tree.entries().forEach(entry -> found.add(targets(entry.value(), scope)));
+      tree.items().forEach(item -> referencedValues.add(targets(item, scope)));
+      tree.entries().forEach(entry -> referencedValues.add(targets(entry.value(), scope)));
     }
-    return found;
+    return referencedValues;
   }
 
   private Optional<Value> target(String reference, Configured scope, Span at) {
+    // The added dots ensure three names, as in module.NAME.OUTPUT or var.NAME.
     String[] names = (withoutIndexes(reference) + "..").split("\\.", -1);
     if (names[0].equals("var")) {
       return scope
           .call()
-          .flatMap(call -> call.arguments().at(names[1]).map(one -> targets(one, call.caller())));
+          .flatMap(
+              call ->
+                  call.arguments().at(names[1]).map(argument -> targets(argument, call.caller())));
     } else if (names[0].equals("module")) {
       return child(scope, names[1])
           .flatMap(
-              child -> child.module().get("outputs." + names[2]).map(one -> targets(one, child)));
+              child ->
+                  child.module().get("outputs." + names[2]).map(output -> targets(output, child)));
     }
     Matcher resource = RESOURCE.matcher(reference);
     return resource.lookingAt()
@@ -258,16 +294,27 @@ final class PlanReader {
         : Optional.empty();
   }
 
-  /** The instances that a reference means: those of the same module instance and key, if any. */
-  private List<String> nearest(String target, String from) {
-    List<String> all = instances.getOrDefault(withoutIndexes(target), List.of());
-    budget.spend(all.size());
-    String module = from.replaceFirst("[^.]+\\.[^.]+$", "");
-    List<String> local = all.stream().filter(one -> one.startsWith(module)).toList();
-    List<String> candidates = local.isEmpty() ? all : local;
-    String keyed = target.endsWith("]") ? target : from;
-    String key = keyed.endsWith("]") ? keyed.substring(Math.max(0, keyed.lastIndexOf('['))) : "[]";
-    List<String> same = candidates.stream().filter(one -> one.endsWith(key)).toList();
-    return same.isEmpty() ? candidates : same;
+  /**
+   * Returns the instances that a reference means. It prefers those with the referrer's module
+   * instance and with the same key.
+   */
+  private List<String> nearestInstances(String target, String referrer) {
+    List<String> allInstances = instances.getOrDefault(withoutIndexes(target), List.of());
+    budget.spend(allInstances.size());
+    // Drops the type and name: "module.db[0].aws_db_instance.this" becomes "module.db[0].".
+    String modulePrefix = referrer.replaceFirst("[^.]+\\.[^.]+$", "");
+    List<String> inSameModule =
+        allInstances.stream().filter(instance -> instance.startsWith(modulePrefix)).toList();
+    List<String> candidates = inSameModule.isEmpty() ? allInstances : inSameModule;
+    // A plan omits keys such as [count.index], so the referrer's own key stands in for them.
+    String keyedAddress = target.endsWith("]") ? target : referrer;
+    // No address ends with "[]", so all candidates remain if there is no key.
+    String key =
+        keyedAddress.endsWith("]")
+            ? keyedAddress.substring(Math.max(0, keyedAddress.lastIndexOf('[')))
+            : "[]";
+    List<String> withSameKey =
+        candidates.stream().filter(instance -> instance.endsWith(key)).toList();
+    return withSameKey.isEmpty() ? candidates : withSameKey;
   }
 }

@@ -40,6 +40,7 @@ final class PlannedDeletions {
     return node.get(path).map(ConfigNode::items).orElse(List.of());
   }
 
+  /** Joins the steps of an argument's path with dots, and leaves out list indexes. */
   private static String path(ConfigNode steps) {
     return steps.items().stream()
         .filter(ConfigNode::isScalar)
@@ -48,11 +49,14 @@ final class PlannedDeletions {
         .collect(Collectors.joining("."));
   }
 
+  /** Reads the resource as it is on one side of the change, {@code before} or {@code after}. */
   private static Resource resource(ConfigNode entry, String side) {
     Map<String, Value> attributes =
         entry
             .get("change." + side)
-            .map(all -> PlanReader.value(all, entry.get("change." + side + "_sensitive")).entries())
+            .map(
+                values ->
+                    PlanReader.value(values, entry.get("change." + side + "_sensitive")).entries())
             .orElse(Map.of());
     return new Resource(
         entry.text("type").orElse(""),

@@ -29,10 +29,11 @@ record ProviderRegions(Map<String, Value> byName) {
             block
                 .body()
                 .attribute("region")
+                // The pattern matches a plain variable, such as var.region.
                 .filter(
-                    it ->
-                        it instanceof Expression.Literal
-                            || StateBlocks.address(it).matches("var\\.[\\w-]+"))
+                    region ->
+                        region instanceof Expression.Literal
+                            || StateBlocks.address(region).matches("var\\.[\\w-]+"))
                 .map(evaluator::evaluate)
                 .filter(it -> it.isKnown() && it.text().isPresent())
                 .ifPresent(it -> regions.put(name, it)));
@@ -41,14 +42,15 @@ record ProviderRegions(Map<String, Value> byName) {
 
   /** A call passes the providers that it lists, or else the one without an alias. */
   ProviderRegions passedBy(Body.Block call, Module called) {
+    // A module that configures its own providers does not use those of its caller.
     if (byName.isEmpty() || !called.awsProviders.isEmpty()) {
       return UNKNOWN;
     }
     Map<String, Value> passed = new HashMap<>();
-    Optional<Expression> listed = call.body().attribute("providers");
-    if (listed.isEmpty()) {
+    Optional<Expression> providersArgument = call.body().attribute("providers");
+    if (providersArgument.isEmpty()) {
       named(AWS).ifPresent(it -> passed.put(AWS, it));
-    } else if (listed.get() instanceof Expression.Mapping map) {
+    } else if (providersArgument.get() instanceof Expression.Mapping map) {
       for (Expression.Pair pair : map.pairs()) {
         named(StateBlocks.address(pair.value()))
             .ifPresent(it -> passed.put(StateBlocks.address(pair.key()), it));

@@ -64,10 +64,10 @@ public record Resource(
     return other.conditions.containsAll(conditions);
   }
 
-  /** Conditions with one more. */
-  public static Set<String> with(Set<String> conditions, String more) {
-    Set<String> all = new HashSet<>(conditions);
-    all.add(more);
-    return Set.copyOf(all);
+  /** Returns a copy of the conditions with one added. */
+  public static Set<String> with(Set<String> conditions, String condition) {
+    Set<String> extended = new HashSet<>(conditions);
+    extended.add(condition);
+    return Set.copyOf(extended);
   }
 }

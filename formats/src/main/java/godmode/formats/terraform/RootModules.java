@@ -17,71 +17,76 @@ final class RootModules {
   }
 
   /**
-   * A module is a root unless another one calls it or Terragrunt applies it. An example of a module
-   * of the repository is left out, because that module counts itself. A module in a folder of
-   * modules that nothing calls is unused if the repository calls its other modules.
+   * Returns the root modules. A module is a root unless another one calls it or Terragrunt applies
+   * it. An example that calls a module of the repository is left out, because the called module is
+   * reviewed itself. An uncalled module in a library folder, such as {@code modules/}, counts as
+   * unused if the repository calls its other modules.
    */
   static List<Module> in(TerraformFiles files, List<TerragruntUnit> units) {
     return new RootModules(files).find(units);
   }
 
   private List<Module> find(List<TerragruntUnit> units) {
-    List<Module> all =
+    List<Module> candidates =
         files.folders().stream()
             .filter(EnvironmentFromStackPath::isDeployed)
             .flatMap(folder -> files.module(folder).stream())
             .filter(module -> module.createsResources() && !isExampleOfOwnModule(module))
             .toList();
-    Set<String> called = new HashSet<>();
-    all.forEach(module -> called.addAll(calledFolders(module)));
-    reportCycles(all, called);
+    Set<String> calledFolders = new HashSet<>();
+    candidates.forEach(module -> calledFolders.addAll(calledFolders(module)));
+    reportCycles(candidates, calledFolders);
     boolean callsLibrary =
-        all.stream().anyMatch(one -> isDeployment(one.folder) && !calledFolders(one).isEmpty());
+        candidates.stream()
+            .anyMatch(module -> isDeployment(module.folder) && !calledFolders(module).isEmpty());
     for (TerragruntUnit unit : units) {
-      called.add(unit.file().folder());
+      calledFolders.add(unit.file().folder());
       for (Module module : unit.localModule(files).stream().toList()) {
-        called.add(module.folder);
+        calledFolders.add(module.folder);
         callsLibrary |= isDeployment(unit.file().folder()) && unit.source().isPresent();
       }
     }
     boolean skipsLibrary = callsLibrary;
-    return all.stream()
-        .filter(module -> !called.contains(module.folder))
+    return candidates.stream()
+        .filter(module -> !calledFolders.contains(module.folder))
         .filter(module -> !(skipsLibrary && EnvironmentFromStackPath.isLibrary(module.folder)))
-        .filter(module -> !isLeftBeside(module))
+        .filter(module -> !isUncalledSibling(module))
         .toList();
   }
 
   /**
-   * Whether the module above it calls several of its neighbors but not this one, which needs inputs
-   * and has no variable files, nor a backend that sets it apart from them.
+   * Whether the module in the parent folder calls several siblings of this module, but not this
+   * one, and this one shows no sign of being applied on its own. That is so if it needs inputs, has
+   * no variable files, and has no backend that sets it apart from its siblings. Such a module is
+   * reported as not reviewed.
    */
-  private boolean isLeftBeside(Module module) {
-    String above = RepositoryPath.folder(module.folder);
-    List<Module> neighbors =
-        files.module(above).stream()
+  private boolean isUncalledSibling(Module module) {
+    String parentFolder = RepositoryPath.folder(module.folder);
+    List<Module> calledSiblings =
+        files.module(parentFolder).stream()
             .flatMap(parent -> calledFolders(parent).stream())
-            .filter(folder -> RepositoryPath.folder(folder).equals(above))
+            .filter(folder -> RepositoryPath.folder(folder).equals(parentFolder))
             .distinct()
             .flatMap(folder -> files.module(folder).stream())
             .toList();
-    boolean isLeft =
+    boolean isUnused =
         !module.folder.isEmpty()
-            && neighbors.size() > 1
+            && calledSiblings.size() > 1
             && module.variables.values().stream()
                 .anyMatch(it -> it.body().attribute("default").isEmpty())
-            && (!hasBackend(module) || neighbors.stream().anyMatch(RootModules::hasBackend))
+            && (!hasBackend(module) || calledSiblings.stream().anyMatch(RootModules::hasBackend))
             && files.snapshot().files().stream()
                 .noneMatch(
-                    it ->
-                        it.path().startsWith(module.folder + "/") && it.name().endsWith(".tfvars"));
-    if (isLeft) {
-      String what =
+                    file ->
+                        file.path().startsWith(module.folder + "/")
+                            && file.name().endsWith(".tfvars"));
+    if (isUnused) {
+      String message =
           "no module calls this one, so it is not reviewed; if it is applied on its own, give it a"
               + " .tfvars file, or review its folder alone";
-      files.problems().accept(new ReadProblem(module.at, what, true));
+      files.problems().accept(new ReadProblem(module.at, message, true));
     }
-    return isLeft;
+    return isUnused;
   }
 
   private static boolean hasBackend(Module module) {
@@ -103,24 +108,28 @@ final class RootModules {
             call ->
                 module
                     .folderOf(call)
-                    .or(() -> resolver.called(module, call, call.at()).map(own -> own.folder))
+                    .or(
+                        () ->
+                            resolver
+                                .called(module, call, call.at())
+                                .map(calledModule -> calledModule.folder))
                     .stream())
         .filter(folder -> !folder.equals(module.folder))
         .toList();
   }
 
   /** Modules that only call each other have no root, and would go unmentioned. */
-  private void reportCycles(List<Module> all, Set<String> called) {
+  private void reportCycles(List<Module> modules, Set<String> calledFolders) {
     Set<String> reached = new HashSet<>();
-    Deque<Module> open = new ArrayDeque<>();
-    all.stream().filter(module -> !called.contains(module.folder)).forEach(open::add);
-    while (!open.isEmpty()) {
-      Module module = open.pop();
+    Deque<Module> pending = new ArrayDeque<>();
+    modules.stream().filter(module -> !calledFolders.contains(module.folder)).forEach(pending::add);
+    while (!pending.isEmpty()) {
+      Module module = pending.pop();
       if (reached.add(module.folder)) {
-        calledFolders(module).forEach(folder -> files.module(folder).ifPresent(open::add));
+        calledFolders(module).forEach(folder -> files.module(folder).ifPresent(pending::add));
       }
     }
-    for (Module module : all) {
+    for (Module module : modules) {
       if (!reached.contains(module.folder)) {
         files.report(
             module.at,

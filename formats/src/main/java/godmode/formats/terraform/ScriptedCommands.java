@@ -19,12 +19,14 @@ import java.util.stream.Stream;
 
 /** Finds the commands that pass variable files, in scripts, pipelines and the files of Atlantis. */
 final class ScriptedCommands {
+
   /**
-   * In its paths, {@code <NAME>} stands for a variable of the script.
+   * A Terraform command that passes variable files. In its paths, {@code <NAME>} stands for a
+   * variable of the script.
    *
-   * @param scriptFolder the folder of the file that holds it
-   * @param directory where it runs; empty text if that is not written
-   * @param variableFiles later ones win
+   * @param scriptFolder the folder of the file that holds the command
+   * @param directory the working directory; empty if the script names none
+   * @param variableFiles the paths of the files; later ones win
    */
   record Command(
       String scriptFolder,
@@ -32,26 +34,45 @@ final class ScriptedCommands {
       List<String> variableFiles,
       Optional<String> workspace) {}
 
-  /** A variable of a shell, Make, GitHub Actions, Azure Pipelines or a Go template. */
+  /**
+   * Matches a variable of a shell, Make, GitHub Actions, Azure Pipelines or a Go template: {@code
+   * $STAGE}, {@code ${STAGE}}, {@code $(STAGE)} or {@code ${{ env.STAGE }}}.
+   */
   private static final Pattern VARIABLE =
       Pattern.compile(
           "\\$?\\{\\{([^{}\\n]{1,80})}}|\\$\\$?(?:\\{([^{}\\n]{1,80})}|\\(([^()\\n]{1,80})\\)|(\\w+|[*@]))");
 
+  /** Captures a path in a command, which ends at a space or at punctuation of the script. */
   private static final String PATH = "[\"']?([^\\s;&|),\\]]+)";
+
+  /** Matches {@code -var-file=prod.tfvars}; group 1 is the path. */
   private static final Pattern VAR_FILE = Pattern.compile("-var-file[\"']?(?:=|\\s+)" + PATH);
+
+  /**
+   * Matches {@code cd infra}, {@code -chdir=infra} or Jenkins's {@code dir('infra')}; group 1 is
+   * the path.
+   */
   private static final Pattern CHANGE_DIRECTORY =
       Pattern.compile("(?:\\b(?:cd|pushd)\\s+|-chdir=|\\bdir\\s?\\()" + PATH);
+
+  /**
+   * Matches a line that assigns a path, such as {@code export VARS=env/prod.tfvars} or {@code DIR:
+   * infra/app}; group 1 is the name and group 2 the path.
+   */
   private static final Pattern ASSIGNMENT =
       Pattern.compile(
           "(?m)^[ \\t]*+(?:export |local |readonly )?(\\w+)(?: *[:?]?= *|: +)(\\S*(?:/|\\.tfvars)\\S*)[ \\t]*$");
 
-  /** Commands that deploy nothing. */
+  /** Matches comments, and commands such as linters that take variable files but deploy nothing. */
   private static final Pattern OTHER_PURPOSE =
       Pattern.compile(
           "\\s*+#.*|.*\\b(tflint|tfsec|checkov|trivy|packer|(terraform|tofu) test)\\b.*");
 
+  /** Matches the key for a pipeline step's directory, such as {@code working-directory}. */
   private static final Pattern DIRECTORY_KEY =
       Pattern.compile("(?i)(tf_)?working[-_]?dir(ectory)?|dir|path");
+
+  /** Matches the input of a CI action that names variable files, such as {@code var_file}. */
   private static final Pattern VARIABLE_FILE_KEY =
       Pattern.compile("(?i)(terraform[-_]|tf[-_]?)?vars?[-_]?files?");
 
@@ -59,7 +80,7 @@ final class ScriptedCommands {
   private final Set<Command> commands;
 
   /** The variables of the script that stand for one path. */
-  private final Map<String, String> paths = new HashMap<>();
+  private final Map<String, String> pathsByVariable = new HashMap<>();
 
   private Optional<String> workspace = Optional.empty();
 
@@ -93,42 +114,47 @@ final class ScriptedCommands {
                 Collectors.mapping(match -> match.group(2), Collectors.toSet())))
         .forEach(
             (name, values) -> {
+              // A variable with several values stays a placeholder, because any of them may apply.
               if (values.size() == 1) {
-                paths.put(name, values.iterator().next());
+                pathsByVariable.put(name, values.iterator().next());
               }
             });
     if (!FileTypes.isYaml(file.path())) {
-      script(text, "");
+      readScript(text, "");
       return;
     }
     for (ConfigNode root : YamlReader.probe(file).roots()) {
+      // These two keys identify an atlantis.yaml.
       if (root.at("projects").isPresent() && root.at("workflows").isPresent()) {
         root.at("projects")
             .orElseThrow()
             .items()
-            .forEach(project -> atlantisProject(project, root));
+            .forEach(project -> readAtlantisProject(project, root));
       } else {
-        pipeline(root, "");
+        readPipeline(root, "");
       }
     }
   }
 
-  private void atlantisProject(ConfigNode project, ConfigNode root) {
+  private void readAtlantisProject(ConfigNode project, ConfigNode root) {
     workspace = project.text("workspace");
-    paths.put("WORKSPACE", workspace.orElse("default"));
-    paths.put("PROJECT_NAME", project.text("name").orElse(""));
+    // Atlantis sets these variables for the steps of a workflow.
+    pathsByVariable.put("WORKSPACE", workspace.orElse("default"));
+    pathsByVariable.put("PROJECT_NAME", project.text("name").orElse(""));
     root.at("workflows")
-        .flatMap(all -> all.at(project.text("workflow").orElse("default")))
-        .ifPresent(workflow -> pipeline(workflow, project.text("dir").orElse(".")));
+        .flatMap(workflows -> workflows.at(project.text("workflow").orElse("default")))
+        .ifPresent(workflow -> readPipeline(workflow, project.text("dir").orElse(".")));
   }
 
   /** A step runs in the directory that it or an enclosing job names. */
-  private void pipeline(ConfigNode node, String inherited) {
+  private void readPipeline(ConfigNode node, String inheritedDirectory) {
     if (node.isScalar()) {
-      script(node.written(), inherited);
+      readScript(node.written(), inheritedDirectory);
     } else if (node.isSequence() && node.items().stream().allMatch(ConfigNode::isScalar)) {
+      // A list with options, such as extra_args, is one command; other lists hold one per item.
       boolean isArguments = node.items().stream().anyMatch(item -> item.written().startsWith("-"));
-      script(texts(node).collect(Collectors.joining(isArguments ? " " : "\n")), inherited);
+      readScript(
+          texts(node).collect(Collectors.joining(isArguments ? " " : "\n")), inheritedDirectory);
     } else {
       String directory =
           node.entries().stream()
@@ -137,16 +163,17 @@ final class ScriptedCommands {
               .findFirst()
               .or(() -> node.text("defaults.run.working-directory"))
               .map(text -> path(withPlaceholders(text)))
-              .orElse(inherited);
-      node.items().forEach(item -> pipeline(item, directory));
+              .orElse(inheritedDirectory);
+      node.items().forEach(item -> readPipeline(item, directory));
       for (ConfigNode.Entry entry : node.entries()) {
+        // A key in capitals is an environment variable, not the input of an action.
         if (VARIABLE_FILE_KEY.matcher(entry.key()).matches() && !entry.key().matches("[A-Z_]+")) {
           add(
               directory,
               texts(entry.value())
                   .flatMap(text -> Stream.of(withPlaceholders(text).split("[\\s,]+", -1))));
         } else {
-          pipeline(entry.value(), directory);
+          readPipeline(entry.value(), directory);
         }
       }
     }
@@ -154,42 +181,49 @@ final class ScriptedCommands {
 
   private static Stream<String> texts(ConfigNode node) {
     return Stream.concat(Stream.of(node), node.items().stream())
-        .flatMap(one -> one.text().stream());
+        .flatMap(item -> item.text().stream());
   }
 
   /** A {@code cd} lasts until the next one, but in a Makefile only for its line. */
-  private void script(String text, String start) {
+  private void readScript(String text, String startDirectory) {
     if (!text.contains("-var-file")) {
       return;
     }
     boolean isMakefile = file.name().matches("(?i)(gnu)?makefile.*|.*\\.(mk|make)|justfile");
-    String directory = start;
+    String directory = startDirectory;
+    // Joins continued lines, which end with a backslash, or with a backtick in PowerShell.
     for (String line : withPlaceholders(text).replaceAll("[\\\\`]\\r?\\n", " ").lines().toList()) {
-      directory = isMakefile ? start : directory;
+      directory = isMakefile ? startDirectory : directory;
       if (!OTHER_PURPOSE.matcher(line).matches()) {
         for (String command : line.split("&&|\\|\\||;", -1)) {
-          Matcher change = CHANGE_DIRECTORY.matcher(command);
-          String here = change.find() ? path(change.group(1)) : directory;
-          add(here, VAR_FILE.matcher(command).results().map(match -> match.group(1)));
-          directory = command.contains("-chdir=") ? directory : here;
+          Matcher directoryChange = CHANGE_DIRECTORY.matcher(command);
+          String commandDirectory =
+              directoryChange.find() ? path(directoryChange.group(1)) : directory;
+          add(commandDirectory, VAR_FILE.matcher(command).results().map(match -> match.group(1)));
+          // Unlike cd, -chdir applies to its own command only.
+          directory = command.contains("-chdir=") ? directory : commandDirectory;
         }
       }
     }
   }
 
-  private void add(String directory, Stream<String> written) {
+  private void add(String directory, Stream<String> rawPaths) {
     List<String> variableFiles = new ArrayList<>();
-    written.map(this::path).filter(path -> !path.isEmpty()).forEach(variableFiles::add);
+    rawPaths.map(this::path).filter(path -> !path.isEmpty()).forEach(variableFiles::add);
     if (!variableFiles.isEmpty()) {
       commands.add(new Command(file.folder(), directory, variableFiles, workspace));
     }
   }
 
-  private String path(String written) {
+  /**
+   * Fills in the variables whose value is known, removes quotes and normalizes Windows separators.
+   */
+  private String path(String rawPath) {
     return VariableFilePattern.PLACEHOLDER
-        .matcher(written)
+        .matcher(rawPath)
         .replaceAll(
-            name -> Matcher.quoteReplacement(paths.getOrDefault(name.group(1), name.group())))
+            name ->
+                Matcher.quoteReplacement(pathsByVariable.getOrDefault(name.group(1), name.group())))
         .replaceAll("[\"']|\\\\(?=[\"'])", "")
         .replace('\\', '/');
   }
@@ -198,6 +232,10 @@ final class ScriptedCommands {
     return VARIABLE.matcher(text).replaceAll(ScriptedCommands::placeholder);
   }
 
+  /**
+   * Turns {@code ${STAGE:-dev}}, {@code ${{ env.STAGE }}} or {@code {{.STAGE}}} into {@code
+   * <STAGE>}.
+   */
   private static String placeholder(MatchResult variable) {
     String name =
         variable.group().replaceFirst(":-.*", "").replaceFirst("^[\\s${(]*+(env)?\\.", "");

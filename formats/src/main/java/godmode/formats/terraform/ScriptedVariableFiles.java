@@ -14,20 +14,22 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Works out to which root modules the commands of scripts pass which variable files. */
+/** Works out which variable files the commands in scripts pass to which root modules. */
 final class ScriptedVariableFiles {
   /** Variable files that are passed together; later ones win. */
   record Group(List<SourceFile> files, Optional<String> workspace) {}
 
   /** Files that are passed together if the script's variables have these values. */
   private record Choice(List<SourceFile> files, Map<String, String> variables) {
+
+    /** Adds a file; empty if it needs another value for a variable that is already bound. */
     Optional<Choice> with(Match match) {
-      Map<String, String> all = new HashMap<>(variables);
-      all.putAll(match.variables());
-      List<SourceFile> more = new ArrayList<>(files);
-      more.add(match.file());
-      return Optional.of(new Choice(more, all))
-          .filter(unused -> all.entrySet().containsAll(variables.entrySet()));
+      Map<String, String> mergedVariables = new HashMap<>(variables);
+      mergedVariables.putAll(match.variables());
+      List<SourceFile> extendedFiles = new ArrayList<>(files);
+      extendedFiles.add(match.file());
+      return Optional.of(new Choice(extendedFiles, mergedVariables))
+          .filter(unused -> mergedVariables.entrySet().containsAll(variables.entrySet()));
     }
   }
 
@@ -36,6 +38,8 @@ final class ScriptedVariableFiles {
 
   private final TerraformFiles files;
   private final Map<String, VariableFilePattern> patterns = new HashMap<>();
+
+  /** The groups of each root module, by their paths and workspace, so that each occurs once. */
   private final Map<Module, Map<List<String>, Group>> groups = new LinkedHashMap<>();
 
   private ScriptedVariableFiles(TerraformFiles files) {
@@ -48,19 +52,23 @@ final class ScriptedVariableFiles {
     for (Command command : roots.isEmpty() ? List.<Command>of() : ScriptedCommands.in(scripts)) {
       finder.assign(command, roots);
     }
-    Map<Module, List<Group>> found = new LinkedHashMap<>();
-    finder.groups.forEach((root, byPaths) -> found.put(root, List.copyOf(byPaths.values())));
-    return found;
+    Map<Module, List<Group>> groupsByRoot = new LinkedHashMap<>();
+    finder.groups.forEach((root, byPaths) -> groupsByRoot.put(root, List.copyOf(byPaths.values())));
+    return groupsByRoot;
   }
 
-  /** Without a directory that names its root, a command applies to those that its files fit. */
+  /**
+   * Adds the command's files to the root that its directory names. If the directory does not name
+   * exactly one, they go to each candidate that they fit.
+   */
   private void assign(Command command, Collection<Module> roots) {
-    Map<Module, Map<String, String>> named = named(command, roots);
-    boolean isExact = named.size() == 1;
-    for (Module root : named.isEmpty() ? roots : named.keySet()) {
-      for (Choice choice : choices(command, root, named.getOrDefault(root, Map.of()), isExact)) {
+    Map<Module, Map<String, String>> namedRoots = rootsInDirectory(command, roots);
+    boolean isExact = namedRoots.size() == 1;
+    for (Module root : namedRoots.isEmpty() ? roots : namedRoots.keySet()) {
+      for (Choice choice :
+          choices(command, root, namedRoots.getOrDefault(root, Map.of()), isExact)) {
         if (isExact
-            || choice.files().stream().anyMatch(file -> fits(root, file, !named.isEmpty()))) {
+            || choice.files().stream().anyMatch(file -> fits(root, file, !namedRoots.isEmpty()))) {
           List<String> key =
               new ArrayList<>(choice.files().stream().map(SourceFile::path).toList());
           command.workspace().ifPresent(key::add);
@@ -72,49 +80,62 @@ final class ScriptedVariableFiles {
     }
   }
 
+  /**
+   * Whether a file belongs to a root. One shared variable is enough if the command's directory
+   * matches the root; otherwise, the root must declare most of the file's variables.
+   */
   private boolean fits(Module root, SourceFile file, boolean isInDirectory) {
-    long declared = root.declared(files.variables(file));
-    return (isInDirectory ? declared > 0 : 2 * declared > files.variables(file).given().size())
+    long declaredCount = root.declared(files.variables(file));
+    return (isInDirectory
+            ? declaredCount > 0
+            : 2 * declaredCount > files.variables(file).given().size())
         && VariableFiles.mayShareEnvironment(root, file);
   }
 
   /** The roots that the command's directory may mean, with the values of its variables. */
-  private static Map<Module, Map<String, String>> named(Command command, Collection<Module> roots) {
-    Optional<String> exact = RepositoryPath.resolve(command.scriptFolder(), command.directory());
+  private static Map<Module, Map<String, String>> rootsInDirectory(
+      Command command, Collection<Module> roots) {
+    Optional<String> resolvedDirectory =
+        RepositoryPath.resolve(command.scriptFolder(), command.directory());
     for (Module root : roots) {
-      if (exact.equals(Optional.of(root.folder))
+      // A script at the top of the repository that names no directory may serve any of several
+      // roots.
+      if (resolvedDirectory.equals(Optional.of(root.folder))
           && (!command.directory().isEmpty() || !root.folder.isEmpty() || roots.size() == 1)) {
         return Map.of(root, Map.of());
       }
     }
-    Map<Module, Map<String, String>> named = new LinkedHashMap<>();
-    String ending =
+    Map<Module, Map<String, String>> variablesByRoot = new LinkedHashMap<>();
+    String directorySuffix =
         command
             .directory()
+            // Drops leading "./", "../" and variables such as <ROOT_DIR>/, and trailing slashes.
             .replaceAll("^(\\.\\.?/|<\\w*(?i:pwd|dir|root|workspace)\\w*>/)++|/+$", "");
-    List<String> names =
+    List<String> placeholderNames =
         VariableFilePattern.PLACEHOLDER
-            .matcher(ending)
+            .matcher(directorySuffix)
             .results()
             .map(name -> name.group(1))
             .toList();
-    if (ending.isEmpty() || names.size() > VariableFilePattern.PLACEHOLDERS_MAX) {
-      return named;
+    if (directorySuffix.isEmpty()
+        || placeholderNames.size() > VariableFilePattern.PLACEHOLDERS_MAX) {
+      return variablesByRoot;
     }
-    Pattern pattern = Pattern.compile("(?:.*/)?" + VariableFilePattern.expression(ending));
+    Pattern pattern = Pattern.compile("(?:.*/)?" + VariableFilePattern.expression(directorySuffix));
     for (Module root : roots) {
       Matcher matcher = pattern.matcher(root.folder);
-      if (root.folder.equals(ending)) {
+      if (root.folder.equals(directorySuffix)) {
         return Map.of(root, Map.of());
       } else if (matcher.matches()) {
         Map<String, String> variables = new HashMap<>();
-        for (int i = 0; i < names.size(); i++) {
-          variables.put(names.get(i), matcher.group(i + 1));
+        for (int i = 0; i < placeholderNames.size(); i++) {
+          // The pattern has one group for each placeholder, in the same order.
+          variables.put(placeholderNames.get(i), matcher.group(i + 1));
         }
-        named.put(root, variables);
+        variablesByRoot.put(root, variables);
       }
     }
-    return named;
+    return variablesByRoot;
   }
 
   /** A path that matches no file is passed over: files with secrets are not committed. */
@@ -124,9 +145,11 @@ final class ScriptedVariableFiles {
     for (String path : command.variableFiles()) {
       VariableFilePattern pattern =
           patterns.computeIfAbsent(path, unused -> new VariableFilePattern(path, files));
-      List<Match> near = pattern.from(root.folder, command.scriptFolder());
-      List<Match> matches = near.isEmpty() && isExact ? pattern.fromTop() : near;
-      List<Choice> longer = new ArrayList<>();
+      List<Match> nearbyMatches = pattern.from(root.folder, command.scriptFolder());
+      // CI actions take paths from the top of the repository, which is tried for a certain root
+      // only.
+      List<Match> matches = nearbyMatches.isEmpty() && isExact ? pattern.fromTop() : nearbyMatches;
+      List<Choice> nextChoices = new ArrayList<>();
       for (Choice choice : choices) {
         List<Choice> extended =
             matches.stream()
@@ -135,9 +158,9 @@ final class ScriptedVariableFiles {
                         match.variables().isEmpty() || mayBeChosen(match.file(), root, command))
                 .flatMap(match -> choice.with(match).stream())
                 .toList();
-        longer.addAll(extended.isEmpty() ? List.of(choice) : extended);
+        nextChoices.addAll(extended.isEmpty() ? List.of(choice) : extended);
       }
-      choices = longer.subList(0, Math.min(longer.size(), CHOICES_MAX));
+      choices = nextChoices.subList(0, Math.min(nextChoices.size(), CHOICES_MAX));
     }
     return choices.stream().filter(choice -> !choice.files().isEmpty()).toList();
   }
@@ -149,6 +172,8 @@ final class ScriptedVariableFiles {
             || command.variableFiles().stream()
                 .anyMatch(
                     path ->
+                        // The command also names the file literally, perhaps with a leading "./" or
+                        // "../".
                         ("/" + file.path()).endsWith("/" + path.replaceFirst("^(\\.\\.?/)++", "")));
     return !isLoadedAnyway
         && VariableFiles.isForDeployment(file, files)

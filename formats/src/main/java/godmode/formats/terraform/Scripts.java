@@ -13,15 +13,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The scripts, Makefiles and pipelines that may start Terraform. They are read, never run. */
 final class Scripts {
-  private static final Pattern NAME =
+
+  /** Matches names such as {@code deploy.sh}, {@code Makefile} and {@code Jenkinsfile.prod}. */
+  private static final Pattern SCRIPT_NAME =
       Pattern.compile(
           "(?i).*\\.(sh|bash|zsh|ps1|mk|make|groovy|envrc)|((gnu)?makefile|jenkinsfile|justfile)(\\..*)?|package\\.json");
 
-  /** Larger files of these names are programs or data, in bytes. */
+  /** The size limit in bytes; larger files are programs or data, not deployment scripts. */
   private static final long SIZE_MAX = 256 * 1024;
 
   private final RepositorySnapshot snapshot;
-  private final Map<String, Set<String>> assigned = new HashMap<>();
+  private final Map<String, Set<String>> valuesByVariable = new HashMap<>();
   private @Nullable List<SourceFile> files;
 
   Scripts(RepositorySnapshot snapshot) {
@@ -36,16 +38,19 @@ final class Scripts {
               .filter(
                   file ->
                       FileTypes.isYaml(file.path())
-                          || NAME.matcher(file.name()).matches()
-                          || isCommand(file))
+                          || SCRIPT_NAME.matcher(file.name()).matches()
+                          || isExtensionlessScript(file))
               .filter(file -> mayStartTerraform(file.text().orElse("")))
               .toList();
     }
     return files;
   }
 
-  /** It looks at the bytes, because a binary file whose text is asked for is listed as unread. */
-  private static boolean isCommand(SourceFile file) {
+  /**
+   * Whether a file without an extension starts with {@code #!}. It looks at the bytes, because
+   * asking for the text of a binary file lists that file as unread.
+   */
+  private static boolean isExtensionlessScript(SourceFile file) {
     return !file.name().contains(".")
         && file.bytes()
             .map(bytes -> bytes.length > 1 && bytes[0] == '#' && bytes[1] == '!')
@@ -53,6 +58,7 @@ final class Scripts {
   }
 
   private static boolean mayStartTerraform(String text) {
+    // "terra" covers both terraform and terragrunt.
     return text.contains("terra")
         || text.contains("tofu")
         || text.contains("-var-file")
@@ -61,10 +67,11 @@ final class Scripts {
 
   /** The first word of each value that is assigned to an environment variable. */
   Set<String> valuesOf(String variable) {
-    return assigned.computeIfAbsent(variable, this::search);
+    return valuesByVariable.computeIfAbsent(variable, this::findAssignedValues);
   }
 
-  private Set<String> search(String variable) {
+  private Set<String> findAssignedValues(String variable) {
+    // Matches NAME=value, NAME := value and NAME: value, but not ${NAME:=x}; group 1 is the value.
     Pattern assignment =
         Pattern.compile(
             "(?<![\\w${.-])"

@@ -16,13 +16,18 @@ final class StackEvaluator {
   private final TerraformFiles files;
   private final ModuleStore store;
   private final StackEvaluationBudgets budgets;
+
+  /** Whether one stack may read the outputs of another; if not, outputs need no evaluation. */
   private final boolean areStatesRead;
 
-  /** Installed modules have steps of their own, so that they cannot cost a stack its review. */
+  /**
+   * Installed modules have a separate budget, so that a stack is still reviewed if they exceed it.
+   */
   private final StackEvaluationBudgets installedBudgets = new StackEvaluationBudgets(problem -> {});
 
-  /** So has the second evaluation of a stack whose stage is left open. */
-  private final StackEvaluationBudgets openBudgets = new StackEvaluationBudgets(problem -> {});
+  /** The second evaluation, in {@link #withUnknownStage}, has a separate budget too. */
+  private final StackEvaluationBudgets unknownStageBudgets =
+      new StackEvaluationBudgets(problem -> {});
 
   StackEvaluator(TerraformFiles files, ModuleStore store) {
     this.files = files;
@@ -36,9 +41,12 @@ final class StackEvaluator {
     List<Stack> stacks = new ArrayList<>();
     for (Invocation invocation : Invocations.in(files)) {
       Workspaces workspaces = new Workspaces();
-      Optional<Stack> first = evaluate(invocation, workspaces);
-      for (Invocation each : workspaces.replace(invocation)) {
-        (each.workspace().equals(invocation.workspace()) ? first : evaluate(each, new Workspaces()))
+      // The first evaluation also finds the workspace names that the configuration refers to.
+      Optional<Stack> firstStack = evaluate(invocation, workspaces);
+      for (Invocation inWorkspace : workspaces.replace(invocation)) {
+        (inWorkspace.workspace().equals(invocation.workspace())
+                ? firstStack
+                : evaluate(inWorkspace, new Workspaces()))
             .ifPresent(stacks::add);
       }
     }
@@ -47,32 +55,40 @@ final class StackEvaluator {
 
   private Optional<Stack> evaluate(Invocation invocation, Workspaces workspaces) {
     ModuleResolver resolver = new ModuleResolver(files, store, invocation.folder());
-    List<RemoteModule> remote = new ArrayList<>();
-    resolver.collectRemote(invocation.root(), remote);
-    if (remote.stream()
+    List<RemoteModule> remoteModules = new ArrayList<>();
+    resolver.collectRemote(invocation.root(), remoteModules);
+    // Tries the installed modules first, and falls back to the repository's own files below.
+    if (remoteModules.stream()
         .anyMatch(module -> resolver.isWithheld(module) || resolver.stored(module).isPresent())) {
-      Optional<Stack> whole =
+      Optional<Stack> withInstalledModules =
           installedBudgets.evaluate(
               invocation.root().at, budget -> evaluate(invocation, resolver, workspaces, budget));
-      if (whole.isPresent()) {
-        return whole.map(stack -> withStageOpen(stack, invocation, resolver));
+      if (withInstalledModules.isPresent()) {
+        return withInstalledModules.map(stack -> withUnknownStage(stack, invocation, resolver));
       }
-      String what = "the installed modules need too many evaluation steps and were not read";
-      files.problems().accept(new ReadProblem(invocation.root().at, what, true));
+      String message = "the installed modules need too many evaluation steps and were not read";
+      files.problems().accept(new ReadProblem(invocation.root().at, message, true));
     }
-    ModuleResolver local = new ModuleResolver(files, ModuleStore.NONE, invocation.folder());
+    ModuleResolver localResolver = new ModuleResolver(files, ModuleStore.NONE, invocation.folder());
     return budgets
-        .evaluate(invocation.root().at, budget -> evaluate(invocation, local, workspaces, budget))
-        .map(stack -> withStageOpen(stack, invocation, local));
+        .evaluate(
+            invocation.root().at, budget -> evaluate(invocation, localResolver, workspaces, budget))
+        .map(stack -> withUnknownStage(stack, invocation, localResolver));
   }
 
-  private Stack withStageOpen(Stack stack, Invocation invocation, ModuleResolver resolver) {
+  /**
+   * If a variable such as {@code stage} defaults to {@code dev}, evaluates the stack again with it
+   * unknown, and takes the backup and protection settings from that result. The default says
+   * nothing about other deployments.
+   */
+  private Stack withUnknownStage(Stack stack, Invocation invocation, ModuleResolver resolver) {
     return DevelopmentDefault.leftOpen(invocation)
         .flatMap(
-            open ->
-                openBudgets.evaluate(
-                    open.root().at, budget -> evaluate(open, resolver, new Workspaces(), budget)))
-        .map(open -> DevelopmentDefault.withPrecautionsOf(open, stack))
+            stageless ->
+                unknownStageBudgets.evaluate(
+                    stageless.root().at,
+                    budget -> evaluate(stageless, resolver, new Workspaces(), budget)))
+        .map(stagelessStack -> DevelopmentDefault.withPrecautionsOf(stagelessStack, stack))
         .orElse(stack);
   }
 
@@ -82,7 +98,7 @@ final class StackEvaluator {
       Workspaces workspaces,
       EvaluationBudget budget) {
     budget.spend(invocation.inputs().given().size());
-    Evaluator constants = new Evaluator(Scope.EMPTY, budget, Typing.STRICT);
+    Evaluator constantEvaluator = new Evaluator(Scope.EMPTY, budget, Typing.STRICT);
     ModuleInstance.Run run =
         new ModuleInstance.Run(
             invocation,
@@ -94,7 +110,9 @@ final class StackEvaluator {
             new StateBlocks());
     ModuleInstance root =
         new ModuleInstance(
-            run, invocation.root(), name -> invocation.inputs().get(name).map(constants::evaluate));
+            run,
+            invocation.root(),
+            name -> invocation.inputs().get(name).map(constantEvaluator::evaluate));
     root.evaluateAll();
     Map<String, Value> outputs = areStatesRead ? root.allOutputs() : Map.of();
     return new Stack(

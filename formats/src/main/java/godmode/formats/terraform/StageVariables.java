@@ -22,37 +22,40 @@ final class StageVariables {
   static final List<String> NAMES =
       List.of("environment", "environment_name", "env", "env_name", "stage");
 
-  private static final String BACKEND = ".tfbackend";
+  private static final String BACKEND_EXTENSION = ".tfbackend";
 
   private StageVariables() {}
 
-  /** The same invocations, with those of the default environment named where the files allow. */
-  static List<Invocation> apply(List<Invocation> all, TerraformFiles files) {
-    Map<String, List<SourceFile>> backends = new HashMap<>();
-    for (SourceFile file : files.endingWith(BACKEND)) {
-      backends.computeIfAbsent(file.folder(), unused -> new ArrayList<>()).add(file);
+  /**
+   * Returns the invocations, and gives those of the default environment a named one where the files
+   * show it.
+   */
+  static List<Invocation> apply(List<Invocation> invocations, TerraformFiles files) {
+    Map<String, List<SourceFile>> backendFilesByFolder = new HashMap<>();
+    for (SourceFile file : files.endingWith(BACKEND_EXTENSION)) {
+      backendFilesByFolder.computeIfAbsent(file.folder(), unused -> new ArrayList<>()).add(file);
     }
     // Where all roots belong to one stage, its name would tell nothing apart.
     boolean hasSeveralStages =
-        all.stream()
+        invocations.stream()
                 .map(it -> isUnnamed(it) ? ownStage(it) : it.environment())
                 .filter(environment -> !environment.equals(Environment.DEFAULT))
                 .distinct()
                 .count()
             > 1;
-    List<Invocation> named = new ArrayList<>();
-    for (Invocation invocation : all) {
+    List<Invocation> namedInvocations = new ArrayList<>();
+    for (Invocation invocation : invocations) {
       List<Invocation> perBackend =
-          isUnnamed(invocation) ? perBackend(invocation, backends) : List.of();
+          isUnnamed(invocation) ? perBackend(invocation, backendFilesByFolder) : List.of();
       if (!perBackend.isEmpty()) {
-        named.addAll(perBackend);
+        namedInvocations.addAll(perBackend);
       } else if (isUnnamed(invocation) && hasSeveralStages) {
-        named.add(with(invocation, ownStage(invocation), invocation.inputs()));
+        namedInvocations.add(with(invocation, ownStage(invocation), invocation.inputs()));
       } else {
-        named.add(invocation);
+        namedInvocations.add(invocation);
       }
     }
-    return named;
+    return namedInvocations;
   }
 
   private static boolean isUnnamed(Invocation invocation) {
@@ -78,34 +81,35 @@ final class StageVariables {
    * the variable that requires it.
    */
   private static List<Invocation> perBackend(
-      Invocation invocation, Map<String, List<SourceFile>> backends) {
-    Optional<Body.Block> variable =
+      Invocation invocation, Map<String, List<SourceFile>> backendFilesByFolder) {
+    Optional<Body.Block> stageVariable =
         NAMES.stream()
             .filter(name -> invocation.inputs().get(name).isEmpty())
             .map(invocation.root().variables::get)
             .filter(Objects::nonNull)
             .filter(declared -> declared.body().attribute("default").isEmpty())
             .findFirst();
-    List<String> names =
+    List<String> backendNames =
         Stream.of("", "backend", "backends")
             .map(
-                sub ->
-                    sub.isEmpty()
+                subfolder ->
+                    subfolder.isEmpty()
                         ? invocation.folder()
-                        : RepositoryPath.join(invocation.folder(), sub))
-            .flatMap(folder -> backends.getOrDefault(folder, List.of()).stream())
+                        : RepositoryPath.join(invocation.folder(), subfolder))
+            .flatMap(folder -> backendFilesByFolder.getOrDefault(folder, List.of()).stream())
             .map(file -> file.name().substring(0, file.name().indexOf('.')))
             .filter(name -> !name.isEmpty())
             .toList();
-    if (variable.isEmpty()
-        || names.stream().allMatch(name -> EnvironmentFromStackPath.stage(name).isEmpty())) {
+    // Backend files that name no stage, such as config.tfbackend, do not stand for environments.
+    if (stageVariable.isEmpty()
+        || backendNames.stream().allMatch(name -> EnvironmentFromStackPath.stage(name).isEmpty())) {
       return List.of();
     }
     Map<Environment, Invocation> byEnvironment = new LinkedHashMap<>();
-    for (String name : names) {
-      Value value = Value.of(Span.at(variable.get().at()), name).asComputed();
+    for (String name : backendNames) {
+      Value value = Value.of(Span.at(stageVariable.get().at()), name).asComputed();
       Inputs inputs =
-          new Inputs(Map.of(variable.get().label(0), Inputs.literal(value)), Optional.empty());
+          new Inputs(Map.of(stageVariable.get().label(0), Inputs.literal(value)), Optional.empty());
       Environment environment = EnvironmentFromStackPath.named(name);
       byEnvironment.putIfAbsent(
           environment, with(invocation, environment, invocation.inputs().overriddenBy(inputs)));

@@ -25,6 +25,7 @@ final class StateBlocks {
   private static final Set<String> STATE_NAMES =
       Set.of("key", "prefix", "name", "address", "secret_suffix", "schema_name");
 
+  /** The settings of backends that say where states are stored. */
   private static final Set<String> STATE_PLACES =
       Set.of("bucket", "storage_account_name", "container_name", "organization");
 
@@ -51,6 +52,7 @@ final class StateBlocks {
                 .ifPresent(it -> forgotten.add(new Address(it, block.at())));
         case "import" -> to.ifPresent(it -> imported.add(new Address(it, block.at())));
         default -> {
+          // This is a "terraform" block, and only the root module's backend takes effect.
           if (prefix.isEmpty()) {
             block.body().blocks().stream()
                 .filter(inner -> inner.type().matches("backend|cloud"))
@@ -75,6 +77,7 @@ final class StateBlocks {
   }
 
   StateHandling result(Module root, Map<String, Value> outputs) {
+    // With a setting that is left to the command line, equal backends may be different states.
     boolean namesState =
         backend.keySet().stream().anyMatch(STATE_NAMES::contains)
             && backend.values().stream().noneMatch(it -> it.isEmpty() || it.contains(Value.GAP));
@@ -117,10 +120,12 @@ final class StateBlocks {
     }
     lifecycleSetting(resource, "ignore_changes")
         .ifPresent(
-            written -> {
-              Span at = written.span();
+            ignoredChanges -> {
+              Span at = ignoredChanges.span();
               List<Expression> paths =
-                  written instanceof Expression.Tuple tuple ? tuple.items() : List.of(written);
+                  ignoredChanges instanceof Expression.Tuple tuple
+                      ? tuple.items()
+                      : List.of(ignoredChanges);
               settings.put(
                   "ignore_changes",
                   Value.list(at, paths.stream().map(it -> Value.of(at, address(it))).toList()));
@@ -142,21 +147,22 @@ final class StateBlocks {
   }
 
   /** A reference as text. JSON files and Terraform 0.11 have it in quotes. */
-  static String address(Expression written) {
-    if (written instanceof Expression.Variable variable) {
+  static String address(Expression reference) {
+    if (reference instanceof Expression.Variable variable) {
       return variable.name();
-    } else if (written instanceof Expression.Traversal traversal) {
+    } else if (reference instanceof Expression.Traversal traversal) {
       StringBuilder address = new StringBuilder(address(traversal.base()));
       for (Expression.Step step : traversal.steps()) {
         address.append(step instanceof Expression.Field field ? "." + field.name() : key(step));
       }
       return address.toString();
-    } else if (written instanceof Expression.Template template && template.parts().size() == 1) {
+    } else if (reference instanceof Expression.Template template && template.parts().size() == 1) {
       return address(template.parts().get(0));
     }
-    return written instanceof Expression.Literal literal ? literal.value().partialText() : "?";
+    return reference instanceof Expression.Literal literal ? literal.value().partialText() : "?";
   }
 
+  /** Returns an index as text, such as {@code [0]}; {@code [?]} if it is not a literal. */
   private static String key(Expression.Step step) {
     return step instanceof Expression.Index index && index.key() instanceof Expression.Literal key
         ? "[" + key.value() + "]"

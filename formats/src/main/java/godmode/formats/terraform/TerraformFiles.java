@@ -24,7 +24,11 @@ import java.util.regex.Pattern;
 
 /** The Terraform files of a repository, each parsed once and only when it is needed. */
 final class TerraformFiles {
+
+  /** Matches Terraform's override files, such as {@code override.tf} and {@code db_override.tf}. */
   private static final Pattern OVERRIDE = Pattern.compile("(.*_)?override\\.(tf|tofu)(\\.json)?");
+
+  /** Matches {@code terraform.tfvars} and names such as {@code prod.auto.tfvars}. */
   private static final Pattern AUTOMATIC =
       Pattern.compile("(terraform|.*\\.auto)\\.tfvars(\\.json)?");
 
@@ -35,18 +39,18 @@ final class TerraformFiles {
 
   private final RepositorySnapshot snapshot;
   private final ProblemSink problems;
-  private final SortedMap<String, List<SourceFile>> byFolder = new TreeMap<>();
+  private final SortedMap<String, List<SourceFile>> configurationFilesByFolder = new TreeMap<>();
   private final List<SourceFile> variableFiles = new ArrayList<>();
-  private final Map<String, List<SourceFile>> automatic = new HashMap<>();
+  private final Map<String, List<SourceFile>> automaticFilesByFolder = new HashMap<>();
   private final List<SourceFile> terragruntFiles = new ArrayList<>();
-  private final Map<String, Optional<Module>> modules = new HashMap<>();
-  private final Map<String, Inputs> variables = new HashMap<>();
-  private final Set<String> used = new HashSet<>();
-  private final Set<String> installed = new HashSet<>();
+  private final Map<String, Optional<Module>> modulesByFolder = new HashMap<>();
+  private final Map<String, Inputs> variablesByPath = new HashMap<>();
+  private final Set<String> usedVariableFilePaths = new HashSet<>();
+  private final Set<String> installedPaths = new HashSet<>();
   private final Set<String> allFolders = new HashSet<>();
-  private final Map<String, Body> bodies = new HashMap<>();
-  private final Map<String, Parsed> parsed = new HashMap<>();
-  private final Map<String, Expression> templates = new HashMap<>();
+  private final Map<String, Body> bodiesByPath = new HashMap<>();
+  private final Map<String, Parsed> parsedByPath = new HashMap<>();
+  private final Map<String, Expression> templatesByPath = new HashMap<>();
 
   TerraformFiles(RepositorySnapshot snapshot, ProblemSink problems) {
     this.snapshot = snapshot;
@@ -56,13 +60,17 @@ final class TerraformFiles {
         continue;
       }
       if (isConfiguration(file)) {
-        byFolder.computeIfAbsent(file.folder(), unused -> new ArrayList<>()).add(file);
+        configurationFilesByFolder
+            .computeIfAbsent(file.folder(), unused -> new ArrayList<>())
+            .add(file);
       } else if (file.name().equals(TerragruntUnits.FILE_NAME)) {
         terragruntFiles.add(file);
       } else if (baseName(file).endsWith(".tfvars")) {
         variableFiles.add(file);
         if (isAutomatic(file.name())) {
-          automatic.computeIfAbsent(file.folder(), unused -> new ArrayList<>()).add(file);
+          automaticFilesByFolder
+              .computeIfAbsent(file.folder(), unused -> new ArrayList<>())
+              .add(file);
         }
       }
     }
@@ -92,7 +100,7 @@ final class TerraformFiles {
   }
 
   Set<String> folders() {
-    return byFolder.keySet();
+    return configurationFilesByFolder.keySet();
   }
 
   List<SourceFile> variableFiles() {
@@ -106,30 +114,32 @@ final class TerraformFiles {
 
   /** The variable files that Terraform loads from a folder by itself; later ones win. */
   List<SourceFile> automaticVariableFiles(String folder) {
-    return automatic.getOrDefault(folder, List.of()).stream().sorted(LOADING_ORDER).toList();
+    return automaticFilesByFolder.getOrDefault(folder, List.of()).stream()
+        .sorted(LOADING_ORDER)
+        .toList();
   }
 
   /** The entries of a variable file. */
   Inputs variables(SourceFile file) {
-    return variables.computeIfAbsent(file.path(), unused -> Inputs.of(body(file)));
+    return variablesByPath.computeIfAbsent(file.path(), unused -> Inputs.of(body(file)));
   }
 
   /** The entries of a variable file that a deployment uses. */
   Inputs use(SourceFile file) {
-    used.add(file.realPath());
+    usedVariableFilePaths.add(file.realPath());
     return variables(file);
   }
 
   boolean isUsed(SourceFile file) {
-    return used.contains(file.realPath());
+    return usedVariableFilePaths.contains(file.realPath());
   }
 
-  void report(SourceLocation at, String what) {
-    problems.accept(new ReadProblem(at, what));
+  void report(SourceLocation at, String message) {
+    problems.accept(new ReadProblem(at, message));
   }
 
   boolean mentions(String word) {
-    return byFolder.values().stream()
+    return configurationFilesByFolder.values().stream()
         .flatMap(List::stream)
         .anyMatch(file -> file.text().orElse("").contains(word));
   }
@@ -141,14 +151,14 @@ final class TerraformFiles {
 
   /** A module of the repository, or of an installed package. */
   Optional<Module> module(String folder, Optional<ModuleStore.Contents> origin) {
-    if (origin.isEmpty() && !byFolder.containsKey(folder)) {
+    if (origin.isEmpty() && !configurationFilesByFolder.containsKey(folder)) {
       return Optional.empty();
     }
-    return modules.computeIfAbsent(
+    return modulesByFolder.computeIfAbsent(
         folder,
         unused ->
-            Optional.ofNullable(byFolder.get(folder))
-                .map(own -> read(folder, own, Optional.empty()))
+            Optional.ofNullable(configurationFilesByFolder.get(folder))
+                .map(folderFiles -> read(folder, folderFiles, Optional.empty()))
                 .or(() -> origin.flatMap(contents -> readInstalled(folder, contents))));
   }
 
@@ -156,7 +166,7 @@ final class TerraformFiles {
   private Optional<Module> readInstalled(String folder, ModuleStore.Contents contents) {
     List<SourceFile> files =
         contents.filesIn().apply(folder).stream().filter(TerraformFiles::isConfiguration).toList();
-    files.forEach(file -> installed.add(file.path()));
+    files.forEach(file -> installedPaths.add(file.path()));
     boolean isIntact =
         files.stream().allMatch(file -> isJson(file) || parsed(file).problems().isEmpty());
     return files.isEmpty() || !isIntact
@@ -165,7 +175,7 @@ final class TerraformFiles {
   }
 
   private boolean isInstalled(String path) {
-    return installed.contains(path) || path.contains(InstalledModules.FOLDER + "/");
+    return installedPaths.contains(path) || path.contains(InstalledModules.FOLDER + "/");
   }
 
   /** Whether a place is in an installed module. */
@@ -192,7 +202,7 @@ final class TerraformFiles {
   }
 
   Body body(SourceFile file) {
-    return bodies.computeIfAbsent(file.path(), unused -> parse(file));
+    return bodiesByPath.computeIfAbsent(file.path(), unused -> parse(file));
   }
 
   private record Parsed(Body body, List<ReadProblem> problems) {
@@ -204,7 +214,7 @@ final class TerraformFiles {
   }
 
   private Parsed parsed(SourceFile file) {
-    return parsed.computeIfAbsent(
+    return parsedByPath.computeIfAbsent(
         file.path(), path -> file.parse(Parsed.class, text -> Parsed.of(path, text)));
   }
 
@@ -242,11 +252,12 @@ final class TerraformFiles {
   }
 
   List<SourceFile> endingWith(String ending) {
+    // Variable files are listed already, which saves a pass over the whole repository.
     return (ending.contains(".tfvars") ? variableFiles : snapshot.files())
         .stream().filter(file -> file.path().endsWith(ending)).toList();
   }
 
-  /** What stands between a beginning and an ending in the paths that have both. */
+  /** Returns the middle part of each path that has this beginning and this ending. */
   List<String> between(String beginning, String ending) {
     return endingWith(ending).stream()
         .map(file -> file.path().substring(0, file.path().length() - ending.length()))
@@ -257,11 +268,11 @@ final class TerraformFiles {
 
   /** The text of a file of the repository or of an installed package, for {@code file()}. */
   Optional<String> text(String path, Optional<ModuleStore.Contents> origin) {
-    Optional<SourceFile> own = file(path);
-    if (own.isPresent() || origin.isEmpty()) {
-      return own.flatMap(SourceFile::text);
+    Optional<SourceFile> repositoryFile = file(path);
+    if (repositoryFile.isPresent() || origin.isEmpty()) {
+      return repositoryFile.flatMap(SourceFile::text);
     }
-    installed.add(path);
+    installedPaths.add(path);
     return origin.get().filesIn().apply(RepositoryPath.folder(path)).stream()
         .filter(file -> file.path().equals(path))
         .findFirst()
@@ -270,7 +281,7 @@ final class TerraformFiles {
 
   /** A file as a template, for {@code templatefile()}. */
   Expression template(String path, String text) {
-    return templates.computeIfAbsent(
+    return templatesByPath.computeIfAbsent(
         path, unused -> HclParser.template(SourceLocation.startOf(path), text));
   }
 }

@@ -64,7 +64,9 @@ public final class TerraformReader implements FormatReader<Stack> {
                         stack.path(),
                         stack.rootModule(),
                         stack.environment(),
-                        stack.resources().stream().filter(one -> one.type().equals(type)).toList(),
+                        stack.resources().stream()
+                            .filter(resource -> resource.type().equals(type))
+                            .toList(),
                         List.of(),
                         stack.state()))
             .toList();

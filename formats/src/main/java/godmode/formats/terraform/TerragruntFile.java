@@ -20,7 +20,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of Terragrunt as one unit sees it: the unit's own, an included one, or one that it reads.
+ * Evaluates a Terragrunt file for one unit. The file is the unit's own {@code terragrunt.hcl}, a
+ * file that it includes, or one that it reads with {@code read_terragrunt_config}. The same file
+ * can have other values for another unit.
  */
 final class TerragruntFile implements Scope {
   /**
@@ -52,7 +54,7 @@ final class TerragruntFile implements Scope {
   final Optional<TerragruntFile> includer;
 
   private final Map<String, Expression> locals = new LinkedHashMap<>();
-  private final Map<String, Value> values = new HashMap<>();
+  private final Map<String, Value> cachedValues = new HashMap<>();
   private @Nullable List<Include> includes;
 
   TerragruntFile(Run run, SourceFile source, Optional<TerragruntFile> includer) {
@@ -110,20 +112,21 @@ final class TerragruntFile implements Scope {
 
   /** An attribute of the blocks of a type, from the last layer that sets it. */
   Optional<Value> merged(String type, String attribute) {
-    Optional<Value> found = Optional.empty();
+    Optional<Value> lastValue = Optional.empty();
     for (TerragruntFile layer : layers()) {
       for (Body.Block block : layer.body.blocks(type)) {
-        Optional<Value> own = layer.value(block, attribute);
-        found = own.isPresent() ? own : found;
+        Optional<Value> layerValue = layer.value(block, attribute);
+        lastValue = layerValue.isPresent() ? layerValue : lastValue;
       }
     }
-    return found;
+    return lastValue;
   }
 
   /** Its own inputs on top of those of its includes. */
   TerragruntInputs inputs() {
     TerragruntInputs inputs =
         body.attribute("inputs").map(this::inputs).orElse(TerragruntInputs.NONE);
+    // Later includes win, so each earlier one goes underneath the result so far.
     for (int i = includes().size() - 1; i >= 0; i--) {
       Include include = includes().get(i);
       if (!include.strategy().equals("no_merge")) {
@@ -140,6 +143,7 @@ final class TerragruntFile implements Scope {
 
   /** In {@code merge(secrets, {size = 2})}, the size is known although the secrets are not. */
   private TerragruntInputs inputs(Expression expression) {
+    // In merge(list...), the argument is a list of maps, so it cannot be merged as one map.
     if (expression instanceof Expression.Call call
         && call.name().equals("merge")
         && !call.expands()) {
@@ -159,7 +163,7 @@ final class TerragruntFile implements Scope {
 
   /** The configuration as {@code read_terragrunt_config} and an exposed include give it. */
   Value asValue(Span at) {
-    return once(
+    return evaluateOnce(
         "the configuration",
         at,
         () -> {
@@ -169,6 +173,7 @@ final class TerragruntFile implements Scope {
           parts.put("inputs", Value.nothing(at));
           if (layers().stream().anyMatch(layer -> layer.body.attribute("inputs").isPresent())) {
             TerragruntInputs inputs = inputs();
+            // If an unknown input may set any variable, the map as a whole is unknown.
             parts.put("inputs", inputs.rest().orElseGet(() -> Value.map(at, inputs.known())));
           }
           merged("terraform", "source")
@@ -178,9 +183,9 @@ final class TerragruntFile implements Scope {
   }
 
   private Value allLocals(Span at) {
-    Map<String, Value> all = new LinkedHashMap<>();
-    locals.keySet().forEach(name -> all.put(name, local(name, at)));
-    return Value.map(at, all);
+    Map<String, Value> valuesByName = new LinkedHashMap<>();
+    locals.keySet().forEach(name -> valuesByName.put(name, local(name, at)));
+    return Value.map(at, valuesByName);
   }
 
   private static Value notEvaluated(String name, Span at) {
@@ -191,6 +196,10 @@ final class TerragruntFile implements Scope {
             : name + " has no value");
   }
 
+  /**
+   * Resolves the start of a reference. The number in the result counts the names that were used,
+   * such as 2 for {@code local.db} in {@code local.db.host}.
+   */
   @Override
   public Found resolve(List<String> path, Span at) {
     String name = path.size() > 1 ? path.get(1) : "";
@@ -213,15 +222,16 @@ final class TerragruntFile implements Scope {
     Expression expression = locals.get(name);
     return expression == null
         ? Value.error(at, "local." + name + " is not declared")
-        : once("local." + name, at, () -> evaluator.evaluate(expression));
+        : evaluateOnce("local." + name, at, () -> evaluator.evaluate(expression));
   }
 
-  private Value once(String key, Span at, Supplier<Value> evaluation) {
-    Value value = values.get(key);
+  private Value evaluateOnce(String key, Span at, Supplier<Value> evaluation) {
+    Value value = cachedValues.get(key);
     if (value == null) {
-      values.put(key, Value.unknown(at, key + " refers to itself"));
+      // The marker ends the recursion if the value depends on itself.
+      cachedValues.put(key, Value.unknown(at, key + " refers to itself"));
       value = evaluation.get();
-      values.put(key, value);
+      cachedValues.put(key, value);
     }
     return value;
   }
@@ -241,7 +251,7 @@ final class TerragruntFile implements Scope {
 
   /** Mocks are the real outputs of a dependency that is disabled or whose state is never read. */
   private Value outputs(String label, Span at) {
-    return once(
+    return evaluateOnce(
         "dependency." + label,
         at,
         () ->
@@ -251,19 +261,25 @@ final class TerragruntFile implements Scope {
                 .orElseGet(() -> notEvaluated("dependency", at)));
   }
 
-  /** An output that is not known still refers to the unit that has it. */
+  /**
+   * Resolves the path {@code dependency.LABEL.outputs.NAME}, in which the name may be missing. An
+   * output that is not known still refers to the unit that has it.
+   */
   private Found output(List<String> path, Span at) {
     Value outputs = outputs(path.get(1), at);
-    Optional<String> unit =
+    Optional<String> dependencyFolder =
         dependency(path.get(1))
             .flatMap(block -> value(block, "config_path"))
             .flatMap(Value::text)
             .flatMap(folder -> FileFunctions.resolve(run.unitFolder(), folder));
-    if (outputs.isKnown() || path.size() < 4 || unit.isEmpty()) {
+    if (outputs.isKnown() || path.size() < 4 || dependencyFolder.isEmpty()) {
       return new Found(outputs, 3);
     }
     String address =
-        StateHandling.Shared.UNIT + unit.get() + StateHandling.Shared.OUTPUT + path.get(3);
+        StateHandling.Shared.UNIT
+            + dependencyFolder.get()
+            + StateHandling.Shared.OUTPUT
+            + path.get(3);
     return new Found(outputs.derivedFrom(List.of(outputs.ofResource(address))), 4);
   }
 
@@ -280,12 +296,13 @@ final class TerragruntFile implements Scope {
   }
 
   private boolean isMockedWhenApplied(Body.Block dependency) {
-    boolean isAllowed =
+    boolean allowsMocksOnApply =
         value(dependency, "mock_outputs_allowed_terraform_commands")
             .map(list -> list.items().stream().anyMatch(it -> it.partialText().equals("apply")))
             .orElse(true);
     return !value(dependency, "enabled").flatMap(Value::flag).orElse(true)
-        || (isAllowed && value(dependency, "skip_outputs").flatMap(Value::flag).orElse(false));
+        || (allowsMocksOnApply
+            && value(dependency, "skip_outputs").flatMap(Value::flag).orElse(false));
   }
 
   /** A feature flag that this file declares has its default. */
