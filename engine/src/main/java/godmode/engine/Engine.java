@@ -44,30 +44,33 @@ import java.util.function.Consumer;
 
 /** Connects the detectors, the catalog and the rules. */
 public final class Engine {
-  private final CompletableFuture<TechnologyLookup> known;
+
+  /** Completes when the catalog, which loads in the background, is ready. */
+  private final CompletableFuture<TechnologyLookup> catalogFuture;
+
   private final RuleNameResolver rules;
   private final Reviewer reviewer;
-  private final CounterexampleFinder finder;
+  private final CounterexampleFinder counterexampleFinder;
   private final Consumer<Phase> progress;
 
   private Engine(
-      CompletableFuture<TechnologyLookup> known,
+      CompletableFuture<TechnologyLookup> catalogFuture,
       List<Rule> rules,
-      CounterexampleFinder finder,
+      CounterexampleFinder counterexampleFinder,
       Consumer<Phase> progress) {
     this.progress = progress;
-    this.known = known;
+    this.catalogFuture = catalogFuture;
     this.rules = new RuleNameResolver(rules);
     this.reviewer = new Reviewer(rules);
-    this.finder = finder;
+    this.counterexampleFinder = counterexampleFinder;
   }
 
   private Engine(Engine shared) {
     this.progress = shared.progress;
-    this.known = shared.known;
+    this.catalogFuture = shared.catalogFuture;
     this.rules = shared.rules;
     this.reviewer = shared.reviewer.remembering();
-    this.finder = shared.finder;
+    this.counterexampleFinder = shared.counterexampleFinder;
   }
 
   /** An engine for the reviews of one session, which judges an unchanged deployment only once. */
@@ -88,11 +91,12 @@ public final class Engine {
             },
             "preload");
     loader.setDaemon(true);
+    // The review loads the same classes, so it reports any failure itself.
     loader.setUncaughtExceptionHandler((thread, failure) -> {}); // the review meets it again
     loader.start();
   }
 
-  /** With the catalog, the rules and the models on the class path. */
+  /** Creates an engine with the catalog, the rules and the models on the class path. */
   public static Engine bundled() {
     return bundled(phase -> {});
   }
@@ -107,13 +111,14 @@ public final class Engine {
         progress);
   }
 
+  /** The catalog of products. The call waits until it is loaded. */
   public TechnologyLookup known() {
-    return known.join();
+    return catalogFuture.join();
   }
 
-  /** The models behind the rules. */
+  /** Finds counterexamples with the models behind the rules. */
   public CounterexampleFinder models() {
-    return finder;
+    return counterexampleFinder;
   }
 
   /** The names of the rules that are applied. */
@@ -122,15 +127,15 @@ public final class Engine {
   }
 
   /** Runs all detectors. One that fails becomes a notice and does not stop the others. */
-  public Analysis analyze(RepositorySnapshot whole, Config config, String folder) {
-    return analyze(whole, config, folder, new ParseCache());
+  public Analysis analyze(RepositorySnapshot unfiltered, Config config, String folder) {
+    return analyze(unfiltered, config, folder, new ParseCache());
   }
 
   /** The same, without parsing or rendering again what the last review with this cache has seen. */
   public Analysis analyze(
-      RepositorySnapshot whole, Config config, String folder, ParseCache cache) {
+      RepositorySnapshot unfiltered, Config config, String folder, ParseCache cache) {
     cache.startReview();
-    RepositorySnapshot snapshot = new IgnoreFilteredSnapshot(whole, config, cache);
+    RepositorySnapshot snapshot = new IgnoreFilteredSnapshot(unfiltered, config, cache);
     progress.accept(Phase.READ);
     ParsedRepository repository = ParsedRepository.of(snapshot);
     repository.readAhead(ParallelExecutor.onAllCores());
@@ -154,48 +159,56 @@ public final class Engine {
                               + Secrets.redact(String.valueOf(cause.thrown())),
                           true)));
     }
-    List<Evidence> placed =
-        DownloadedEvidence.inRepository(evidence, whole.downloads()).stream()
-            .map(seen -> placed(seen, config))
+    List<Evidence> reassigned =
+        DownloadedEvidence.inRepository(evidence, unfiltered.downloads()).stream()
+            .map(item -> inConfiguredEnvironment(item, config))
             .toList();
     return new Analysis(
         SystemName.suggest(repository, folder),
-        new TopologyAssembler(id -> catalog.byId(id).map(Technology::type)).assemble(placed, cache),
+        new TopologyAssembler(id -> catalog.byId(id).map(Technology::type))
+            .assemble(reassigned, cache),
         snapshot.files().size(),
         notices,
-        DevelopmentGuess.in(placed));
+        DevelopmentGuess.in(reassigned));
   }
 
-  /** What a design record describes where no other file shows anything. */
-  public Analysis planned(Analysis empty, String system, DeclaredValues declared) {
+  /**
+   * Fills the analysis of a repository that deploys nothing with the system that its design record
+   * plans.
+   */
+  public Analysis planned(Analysis emptyAnalysis, String system, DeclaredValues declared) {
     return new Analysis(
-        empty.suggestedName(),
-        new PlannedSystem(system, declared, known()).topology().orElse(empty.topology()),
-        empty.filesRead(),
-        empty.notices());
+        emptyAnalysis.suggestedName(),
+        new PlannedSystem(system, declared, known()).topology().orElse(emptyAnalysis.topology()),
+        emptyAnalysis.filesRead(),
+        emptyAnalysis.notices());
   }
 
   /** Reviews a system that no file deploys yet, from what is declared of it. */
   public Review planned(String system, DeclaredValues declared) {
-    Analysis nothing =
+    Analysis emptyAnalysis =
         new Analysis(
             system,
             new TopologyAssembler(id -> Optional.empty()).assemble(List.of()),
             0,
             List.of());
     return review(
-        planned(nothing, system, declared), system, declared, FindingPolicy.NONE, Optional.empty());
+        planned(emptyAnalysis, system, declared),
+        system,
+        declared,
+        FindingPolicy.NONE,
+        Optional.empty());
   }
 
   /** Moves evidence to the environment that the configuration assigns to its file. */
-  private static Evidence placed(Evidence evidence, Config config) {
+  private static Evidence inConfiguredEnvironment(Evidence evidence, Config config) {
     return config.environmentOf(evidence.at().file()).map(evidence::in).orElse(evidence);
   }
 
   /**
-   * Judges what was found together with what people declared.
+   * Judges the detected facts together with the declared ones.
    *
-   * @param environment only this one; all where empty
+   * @param environment the only environment to review; empty to review all
    * @throws UserError if the repository shows no such environment
    */
   public Review review(

@@ -30,9 +30,9 @@ public record Analysis(
   }
 
   /** The same with further notices. */
-  public Analysis withNotices(List<RunNotice> further) {
-    List<RunNotice> all = new ArrayList<>(notices);
-    all.addAll(further);
-    return new Analysis(suggestedName, topology, filesRead, all, developmentGuesses);
+  public Analysis withNotices(List<RunNotice> additional) {
+    List<RunNotice> allNotices = new ArrayList<>(notices);
+    allNotices.addAll(additional);
+    return new Analysis(suggestedName, topology, filesRead, allNotices, developmentGuesses);
   }
 }

@@ -8,21 +8,27 @@ import godmode.core.fact.SourceLocation;
 import java.util.List;
 
 /**
- * A file that was moved to an environment for development.
+ * A guess that a file is only for development, although its name assigns it to another environment.
  *
- * @param named the environment that its name gives it
+ * @param at where the sign was found
+ * @param sign the kind of evidence for the guess, such as the path or a comment
+ * @param named the environment that the file's name gives it
+ * @param guessed the development environment to which the file was moved
  */
 public record DevelopmentGuess(
     SourceLocation at, PurposeSign sign, Environment named, Environment guessed) {
   public static List<DevelopmentGuess> in(List<Evidence> evidence) {
     return evidence.stream()
         .<DevelopmentGuess>mapMulti(
-            (seen, found) -> {
-              if (seen.claim() instanceof Claim.SetupSeen setup) {
-                Environment named = seen.source().environment();
-                found.accept(
+            (item, guesses) -> {
+              if (item.claim() instanceof Claim.SetupSeen setup) {
+                Environment namedEnvironment = item.source().environment();
+                guesses.accept(
                     new DevelopmentGuess(
-                        seen.at(), setup.sign(), named, named.within(setup.environment())));
+                        item.at(),
+                        setup.sign(),
+                        namedEnvironment,
+                        namedEnvironment.within(setup.environment())));
               }
             })
         .filter(guess -> !guess.named.equals(guess.guessed))

@@ -28,37 +28,45 @@ public record EnvironmentSelector(
    *
    * @throws UserError if the environment that the user asked for does not exist
    */
-  public List<Design> select(List<Design> all, Topology topology) {
-    List<Environment> existing = all.stream().map(it -> it.environment().base()).toList();
+  public List<Design> select(List<Design> designs, Topology topology) {
+    List<Environment> existingEnvironments =
+        designs.stream().map(it -> it.environment().base()).toList();
     List<Design> selected =
-        all.stream()
+        designs.stream()
             .flatMap(
-                it ->
-                    includes(it.environment(), existing)
-                        ? Stream.of(it)
-                        : only.flatMap(name -> formerPart(it, name, topology)).stream())
+                design ->
+                    includes(design.environment(), existingEnvironments)
+                        ? Stream.of(design)
+                        : only.flatMap(name -> partFormerlyNamed(design, name, topology)).stream())
             .toList();
     if (selected.isEmpty() && only.isPresent()) {
       throw new UserError(
           "unknown environment '"
               + only.get()
               + "'; use one of: "
-              + all.stream().map(it -> it.environment().name()).collect(Collectors.joining(", ")));
+              + designs.stream()
+                  .map(it -> it.environment().name())
+                  .collect(Collectors.joining(", ")));
     }
-    return (selected.isEmpty() ? all : selected)
-        .stream().map(it -> marked(it, existing, topology)).toList();
+    return (selected.isEmpty() ? designs : selected)
+        .stream().map(it -> markIfProduction(it, existingEnvironments, topology)).toList();
   }
 
-  /** What a name selected before these components got their present environment. */
-  private static Optional<Design> formerPart(Design design, Environment name, Topology topology) {
-    Optional<Set<String>> kept =
+  /**
+   * The part of a design that an outdated environment name selected, so that this name keeps
+   * working. It is empty if the design's deployment never had the name.
+   */
+  private static Optional<Design> partFormerlyNamed(
+      Design design, Environment name, Topology topology) {
+    Optional<Set<String>> formerComponentIds =
         topology.deployment(design.environment()).map(it -> it.formerContents().get(name));
-    Set<String> deployed =
+    Set<String> deployedIds =
         topology.of(design.environment()).components().stream()
             .filter(it -> it.presence() == ExistenceEvidenceKind.DEPLOYED)
             .map(Component::id)
             .collect(Collectors.toSet());
-    return kept.map(ids -> design.without(id -> deployed.contains(id) && !ids.contains(id)));
+    return formerComponentIds.map(
+        ids -> design.without(id -> deployedIds.contains(id) && !ids.contains(id)));
   }
 
   private boolean includes(Environment environment, List<Environment> existing) {
@@ -78,24 +86,30 @@ public record EnvironmentSelector(
     return name.equals(Environment.DEFAULT)
         ? !Environment.CLUSTER_MODE.selects(environment)
         : !Environment.CLUSTER_MODE.selects(environment)
+            // The added dashes make the name match only whole words: "prod" does not select
+            // "product".
             && ("-" + environment.baseName() + "-").contains("-" + name.name() + "-");
   }
 
-  private Design marked(Design design, List<Environment> existing, Topology topology) {
+  /**
+   * Marks a design as production if the configuration declares it so: by its name, as a part such
+   * as {@code production-eu}, or by a former name.
+   */
+  private Design markIfProduction(Design design, List<Environment> existing, Topology topology) {
     Environment environment = design.environment();
-    boolean isPart =
+    boolean isPartOfProduction =
         !existing.contains(Environment.PRODUCTION)
             && !environment.isForDevelopment()
             && !Environment.STAGING.selects(environment)
             && production.stream().anyMatch(name -> selects(name, environment, existing));
     // One former name may have covered all stages, and only the last of them is production.
-    boolean wasDeclared =
+    boolean isDeclaredByFormerName =
         !environment.isBeforeProduction()
             && topology.deployment(environment).stream()
                 .anyMatch(it -> production.stream().anyMatch(it::isKnownAs));
     if (production.stream().noneMatch(name -> name.selects(environment))
-        && !isPart
-        && !wasDeclared) {
+        && !isPartOfProduction
+        && !isDeclaredByFormerName) {
       return design;
     }
     return new Design(

@@ -38,18 +38,19 @@ import java.util.Set;
 public final class PlannedSystem {
   private static final String DETECTOR = RequirementEnvironments.PLAN;
 
-  private static final int ZONES = 3;
-  private static final int COPIES = 3;
+  private static final int PLANNED_ZONES = 3;
+  private static final int DEFAULT_REPLICATION_FACTOR = 3;
 
   private final DeclaredValues declared;
   private final TechnologyLookup catalog;
-  private final SourceLocation start;
+  private final SourceLocation recordStart;
   private final List<Evidence> evidence = new ArrayList<>();
 
   public PlannedSystem(String system, DeclaredValues declared, TechnologyLookup catalog) {
     this.declared = declared;
     this.catalog = catalog;
-    this.start = SourceLocation.startOf(DotGodmodeFolder.FOLDER + "/" + system + ".design.yaml");
+    this.recordStart =
+        SourceLocation.startOf(DotGodmodeFolder.FOLDER + "/" + system + ".design.yaml");
   }
 
   /** The components and connections; empty if the record names no store and no service. */
@@ -60,42 +61,49 @@ public final class PlannedSystem {
     if (stores.isEmpty() && services.isEmpty()) {
       return Optional.empty();
     }
-    stores.forEach(this::store);
+    stores.forEach(this::addStore);
     for (String service : services) {
-      say(
+      addEvidence(
           DesignRecordKey.of("services.*", service),
           new Claim.ComponentSeen(
               service,
               Optional.of(ComponentType.SERVICE),
               Optional.empty(),
               ExistenceEvidenceKind.DEPLOYED));
-      uses(service).stream().filter(stores::contains).forEach(store -> use(service, store));
+      storesUsedBy(service).stream()
+          .filter(stores::contains)
+          .forEach(store -> addConnection(service, store));
     }
-    Topology found =
+    Topology assembled =
         new TopologyAssembler(id -> catalog.byId(id).map(Technology::type)).assemble(evidence);
-    return Optional.of(found.classification().isDistributed() ? found : several(found, stores));
+    return Optional.of(
+        assembled.classification().isDistributed()
+            ? assembled
+            : distributedIfReplicated(assembled, stores));
   }
 
   private Set<String> stores() {
     Set<String> stores = new LinkedHashSet<>(declared.keys("stores"));
-    for (String data : declared.keys("data")) {
-      stores.addAll(declared.list(DesignRecordKey.of("data.*.stores", data)));
+    for (String dataClass : declared.keys("data")) {
+      stores.addAll(declared.list(DesignRecordKey.of("data.*.stores", dataClass)));
     }
     return stores;
   }
 
-  private List<String> uses(String service) {
-    List<String> named = declared.list(DesignRecordKey.of("services.*.uses", service));
-    return named.isEmpty() ? List.copyOf(stores()) : named;
+  /** A service that lists no stores is assumed to use all of them. */
+  private List<String> storesUsedBy(String service) {
+    List<String> listedStores = declared.list(DesignRecordKey.of("services.*.uses", service));
+    return listedStores.isEmpty() ? List.copyOf(stores()) : listedStores;
   }
 
-  private void store(String name) {
+  private void addStore(String name) {
+    // A store without a declared technology may be named after its product, such as "redis".
     Optional<Technology> technology =
         declared
             .text(DesignRecordKey.of("stores.*.technology", name))
             .or(() -> Optional.of(name))
             .flatMap(it -> StoreProductNames.find(it, catalog));
-    say(
+    addEvidence(
         DesignRecordKey.of("stores.*", name),
         new Claim.ComponentSeen(
             name,
@@ -106,135 +114,158 @@ public final class PlannedSystem {
                     .orElse(ComponentType.DATABASE)),
             technology.map(Technology::id),
             ExistenceEvidenceKind.DEPLOYED));
-    String nodes =
+    String memberCountPath =
         DesignRecordKey.of(
             declared.text(DesignRecordKey.of("stores.*.nodes", name)).isPresent()
                 ? "stores.*.nodes"
                 : "stores.*.replication.copies",
             name);
+    // A count has at most five digits, so parsing cannot overflow.
     Optional<Integer> members =
-        declared.text(nodes).filter(text -> text.matches("\\d{1,5}")).map(Integer::valueOf);
+        declared
+            .text(memberCountPath)
+            .filter(text -> text.matches("\\d{1,5}"))
+            .map(Integer::valueOf);
     members.ifPresent(
-        n ->
-            say(
-                nodes,
+        memberCount ->
+            addEvidence(
+                memberCountPath,
                 new Claim.AttributeSeen(
-                    name, ObservedValue.stated(Attributes.MEMBERS, n, place(nodes)))));
-    settings(name, technology, members.orElse(1));
+                    name,
+                    ObservedValue.stated(
+                        Attributes.MEMBERS, memberCount, locationOf(memberCountPath)))));
+    addPlannedSettings(name, technology, members.orElse(1));
   }
 
   /**
-   * The settings that the plan stands for. {@code PlannedStoreSettings} lists them for the reader.
+   * States the settings that a plan implies. {@code PlannedStoreSettings} lists them for the
+   * reader.
    */
-  private void settings(String name, Optional<Technology> product, int members) {
+  private void addPlannedSettings(String name, Optional<Technology> product, int members) {
+    // An unknown product is assumed to keep its data on disk.
     boolean persists = product.filter(it -> !it.stateful()).isEmpty();
-    state(name, Attributes.STORAGE, persists ? Storage.NETWORK : Storage.MEMORY);
+    addAttribute(name, Attributes.STORAGE, persists ? Storage.NETWORK : Storage.MEMORY);
 
     Optional<String> spread = declared.text(DesignRecordKey.of("stores.*.spread", name));
     int regions = declared.text("system.regions").map(Integer::valueOf).orElse(1);
+    // The number of regions is known for a single member, or if the record says how members are
+    // spread.
     if (regions > 1 && (members == 1 || spread.isPresent())) {
-      state(name, Attributes.REGIONS, spread.equals(Optional.of("region")) ? regions : 1);
+      addAttribute(name, Attributes.REGIONS, spread.equals(Optional.of("region")) ? regions : 1);
     }
     if (members == 1) {
       return;
     }
-    state(name, Attributes.JOINED, true);
+    addAttribute(name, Attributes.JOINED, true);
+    // Every declared spread (node, zone or region) keeps members on separate nodes.
     if (spread.isPresent()) {
-      state(name, Attributes.NODE_SPREAD, SpreadConstraint.ONE_EACH);
+      addAttribute(name, Attributes.NODE_SPREAD, SpreadConstraint.ONE_EACH);
     }
     if (spread.filter(it -> !it.equals("node")).isPresent()) {
-      state(name, Attributes.ZONE_SPREAD, SpreadConstraint.EVEN);
-      state(name, Attributes.ZONES, ZONES);
+      addAttribute(name, Attributes.ZONE_SPREAD, SpreadConstraint.EVEN);
+      addAttribute(name, Attributes.ZONES, PLANNED_ZONES);
     }
-    product.ifPresent(it -> replication(name, it, members));
+    product.ifPresent(it -> addReplicationSettings(name, it, members));
   }
 
-  private void replication(String name, Technology product, int members) {
+  private void addReplicationSettings(String name, Technology product, int members) {
     Optional<ReplicationFamily> family = StoreProductNames.family(product);
-    int copies =
+    int replicationFactor =
         declared
             .text(DesignRecordKey.of(Attributes.REPLICATION_FACTOR.record(), name))
             .map(Integer::valueOf)
-            .orElse(Math.min(COPIES, members));
+            .orElse(Math.min(DEFAULT_REPLICATION_FACTOR, members));
+    // Only these families, such as Kafka and Cassandra, have a replication factor setting.
     if (family
         .filter(Set.of(ReplicationFamily.IN_SYNC_REPLICAS, ReplicationFamily.LEADERLESS)::contains)
         .isPresent()) {
-      state(name, Attributes.REPLICATION_FACTOR, copies);
+      addAttribute(name, Attributes.REPLICATION_FACTOR, replicationFactor);
     }
     if (product.id().equals("kafka")) {
-      state(name, Attributes.MIN_INSYNC_REPLICAS, copies >= COPIES ? 2 : 1);
+      // Two in-sync replicas of three tolerate one failure. With fewer replicas, two would leave no
+      // spare.
+      addAttribute(
+          name,
+          Attributes.MIN_INSYNC_REPLICAS,
+          replicationFactor >= DEFAULT_REPLICATION_FACTOR ? 2 : 1);
     }
     if (StoreProductNames.canReplicateSynchronously(product)) {
-      state(name, Attributes.FENCED, true);
+      addAttribute(name, Attributes.FENCED, true);
     }
   }
 
-  private <T> void state(String store, Attribute<T> attribute, T value) {
+  private <T> void addAttribute(String store, Attribute<T> attribute, T value) {
     String path = DesignRecordKey.of("stores.*", store);
-    say(path, new Claim.AttributeSeen(store, ObservedValue.stated(attribute, value, place(path))));
+    addEvidence(
+        path,
+        new Claim.AttributeSeen(store, ObservedValue.stated(attribute, value, locationOf(path))));
   }
 
-  private void use(String service, String store) {
+  private void addConnection(String service, String store) {
     ConnectionKind kind =
         evidence.stream()
             .map(Evidence::claim)
             .filter(Claim.ComponentSeen.class::isInstance)
             .map(Claim.ComponentSeen.class::cast)
-            .filter(seen -> seen.name().equals(store))
-            .flatMap(seen -> seen.type().stream())
+            .filter(component -> component.name().equals(store))
+            .flatMap(component -> component.type().stream())
             .findFirst()
             .map(ConnectionKind::to)
             .orElse(ConnectionKind.DATA);
-    say(
+    addEvidence(
         DesignRecordKey.of("services.*", service),
         new Claim.ConnectionSeen(
             service, store, kind, kind == ConnectionKind.DEPENDENCY ? "messages" : "", List.of()));
   }
 
-  private void say(String path, Claim claim) {
+  private void addEvidence(String path, Claim claim) {
     evidence.add(
         new Evidence(
             claim,
-            place(path),
+            locationOf(path),
             DETECTOR,
             InferenceLevel.STATED,
-            new Evidence.Source(start.file(), SourceFileKind.APPLICATION, Environment.DEFAULT)));
+            new Evidence.Source(
+                recordStart.file(), SourceFileKind.APPLICATION, Environment.DEFAULT)));
   }
 
-  /** Where the record declares something at or below a path; its start for what was just said. */
-  private SourceLocation place(String path) {
+  /**
+   * Where the record declares a value at or below a path. A value that was just answered and is not
+   * saved yet gets the start of the record.
+   */
+  private SourceLocation locationOf(String path) {
     return declared.all().entrySet().stream()
         .filter(entry -> entry.getKey().equals(path) || entry.getKey().startsWith(path + "."))
         .flatMap(entry -> entry.getValue().origin().place().stream())
         .findFirst()
-        .orElse(start);
+        .orElse(recordStart);
   }
 
   /** A plan for several members is distributed, though nothing is deployed yet. */
-  private Topology several(Topology found, Set<String> stores) {
+  private Topology distributedIfReplicated(Topology assembled, Set<String> stores) {
     List<String> replicated =
         stores.stream()
             .filter(
                 store ->
-                    isSeveral(DesignRecordKey.of("stores.*.nodes", store))
-                        || isSeveral(DesignRecordKey.of("stores.*.replication.copies", store)))
+                    isAtLeastTwo(DesignRecordKey.of("stores.*.nodes", store))
+                        || isAtLeastTwo(DesignRecordKey.of("stores.*.replication.copies", store)))
             .toList();
     return replicated.isEmpty()
-        ? found
+        ? assembled
         : new Topology(
             new ArchitectureStyle(
                 "microservices",
                 "the design plans several members of " + String.join(", ", replicated)),
-            found.components(),
-            found.connections(),
-            found.topics(),
-            found.guards(),
-            found.flows(),
-            found.environments(),
-            found.unread());
+            assembled.components(),
+            assembled.connections(),
+            assembled.topics(),
+            assembled.guards(),
+            assembled.flows(),
+            assembled.environments(),
+            assembled.unread());
   }
 
-  private boolean isSeveral(String path) {
+  private boolean isAtLeastTwo(String path) {
     return declared.text(path).filter(text -> text.matches("[2-9]|[1-9]\\d+")).isPresent();
   }
 }

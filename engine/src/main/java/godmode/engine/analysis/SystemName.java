@@ -10,24 +10,31 @@ import java.util.regex.Pattern;
 
 /** Derives the system's name from the repository. */
 public final class SystemName {
-  /** Generic names of root modules, which describe the build and not the system. */
-  private static final Pattern STRUCTURE =
+
+  /**
+   * Matches the generic last word of a root module's name, such as {@code -parent} in {@code
+   * shop-parent}. It describes the build and not the system.
+   */
+  private static final Pattern GENERIC_SUFFIX =
       Pattern.compile("(?i)(^|[-_.])(parent|root|aggregator|reactor|pom|build|main)$");
 
   private SystemName() {}
 
   /**
-   * The name of the topmost Compose project that has one, else the name of the module at the root,
-   * else the folder; as a word that can name a file.
+   * Suggests a name that is safe in a file name: that of the Compose project at the root, else that
+   * of the root module, else that of the folder.
    */
   public static String suggest(ParsedRepository repository, String folder) {
     String name = composeName(repository).or(() -> moduleName(repository)).orElse(folder);
-    String word =
+    String slug =
         name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
-    return word.isEmpty() ? "system" : word;
+    return slug.isEmpty() ? "system" : slug;
   }
 
-  /** Below the root a project's name is that of its folder unless the file says otherwise. */
+  /**
+   * Only a project at the root counts, because one in a subfolder is by default named after that
+   * folder.
+   */
   private static Optional<String> composeName(ParsedRepository repository) {
     return repository.of(ComposeProject.class).stream()
         .filter(project -> project.folder().isEmpty() && !project.name().isEmpty())
@@ -36,18 +43,19 @@ public final class SystemName {
   }
 
   /**
-   * Without the host and the owner of a Go module, its major version, and the scope of a package.
+   * Strips the host, owner and major version of a Go module, or the scope of an npm package: {@code
+   * github.com/acme/shop/v2} and {@code @acme/shop} both give {@code shop}.
    */
-  private static String own(String module) {
-    String plain = module.replaceFirst("/v\\d+$", "");
-    return plain.substring(plain.lastIndexOf('/') + 1);
+  private static String unqualifiedName(String module) {
+    String withoutVersion = module.replaceFirst("/v\\d+$", "");
+    return withoutVersion.substring(withoutVersion.lastIndexOf('/') + 1);
   }
 
   private static Optional<String> moduleName(ParsedRepository repository) {
     return repository.of(BuildModule.class).stream()
         .filter(module -> module.folder().isEmpty() && !module.name().isEmpty())
         .sorted(Comparator.comparing(module -> module.nameAt().file()))
-        .map(module -> STRUCTURE.matcher(own(module.name())).replaceFirst(""))
+        .map(module -> GENERIC_SUFFIX.matcher(unqualifiedName(module.name())).replaceFirst(""))
         .filter(name -> !name.isEmpty())
         .findFirst();
   }

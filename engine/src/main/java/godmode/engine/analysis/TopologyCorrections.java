@@ -43,7 +43,7 @@ public final class TopologyCorrections {
   private final Topology topology;
   private final DeclaredValues declared;
   private final TechnologyLookup catalog;
-  private final SourceLocation record;
+  private final SourceLocation recordStart;
   private final Map<String, Component> components = new TreeMap<>();
   private List<Connection> connections;
 
@@ -52,7 +52,8 @@ public final class TopologyCorrections {
     this.topology = topology;
     this.declared = declared;
     this.catalog = catalog;
-    this.record = SourceLocation.startOf(DotGodmodeFolder.FOLDER + "/" + system + ".design.yaml");
+    this.recordStart =
+        SourceLocation.startOf(DotGodmodeFolder.FOLDER + "/" + system + ".design.yaml");
     topology.components().forEach(it -> components.put(it.id(), it));
     this.connections = topology.connections();
   }
@@ -64,14 +65,14 @@ public final class TopologyCorrections {
     if (names.isEmpty()) {
       return topology;
     }
-    TopologyCorrections map = new TopologyCorrections(topology, system, declared, catalog);
-    names.forEach(map::add);
-    names.forEach(map::merge);
-    names.forEach(map::correct);
-    names.forEach(map::connect);
-    names.forEach(map::remove);
+    TopologyCorrections corrections = new TopologyCorrections(topology, system, declared, catalog);
+    names.forEach(corrections::add);
+    names.forEach(corrections::merge);
+    names.forEach(corrections::correct);
+    names.forEach(corrections::connect);
+    names.forEach(corrections::remove);
     return topology
-        .rearranged(List.copyOf(map.components.values()), map.connections)
+        .rearranged(List.copyOf(corrections.components.values()), corrections.connections)
         .with(
             topology.deployments().stream()
                 .map(it -> it.with(apply(it.topology(), system, declared, catalog)))
@@ -90,18 +91,21 @@ public final class TopologyCorrections {
 
   private DetectionSite site(String path) {
     return new DetectionSite(
-        declared.at(path).flatMap(it -> it.origin().place()).orElse(record), DETECTOR);
+        declared.at(path).flatMap(it -> it.origin().place()).orElse(recordStart), DETECTOR);
   }
 
-  /** A product that the catalog lacks is a database about which nothing else is known. */
+  /**
+   * Creates a component that the record declares and no file shows. A product that the catalog
+   * lacks becomes a database about which nothing else is known.
+   */
   private void add(String name) {
     String path = path(name, "technology");
     if (declared.has(path) && !components.containsKey(name)) {
       create(name, ComponentType.DATABASE, site(path));
     }
-    String service = path(name, "service");
-    if (declared.text(service).equals(Optional.of("true")) && !components.containsKey(name)) {
-      create(name, ComponentType.SERVICE, site(service));
+    String servicePath = path(name, "service");
+    if (declared.text(servicePath).equals(Optional.of("true")) && !components.containsKey(name)) {
+      create(name, ComponentType.SERVICE, site(servicePath));
     }
   }
 
@@ -123,44 +127,52 @@ public final class TopologyCorrections {
             List.of(site)));
   }
 
-  /** The store that stays keeps its facts, and takes over the names and users of the other. */
+  /**
+   * Applies {@code same-as}. The surviving component keeps its facts, and takes over the names and
+   * connections of the duplicate.
+   */
   private void merge(String name) {
-    Component other = components.get(name);
-    Component kept = components.get(survivor(name));
-    if (other == null || kept == null || kept.id().equals(name)) {
+    Component duplicate = components.get(name);
+    Component survivor = components.get(survivor(name));
+    if (duplicate == null || survivor == null || survivor.id().equals(name)) {
       return;
     }
-    TreeMap<Environment, Facts> facts = new TreeMap<>(other.facts());
-    facts.putAll(kept.facts());
-    TreeMap<Environment, List<SourceFileKind>> platforms = new TreeMap<>(other.platforms());
-    platforms.putAll(kept.platforms());
+    TreeMap<Environment, Facts> facts = new TreeMap<>(duplicate.facts());
+    facts.putAll(survivor.facts());
+    TreeMap<Environment, List<SourceFileKind>> platforms = new TreeMap<>(duplicate.platforms());
+    platforms.putAll(survivor.platforms());
     components.remove(name);
     components.put(
-        kept.id(),
+        survivor.id(),
         new Component(
-            kept.id(),
-            Stream.concat(kept.names().stream(), other.names().stream())
+            survivor.id(),
+            Stream.concat(survivor.names().stream(), duplicate.names().stream())
                 .distinct()
                 .sorted()
                 .toList(),
-            kept.type(),
-            kept.technology(),
-            kept.presence(),
-            kept.members(),
+            survivor.type(),
+            survivor.technology(),
+            survivor.presence(),
+            survivor.members(),
             facts,
             platforms,
-            kept.detectionSites(),
-            kept.recognized()));
-    UnaryOperator<String> renamed = id -> id.equals(name) ? kept.id() : id;
+            survivor.detectionSites(),
+            survivor.recognized()));
+    UnaryOperator<String> toSurvivorId = id -> id.equals(name) ? survivor.id() : id;
+    // Connections that become equal are joined into one with the environments of both.
     Map<Connection, Connection> merged = new TreeMap<>();
-    for (Connection it : connections) {
+    for (Connection connection : connections) {
       Connection moved =
-          between(renamed.apply(it.source()), renamed.apply(it.target()), it, it.environments());
+          copyConnection(
+              toSurvivorId.apply(connection.source()),
+              toSurvivorId.apply(connection.target()),
+              connection,
+              connection.environments());
       merged.merge(
           moved,
           moved,
           (a, b) ->
-              between(
+              copyConnection(
                   a.source(),
                   a.target(),
                   a,
@@ -169,95 +181,118 @@ public final class TopologyCorrections {
                       .sorted()
                       .toList()));
     }
+    // A connection between the two merged components would be a loop.
     connections = merged.values().stream().filter(it -> !it.source().equals(it.target())).toList();
   }
 
   /** The end of a chain of merges; a cycle ends where it began. */
   private String survivor(String name) {
-    Set<String> seen = new HashSet<>();
+    Set<String> visited = new HashSet<>();
     String current = name;
-    while (seen.add(current)) {
+    while (visited.add(current)) {
       current = declared.text(path(current, "same-as")).orElse(current);
     }
     return current;
   }
 
-  private static Connection between(
-      String source, String target, Connection it, List<Environment> environments) {
+  private static Connection copyConnection(
+      String source, String target, Connection template, List<Environment> environments) {
     return new Connection(
         source,
         target,
-        it.kind(),
-        it.protocol(),
+        template.kind(),
+        template.protocol(),
         environments,
-        it.facts(),
-        it.detectionSites(),
-        it.isNamed(),
-        it.addresses());
+        template.facts(),
+        template.detectionSites(),
+        template.isNamed(),
+        template.addresses());
   }
 
+  /** Overrides the detected facts and the product of a component with the declared ones. */
   private void correct(String name) {
-    Component it = components.get(name);
-    if (it == null) {
+    Component component = components.get(name);
+    if (component == null) {
       return;
     }
     Facts.Collector corrected = Facts.about(name);
     declared
         .at(path(name, "members"))
         .ifPresent(
-            given -> {
-              corrected.add(Attributes.MEMBERS, Integer.valueOf(given.text()), given.origin());
-              corrected.add(Attributes.JOINED, true, given.origin());
+            declaredValue -> {
+              corrected.add(
+                  Attributes.MEMBERS,
+                  Integer.valueOf(declaredValue.text()),
+                  declaredValue.origin());
+              corrected.add(Attributes.JOINED, true, declaredValue.origin());
             });
     declared
         .at(path(name, "storage"))
         .ifPresent(
-            given -> {
-              Storage storage = Attributes.STORAGE.parse(given.text()).orElseThrow();
-              corrected.add(Attributes.STORAGE, storage, given.origin());
+            declaredValue -> {
+              Storage storage = Attributes.STORAGE.parse(declaredValue.text()).orElseThrow();
+              corrected.add(Attributes.STORAGE, storage, declaredValue.origin());
               Persistence.of(storage)
-                  .ifPresent(kept -> corrected.add(Attributes.PERSISTENT, kept, given.origin()));
+                  .ifPresent(
+                      isPersistent ->
+                          corrected.add(
+                              Attributes.PERSISTENT, isPersistent, declaredValue.origin()));
             });
     declared
         .at(path(name, "role"))
         .ifPresent(
-            given -> {
-              DeclaredStoreRole role = Attributes.STORE_ROLE.parse(given.text()).orElseThrow();
-              corrected.add(Attributes.STORE_ROLE, role, given.origin());
+            declaredValue -> {
+              DeclaredStoreRole role =
+                  Attributes.STORE_ROLE.parse(declaredValue.text()).orElseThrow();
+              corrected.add(Attributes.STORE_ROLE, role, declaredValue.origin());
               corrected.add(
-                  Attributes.CACHE_ONLY, StoreRole.from(role) == StoreRole.CACHE, given.origin());
+                  Attributes.CACHE_ONLY,
+                  StoreRole.from(role) == StoreRole.CACHE,
+                  declaredValue.origin());
             });
     // Nobody but its provider runs a product such as DynamoDB.
     declared
         .at(path(name, "technology"))
-        .filter(unused -> it.presence() == ExistenceEvidenceKind.ADDRESSED)
+        .filter(unused -> component.presence() == ExistenceEvidenceKind.ADDRESSED)
         .filter(unused -> technology(name).filter(StoreProductNames::isServerless).isPresent())
-        .or(() -> declared.at(path(name, "managed")).filter(given -> given.text().equals("true")))
+        .or(
+            () ->
+                declared
+                    .at(path(name, "managed"))
+                    .filter(declaredValue -> declaredValue.text().equals("true")))
         .ifPresent(
-            given -> corrected.add(Attributes.ORCHESTRATOR, Orchestrator.MANAGED, given.origin()));
-    SortedMap<Environment, Facts> facts = new TreeMap<>(it.facts());
+            declaredValue ->
+                corrected.add(
+                    Attributes.ORCHESTRATOR, Orchestrator.MANAGED, declaredValue.origin()));
+    SortedMap<Environment, Facts> facts = new TreeMap<>(component.facts());
     facts.replaceAll((environment, detected) -> corrected.facts().over(detected));
-    boolean renamed = declared.has(path(name, "technology"));
+    boolean hasDeclaredTechnology = declared.has(path(name, "technology"));
     ComponentType type =
         technology(name)
             .map(Technology::type)
-            .orElse(renamed && !it.type().keepsState() ? ComponentType.DATABASE : it.type());
+            .orElse(
+                hasDeclaredTechnology && !component.type().keepsState()
+                    ? ComponentType.DATABASE
+                    : component.type());
     components.put(
         name,
         new Component(
             name,
-            it.names(),
+            component.names(),
             type,
-            renamed ? technology(name).map(Technology::id) : it.technology(),
-            it.presence(),
-            it.members(),
+            hasDeclaredTechnology ? technology(name).map(Technology::id) : component.technology(),
+            component.presence(),
+            component.members(),
             facts,
-            it.platforms(),
-            it.detectionSites(),
-            renamed ? InferenceLevel.STATED : it.recognized()));
+            component.platforms(),
+            component.detectionSites(),
+            hasDeclaredTechnology ? InferenceLevel.STATED : component.recognized()));
   }
 
-  /** The list replaces the detected users; a name that no file has is a service of its own. */
+  /**
+   * Applies {@code used-by}, which replaces the detected users of a store. A user that no file
+   * shows becomes a new service.
+   */
   private void connect(String name) {
     Component store = components.get(name);
     String path = path(name, "used-by");
@@ -265,33 +300,38 @@ public final class TopologyCorrections {
       return;
     }
     List<String> users =
+        // The word "none" declares that the store has no users.
         declared.list(path).stream().filter(it -> !it.equals("none") && !it.equals(name)).toList();
-    List<Connection> all = new ArrayList<>(connections);
-    all.removeIf(
-        it ->
-            it.target().equals(name)
-                && (!users.contains(it.source()) || it.kind() == ConnectionKind.DEPENDENCY));
+    List<Connection> updatedConnections = new ArrayList<>(connections);
+    // The loop below replaces a listed user's plain dependency with a connection that fits the
+    // store's type.
+    updatedConnections.removeIf(
+        connection ->
+            connection.target().equals(name)
+                && (!users.contains(connection.source())
+                    || connection.kind() == ConnectionKind.DEPENDENCY));
     for (String user : users) {
       if (!components.containsKey(user)) {
         create(user, ComponentType.SERVICE, site(path + ".0"));
       }
-      if (all.stream().noneMatch(it -> it.source().equals(user) && it.target().equals(name))) {
-        List<Environment> shared =
+      if (updatedConnections.stream()
+          .noneMatch(it -> it.source().equals(user) && it.target().equals(name))) {
+        List<Environment> sharedEnvironments =
             Objects.requireNonNull(components.get(user)).environments().stream()
                 .filter(store.environments()::contains)
                 .toList();
-        all.add(
+        updatedConnections.add(
             new Connection(
                 user,
                 name,
                 ConnectionKind.to(store.type()),
                 store.technology().orElse(store.type().word()),
-                shared,
+                sharedEnvironments,
                 Facts.none(user),
                 List.of(site(path + ".0"))));
       }
     }
-    connections = all;
+    connections = updatedConnections;
   }
 
   private void remove(String name) {

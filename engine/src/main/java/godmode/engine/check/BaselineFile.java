@@ -30,7 +30,10 @@ public final class BaselineFile {
   private static final long BYTES_MAX = 20_000_000;
 
   private final Path file;
+
+  /** The path as messages show it. */
   private final String name;
+
   private final Baseline baseline;
 
   private BaselineFile(Path file, String name, Baseline baseline) {
@@ -51,7 +54,7 @@ public final class BaselineFile {
         : Optional.empty();
   }
 
-  /** Where a session keeps its baseline: where the configuration says, else in the usual place. */
+  /** The path of a session's baseline: the configured one, or else {@link #FILE}. */
   public static Path place(Session session) throws IOException {
     return PathContainmentCheck.resolve(session.root(), session.baseline().orElse(FILE));
   }
@@ -83,16 +86,16 @@ public final class BaselineFile {
               + BYTES_MAX
               + " are read");
     }
-    Baseline.ReadResult reading = Baseline.read(name, text(file, name));
-    if (!reading.problems().isEmpty()) {
+    Baseline.ReadResult readResult = Baseline.read(name, text(file, name));
+    if (!readResult.problems().isEmpty()) {
       throw new UserError(
-          reading.problems().stream()
+          readResult.problems().stream()
                   .map(ValidationError::toString)
                   .collect(Collectors.joining("\ngodmode: "))
               + "\ngodmode: restore the baseline from version control, or recreate it with"
               + " --write-baseline");
     }
-    return new BaselineFile(file, name, reading.baseline());
+    return new BaselineFile(file, name, readResult.baseline());
   }
 
   private static String text(Path file, String name) throws IOException {
@@ -108,7 +111,7 @@ public final class BaselineFile {
 
   /** Writes the baseline of a review, replacing the file. */
   public static void write(Path file, Review review) throws IOException {
-    written(file, of(review));
+    writeAtomically(file, of(review));
   }
 
   /** The baseline of a review as text. */
@@ -119,19 +122,20 @@ public final class BaselineFile {
   private static Baseline of(Review review) {
     return new Baseline(
         review.system(),
-        unread(review),
+        countUnread(review),
         review.findings().stream().map(Baseline.Entry::of).toList());
   }
 
-  private static void written(Path file, Baseline baseline) throws IOException {
+  private static void writeAtomically(Path file, Baseline baseline) throws IOException {
     try {
       AtomicFile.write(file, baseline.text());
-    } catch (IOException refused) {
-      throw new UserError(String.valueOf(refused.getMessage()));
+    } catch (IOException e) {
+      throw new UserError(String.valueOf(e.getMessage()));
     }
   }
 
-  private static int unread(Review review) {
+  /** The number of places that could not be read and may therefore hide findings. */
+  private static int countUnread(Review review) {
     return (int) review.topology().unread().stream().filter(it -> !it.isAdvisory()).count();
   }
 
@@ -147,46 +151,64 @@ public final class BaselineFile {
    * finding.
    *
    * @param mayWrite false where nothing may be written, as in CI and with --validate
-   * @param whole whether the review saw everything that the baseline was made from, and not one
-   *     environment only
+   * @param coversAllEnvironments whether the review saw everything that the baseline was made from,
+   *     and not one environment only
    * @return a sentence about what was done, or why it was not; empty where nothing is gone
    */
-  public Optional<String> shrink(Review review, boolean mayWrite, boolean whole)
+  public Optional<String> shrink(Review review, boolean mayWrite, boolean coversAllEnvironments)
       throws IOException {
-    List<Finding> present = new ArrayList<>(review.findings());
-    review.accepted().forEach(accepted -> present.add(accepted.finding()));
-    BaselineMatch match = BaselineMatch.of(baseline, present, FormerNames.of(review.topology()));
-    int gone = match.gone().size();
-    if (gone == 0 && match.moved() == 0) {
+    List<Finding> occurringFindings = new ArrayList<>(review.findings());
+    // An accepted finding still occurs, so its entry stays.
+    review.accepted().forEach(accepted -> occurringFindings.add(accepted.finding()));
+    BaselineMatch match =
+        BaselineMatch.of(baseline, occurringFindings, FormerNames.of(review.topology()));
+    int goneCount = match.gone().size();
+    if (goneCount == 0 && match.moved() == 0) {
       return Optional.empty();
     }
     Optional<String> obstacle =
-        hidden(review, match.gone()).or(() -> obstacle(review, mayWrite, whole));
+        unreadFileObstacle(review, match.gone())
+            .or(() -> obstacle(review, mayWrite, coversAllEnvironments));
     if (obstacle.isPresent()) {
-      return gone == 0
+      return goneCount == 0
           ? Optional.empty()
           : Optional.of(
-              name + " lists " + findings(gone) + " that did not occur; " + obstacle.get());
+              name
+                  + " lists "
+                  + countedFindings(goneCount)
+                  + " that did not occur; "
+                  + obstacle.get());
     }
-    List<Baseline.Entry> left = match.present();
+    List<Baseline.Entry> remainingEntries = match.present();
     try {
-      written(file, new Baseline(baseline.system(), unread(review), left));
-    } catch (UserError refused) {
+      writeAtomically(file, new Baseline(baseline.system(), countUnread(review), remainingEntries));
+    } catch (UserError e) {
       return Optional.of(
-          "could not remove " + findings(gone) + " from " + name + ": " + refused.getMessage());
+          "could not remove "
+              + countedFindings(goneCount)
+              + " from "
+              + name
+              + ": "
+              + e.getMessage());
     }
     return Optional.of(
-        gone == 0
+        goneCount == 0
             ? "updated the paths of moved files in " + name
-            : "removed " + findings(gone) + " from " + name + "; " + left.size() + " left");
+            : "removed "
+                + countedFindings(goneCount)
+                + " from "
+                + name
+                + "; "
+                + remainingEntries.size()
+                + " left");
   }
 
-  private static String findings(int n) {
-    return ValueFormat.count(n, "finding");
+  private static String countedFindings(int count) {
+    return ValueFormat.count(count, "finding");
   }
 
   /** A file that could not be read may still have its findings. */
-  private static Optional<String> hidden(Review review, List<Baseline.Entry> gone) {
+  private static Optional<String> unreadFileObstacle(Review review, List<Baseline.Entry> gone) {
     return review.topology().unread().stream()
         .map(unread -> unread.at().file())
         .filter(unread -> gone.stream().anyMatch(entry -> entry.path().equals(unread)))
@@ -194,14 +216,19 @@ public final class BaselineFile {
         .map(unread -> "it is unchanged because " + unread + " could not be read completely");
   }
 
-  private Optional<String> obstacle(Review review, boolean mayWrite, boolean whole) {
+  /**
+   * Why the baseline must stay unchanged, if it must: a partial review can miss findings that still
+   * exist.
+   */
+  private Optional<String> obstacle(
+      Review review, boolean mayWrite, boolean coversAllEnvironments) {
     if (review.notices().stream().anyMatch(RunNotice::defect)) {
       return Optional.of("it is unchanged because of an internal error");
     }
-    if (unread(review) > baseline.unread()) {
+    if (countUnread(review) > baseline.unread()) {
       return Optional.of(
           "it is unchanged because "
-              + ValueFormat.count(unread(review), "place")
+              + ValueFormat.count(countUnread(review), "place")
               + " could not be read, up from "
               + baseline.unread()
               + " when it was written");
@@ -209,7 +236,7 @@ public final class BaselineFile {
     if (!review.system().equals(baseline.system())) {
       return Optional.of("it is unchanged because it belongs to the system " + baseline.system());
     }
-    if (!whole) {
+    if (!coversAllEnvironments) {
       return Optional.of("it is unchanged because only one environment was reviewed");
     }
     return mayWrite ? Optional.empty() : Optional.of("update it with --write-baseline");

@@ -26,46 +26,54 @@ record BaselineMatch(List<Baseline.Entry> present, List<Baseline.Entry> gone, in
     return of(baseline, findings, FormerNames.NONE);
   }
 
-  static BaselineMatch of(Baseline baseline, List<Finding> findings, FormerNames former) {
-    List<Baseline.Entry> now = findings.stream().map(Baseline.Entry::of).toList();
-    SortedSet<String> before = fingerprints(baseline.entries());
-    SortedSet<String> after = fingerprints(now);
+  static BaselineMatch of(Baseline baseline, List<Finding> findings, FormerNames formerNames) {
+    List<Baseline.Entry> currentEntries = findings.stream().map(Baseline.Entry::of).toList();
+    SortedSet<String> baselineFingerprints = fingerprints(baseline.entries());
+    SortedSet<String> currentFingerprints = fingerprints(currentEntries);
     List<Baseline.Entry> present =
-        new ArrayList<>(now.stream().filter(e -> before.contains(e.fingerprint())).toList());
-    List<Baseline.Entry> fresh =
-        now.stream().filter(entry -> !before.contains(entry.fingerprint())).toList();
-    List<Baseline.Entry> missing =
-        baseline.entries().stream().filter(e -> !after.contains(e.fingerprint())).toList();
+        new ArrayList<>(
+            currentEntries.stream()
+                .filter(e -> baselineFingerprints.contains(e.fingerprint()))
+                .toList());
+    List<Baseline.Entry> newEntries =
+        currentEntries.stream()
+            .filter(entry -> !baselineFingerprints.contains(entry.fingerprint()))
+            .toList();
+    List<Baseline.Entry> missingEntries =
+        baseline.entries().stream()
+            .filter(e -> !currentFingerprints.contains(e.fingerprint()))
+            .toList();
     List<Baseline.Entry> gone = new ArrayList<>();
-    Set<Baseline.Entry> renamed = new HashSet<>();
+    Set<Baseline.Entry> renamedEntries = new HashSet<>();
     int moved = 0;
-    for (Baseline.Entry entry : fresh) {
-      List<Baseline.Entry> earlier =
-          baseline.entries().stream().filter(it -> isRenamed(it, entry, former)).toList();
-      if (!earlier.isEmpty()) {
+    for (Baseline.Entry entry : newEntries) {
+      List<Baseline.Entry> entriesUnderFormerName =
+          baseline.entries().stream().filter(it -> isRenamed(it, entry, formerNames)).toList();
+      if (!entriesUnderFormerName.isEmpty()) {
         present.add(entry);
-        renamed.addAll(earlier);
+        renamedEntries.addAll(entriesUnderFormerName);
         moved++;
       }
     }
-    for (Baseline.Entry entry : missing) {
-      List<Baseline.Entry> candidates = fresh.stream().filter(entry::isLike).toList();
-      boolean only = missing.stream().filter(entry::isLike).count() == 1;
-      if (only && candidates.size() == 1) {
+    for (Baseline.Entry entry : missingEntries) {
+      List<Baseline.Entry> candidates = newEntries.stream().filter(entry::isLike).toList();
+      boolean isOnlyMissing = missingEntries.stream().filter(entry::isLike).count() == 1;
+      if (isOnlyMissing && candidates.size() == 1) {
         present.add(candidates.get(0));
         moved++;
-      } else if (!renamed.contains(entry)) {
+      } else if (!renamedEntries.contains(entry)) {
         gone.add(entry);
       }
     }
     return new BaselineMatch(List.copyOf(present), List.copyOf(gone), moved);
   }
 
-  private static boolean isRenamed(Baseline.Entry before, Baseline.Entry now, FormerNames former) {
-    return before.rule().equals(now.rule())
-        && !before.isLike(now)
-        && former.matches(before.component(), now.component())
-        && former.matches(before.subject(), now.subject());
+  private static boolean isRenamed(
+      Baseline.Entry baselineEntry, Baseline.Entry currentEntry, FormerNames formerNames) {
+    return baselineEntry.rule().equals(currentEntry.rule())
+        && !baselineEntry.isLike(currentEntry)
+        && formerNames.matches(baselineEntry.component(), currentEntry.component())
+        && formerNames.matches(baselineEntry.subject(), currentEntry.subject());
   }
 
   private static SortedSet<String> fingerprints(List<Baseline.Entry> entries) {

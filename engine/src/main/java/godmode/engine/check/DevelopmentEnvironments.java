@@ -15,6 +15,8 @@ import java.util.Optional;
 /** Decides which findings about a change concern only development, and says why. */
 final class DevelopmentEnvironments {
   private final List<DevelopmentGuess> guesses;
+
+  /** Whether the files of the default environment are production, despite the guesses. */
   private final boolean isDefaultProduction;
 
   DevelopmentEnvironments(Analysis analysis, Config config) {
@@ -31,14 +33,18 @@ final class DevelopmentEnvironments {
     return environments.stream().allMatch(it -> it.isForDevelopment() && !isOverruled(it));
   }
 
+  /**
+   * Whether the configuration refutes the guess that moved default files to this environment. A
+   * guess from the path is never refuted.
+   */
   private boolean isOverruled(Environment environment) {
     return isDefaultProduction
         && guesses.stream()
             .anyMatch(
-                it ->
-                    it.guessed().equals(environment.base())
-                        && it.named().equals(Environment.DEFAULT)
-                        && it.sign() != PurposeSign.PATH);
+                guess ->
+                    guess.guessed().equals(environment.base())
+                        && guess.named().equals(Environment.DEFAULT)
+                        && guess.sign() != PurposeSign.PATH);
   }
 
   /** Turns an error in environments for development into a warning that says so. */
@@ -62,12 +68,16 @@ final class DevelopmentEnvironments {
     Optional<DevelopmentGuess> guess =
         guesses.stream()
             .filter(it -> it.guessed().equals(environment))
+            // Documentation describes a deployment from another file, so it need not be among the
+            // finding's files.
             .filter(it -> it.sign() == PurposeSign.DOCUMENT || files.contains(it.at().file()))
+            // A sign in one of the finding's own files is preferred.
             .min(Comparator.comparing(it -> !files.contains(it.at().file())));
     return "Changes in '"
         + environment
         + "' are only warnings, because "
         + guess.map(DevelopmentGuess::reason).orElse("its name")
+        // "The contents" is the only plural reason.
         + (guess.filter(it -> it.sign() == PurposeSign.CONTENTS).isPresent()
             ? " suggest"
             : " suggests")

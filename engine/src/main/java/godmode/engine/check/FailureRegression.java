@@ -86,14 +86,17 @@ public final class FailureRegression implements RuleProvider, Rule.OfDesign, Dat
               new Store(change.component(), change.environment()), it -> new ArrayList<>())
           .add(change);
     }
-    Map<List<String>, List<Change>> byWorst = new LinkedHashMap<>();
+    Map<List<String>, List<Change>> byComponentAndWorstMessage = new LinkedHashMap<>();
     byStore.forEach(
-        (store, its) ->
-            byWorst
+        (store, storeChanges) ->
+            byComponentAndWorstMessage
                 .computeIfAbsent(
-                    List.of(store.component, its.get(0).message()), it -> new ArrayList<>())
-                .addAll(its));
-    return byWorst.values().stream().map(its -> finding(its, severity)).toList();
+                    List.of(store.component, storeChanges.get(0).message()),
+                    it -> new ArrayList<>())
+                .addAll(storeChanges));
+    return byComponentAndWorstMessage.values().stream()
+        .map(groupedChanges -> finding(groupedChanges, severity))
+        .toList();
   }
 
   private static Finding finding(List<Change> changes, Severity severity) {
@@ -108,14 +111,14 @@ public final class FailureRegression implements RuleProvider, Rule.OfDesign, Dat
         worst.component(),
         worst.component(),
         worst.message(),
-        because(changes),
+        reason(changes),
         FIX,
         environments,
-        changes.stream().flatMap(change -> grounds(change).stream()).distinct().toList(),
+        changes.stream().flatMap(change -> supportingFacts(change).stream()).distinct().toList(),
         fingerprint(worst));
   }
 
-  private static String because(List<Change> changes) {
+  private static String reason(List<Change> changes) {
     String effect =
         changes.stream().anyMatch(Change::losesData)
             ? "A failure now loses acknowledged writes that were safe before this change."
@@ -124,12 +127,13 @@ public final class FailureRegression implements RuleProvider, Rule.OfDesign, Dat
         + changes.stream()
             .map(Change::message)
             .distinct()
+            // The first message is already the finding's headline.
             .skip(1)
             .map(message -> " Also, " + message + ".")
             .collect(Collectors.joining());
   }
 
-  private static List<SupportingFact> grounds(Change change) {
+  private static List<SupportingFact> supportingFacts(Change change) {
     return change.evidence().stream()
         .map(
             at ->

@@ -60,48 +60,56 @@ public record RevisionComparison(
    *
    * @throws UserError if the revision does not exist or cannot be reviewed
    */
-  public static RevisionComparison of(Session session, Review now, String revision)
+  public static RevisionComparison of(Session session, Review currentReview, String revision)
       throws IOException {
     try (RevisionCheckout checkout = RevisionCheckout.ofDifferences(session.input(), revision)) {
-      return of(session, now, open(session, checkout, revision), revision);
+      return of(session, currentReview, open(session, checkout, revision), revision);
     }
   }
 
   /** Compares with a session of the revision. */
-  public static RevisionComparison of(Session session, Review now, Session before, String revision)
+  public static RevisionComparison of(
+      Session session, Review currentReview, Session earlierSession, String revision)
       throws IOException {
-    ChangedLines lines = new ChangedLines(before.files(), session.files());
-    SortedSet<String> leftOut = session.downloads().incomparableWith(before.downloads());
-    Review earlier = without(leftOut, before, before.review());
-    Review later = without(leftOut, session, now);
-    Optional<Environment> only = session.request().environment();
-    Predicate<Environment> isWanted = it -> only.isEmpty() || isSelected(it, only.get(), now);
-    List<Design> designs =
+    ChangedLines changedLines = new ChangedLines(earlierSession.files(), session.files());
+    SortedSet<String> incomparableDownloads =
+        session.downloads().incomparableWith(earlierSession.downloads());
+    Review earlier = reviewWithout(incomparableDownloads, earlierSession, earlierSession.review());
+    Review later = reviewWithout(incomparableDownloads, session, currentReview);
+    Optional<Environment> requestedEnvironment = session.request().environment();
+    Predicate<Environment> isWanted =
+        it ->
+            requestedEnvironment.isEmpty()
+                || isSelected(it, requestedEnvironment.get(), currentReview);
+    List<Design> earlierDesigns =
         earlier.designs().stream().filter(it -> isWanted.test(it.environment())).toList();
-    SortedSet<String> edited = lines.files();
+    SortedSet<String> editedFiles = changedLines.files();
     UnreadChanges unread =
-        UnreadChanges.of(edited, earlier.topology(), later.topology(), session.files());
-    List<Change> modelled =
-        FailureModel.compare(designs, later.designs()).stream()
-            .map(change -> atChangedLine(unread.qualify(change), now, lines))
+        UnreadChanges.of(editedFiles, earlier.topology(), later.topology(), session.files());
+    List<Change> modeledChanges =
+        FailureModel.compare(earlierDesigns, later.designs()).stream()
+            .map(change -> atChangedLine(unread.qualify(change), currentReview, changedLines))
             .toList();
-    List<Change> written =
+    List<Change> safeguardChanges =
         WeakenedSafeguards.between(
-            new WeakenedSafeguards.Side(before.files(), earlier.designs()),
+            new WeakenedSafeguards.Side(earlierSession.files(), earlier.designs()),
             new WeakenedSafeguards.Side(session.files(), later.designs()),
-            edited,
-            modelled,
+            editedFiles,
+            modeledChanges,
             isWanted,
-            lines::changedFirstOfBoth);
+            changedLines::changedFirstOfBoth);
     List<Change> changes =
-        Stream.concat(modelled.stream(), written.stream())
+        Stream.concat(modeledChanges.stream(), safeguardChanges.stream())
             .sorted(Comparator.comparing(Change::direction))
             .toList();
-    String name = revision.matches("[0-9a-f]{40,64}") ? revision.substring(0, SHORT_ID) : revision;
+    // A full SHA-1 or SHA-256 commit ID is abbreviated; a branch or tag is shown as it is.
+    String displayName =
+        revision.matches("[0-9a-f]{40,64}") ? revision.substring(0, SHORT_ID) : revision;
     return new RevisionComparison(
-        new PreviousFindings("revision " + name, known(earlier, later, now)),
+        new PreviousFindings(
+            "revision " + displayName, knownFingerprints(earlier, later, currentReview)),
         new FailureChangesSinceRevision(
-            name,
+            displayName,
             changes,
             SystemChanges.between(
                 SystemAnalysis.of(earlier).stream()
@@ -114,32 +122,36 @@ public record RevisionComparison(
             Transitions.between(
                 Revision.of(earlier.designs(), earlier.topology()),
                 Revision.of(later.designs(), later.topology())),
-            only,
-            lines),
-        now.findings().stream()
-            .filter(finding -> finding.places().stream().anyMatch(lines::touches))
+            requestedEnvironment,
+            changedLines),
+        currentReview.findings().stream()
+            .filter(finding -> finding.places().stream().anyMatch(changedLines::touches))
             .map(Finding::fingerprint)
             .collect(Collectors.toSet()),
-        leftOut.stream().map(item -> notCompared(item, revision)).toList());
+        incomparableDownloads.stream().map(item -> notCompared(item, revision)).toList());
   }
 
-  private static Review without(Set<String> leftOut, Session session, Review whole)
+  private static Review reviewWithout(Set<String> leftOut, Session session, Review fullReview)
       throws IOException {
-    return leftOut.isEmpty() ? whole : session.reviewWith(session.downloads().withholding(leftOut));
+    return leftOut.isEmpty()
+        ? fullReview
+        : session.reviewWith(session.downloads().withholding(leftOut));
   }
 
   /**
-   * The findings that the revision had, and those that only a download which is left out causes.
+   * The fingerprints that do not count as new: those of the earlier revision, and those that only
+   * an incomparable download causes.
    */
-  private static SortedSet<String> known(Review earlier, Review later, Review whole) {
-    Baseline found =
+  private static SortedSet<String> knownFingerprints(
+      Review earlier, Review later, Review fullReview) {
+    Baseline earlierBaseline =
         new Baseline(
             later.system(), 0, earlier.findings().stream().map(Baseline.Entry::of).toList());
-    SortedSet<String> known = new TreeSet<>();
-    whole.findings().forEach(finding -> known.add(finding.fingerprint()));
-    later.findings().forEach(finding -> known.remove(finding.fingerprint()));
-    known.addAll(BaselineMatch.of(found, later.findings()).known());
-    return known;
+    SortedSet<String> fingerprints = new TreeSet<>();
+    fullReview.findings().forEach(finding -> fingerprints.add(finding.fingerprint()));
+    later.findings().forEach(finding -> fingerprints.remove(finding.fingerprint()));
+    fingerprints.addAll(BaselineMatch.of(earlierBaseline, later.findings()).known());
+    return fingerprints;
   }
 
   private static RunNotice notCompared(String item, String revision) {
@@ -163,50 +175,53 @@ public record RevisionComparison(
   }
 
   /** The deployment may have had another name, if the change adds a second one beside it. */
-  private static boolean isSelected(Environment earlier, Environment name, Review now) {
+  private static boolean isSelected(Environment earlier, Environment name, Review currentReview) {
     return name.selects(earlier)
-        || now.designs().stream().anyMatch(design -> earlier.selects(design.environment()));
+        || currentReview.designs().stream()
+            .anyMatch(design -> earlier.selects(design.environment()));
   }
 
-  private static Session open(Session now, RevisionCheckout checkout, String revision)
+  private static Session open(Session currentSession, RevisionCheckout checkout, String revision)
       throws IOException {
     try {
-      return now.forRevision(inputOf(checkout, now));
-    } catch (UserError refused) {
-      throw new UserError("revision " + revision + " cannot be reviewed: " + refused.getMessage());
+      return currentSession.forRevision(inputOf(checkout, currentSession));
+    } catch (UserError e) {
+      throw new UserError("revision " + revision + " cannot be reviewed: " + e.getMessage());
     }
   }
 
   /** All environments are reviewed, because the one that is asked for may not have existed. */
-  public static SessionInput inputOf(RevisionCheckout checkout, Session now) throws IOException {
-    SessionRequest request = checkout.applyTo(now.request());
-    completeLock(request, now.downloads().lock());
+  public static SessionInput inputOf(RevisionCheckout checkout, Session currentSession)
+      throws IOException {
+    SessionRequest request = checkout.applyTo(currentSession.request());
+    completeLock(request, currentSession.downloads().lock());
     return checkout.complete(
         SessionInput.of(
             request
-                .withAnswers(Optional.of(now.system()), request.answers(), request.settings())
+                .withAnswers(
+                    Optional.of(currentSession.system()), request.answers(), request.settings())
                 .in(Optional.empty())
                 .showing(false)));
   }
 
   private static Transitions atChangedLines(
-      Transitions all, Optional<Environment> only, ChangedLines lines) {
+      Transitions transitions, Optional<Environment> requestedEnvironment, ChangedLines lines) {
     Predicate<Environment> isWanted =
-        it -> only.map(name -> name.selects(it) || it.selects(name)).orElse(true);
+        it -> requestedEnvironment.map(name -> name.selects(it) || it.selects(name)).orElse(true);
     return new Transitions(
-        all.found().stream()
+        transitions.found().stream()
             .filter(it -> isWanted.test(it.environment()))
             .map(it -> it.citing(lines.changedFirstOfBoth(it.evidence(), it.formerEvidence())))
             .toList(),
-        all.unjudged().stream().filter(it -> isWanted.test(it.environment())).toList());
+        transitions.unjudged().stream().filter(it -> isWanted.test(it.environment())).toList());
   }
 
-  private static Change atChangedLine(Change change, Review now, ChangedLines lines) {
-    List<SourceLocation> sightings =
-        now.topology().component(change.component()).stream()
+  private static Change atChangedLine(Change change, Review currentReview, ChangedLines lines) {
+    List<SourceLocation> detectionSites =
+        currentReview.topology().component(change.component()).stream()
             .flatMap(component -> component.detectionSites().stream())
             .map(DetectionSite::at)
             .toList();
-    return change.withEvidence(lines.changedFirst(change.evidence(), sightings));
+    return change.withEvidence(lines.changedFirst(change.evidence(), detectionSites));
   }
 }

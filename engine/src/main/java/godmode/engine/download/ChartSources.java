@@ -17,20 +17,23 @@ final class ChartSources {
     if (!address.contains("://")) {
       throw new NotDownloadable("the files do not give the URL of its repository");
     }
+    // A template or variable such as ${REPO} has no value here.
     if (address.matches("(?s).*[${}].*")) {
       throw new NotDownloadable("its address is computed");
     }
     if (address.startsWith("oci://")) {
       return OciChart.of(address, chart.version());
     }
+    // Other schemes, such as s3:// or git+https://, come from Helm plugins.
     if (!address.matches("https?://.+/.+")) {
       throw new NotDownloadable("its repository needs a Helm plugin");
     }
     String version = Source.pinned(chart.version());
-    int name = address.lastIndexOf('/') + 1;
+    int nameStart = address.lastIndexOf('/') + 1;
     return address.endsWith(".tgz")
         ? new Archive(Host.url(address))
-        : new Indexed(Host.url(address.substring(0, name)), address.substring(name), version, this);
+        : new Indexed(
+            Host.url(address.substring(0, nameStart)), address.substring(nameStart), version, this);
   }
 
   private ChartIndex index(URI repository, Network network) throws IOException {
@@ -70,10 +73,10 @@ final class ChartSources {
               ? OciChart.of(entry.url(), version)
               : new Archive(Network.resolve(url, entry.url()));
       byte[] content = archive.download(network);
-      String digest = entry.digest().toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "");
-      return digest.isEmpty() || archive instanceof OciChart
+      String expectedDigest = entry.digest().toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "");
+      return expectedDigest.isEmpty() || archive instanceof OciChart
           ? content
-          : Source.verified(content, "sha256:" + digest, "the index");
+          : Source.verified(content, "sha256:" + expectedDigest, "the index");
     }
   }
 }

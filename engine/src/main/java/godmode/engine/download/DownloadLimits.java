@@ -3,12 +3,12 @@ package godmode.engine.download;
 import java.time.Duration;
 
 /**
- * What one chart or module may cost.
+ * Limits on the size and duration of the download of one chart or module.
  *
- * @param archiveBytes the largest archive or Git pack
- * @param indexBytes the largest index of a chart repository
+ * @param archiveBytes the size of the largest archive or Git pack
+ * @param indexBytes the size of the largest index of a chart repository
  * @param silence how long a server may send nothing
- * @param time for all requests together
+ * @param time how long all requests may take together
  */
 record DownloadLimits(long archiveBytes, long indexBytes, Duration silence, Duration time) {
   static final DownloadLimits STANDARD =

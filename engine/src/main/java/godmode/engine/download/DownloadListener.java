@@ -5,17 +5,17 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SortedMap;
 
-/** The user's side of a download. */
+/** Asks the user which hosts may be contacted, and shows the progress of downloads. */
 public interface DownloadListener {
 
   /** Whether these hosts may be contacted, for these items. No host is asked about twice. */
   boolean allows(SortedMap<Host, List<Item>> hosts) throws IOException;
 
   /**
-   * An item is next.
+   * Called before an item is downloaded.
    *
-   * @param number counts from 1
-   * @param total grows when a download refers to further items
+   * @param number the item's position, counted from 1
+   * @param total the number of items, which grows when a download refers to further ones
    */
   void started(Item item, int number, int total);
 

@@ -23,8 +23,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Gets what a repository refers to into the cache, and writes the lock file. Downloads may refer to
- * further ones, so the repository is read again until nothing new appears.
+ * Downloads the charts and modules that a repository refers to into the cache, and writes the lock
+ * file. A download may refer to further ones, so the repository is read again until nothing new
+ * appears.
  */
 public final class Downloader {
   /** Ends a chain of downloads that refer to ever new ones. */
@@ -34,14 +35,14 @@ public final class Downloader {
 
   private final DownloadCache cache;
   private final DownloadLimits limits;
-  private final List<String> allowed;
+  private final List<String> allowedHostPatterns;
   private final DownloadListener listener;
-  private final Set<Host> asked = new HashSet<>();
+  private final Set<Host> askedHosts = new HashSet<>();
   private final ChartSources charts = new ChartSources();
   private final Set<Wanted> handled = new HashSet<>();
   private final List<DownloadResult> results = new ArrayList<>();
   private final SortedMap<Item, String> digests = new TreeMap<>();
-  private int started;
+  private int startedCount;
 
   /** An item, with the digest that a lock file demands of it. */
   private record Wanted(Item item, Optional<String> digest) {}
@@ -58,17 +59,20 @@ public final class Downloader {
   /**
    * Prepares one run.
    *
-   * @param allowed the hosts that need no question; see {@link Host#isPattern}
+   * @param allowedHostPatterns the hosts that need no question; see {@link Host#isPattern}
    */
-  public Downloader(List<String> allowed, DownloadListener listener) {
-    this(DownloadCache.standard(), DownloadLimits.STANDARD, allowed, listener);
+  public Downloader(List<String> allowedHostPatterns, DownloadListener listener) {
+    this(DownloadCache.standard(), DownloadLimits.STANDARD, allowedHostPatterns, listener);
   }
 
   Downloader(
-      DownloadCache cache, DownloadLimits limits, List<String> allowed, DownloadListener listener) {
+      DownloadCache cache,
+      DownloadLimits limits,
+      List<String> allowedHostPatterns,
+      DownloadListener listener) {
     this.cache = cache;
     this.limits = limits;
-    this.allowed = new ArrayList<>(allowed);
+    this.allowedHostPatterns = new ArrayList<>(allowedHostPatterns);
     this.listener = listener;
   }
 
@@ -79,67 +83,72 @@ public final class Downloader {
    */
   public Outcome run(SessionRequest request, Optional<String> since) throws IOException {
     try (ReferencedDownloads repository = ReferencedDownloads.of(request, since)) {
-      LockFile old = repository.lock();
-      digests.putAll(old.digests());
-      Set<Item> used = new HashSet<>();
+      LockFile originalLock = repository.lock();
+      digests.putAll(originalLock.digests());
+      Set<Item> referencedItems = new HashSet<>();
       for (int round = 0; ; round++) {
-        Map<Wanted, SourceLocation> wanted = wanted(repository, used);
+        Map<Wanted, SourceLocation> wanted = wantedDownloads(repository, referencedItems);
         wanted.keySet().removeIf(handled::contains);
         if (round == ROUNDS_MAX || handled.size() + wanted.size() > ITEMS_MAX) {
           String limit = ITEMS_MAX + " items, nested at most " + ROUNDS_MAX + " deep";
-          wanted.forEach((one, at) -> report(one, at, Status.FAILED, "the limit is " + limit));
+          wanted.forEach(
+              (download, at) -> report(download, at, Status.FAILED, "the limit is " + limit));
           break;
         }
         if (!downloadAll(jobs(wanted))) {
           break;
         }
       }
-      if (!hasLockedFailure(old)) {
-        digests.keySet().retainAll(used);
+      if (!hasLockedFailure(originalLock)) {
+        digests.keySet().retainAll(referencedItems);
       }
       LockFile lock = new LockFile(digests);
-      if (!lock.equals(old)) {
+      if (!lock.equals(originalLock)) {
         repository.write(lock);
       }
-      return new Outcome(List.copyOf(results), !lock.equals(old));
+      return new Outcome(List.copyOf(results), !lock.equals(originalLock));
     }
   }
 
-  /** The entries for such an item, and for what it refers to, may still be needed. */
+  /**
+   * Whether a locked item failed. Its lock entry, and those of the items that it refers to, may
+   * still be needed.
+   */
   private boolean hasLockedFailure(LockFile lock) {
-    Set<Item> sources =
+    Set<Item> lockedItems =
         lock.digests().keySet().stream().map(Item::withoutVersion).collect(Collectors.toSet());
     return results.stream()
         .filter(result -> result.status() == Status.FAILED)
-        .anyMatch(result -> sources.contains(result.item().withoutVersion()));
+        .anyMatch(result -> lockedItems.contains(result.item().withoutVersion()));
   }
 
   /**
-   * What both revisions refer to.
+   * The items that the work tree and the earlier revision refer to, each with its first reference.
    *
-   * @param used receives the items that the lock file of the work tree has to name
+   * @param referencedItems receives the items that the lock file of the work tree has to name
    */
-  private Map<Wanted, SourceLocation> wanted(ReferencedDownloads repository, Set<Item> used)
-      throws IOException {
+  private Map<Wanted, SourceLocation> wantedDownloads(
+      ReferencedDownloads repository, Set<Item> referencedItems) throws IOException {
     LockFile lock = new LockFile(digests);
-    LockFile earlier = repository.earlierLock();
-    LockFile both = earlier.orElse(lock);
+    LockFile earlierLock = repository.earlierLock();
+    LockFile combinedLock = earlierLock.orElse(lock);
     Map<Wanted, SourceLocation> wanted = new LinkedHashMap<>();
     repository
         .inWorkTree(lock, cache)
         .forEach(
             (item, at) -> {
-              used.add(item);
+              referencedItems.add(item);
               wanted.put(new Wanted(item, lock.digest(item)), at);
             });
     repository
-        .inEarlierRevision(both, cache)
+        .inEarlierRevision(combinedLock, cache)
         .forEach(
             (item, at) -> {
-              if (earlier.digest(item).isEmpty()) {
-                used.add(item);
+              // The current lock file must pin what the earlier revision's own lock file does not.
+              if (earlierLock.digest(item).isEmpty()) {
+                referencedItems.add(item);
               }
-              wanted.putIfAbsent(new Wanted(item, both.digest(item)), at);
+              wanted.putIfAbsent(new Wanted(item, combinedLock.digest(item)), at);
             });
     return wanted;
   }
@@ -148,17 +157,17 @@ public final class Downloader {
   private List<Job> jobs(Map<Wanted, SourceLocation> wanted) {
     List<Job> jobs = new ArrayList<>();
     wanted.forEach(
-        (one, at) -> {
-          if (one.digest().flatMap(cache::read).isPresent()) {
-            report(one, at, Status.CACHED, "");
+        (download, at) -> {
+          if (download.digest().flatMap(cache::read).isPresent()) {
+            report(download, at, Status.CACHED, "");
             return;
           }
           try {
-            Item item = one.item();
+            Item item = download.item();
             Source source = item.kind() == Kind.CHART ? charts.of(item) : ModuleSources.of(item);
-            jobs.add(new Job(one, at, source, Host.of(source.url())));
+            jobs.add(new Job(download, at, source, Host.of(source.url())));
           } catch (IOException | IllegalArgumentException unusable) {
-            report(one, at, Status.SKIPPED, String.valueOf(unusable.getMessage()));
+            report(download, at, Status.SKIPPED, String.valueOf(unusable.getMessage()));
           }
         });
     return jobs;
@@ -179,10 +188,10 @@ public final class Downloader {
         report(job.wanted(), job.at(), Status.FAILED, "its host is not allowed");
       }
     }
-    int total = started + permitted.size();
+    int total = startedCount + permitted.size();
     boolean isAnyNew = false;
     for (Job job : permitted) {
-      listener.started(job.wanted().item(), ++started, total);
+      listener.started(job.wanted().item(), ++startedCount, total);
       try {
         store(job.wanted(), fetch(job));
         report(job.wanted(), job.at(), Status.DOWNLOADED, "");
@@ -196,30 +205,31 @@ public final class Downloader {
   }
 
   private boolean isAllowed(Host host) {
-    return allowed.stream().anyMatch(host::matches);
+    return allowedHostPatterns.stream().anyMatch(host::matches);
   }
 
   private void ask(SortedMap<Host, List<Item>> hosts) throws IOException {
-    hosts.keySet().removeIf(host -> isAllowed(host) || !asked.add(host));
+    hosts.keySet().removeIf(host -> isAllowed(host) || !askedHosts.add(host));
     if (!hosts.isEmpty() && listener.allows(hosts)) {
-      hosts.keySet().forEach(host -> allowed.add(host.name()));
+      hosts.keySet().forEach(host -> allowedHostPatterns.add(host.name()));
     }
   }
 
   /** Starts again whenever the user allows a further host that a server has named. */
   private byte[] fetch(Job job) throws IOException {
     while (true) {
-      List<String> patterns = List.copyOf(allowed);
+      List<String> patterns = List.copyOf(allowedHostPatterns);
       try {
         return Transfer.run(
             job.source(),
             host -> patterns.stream().anyMatch(host::matches),
             limits,
             listener::received);
-      } catch (HostNotAllowed further) {
-        ask(new TreeMap<>(Map.of(further.host(), List.of(job.wanted().item()))));
-        if (allowed.size() == patterns.size()) {
-          throw further;
+      } catch (HostNotAllowed notAllowed) {
+        ask(new TreeMap<>(Map.of(notAllowed.host(), List.of(job.wanted().item()))));
+        // No pattern was added, so the user has declined.
+        if (allowedHostPatterns.size() == patterns.size()) {
+          throw notAllowed;
         }
       }
     }
@@ -249,6 +259,7 @@ public final class Downloader {
     }
     if (wanted.digest().isEmpty()) {
       digests.put(wanted.item(), digest);
+      // The next round wants this item with its new digest, and must not report it again.
       handled.add(new Wanted(wanted.item(), Optional.of(digest)));
     }
   }

@@ -65,14 +65,14 @@ final class GitDownload implements HttpConnectionFactory {
     network.check(url);
     GitConfigIsolation.useNone();
     try (Repository repository = new BoundedRepository()) {
-      Optional<Ref> named = advertised(repository, ref);
-      if (named.isEmpty()) {
+      Optional<Ref> advertisedRef = advertised(repository, ref);
+      if (advertisedRef.isEmpty()) {
         return files(repository, fetchCommit(repository, ref));
       }
-      if (!mayBeBranch && !named.get().getName().startsWith(Constants.R_TAGS)) {
+      if (!mayBeBranch && !advertisedRef.get().getName().startsWith(Constants.R_TAGS)) {
         throw new NotDownloadable("it is pinned to a branch, not to a tag or commit");
       }
-      fetch(repository, true, named.get().getName() + ":refs/download");
+      fetch(repository, true, advertisedRef.get().getName() + ":refs/download");
       return files(repository, commit(repository, "refs/download"));
     } catch (TransportException failure) {
       // JGit wraps what the connections throw.
@@ -95,6 +95,7 @@ final class GitDownload implements HttpConnectionFactory {
 
   /** The history is fetched only if the ID is abbreviated, or the server gives no commit by ID. */
   private ObjectId fetchCommit(Repository repository, String id) throws IOException {
+    // A commit ID has 40 hexadecimal digits, or at least 7 if it is abbreviated.
     if (!id.matches("[0-9a-f]{7,40}")) {
       throw new IOException("its repository has no such tag");
     }
@@ -135,6 +136,7 @@ final class GitDownload implements HttpConnectionFactory {
     TransportHttp transport = (TransportHttp) Transport.open(repository, new URIish(url.toURL()));
     transport.setHttpConnectionFactory(this);
     transport.setTagOpt(TagOpt.NO_TAGS);
+    // JGit takes 0 seconds to mean no timeout.
     transport.setTimeout((int) Math.max(1, network.limits().silence().toSeconds()));
     return transport;
   }
@@ -150,6 +152,7 @@ final class GitDownload implements HttpConnectionFactory {
       tree.addTree(commits.parseTree(commit));
       while (tree.next()) {
         if (tree.getFileMode(0).getObjectType() != Constants.OBJ_BLOB) {
+          // Folders and submodules count toward the limit on entries.
           size.add(0);
           if (tree.isSubtree()) {
             tree.enterSubtree();
@@ -157,25 +160,25 @@ final class GitDownload implements HttpConnectionFactory {
           continue;
         }
         ObjectLoader blob = repository.open(tree.getObjectId(0));
-        boolean isRead = blob.getSize() <= TarArchive.FILE_BYTES_MAX;
-        size.add(isRead ? blob.getSize() : 0);
-        if (isRead && tree.getFileMode(0).equals(FileMode.SYMLINK)) {
+        boolean isSmallEnough = blob.getSize() <= TarArchive.FILE_BYTES_MAX;
+        size.add(isSmallEnough ? blob.getSize() : 0);
+        if (isSmallEnough && tree.getFileMode(0).equals(FileMode.SYMLINK)) {
           links.put(tree.getPathString(), new String(blob.getBytes(), StandardCharsets.UTF_8));
-        } else if (isRead) {
+        } else if (isSmallEnough) {
           files.put(tree.getPathString(), blob.getBytes());
         }
       }
     }
-    Map<String, byte[]> all = new HashMap<>(files);
+    Map<String, byte[]> filesAndLinks = new HashMap<>(files);
     for (Map.Entry<String, String> link : links.entrySet()) {
       String folder = RepositoryPath.folder(link.getKey());
       byte[] target = files.get(RepositoryPath.resolve(folder, link.getValue()).orElse(""));
       if (target != null) {
         size.add(target.length);
-        all.put(link.getKey(), target);
+        filesAndLinks.put(link.getKey(), target);
       }
     }
-    return all;
+    return filesAndLinks;
   }
 
   @Override
@@ -186,14 +189,14 @@ final class GitDownload implements HttpConnectionFactory {
   /** JGit asks for a connection for every request, also after a redirect. */
   @Override
   public HttpConnection create(URL target) throws IOException {
-    URI checked = Network.resolve(url, target.toString());
-    network.check(checked);
+    URI targetUrl = Network.resolve(url, target.toString());
+    network.check(targetUrl);
     return new JDKHttpConnection(target) {
       @Override
       public int getResponseCode() throws IOException {
         int status = super.getResponseCode();
         if (status >= 400) {
-          throw Network.refusal(Host.of(checked), status); // before JGit tries to log in
+          throw Network.refusal(Host.of(targetUrl), status); // before JGit tries to log in
         }
         return status;
       }

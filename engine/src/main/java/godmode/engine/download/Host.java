@@ -12,9 +12,15 @@ import java.util.regex.Pattern;
  * @param name in lower case, with the port unless that is the default one
  */
 public record Host(String name) implements Comparable<Host> {
+
+  /** Matches this machine, such as {@code localhost:5000}, {@code 127.0.0.1} or {@code [::1]}. */
   private static final Pattern LOOPBACK =
       Pattern.compile("(localhost|127(\\.\\d{1,3}){3}|\\[::1])(:\\d+)?");
-  private static final Pattern PATTERN =
+
+  /**
+   * Matches {@code ghcr.io}, {@code *.example.com} or {@code [::1]}, each with an optional port.
+   */
+  private static final Pattern HOST_PATTERN =
       Pattern.compile("(?i)((\\*\\.)?[a-z0-9]([a-z0-9.-]*[a-z0-9])?|\\[[0-9a-f:]+])(:\\d{1,5})?");
 
   /**
@@ -51,12 +57,15 @@ public record Host(String name) implements Comparable<Host> {
 
   /** Whether a text is {@code host}, {@code host:port} or {@code *.domain}. */
   public static boolean isPattern(String text) {
-    return PATTERN.matcher(text).matches();
+    return HOST_PATTERN.matcher(text).matches();
   }
 
   boolean matches(String pattern) {
-    String wanted = pattern.toLowerCase(Locale.ROOT);
-    return wanted.startsWith("*.") ? name.endsWith(wanted.substring(1)) : name.equals(wanted);
+    String lowerCasePattern = pattern.toLowerCase(Locale.ROOT);
+    // The dot stays in the suffix, so that *.example.com does not match badexample.com.
+    return lowerCasePattern.startsWith("*.")
+        ? name.endsWith(lowerCasePattern.substring(1))
+        : name.equals(lowerCasePattern);
   }
 
   @Override
