@@ -14,20 +14,28 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One call of a function that Terragrunt adds. Those that run a program or ask a cloud are left
- * out.
+ * Evaluates one call of a function that Terragrunt adds to HCL, such as {@code
+ * find_in_parent_folders()}. Functions that run a program or query a cloud are not evaluated.
+ *
+ * @param file the file in which the call is evaluated
+ * @param at the position of the call
  */
 record TerragruntFunctions(TerragruntFile file, List<Value> arguments, Span at) {
-  private static final Set<String> TAKE_A_NAME =
+
+  /** The functions that require a path or a variable name as their first argument. */
+  private static final Set<String> FUNCTIONS_WITH_TEXT_ARGUMENT =
       Set.of("read_terragrunt_config", "read_tfvars_file", "get_env", "fileexists", "abspath");
 
-  /** Empty if the function is not one of these. */
+  /** Returns the result of the call, or empty if it is left to the general evaluator. */
   Optional<Value> call(String function) {
-    boolean takesName =
-        TAKE_A_NAME.contains(function)
+    boolean needsTextArgument =
+        FUNCTIONS_WITH_TEXT_ARGUMENT.contains(function)
             || (function.equals("find_in_parent_folders") && !arguments.isEmpty());
-    if (takesName && name().isEmpty()) {
-      return arguments.stream().findFirst().filter(first -> !first.isKnown()).map(this::unusable);
+    if (needsTextArgument && firstArgumentText().isEmpty()) {
+      return arguments.stream()
+          .findFirst()
+          .filter(first -> !first.isKnown())
+          .map(this::propagateUnknown);
     }
     return Optional.ofNullable(
         switch (function) {
@@ -46,25 +54,26 @@ record TerragruntFunctions(TerragruntFile file, List<Value> arguments, Span at) 
           case "read_tfvars_file" -> readVariables();
           case "get_env" -> environmentVariable();
           case "abspath" ->
-              name()
+              // A relative path depends on the working directory of the run, which is unknown.
+              firstArgumentText()
                   .filter(path -> path.startsWith("/"))
-                  .flatMap(path -> path(""))
+                  .flatMap(path -> resolveArgumentIn(""))
                   .map(this::absolute)
                   .orElse(null);
           case "file" -> // Configurations rely on try(file(…), …) for optional files.
-              path(file.source.folder())
+              resolveArgumentIn(file.source.folder())
                   .filter(path -> !files().exists(path))
                   .map(path -> notFound())
                   .orElse(null);
           case "fileexists" ->
-              path(file.source.folder())
+              resolveArgumentIn(file.source.folder())
                   .map(path -> Value.of(at, files().file(path).isPresent()))
                   .orElse(null);
           default -> null;
         });
   }
 
-  private Value unusable(Value argument) {
+  private Value propagateUnknown(Value argument) {
     return argument.kind() == Value.Kind.ERROR ? argument : Value.unknown(at, argument.reason());
   }
 
@@ -72,15 +81,15 @@ record TerragruntFunctions(TerragruntFile file, List<Value> arguments, Span at) 
     return file.run.files();
   }
 
-  private Optional<String> name() {
+  private Optional<String> firstArgumentText() {
     return arguments.stream().findFirst().flatMap(Value::text);
   }
 
-  private Optional<String> path(String folder) {
-    return name().flatMap(name -> FileFunctions.resolve(folder, name));
+  private Optional<String> resolveArgumentIn(String folder) {
+    return firstArgumentText().flatMap(name -> FileFunctions.resolve(folder, name));
   }
 
-  private Optional<Value> fallback() {
+  private Optional<Value> defaultArgument() {
     return arguments.stream().skip(1).findFirst();
   }
 
@@ -94,27 +103,31 @@ record TerragruntFunctions(TerragruntFile file, List<Value> arguments, Span at) 
 
   /** The folder of the included file; empty if the call does not say which of several it means. */
   private Optional<String> includedFolder() {
+    // An included file, or a file that includes none, is its own parent.
     if (file.includer.isPresent() || file.body.blocks("include").isEmpty()) {
       return Optional.of(file.source.folder());
     }
     return file.includes().stream()
         .filter(
-            one -> file.includes().size() == 1 || name().equals(Optional.of(one.block().label(0))))
+            include ->
+                file.includes().size() == 1
+                    || firstArgumentText().equals(Optional.of(include.block().label(0))))
         .findFirst()
         .flatMap(TerragruntFile.Include::file)
         .map(included -> included.source.folder());
   }
 
   private Value findInParentFolders() {
-    String name = name().filter(text -> !text.isEmpty()).orElse(TerragruntUnits.FILE_NAME);
+    String name =
+        firstArgumentText().filter(text -> !text.isEmpty()).orElse(TerragruntUnits.FILE_NAME);
     for (String folder = file.folder(); !folder.isEmpty(); ) {
       folder = RepositoryPath.folder(folder);
-      Optional<String> found = RepositoryPath.resolve(folder, name).filter(files()::exists);
-      if (found.isPresent()) {
-        return absolute(found.get());
+      Optional<String> existingPath = RepositoryPath.resolve(folder, name).filter(files()::exists);
+      if (existingPath.isPresent()) {
+        return absolute(existingPath.get());
       }
     }
-    return fallback().orElseGet(this::notFound);
+    return defaultArgument().orElseGet(this::notFound);
   }
 
   private Value notFound() {
@@ -122,49 +135,54 @@ record TerragruntFunctions(TerragruntFile file, List<Value> arguments, Span at) 
   }
 
   private Value readConfiguration() {
-    Optional<String> path = path(file.folder());
+    Optional<String> path = resolveArgumentIn(file.folder());
     if (path.isEmpty()) {
       return Value.unknown(at, notFound().reason());
     }
-    Optional<SourceFile> found =
+    Optional<SourceFile> configFile =
         files()
             .file(path.get())
             .or(() -> files().file(RepositoryPath.join(path.get(), TerragruntUnits.FILE_NAME)));
-    if (found.isEmpty()) {
-      return fallback().orElseGet(this::notFound);
+    if (configFile.isEmpty()) {
+      return defaultArgument().orElseGet(this::notFound);
     }
-    Map<String, Value> read = file.run.read();
-    Value value = read.get(path.get());
+    Map<String, Value> configsByPath = file.run.read();
+    Value value = configsByPath.get(path.get());
     if (value == null) {
-      read.put(path.get(), Value.unknown(at, "a Terragrunt file reads itself"));
-      value = new TerragruntFile(file.run, found.get(), Optional.empty()).asValue(at);
-      read.put(path.get(), value);
+      // The placeholder ends the recursion if the file reads itself, directly or through others.
+      configsByPath.put(path.get(), Value.unknown(at, "a Terragrunt file reads itself"));
+      value = new TerragruntFile(file.run, configFile.get(), Optional.empty()).asValue(at);
+      configsByPath.put(path.get(), value);
     }
     return value;
   }
 
   private Value readVariables() {
-    Optional<SourceFile> found = path(file.folder()).flatMap(files()::file);
-    if (found.isEmpty()) {
+    Optional<SourceFile> variableFile = resolveArgumentIn(file.folder()).flatMap(files()::file);
+    if (variableFile.isEmpty()) {
       return notFound();
     }
-    Evaluator constants = new Evaluator(Scope.EMPTY, file.run.budget(), Typing.STRICT);
+    Evaluator constantEvaluator = new Evaluator(Scope.EMPTY, file.run.budget(), Typing.STRICT);
     Map<String, Value> entries = new LinkedHashMap<>();
     files()
-        .use(found.get())
+        .use(variableFile.get())
         .given()
-        .forEach((name, value) -> entries.put(name, constants.evaluate(value)));
+        .forEach((name, value) -> entries.put(name, constantEvaluator.evaluate(value)));
+    // Terragrunt returns the variables as a JSON string.
     return Value.encoded(at, Value.map(at, entries));
   }
 
-  /** The default counts unless the repository sets the variable somewhere. */
+  /**
+   * Evaluates {@code get_env(name, default)}. The default applies unless the repository sets the
+   * variable, and it becomes a string like every environment variable.
+   */
   private Value environmentVariable() {
     return file.run
         .environmentVariable()
         .apply(arguments.get(0))
         .or(
             () ->
-                fallback()
+                defaultArgument()
                     .map(
                         value ->
                             value
@@ -178,6 +196,9 @@ record TerragruntFunctions(TerragruntFile file, List<Value> arguments, Span at) 
         .orElseGet(
             () ->
                 Value.unknown(
-                    at, "the environment variable " + name().orElse("") + " has no value"));
+                    at,
+                    "the environment variable "
+                        + firstArgumentText().orElse("")
+                        + " has no value"));
   }
 }

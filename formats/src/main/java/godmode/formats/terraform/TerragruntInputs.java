@@ -10,6 +10,7 @@ import java.util.Optional;
 /**
  * The {@code inputs} of a Terragrunt configuration.
  *
+ * @param known the inputs whose names are known
  * @param rest an unknown value, if there may be further inputs
  */
 public record TerragruntInputs(Map<String, Value> known, Optional<Value> rest) {
@@ -19,32 +20,36 @@ public record TerragruntInputs(Map<String, Value> known, Optional<Value> rest) {
     if (map.isMap() || map.isNull()) {
       return new TerragruntInputs(map.entries(), Optional.empty());
     }
-    String why = map.isKnown() ? "the inputs are no map" : map.reason();
-    return new TerragruntInputs(Map.of(), Optional.of(Value.unknown(map.span(), why)));
+    String reason = map.isKnown() ? "the inputs are no map" : map.reason();
+    return new TerragruntInputs(Map.of(), Optional.of(Value.unknown(map.span(), reason)));
   }
 
-  /** These with later ones on top. A deep merge joins maps and appends lists. */
+  /** Returns these inputs overridden by later ones. A deep merge joins maps and appends lists. */
   TerragruntInputs mergedWith(TerragruntInputs later, boolean isDeep) {
-    Map<String, Value> all = new LinkedHashMap<>(known);
-    later.rest.ifPresent(unknown -> all.replaceAll((name, overridden) -> unknown));
+    Map<String, Value> merged = new LinkedHashMap<>(known);
+    // Later inputs with unknown names may override any earlier input.
+    later.rest.ifPresent(unknown -> merged.replaceAll((name, overridden) -> unknown));
     later.known.forEach(
         (name, value) -> {
           Optional<Value> earlier = Optional.ofNullable(known.get(name)).or(this::rest);
-          all.put(name, isDeep && earlier.isPresent() ? deep(earlier.get(), value) : value);
+          merged.put(name, isDeep && earlier.isPresent() ? mergeDeep(earlier.get(), value) : value);
         });
-    return new TerragruntInputs(all, later.rest.or(this::rest));
+    return new TerragruntInputs(merged, later.rest.or(this::rest));
   }
 
-  private static Value deep(Value earlier, Value later) {
+  private static Value mergeDeep(Value earlier, Value later) {
     if (earlier.isMap() && later.isMap()) {
       Map<String, Value> entries = new LinkedHashMap<>(earlier.entries());
-      later.entries().forEach((key, value) -> entries.merge(key, value, TerragruntInputs::deep));
+      later
+          .entries()
+          .forEach((key, value) -> entries.merge(key, value, TerragruntInputs::mergeDeep));
       return Value.map(later.span(), entries);
     } else if (earlier.isList() && later.isList()) {
       List<Value> items = new ArrayList<>(earlier.items());
       items.addAll(later.items());
       return Value.list(later.span(), items);
     }
+    // An unknown value may contribute entries or items, so the merged collection is unknown too.
     return !earlier.isKnown() && (later.isList() || later.isMap()) ? earlier : later;
   }
 }

@@ -16,13 +16,13 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /**
- * What a {@code terragrunt.hcl} tells Terraform to do.
+ * A Terragrunt unit: one {@code terragrunt.hcl}, with the module that it applies and its inputs.
  *
- * @param source empty if the module is the unit's own folder
- * @param generated the texts of the files that it writes, by name
+ * @param source the value of {@code terraform.source}; empty if the module is the unit's own folder
+ * @param generated the contents of the files that it generates, by file name
  * @param variableFiles the paths that it passes with {@code -var-file}
  * @param isSkipped whether {@code skip} or {@code exclude} keeps it from being applied
- * @param missingInclude an include that cannot be found
+ * @param missingInclude the location of an {@code include} block whose file cannot be found
  */
 record TerragruntUnit(
     SourceFile file,
@@ -59,20 +59,28 @@ record TerragruntUnit(
         generated,
         variableFiles,
         isTrue(unit.body.attribute("skip").map(unit.evaluator::evaluate))
-            || (isTrue(unit.merged("exclude", "if")) && applies(unit.merged("exclude", "actions"))),
+            || (isTrue(unit.merged("exclude", "if"))
+                && includesApplyCommand(unit.merged("exclude", "actions"))),
         unit.includes().stream()
             .filter(include -> include.file().isEmpty())
             .map(include -> include.block().at())
             .findFirst());
   }
 
-  /** Visits the blocks of a type. One of a later layer replaces one with the same label. */
+  /**
+   * Visits the blocks of a type in the unit's file and the files that it includes (its layers). A
+   * block of a later layer replaces a block with the same label.
+   */
   private static void forEachLabel(
       TerragruntFile unit, String type, BiConsumer<TerragruntFile, Body.Block> visitor) {
     Map<String, Map.Entry<TerragruntFile, Body.Block>> byLabel = new LinkedHashMap<>();
     for (TerragruntFile layer : unit.layers()) {
       List<Body.Block> blocks = new ArrayList<>(layer.body.blocks(type));
-      layer.body.blocks("terraform").forEach(outer -> blocks.addAll(outer.body().blocks(type)));
+      // Blocks such as extra_arguments are nested in the terraform block.
+      layer
+          .body
+          .blocks("terraform")
+          .forEach(terraformBlock -> blocks.addAll(terraformBlock.body().blocks(type)));
       blocks.forEach(block -> byLabel.put(block.label(0), Map.entry(layer, block)));
     }
     byLabel.values().forEach(entry -> visitor.accept(entry.getKey(), entry.getValue()));
@@ -82,7 +90,7 @@ record TerragruntUnit(
     return value.flatMap(Value::flag).orElse(false);
   }
 
-  private static boolean applies(Optional<Value> commands) {
+  private static boolean includesApplyCommand(Optional<Value> commands) {
     return commands.stream()
         .flatMap(list -> list.items().stream())
         .anyMatch(command -> command.partialText().matches("apply|all|all_except_output"));
@@ -91,7 +99,8 @@ record TerragruntUnit(
   private static List<Value> variableFiles(TerragruntFile layer, Body.Block block) {
     Optional<Value> commands = layer.value(block, "commands");
     List<Value> paths = new ArrayList<>();
-    if (commands.filter(Value::isKnown).isPresent() && !applies(commands)) {
+    // Unknown commands may include apply, so only a known list rules the block out.
+    if (commands.filter(Value::isKnown).isPresent() && !includesApplyCommand(commands)) {
       return paths;
     }
     for (Value argument : layer.value(block, "arguments").map(Value::items).orElse(List.of())) {
@@ -111,7 +120,10 @@ record TerragruntUnit(
     return paths;
   }
 
-  /** The module of the repository that it applies. */
+  /**
+   * Returns the module that the unit applies, if the repository contains it. A remote address may
+   * point back into this repository.
+   */
   Optional<Module> localModule(TerraformFiles files) {
     if (source.isEmpty()) {
       return files.module(file.folder());
@@ -134,30 +146,40 @@ record TerragruntUnit(
   private Optional<Module> ownCopyInSubfolder(TerraformFiles files) {
     RemoteModule remote = remote();
     List<String> folders = List.of(remote.subfolder().split("/", -1));
+    // A registry address never points into this repository, so its range is empty.
     return IntStream.range(1, remote.isInRegistry() ? 0 : folders.size() - 1)
-        .mapToObj(above -> String.join("/", folders.subList(above, folders.size())))
+        .mapToObj(
+            skippedFolders -> String.join("/", folders.subList(skippedFolders, folders.size())))
         .flatMap(path -> files.module(path).stream())
         .findFirst();
   }
 
-  /** Terragrunt takes every source that is no address for a path, also {@code modules/db}. */
+  /**
+   * Whether the source is a path. Terragrunt treats everything but an address as one, also {@code
+   * modules/db}.
+   */
   private boolean isLocal() {
+    // An address has a scheme (git::…, tfr://…) or starts with a host name (github.com/acme/db).
     return !source.orElseThrow().partialText().matches("(?s)[^/]*:.*|[\\w-]+(\\.[\\w-]+)+/.*");
   }
 
   private RemoteModule remote() {
-    Value written = source.orElseThrow();
-    return RemoteModule.of(written.partialText(), "", file.folder(), place());
+    Value sourceValue = source.orElseThrow();
+    return RemoteModule.of(sourceValue.partialText(), "", file.folder(), sourceLocation());
   }
 
-  private SourceLocation place() {
+  private SourceLocation sourceLocation() {
     return source
         .map(value -> value.span().start())
+        // An inherited source lies in a shared file, whose location does not identify this unit.
         .filter(at -> at.file().equals(file.path()))
         .orElse(SourceLocation.startOf(file.path()));
   }
 
-  /** Empty, after a report, if what it deploys is unknown. */
+  /**
+   * Returns the Terraform run for this unit. If its source or inputs are unknown, reports that and
+   * returns empty.
+   */
   Optional<Invocation> invocation(TerraformFiles files) {
     missingInclude.ifPresent(
         at ->
@@ -169,27 +191,31 @@ record TerragruntUnit(
       return Optional.of(invocation(files, local.get()));
     } else if (source.isEmpty()) {
       Invocation generatedOnly =
-          invocation(files, new Module(file.folder(), place(), Optional.empty()));
+          invocation(files, new Module(file.folder(), sourceLocation(), Optional.empty()));
       if (!generatedOnly.root().createsResources() && missingInclude.isEmpty()) {
-        files.report(place(), "this Terragrunt unit has neither a source nor Terraform files");
+        files.report(
+            sourceLocation(), "this Terragrunt unit has neither a source nor Terraform files");
       }
       return Optional.of(generatedOnly);
     }
     String address = remote().source();
+    // A gap marks a part of the text that could not be evaluated.
     if (address.contains(Value.GAP)) {
       files.report(
-          place(), "the source of this Terragrunt unit is unknown: " + source.get().reason());
+          sourceLocation(),
+          "the source of this Terragrunt unit is unknown: " + source.get().reason());
       return Optional.empty();
     }
     Inputs inputs = allInputs(files, Optional.empty());
     if (inputs.rest().isPresent()) {
       files.report(
-          place(),
+          sourceLocation(),
           "the inputs of this Terragrunt unit are unknown: " + inputs.rest().get().reason());
       return Optional.empty();
     }
     return Optional.of(
-        new Invocation(file.folder(), caller(inputs), environment, Inputs.NONE, Optional.empty()));
+        new Invocation(
+            file.folder(), wrapperModule(inputs), environment, Inputs.NONE, Optional.empty()));
   }
 
   /** Terragrunt copies the module, and adds the files of the unit and the generated ones. */
@@ -212,23 +238,30 @@ record TerragruntUnit(
     return HclParser.parse(text.span().start(), text.partialText(), problem -> {});
   }
 
-  /** A module that is not in the repository is read like a call with the inputs as arguments. */
-  private Module caller(Inputs inputs) {
-    SourceLocation at = place();
+  /**
+   * Wraps a module that is not in the repository in a root module, which calls it with the inputs
+   * as arguments.
+   */
+  private Module wrapperModule(Inputs inputs) {
+    SourceLocation at = sourceLocation();
     List<Body.Attribute> arguments = new ArrayList<>();
-    Value written = source.orElseThrow();
+    Value sourceValue = source.orElseThrow();
     String address =
         isLocal()
-            ? FileFunctions.resolve(file.folder(), written.partialText())
+            ? FileFunctions.resolve(file.folder(), sourceValue.partialText())
                 .map(path -> "./" + RepositoryPath.relative(file.folder(), path))
+                // A path that leaves the repository is replaced by one that leads just above its
+                // top.
                 .orElse("./" + "../".repeat(RepositoryPath.ancestors(file.folder()).size()))
-            : written.partialText();
+            : sourceValue.partialText();
     arguments.add(
-        new Body.Attribute("source", at, Inputs.literal(Value.of(written.span(), address))));
+        new Body.Attribute("source", at, Inputs.literal(Value.of(sourceValue.span(), address))));
     inputs
         .given()
         .forEach(
             (name, value) -> {
+              // In a module block, an input named "count" or "version" would change the call
+              // itself.
               if (!ModuleResolver.META_ARGUMENTS.contains(name)) {
                 arguments.add(new Body.Attribute(name, value.span().start(), value));
               }
@@ -245,21 +278,23 @@ record TerragruntUnit(
 
   /** Inputs are environment variables to Terraform, so every variable file overrides them. */
   private Inputs allInputs(TerraformFiles files, Optional<Module> root) {
-    Inputs all = EnvironmentInputs.of(inputs, root);
-    List<SourceFile> automatic = new ArrayList<>(files.automaticVariableFiles(file.folder()));
-    root.ifPresent(module -> automatic.addAll(0, files.automaticVariableFiles(module.folder)));
-    automatic.sort(TerraformFiles.LOADING_ORDER);
-    for (SourceFile variables : automatic) {
-      all = all.overriddenBy(files.use(variables));
+    Inputs mergedInputs = EnvironmentInputs.of(inputs, root);
+    List<SourceFile> automaticFiles = new ArrayList<>(files.automaticVariableFiles(file.folder()));
+    root.ifPresent(module -> automaticFiles.addAll(0, files.automaticVariableFiles(module.folder)));
+    automaticFiles.sort(TerraformFiles.LOADING_ORDER);
+    for (SourceFile automaticFile : automaticFiles) {
+      mergedInputs = mergedInputs.overriddenBy(files.use(automaticFile));
     }
-    for (Map.Entry<String, Value> written : generated.entrySet()) {
-      if (TerraformFiles.isAutomatic(written.getKey())) {
-        all = all.overriddenBy(generatedInputs(written.getKey(), written.getValue()));
+    for (Map.Entry<String, Value> generatedFile : generated.entrySet()) {
+      if (TerraformFiles.isAutomatic(generatedFile.getKey())) {
+        mergedInputs =
+            mergedInputs.overriddenBy(
+                generatedInputs(generatedFile.getKey(), generatedFile.getValue()));
       }
     }
     for (Value path : variableFiles) {
-      all =
-          all.overriddenBy(
+      mergedInputs =
+          mergedInputs.overriddenBy(
               path.isKnown()
                   ? path.text()
                       .flatMap(text -> variableFile(files, root, text))
@@ -267,7 +302,7 @@ record TerragruntUnit(
                       .orElse(Inputs.NONE)
                   : Inputs.unknown(path));
     }
-    return all;
+    return mergedInputs;
   }
 
   private Optional<SourceFile> variableFile(

@@ -16,7 +16,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds the units of Terragrunt, and the environments in which each is applied. */
+/**
+ * Finds the Terragrunt units (the {@code terragrunt.hcl} files that are applied), and the
+ * environments in which each is applied.
+ */
 final class TerragruntUnits {
   static final String FILE_NAME = "terragrunt.hcl";
 
@@ -26,7 +29,7 @@ final class TerragruntUnits {
   private final TerraformFiles files;
   private final Scripts scripts;
   private final StackEvaluationBudgets budgets;
-  private final Set<String> included = new HashSet<>();
+  private final Set<String> includedPaths = new HashSet<>();
 
   private TerragruntUnits(TerraformFiles files, Scripts scripts) {
     this.files = files;
@@ -34,7 +37,10 @@ final class TerragruntUnits {
     this.budgets = new StackEvaluationBudgets(files.problems());
   }
 
-  /** A file that another one includes is no unit, nor is one above others that has no module. */
+  /**
+   * Returns all units. A file is shared configuration instead of a unit if another file includes
+   * it, or if it lies above other units and has no module.
+   */
   static List<TerragruntUnit> in(TerraformFiles files, Scripts scripts) {
     TerragruntUnits finder = new TerragruntUnits(files, scripts);
     List<TerragruntUnit> units = new ArrayList<>();
@@ -43,34 +49,40 @@ final class TerragruntUnits {
         units.addAll(finder.evaluate(file));
       }
     }
-    units.removeIf(unit -> finder.included.contains(unit.file().path()));
-    Set<String> above = new HashSet<>();
+    units.removeIf(unit -> finder.includedPaths.contains(unit.file().path()));
+    Set<String> foldersAboveUnits = new HashSet<>();
     for (TerragruntUnit unit : units) {
-      RepositoryPath.ancestors(unit.file().folder()).stream().skip(1).forEach(above::add);
+      RepositoryPath.ancestors(unit.file().folder()).stream()
+          .skip(1)
+          .forEach(foldersAboveUnits::add);
     }
     units.removeIf(
         unit ->
-            above.contains(unit.file().folder())
+            foldersAboveUnits.contains(unit.file().folder())
                 && unit.source().isEmpty()
                 && unit.localModule(files).isEmpty());
     return units;
   }
 
   /**
-   * A unit whose folder names no environment has one for each stage that {@code get_env} may give.
+   * Evaluates a file once for each of its environments. If its folder names none, they are the
+   * stages (such as {@code prod}) that scripts assign to the variables that it reads with {@code
+   * get_env}.
    */
   private List<TerragruntUnit> evaluate(SourceFile file) {
-    Environment own = EnvironmentFromStackPath.environment(file.folder());
+    Environment folderEnvironment = EnvironmentFromStackPath.environment(file.folder());
+    // The first evaluation fills this set.
     SortedSet<Environment> stages = new TreeSet<>();
-    Optional<TerragruntUnit> unit = evaluate(file, own, stages);
-    if (!own.equals(Environment.DEFAULT) || stages.isEmpty()) {
+    Optional<TerragruntUnit> unit = evaluate(file, folderEnvironment, stages);
+    if (!folderEnvironment.equals(Environment.DEFAULT) || stages.isEmpty()) {
       return unit.stream().toList();
     }
-    Stream<TerragruntUnit> staged =
+    Stream<TerragruntUnit> unitsPerStage =
         stages.stream().flatMap(stage -> evaluate(file, stage, new TreeSet<>()).stream());
+    // If scripts name only development stages, the default values may describe production.
     return stages.stream().allMatch(Environment::isForDevelopment)
-        ? Stream.concat(unit.stream(), staged).toList()
-        : staged.toList();
+        ? Stream.concat(unit.stream(), unitsPerStage).toList()
+        : unitsPerStage.toList();
   }
 
   private Optional<TerragruntUnit> evaluate(
@@ -91,13 +103,15 @@ final class TerragruntUnits {
     TerragruntFile unit = new TerragruntFile(run, file, Optional.empty());
     unit.includes().stream()
         .flatMap(include -> include.file().stream())
-        .forEach(parent -> included.add(parent.source.path()));
+        .forEach(parent -> includedPaths.add(parent.source.path()));
     TerragruntInputs inputs = unit.inputs();
     return TerragruntUnit.of(
-        unit, inputs, environment.equals(Environment.DEFAULT) ? namedBy(inputs) : environment);
+        unit,
+        inputs,
+        environment.equals(Environment.DEFAULT) ? environmentFromInputs(inputs) : environment);
   }
 
-  private static Environment namedBy(TerragruntInputs inputs) {
+  private static Environment environmentFromInputs(TerragruntInputs inputs) {
     return ENVIRONMENT_INPUTS.stream()
         .flatMap(name -> Stream.ofNullable(inputs.known().get(name)))
         .flatMap(value -> value.text().flatMap(EnvironmentFromStackPath::stage).stream())
@@ -106,23 +120,25 @@ final class TerragruntUnits {
   }
 
   /**
-   * Of the values that scripts and pipelines give to a variable, the one that names this
-   * environment. With other values, which of them applies is unknown.
+   * Returns the value that scripts and pipelines assign to a variable for this environment. It is
+   * unknown unless exactly one assigned value names the environment.
+   *
+   * @param stages collects the environments that the assigned values name
    */
   private Optional<Value> environmentVariable(
       Value name, Environment environment, Set<Environment> stages) {
-    Set<String> assigned = scripts.valuesOf(name.partialText());
-    if (assigned.isEmpty()) {
+    Set<String> assignedValues = scripts.valuesOf(name.partialText());
+    if (assignedValues.isEmpty()) {
       return Optional.empty();
     }
-    assigned.forEach(value -> EnvironmentFromStackPath.stage(value).ifPresent(stages::add));
-    List<String> fitting =
-        assigned.stream()
+    assignedValues.forEach(value -> EnvironmentFromStackPath.stage(value).ifPresent(stages::add));
+    List<String> valuesForEnvironment =
+        assignedValues.stream()
             .filter(value -> EnvironmentFromStackPath.stage(value).equals(Optional.of(environment)))
             .toList();
     return Optional.of(
-        fitting.size() == 1
-            ? Value.of(name.span(), fitting.get(0))
+        valuesForEnvironment.size() == 1
+            ? Value.of(name.span(), valuesForEnvironment.get(0))
             : Value.unknown(
                 name.span(),
                 "a script or pipeline sets the environment variable " + name.partialText()));

@@ -7,9 +7,16 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What the path of a variable file says about its environment and its root module. */
+/**
+ * Derives from the path of a variable file, such as {@code vars/db-prod.tfvars}, its environment
+ * and the root module that it is for. The stem of a file is its name without the extension and
+ * without filler words.
+ */
 final class VariableFileNames {
-  /** Words that name neither. */
+
+  /**
+   * Matches a word that names neither an environment nor a module, such as "-vars" in "prod-vars".
+   */
   private static final Pattern FILLER =
       Pattern.compile(
           "(^|[-_.])(terraform|tfvars|variables?|vars?|values|inputs?|main|config|env|common"
@@ -17,32 +24,34 @@ final class VariableFileNames {
 
   private VariableFileNames() {}
 
-  /** The default environment stands for a file that applies to all. */
+  /** Returns the file's environment, or the default environment if the file applies to all. */
   static Environment environment(Module root, SourceFile file, TerraformFiles files) {
-    boolean isBeside = file.folder().equals(root.folder);
+    boolean isInRootFolder = file.folder().equals(root.folder);
     String stem = stem(file);
-    Environment ofFolder =
-        isBeside ? Environment.DEFAULT : EnvironmentFromStackPath.environment(file.folder());
-    if (stem.isEmpty() && ofFolder.equals(Environment.DEFAULT) && !isBeside) {
+    Environment folderEnvironment =
+        isInRootFolder ? Environment.DEFAULT : EnvironmentFromStackPath.environment(file.folder());
+    // In envs/blue/terraform.tfvars, only the folder has a meaningful name.
+    if (stem.isEmpty() && folderEnvironment.equals(Environment.DEFAULT) && !isInRootFolder) {
       stem = withoutFiller(RepositoryPath.name(file.folder()));
     }
     // In integration/db.tfvars beside production/db.tfvars, the folder names the environment.
-    if (ofFolder.equals(Environment.DEFAULT)
-        && !isBeside
-        && spelled(stem).equals(spelled(RepositoryPath.name(root.folder)))
-        && liesBesideStage(file.folder(), files)) {
+    if (folderEnvironment.equals(Environment.DEFAULT)
+        && !isInRootFolder
+        && normalized(stem).equals(normalized(RepositoryPath.name(root.folder)))
+        && hasSiblingStageFolder(file.folder(), files)) {
       return EnvironmentFromStackPath.named(RepositoryPath.name(file.folder()));
     }
-    if (ofFolder.equals(Environment.DEFAULT)
-        || ofFolder.equals(EnvironmentFromStackPath.environment(stem))) {
+    if (folderEnvironment.equals(Environment.DEFAULT)
+        || folderEnvironment.equals(EnvironmentFromStackPath.environment(stem))) {
       return EnvironmentFromStackPath.named(stem);
     }
     boolean namesRoot =
-        stem.isEmpty() || spelled(stem).equals(spelled(RepositoryPath.name(root.folder)));
-    return namesRoot ? ofFolder : Environment.named(ofFolder + "-" + stem);
+        stem.isEmpty() || normalized(stem).equals(normalized(RepositoryPath.name(root.folder)));
+    // Other files in the folder of a stage, such as prod/eu.tfvars, describe separate deployments.
+    return namesRoot ? folderEnvironment : Environment.named(folderEnvironment + "-" + stem);
   }
 
-  private static boolean liesBesideStage(String folder, TerraformFiles files) {
+  private static boolean hasSiblingStageFolder(String folder, TerraformFiles files) {
     return !withoutFiller(RepositoryPath.name(folder)).isEmpty()
         && EnvironmentFromStackPath.ENVIRONMENT_WORDS.stream()
             .anyMatch(
@@ -56,13 +65,14 @@ final class VariableFileNames {
 
   /** Whether the file or one of the two folders above it is named like the root's folder. */
   static boolean namesRoot(SourceFile file, Module root) {
-    String name = spelled(RepositoryPath.name(root.folder));
+    String name = normalized(RepositoryPath.name(root.folder));
     String folder = file.folder();
+    // A root folder named "terraform" or "prod" would match the files of unrelated modules.
     return !withoutFiller(name).isEmpty()
         && EnvironmentFromStackPath.stage(name).isEmpty()
-        && (spelled(withoutStage(stem(file))).equals(name)
-            || spelled(RepositoryPath.name(folder)).equals(name)
-            || spelled(RepositoryPath.name(RepositoryPath.folder(folder))).equals(name));
+        && (normalized(withoutStage(stem(file))).equals(name)
+            || normalized(RepositoryPath.name(folder)).equals(name)
+            || normalized(RepositoryPath.name(RepositoryPath.folder(folder))).equals(name));
   }
 
   private static String stem(SourceFile file) {
@@ -77,7 +87,7 @@ final class VariableFileNames {
         .collect(Collectors.joining("-"));
   }
 
-  private static String spelled(String name) {
+  private static String normalized(String name) {
     return name.toLowerCase(Locale.ROOT).replaceAll("[_.]", "-");
   }
 

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Matches variable files with root modules by their places, their names and their variables. */
+/**
+ * Decides which root modules use which {@code .tfvars} files, from the files' folders, their names
+ * and the variables that they set.
+ */
 final class VariableFiles {
   private static final Pattern TEMPLATE = Pattern.compile("example|sample|template");
 
@@ -32,17 +35,18 @@ final class VariableFiles {
           "address");
 
   private final TerraformFiles files;
-  private final Map<String, Module> roots = new LinkedHashMap<>();
+  private final Map<String, Module> rootsByFolder = new LinkedHashMap<>();
 
   /** The root modules in and below each folder. */
-  private final Map<String, List<Module>> below = new HashMap<>();
+  private final Map<String, List<Module>> rootsBelowFolder = new HashMap<>();
 
   VariableFiles(TerraformFiles files, Collection<Module> roots) {
     this.files = files;
     for (Module root : roots) {
-      this.roots.put(root.folder, root);
+      this.rootsByFolder.put(root.folder, root);
       RepositoryPath.ancestors(root.folder)
-          .forEach(folder -> below.computeIfAbsent(folder, k -> new ArrayList<>()).add(root));
+          .forEach(
+              folder -> rootsBelowFolder.computeIfAbsent(folder, k -> new ArrayList<>()).add(root));
     }
   }
 
@@ -52,67 +56,83 @@ final class VariableFiles {
         || TEMPLATE.matcher(TerraformFiles.baseName(file)).find()) {
       return false;
     }
-    String place = RepositoryPath.name(file.folder()) + "/" + TerraformFiles.baseName(file);
-    return !((place.contains("backend") || place.contains("state"))
+    String folderAndName = RepositoryPath.name(file.folder()) + "/" + TerraformFiles.baseName(file);
+    // Ordinary variables may be named "bucket" or "key" too, so the path must also suggest a
+    // backend.
+    return !((folderAndName.contains("backend") || folderAndName.contains("state"))
         && files.variables(file).given().keySet().stream().anyMatch(BACKEND_ARGUMENTS::contains));
   }
 
   /** The root of one environment does not take the variables of another. */
   static boolean mayShareEnvironment(Module root, SourceFile file) {
-    Environment own = EnvironmentFromStackPath.environment(root.folder);
-    return own.equals(Environment.DEFAULT)
-        || own.equals(EnvironmentFromStackPath.environment(file.path()));
+    Environment rootEnvironment = EnvironmentFromStackPath.environment(root.folder);
+    return rootEnvironment.equals(Environment.DEFAULT)
+        || rootEnvironment.equals(EnvironmentFromStackPath.environment(file.path()));
   }
 
-  /** The files of each root, without those that Terraform loads by itself. */
+  /** Returns the variable files of each root, except those that Terraform loads automatically. */
   Map<Module, List<SourceFile>> match() {
-    Map<Module, List<SourceFile>> matched = new HashMap<>();
-    Map<String, Set<Module>> usersOfFolder = new HashMap<>();
+    Map<Module, List<SourceFile>> filesByRoot = new HashMap<>();
+    Map<String, Set<Module>> rootsByVariableFolder = new HashMap<>();
     List<SourceFile> candidates =
         files.variableFiles().stream()
             .filter(
                 file ->
-                    !(roots.containsKey(file.folder()) && TerraformFiles.isAutomatic(file.name())))
+                    !(rootsByFolder.containsKey(file.folder())
+                        && TerraformFiles.isAutomatic(file.name())))
             .filter(file -> isForDeployment(file, files))
             .toList();
-    Map<SourceFile, Set<Module>> users = new LinkedHashMap<>();
+    Map<SourceFile, Set<Module>> rootsByFile = new LinkedHashMap<>();
     for (SourceFile file : candidates) {
-      users.put(file, new HashSet<>(usersOf(file)));
-      usersOfFolder.computeIfAbsent(file.folder(), k -> new HashSet<>()).addAll(users.get(file));
+      rootsByFile.put(file, new HashSet<>(rootsUsing(file)));
+      rootsByVariableFolder
+          .computeIfAbsent(file.folder(), k -> new HashSet<>())
+          .addAll(rootsByFile.get(file));
     }
-    users.forEach(
-        (file, own) -> {
+    rootsByFile.forEach(
+        (file, rootsOfFile) -> {
           // A file such as common.tfvars goes with the others in its folder.
           if (VariableFileNames.isGeneral(file)) {
-            usersOfFolder.getOrDefault(file.folder(), Set.of()).stream()
-                .filter(root -> declared(root, file) > 0)
-                .forEach(own::add);
+            rootsByVariableFolder.getOrDefault(file.folder(), Set.of()).stream()
+                .filter(root -> countDeclaredVariables(root, file) > 0)
+                .forEach(rootsOfFile::add);
           }
-          own.forEach(root -> matched.computeIfAbsent(root, k -> new ArrayList<>()).add(file));
+          rootsOfFile.forEach(
+              root -> filesByRoot.computeIfAbsent(root, k -> new ArrayList<>()).add(file));
         });
-    return matched;
+    return filesByRoot;
   }
 
-  /** The root in the file's folder; otherwise the nearest ones that it is named for or fits. */
-  private List<Module> usersOf(SourceFile file) {
-    Module beside = roots.get(file.folder());
-    if (beside != null) {
-      return List.of(beside);
+  /**
+   * Returns the root in the file's folder; otherwise the nearest roots that the file is named after
+   * or whose variables it sets.
+   */
+  private List<Module> rootsUsing(SourceFile file) {
+    Module rootInSameFolder = rootsByFolder.get(file.folder());
+    if (rootInSameFolder != null) {
+      return List.of(rootInSameFolder);
     } else if (files.module(file.folder()).filter(Module::createsResources).isPresent()) {
       return List.of(); // Terraform ignores the variable files of a module that is called.
     }
     for (String folder : RepositoryPath.ancestors(file.folder())) {
-      List<Module> near =
-          below.getOrDefault(folder, List.of()).stream()
-              .filter(root -> declared(root, file) > 0 && mayShareEnvironment(root, file))
+      List<Module> nearbyRoots =
+          rootsBelowFolder.getOrDefault(folder, List.of()).stream()
+              .filter(
+                  root -> countDeclaredVariables(root, file) > 0 && mayShareEnvironment(root, file))
               .toList();
-      List<Module> named =
-          near.stream().filter(root -> VariableFileNames.namesRoot(file, root)).toList();
-      List<Module> above = near.stream().filter(root -> root.folder.equals(folder)).toList();
-      for (List<Module> users :
-          List.of(named, declaringMost(above, file), declaringMost(near, file), above)) {
-        if (!users.isEmpty()) {
-          return users;
+      List<Module> rootsNamedByFile =
+          nearbyRoots.stream().filter(root -> VariableFileNames.namesRoot(file, root)).toList();
+      List<Module> enclosingRoots =
+          nearbyRoots.stream().filter(root -> root.folder.equals(folder)).toList();
+      // The groups are ordered from the strongest evidence to the weakest.
+      for (List<Module> candidates :
+          List.of(
+              rootsNamedByFile,
+              declaringMost(enclosingRoots, file),
+              declaringMost(nearbyRoots, file),
+              enclosingRoots)) {
+        if (!candidates.isEmpty()) {
+          return candidates;
         }
       }
     }
@@ -120,29 +140,30 @@ final class VariableFiles {
   }
 
   /**
-   * The roots that declare most of the file's variables, and those that declare one that these
-   * lack. None, if most variables are declared nowhere.
+   * Returns the roots that declare more than half of the file's variables, and the roots that
+   * declare a variable that those lack. Returns none if at least half of the variables are declared
+   * nowhere.
    */
   private List<Module> declaringMost(List<Module> candidates, SourceFile file) {
     Set<String> names = files.variables(file).given().keySet();
     Set<String> undeclared = new HashSet<>(names);
-    Set<String> left = new HashSet<>(names);
+    Set<String> notInMajorityRoots = new HashSet<>(names);
     for (Module root : candidates) {
       undeclared.removeIf(root.variables::containsKey);
-      if (2 * declared(root, file) > names.size()) {
-        left.removeIf(root.variables::containsKey);
+      if (2 * countDeclaredVariables(root, file) > names.size()) {
+        notInMajorityRoots.removeIf(root.variables::containsKey);
       }
     }
     return candidates.stream()
         .filter(root -> 2 * undeclared.size() < names.size())
         .filter(
             root ->
-                2 * declared(root, file) > names.size()
-                    || left.stream().anyMatch(root.variables::containsKey))
+                2 * countDeclaredVariables(root, file) > names.size()
+                    || notInMajorityRoots.stream().anyMatch(root.variables::containsKey))
         .toList();
   }
 
-  private long declared(Module root, SourceFile file) {
+  private long countDeclaredVariables(Module root, SourceFile file) {
     return root.declared(files.variables(file));
   }
 

@@ -8,11 +8,14 @@ import java.util.stream.Stream;
 
 /** Terraform's version constraints, such as {@code >= 5.1, < 7} and {@code ~> 6.2}. */
 public final class VersionConstraint {
-  /** Orders versions by their numbers. */
+  /** Orders versions by their major, minor and patch numbers; a missing number is 0. */
   public static final Comparator<String> ORDER =
       Comparator.comparing(version -> Arrays.copyOf(numbers(version), 3), Arrays::compare);
 
+  /** Matches a condition such as {@code >= 5.1}; group 1 is the operator, group 2 the version. */
   private static final Pattern CONDITION = Pattern.compile("(~>|>=|<=|!=|[=<>]?)\\s*v?(\\d\\S*)");
+
+  /** Matches the start of a version such as {@code v5.1.0-beta}; group 1 is {@code 5.1.0}. */
   private static final Pattern NUMBERS = Pattern.compile("v?(\\d{1,9}(\\.\\d{1,9}){0,2})");
 
   private VersionConstraint() {}
@@ -21,7 +24,8 @@ public final class VersionConstraint {
   public static boolean allows(String constraint, String version) {
     return constraint.isBlank()
         ? preRelease(version).isEmpty()
-        : Stream.of(constraint.split(",", -1)).allMatch(one -> meets(one.strip(), version));
+        : Stream.of(constraint.split(",", -1))
+            .allMatch(condition -> meets(condition.strip(), version));
   }
 
   private static boolean meets(String condition, String version) {
@@ -44,10 +48,14 @@ public final class VersionConstraint {
     };
   }
 
+  /**
+   * Checks {@code ~>}, which lets only the last given number grow: {@code ~> 6.2} allows 6.9 but
+   * not 7.0.
+   */
   private static boolean differsOnlyAtTheEnd(String version, String bound) {
-    int fixed = Math.max(0, numbers(bound).length - 1);
+    int fixedCount = Math.max(0, numbers(bound).length - 1);
     return Arrays.equals(
-        Arrays.copyOf(numbers(version), fixed), Arrays.copyOf(numbers(bound), fixed));
+        Arrays.copyOf(numbers(version), fixedCount), Arrays.copyOf(numbers(bound), fixedCount));
   }
 
   private static int[] numbers(String version) {
@@ -57,6 +65,10 @@ public final class VersionConstraint {
         : new int[0];
   }
 
+  /**
+   * Returns the pre-release suffix: {@code -rc1} for {@code 1.2.0-rc1+build5}, and "" for a
+   * release.
+   */
   private static String preRelease(String version) {
     return version.replaceFirst("\\+.*", "").replaceFirst("^[^-]*", "");
   }

@@ -13,60 +13,69 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Learns the workspaces of a root module from an evaluation in which {@code terraform.workspace} is
- * unknown: they are the keys that it selects, and the names that it is compared with.
+ * Discovers the workspaces of a root module by observing an evaluation in which {@code
+ * terraform.workspace} is unknown. Their names are the keys of a map that it indexes, as in {@code
+ * local.sizes[terraform.workspace]}, or else the strings that it is compared with.
  */
 final class Workspaces {
   /** More workspaces than this are not evaluated one by one. */
   private static final int COUNT_MAX = 50;
 
-  private static final String REASON = "terraform.workspace has no value";
-  private static final Pattern NAME = Pattern.compile("\\w[\\w.-]{0,89}");
+  private static final String UNKNOWN_REASON = "terraform.workspace has no value";
 
-  /** Functions whose result still stands for the workspace, as it does in its usual spelling. */
-  private static final Set<String> RESPELLING =
+  /**
+   * Matches a plausible workspace name such as {@code prod-eu}; HCP Terraform allows 90 characters.
+   */
+  private static final Pattern WORKSPACE_NAME = Pattern.compile("\\w[\\w.-]{0,89}");
+
+  /** Functions whose result usually still equals the workspace's name. */
+  private static final Set<String> NAME_PRESERVING_FUNCTIONS =
       Set.of("lower", "replace", "trimspace", "tostring", "split", "element");
 
   /** The places of the unknown values that stand for the workspace. */
-  private final Set<Span> places = new HashSet<>();
+  private final Set<Span> workspaceSpans = new HashSet<>();
 
-  private final SortedSet<String> keys = new TreeSet<>();
-  private final SortedSet<String> compared = new TreeSet<>();
+  private final SortedSet<String> namesFromKeys = new TreeSet<>();
+  private final SortedSet<String> namesFromComparisons = new TreeSet<>();
 
   /** The value of a reference to the workspace. */
   Value unknown(Span at) {
-    places.add(at);
-    return Value.unknown(at, REASON);
+    workspaceSpans.add(at);
+    return Value.unknown(at, UNKNOWN_REASON);
   }
 
   /** Takes note of an operation whose result is unknown. */
   void observe(String operation, List<Value> operands, Span at) {
-    if (places.isEmpty() || operands.stream().noneMatch(this::isWorkspace)) {
+    if (workspaceSpans.isEmpty() || operands.stream().noneMatch(this::isWorkspace)) {
       return;
     }
-    if (RESPELLING.contains(operation) || operation.equals("?:")) {
-      places.add(at);
+    // A conditional such as terraform.workspace == "default" ? "dev" : terraform.workspace passes
+    // the name on.
+    if (NAME_PRESERVING_FUNCTIONS.contains(operation) || operation.equals("?:")) {
+      workspaceSpans.add(at);
     } else if (operation.equals("[]") || operation.equals("lookup")) {
-      addNames(operands.get(0).entries().keySet(), keys);
+      addNames(operands.get(0).entries().keySet(), namesFromKeys);
     } else if (operation.equals("contains")) {
-      addNames(texts(operands.get(0).items()), compared);
+      addNames(texts(operands.get(0).items()), namesFromComparisons);
     } else if (operation.equals("==") || operation.equals("!=")) {
-      addNames(texts(operands), compared);
+      addNames(texts(operands), namesFromComparisons);
     }
   }
 
   /** Takes note of the files that a path such as {@code "${terraform.workspace}.yaml"} may mean. */
   void observeFile(Value path, String pattern, TerraformFiles files) {
-    int gap = pattern.indexOf(Value.GAP);
-    if (path.reason().equals(REASON) && gap >= 0 && !pattern.endsWith(Value.GAP)) {
+    int gapIndex = pattern.indexOf(Value.GAP);
+    // Without text after the unknown part, the path would match every file in the folder.
+    if (path.reason().equals(UNKNOWN_REASON) && gapIndex >= 0 && !pattern.endsWith(Value.GAP)) {
       addNames(
-          files.between(pattern.substring(0, gap), pattern.substring(gap + Value.GAP.length())),
-          keys);
+          files.between(
+              pattern.substring(0, gapIndex), pattern.substring(gapIndex + Value.GAP.length())),
+          namesFromKeys);
     }
   }
 
   private boolean isWorkspace(Value value) {
-    return value.kind() == Value.Kind.UNKNOWN && places.contains(value.span());
+    return value.kind() == Value.Kind.UNKNOWN && workspaceSpans.contains(value.span());
   }
 
   private static List<String> texts(List<Value> values) {
@@ -74,7 +83,7 @@ final class Workspaces {
   }
 
   private static void addNames(Collection<String> names, Set<String> into) {
-    names.stream().filter(name -> NAME.matcher(name).matches()).forEach(into::add);
+    names.stream().filter(name -> WORKSPACE_NAME.matcher(name).matches()).forEach(into::add);
   }
 
   /**
@@ -82,33 +91,43 @@ final class Workspaces {
    * or variable file already names the environment, only a workspace of that name applies.
    */
   List<Invocation> replace(Invocation observed) {
-    SortedSet<String> names = keys.isEmpty() ? compared : keys;
+    // A map must list every workspace, while comparisons may name only some.
+    SortedSet<String> names = namesFromKeys.isEmpty() ? namesFromComparisons : namesFromKeys;
     if (names.size() > COUNT_MAX) {
       return List.of(observed);
     }
-    Environment own = observed.environment();
+    Environment observedEnvironment = observed.environment();
     List<Invocation> invocations = new ArrayList<>();
-    Set<Environment> taken = new HashSet<>();
+    Set<Environment> usedEnvironments = new HashSet<>();
     for (String name : names) {
-      Environment named = EnvironmentFromStackPath.named(name);
+      Environment workspaceEnvironment = EnvironmentFromStackPath.named(name);
       // Both "staging" and "uat" stand for staging, but they are two deployments.
       boolean isAmbiguous =
-          names.stream().filter(one -> EnvironmentFromStackPath.named(one).equals(named)).count()
+          names.stream()
+                  .filter(
+                      otherName ->
+                          EnvironmentFromStackPath.named(otherName).equals(workspaceEnvironment))
+                  .count()
               > 1;
-      Environment environment = isAmbiguous ? new Environment(name) : named;
-      if (own.equals(Environment.DEFAULT)
-          || (own.equals(named) && taken.isEmpty() && (!isAmbiguous || own.equals(environment)))) {
+      Environment environment = isAmbiguous ? new Environment(name) : workspaceEnvironment;
+      // An invocation that already has an environment gets at most one workspace: the one of that
+      // name.
+      if (observedEnvironment.equals(Environment.DEFAULT)
+          || (observedEnvironment.equals(workspaceEnvironment)
+              && usedEnvironments.isEmpty()
+              && (!isAmbiguous || observedEnvironment.equals(environment)))) {
         // A comparison with "default" says nothing about the workspaces that are deployed.
-        if (!(keys.isEmpty() && name.equals("default")) && taken.add(environment)) {
+        if (!(namesFromKeys.isEmpty() && name.equals("default"))
+            && usedEnvironments.add(environment)) {
           invocations.add(observed.inWorkspace(name, environment));
         }
       }
     }
     // Comparisons name only some workspaces, and production may be among the others.
     boolean lacksProduction =
-        keys.isEmpty()
-            && own.equals(Environment.DEFAULT)
-            && !taken.contains(Environment.PRODUCTION);
+        namesFromKeys.isEmpty()
+            && observedEnvironment.equals(Environment.DEFAULT)
+            && !usedEnvironments.contains(Environment.PRODUCTION);
     if (invocations.isEmpty() || lacksProduction) {
       invocations.add(0, observed);
     }

@@ -13,22 +13,31 @@ import java.util.regex.Pattern;
  * lines, and variables except in single quotes. A name alone takes its value from elsewhere.
  */
 public final class EnvFile {
+
+  /**
+   * Matches {@code export NAME=value}; the groups are the text before the value, the name and the
+   * value.
+   */
   private static final Pattern ASSIGNMENT =
       Pattern.compile("^([ \\t]*(?:export[ \\t]+)?([A-Za-z_][\\w.\\-]*)[ \\t]*[=:][ \\t]*)(.*)$");
+
+  /** Matches a name without a value; the groups are the text before the name, and the name. */
   private static final Pattern NAME_ALONE =
       Pattern.compile("^([ \\t]*(?:export[ \\t]+)?)([A-Za-z_][\\w.\\-]*)[ \\t]*$");
+
+  /** Matches a trailing comment; a {@code #} within a word belongs to the value. */
   private static final Pattern INLINE_COMMENT = Pattern.compile("(^|\\s)#.*$");
 
   private final String path;
   private final String[] lines;
-  private final Variables outer;
+  private final Variables overridingVariables;
   private final Map<String, ConfigNode> values = new LinkedHashMap<>();
-  private int line;
+  private int lineIndex;
 
   private EnvFile(SourceFile file, Variables outer) {
     this.path = file.path();
     this.lines = file.text().orElse("").split("\\r\\n|\\r|\\n", -1);
-    this.outer = outer;
+    this.overridingVariables = outer;
   }
 
   /**
@@ -38,69 +47,73 @@ public final class EnvFile {
    * @return values in the order of the file; a name alone has a null scalar
    */
   public static Map<String, ConfigNode> read(SourceFile file, Variables outer) {
-    EnvFile reading = new EnvFile(file, outer);
-    while (reading.line < reading.lines.length) {
-      reading.readLine();
+    EnvFile reader = new EnvFile(file, outer);
+    while (reader.lineIndex < reader.lines.length) {
+      reader.readLine();
     }
-    return reading.values;
+    return reader.values;
   }
 
   private void readLine() {
-    String text = lines[line];
+    String text = lines[lineIndex];
     Matcher assignment = ASSIGNMENT.matcher(text);
-    Matcher alone = NAME_ALONE.matcher(text);
+    Matcher nameAlone = NAME_ALONE.matcher(text);
     if (text.stripLeading().startsWith("#")) {
-      line++;
+      lineIndex++;
     } else if (assignment.matches()) {
-      SourceLocation place = new SourceLocation(path, line + 1, assignment.end(1) + 1);
+      SourceLocation place = new SourceLocation(path, lineIndex + 1, assignment.end(1) + 1);
       values.put(assignment.group(2), value(place, assignment.group(3)));
-      line++;
-    } else if (alone.matches()) {
-      SourceLocation place = new SourceLocation(path, line + 1, alone.end(1) + 1);
-      values.put(alone.group(2), ConfigNode.scalar(place, "", false));
-      line++;
+      lineIndex++;
+    } else if (nameAlone.matches()) {
+      SourceLocation place = new SourceLocation(path, lineIndex + 1, nameAlone.end(1) + 1);
+      values.put(nameAlone.group(2), ConfigNode.scalar(place, "", false));
+      lineIndex++;
     } else {
-      line++;
+      lineIndex++;
     }
   }
 
-  private ConfigNode value(SourceLocation place, String rest) {
-    if (rest.startsWith("'")) {
-      return ConfigNode.scalar(place, quoted(rest, '\''), true);
+  private ConfigNode value(SourceLocation place, String valueText) {
+    if (valueText.startsWith("'")) {
+      return ConfigNode.scalar(place, readQuoted(valueText, '\''), true);
     }
-    if (rest.startsWith("\"")) {
-      String inside = quoted(rest, '"').replace("\\n", "\n").replace("\\\"", "\"");
-      return interpolated(ConfigNode.scalar(place, inside, true));
+    if (valueText.startsWith("\"")) {
+      String unescaped = readQuoted(valueText, '"').replace("\\n", "\n").replace("\\\"", "\"");
+      return interpolated(ConfigNode.scalar(place, unescaped, true));
     }
-    String plain = INLINE_COMMENT.matcher(rest).replaceFirst("").strip();
+    String plain = INLINE_COMMENT.matcher(valueText).replaceFirst("").strip();
     return interpolated(ConfigNode.scalar(place, plain, true));
   }
 
   private ConfigNode interpolated(ConfigNode value) {
-    return new Interpolation(outer.over(new Variables(values))).scalar(value);
+    return new Interpolation(overridingVariables.over(new Variables(values))).scalar(value);
   }
 
-  /** The text up to the closing quote, which may be lines below; without one, the line's rest. */
-  private String quoted(String rest, char quote) {
+  /**
+   * Reads up to the closing quote, which may be lines below. If there is none, returns the rest of
+   * the first line.
+   */
+  private String readQuoted(String valueText, char quote) {
     StringBuilder text = new StringBuilder();
-    String current = rest.substring(1);
-    for (int next = line; ; ) {
-      int end = closing(current, quote);
+    String current = valueText.substring(1);
+    for (int currentIndex = lineIndex; ; ) {
+      int end = indexOfClosingQuote(current, quote);
       if (end >= 0) {
-        line = next;
+        lineIndex = currentIndex;
         return text.append(current, 0, end).toString();
       }
       text.append(current).append('\n');
-      next++;
-      if (next >= lines.length) {
-        return rest.substring(1);
+      currentIndex++;
+      if (currentIndex >= lines.length) {
+        return valueText.substring(1);
       }
-      current = lines[next];
+      current = lines[currentIndex];
     }
   }
 
-  private static int closing(String text, char quote) {
+  private static int indexOfClosingQuote(String text, char quote) {
     for (int i = 0; i < text.length(); i++) {
+      // A backslash escapes the next character only in double quotes.
       if (text.charAt(i) == '\\' && quote == '"') {
         i++;
       } else if (text.charAt(i) == quote) {

@@ -7,38 +7,53 @@ import java.util.regex.Pattern;
 
 /** Parses and prints YAML numbers as Go programs do. */
 public final class GoNumbers {
+
+  /**
+   * Matches an integer such as {@code -42}. The digit limits of these patterns prevent an overflow.
+   */
   private static final Pattern WHOLE = Pattern.compile("[-+]?(0|[1-9]\\d{0,17})");
+
+  /**
+   * Matches a number such as {@code 1.5}, {@code .5} or {@code 2e3}, but also texts without digits.
+   */
   private static final Pattern DECIMAL =
       Pattern.compile("[-+]?(0|[1-9]\\d{0,17})?(\\.\\d{0,40})?([eE][-+]?\\d{1,2})?");
+
+  /** Matches {@code 0644} and {@code 0o644}. */
   private static final Pattern OCTAL = Pattern.compile("0o?[0-7]{1,20}");
+
   private static final Pattern HEXADECIMAL = Pattern.compile("0x[0-9a-fA-F]{1,15}");
 
   private GoNumbers() {}
 
   /** Parses an unquoted scalar as a number; empty if it is not one. */
-  public static Optional<Double> read(String written) {
-    if (written.isEmpty() || "+-.0123456789eE".indexOf(written.charAt(0)) < 0) {
+  public static Optional<Double> read(String scalar) {
+    // Most scalars are words, and this check spares them the regular expressions.
+    if (scalar.isEmpty() || "+-.0123456789eE".indexOf(scalar.charAt(0)) < 0) {
       return Optional.empty();
     }
-    if (OCTAL.matcher(written).matches()) {
-      return Optional.of((double) Long.parseLong(written.replace("o", ""), 8));
+    if (OCTAL.matcher(scalar).matches()) {
+      return Optional.of((double) Long.parseLong(scalar.replace("o", ""), 8));
     }
-    if (HEXADECIMAL.matcher(written).matches()) {
-      return Optional.of((double) Long.parseLong(written.substring(2), 16));
+    if (HEXADECIMAL.matcher(scalar).matches()) {
+      return Optional.of((double) Long.parseLong(scalar.substring(2), 16));
     }
-    return DECIMAL.matcher(written).matches() && written.chars().anyMatch(Character::isDigit)
-        ? Optional.of(Double.valueOf(written))
+    return DECIMAL.matcher(scalar).matches() && scalar.chars().anyMatch(Character::isDigit)
+        ? Optional.of(Double.valueOf(scalar))
         : Optional.empty();
   }
 
   /** How Go prints an unquoted scalar: an integer unchanged, and any other number reformatted. */
-  public static Optional<String> printed(String written) {
-    return WHOLE.matcher(written).matches()
-        ? Optional.of(written)
-        : read(written).map(GoNumbers::printed);
+  public static Optional<String> printed(String scalar) {
+    return WHOLE.matcher(scalar).matches()
+        ? Optional.of(scalar)
+        : read(scalar).map(GoNumbers::printed);
   }
 
-  /** The shortest digits, with an exponent from a million on and below 0.0001. */
+  /**
+   * Formats like Go's {@code %g} with the shortest digits: an exponent is used from a million on
+   * and below 0.0001.
+   */
   public static String printed(double number) {
     if (number == 0 || Double.isNaN(number) || Double.isInfinite(number)) {
       return number == 0 ? "0" : String.valueOf(number);

@@ -21,6 +21,11 @@ public final class Interpolation {
   static final int NESTING_MAX = 20;
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+
+  /**
+   * Matches the text within braces, such as {@code PORT:-80}; the groups are the name, the operator
+   * and its operand.
+   */
   private static final Pattern BODY =
       Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)(?:(:?[-?+])(.*))?", Pattern.DOTALL);
 
@@ -30,7 +35,11 @@ public final class Interpolation {
     this.variables = variables;
   }
 
-  /** A text after replacement, or the reason why it has none. */
+  /**
+   * The text with its variables replaced.
+   *
+   * @param reason why the replacement failed; empty if it succeeded
+   */
   private record Expansion(String text, String reason) {
     static Expansion of(String text) {
       return new Expansion(text, "");
@@ -67,19 +76,26 @@ public final class Interpolation {
     return ConfigNode.scalar(place, expansion.text(), node.quoted() || expansion.text().isEmpty());
   }
 
-  /** The value that a text consists of, if it is one variable and that has a value. */
+  /**
+   * Returns the variable's value if the text is exactly one reference to a variable that is set.
+   */
   private Optional<ConfigNode> onlyVariable(String written) {
-    boolean braces = written.startsWith("${") && closing(written, 0) == written.length() - 1;
+    boolean isBraced =
+        written.startsWith("${") && indexOfClosingBrace(written, 0) == written.length() - 1;
     Matcher body =
         BODY.matcher(
-            braces ? written.substring(2, written.length() - 1) : written.replaceFirst("^\\$", ""));
+            isBraced
+                ? written.substring(2, written.length() - 1)
+                : written.replaceFirst("^\\$", ""));
     if (!written.startsWith("$") || !body.matches()) {
       return Optional.empty();
     }
     String operator = body.group(2) == null ? "" : body.group(2);
-    if (operator.endsWith("+") || (!braces && !operator.isEmpty())) {
+    // With "+", the result is the operand. Without braces, an operator is ordinary text.
+    if (operator.endsWith("+") || (!isBraced && !operator.isEmpty())) {
       return Optional.empty();
     }
+    // With a colon, as in ":-", an empty variable counts as unset.
     return operator.startsWith(":") ? nonEmpty(body.group(1)) : variables.get(body.group(1));
   }
 
@@ -91,81 +107,82 @@ public final class Interpolation {
     if (nesting > NESTING_MAX) {
       return Expansion.none("variables are nested deeper than " + NESTING_MAX + " levels");
     }
-    StringBuilder out = new StringBuilder();
+    StringBuilder expanded = new StringBuilder();
     Matcher name = NAME.matcher(text);
     int i = 0;
     while (i < text.length()) {
       char c = text.charAt(i);
 
       if (c != '$' || i + 1 == text.length()) {
-        out.append(c);
+        expanded.append(c);
         i++;
       } else if (text.charAt(i + 1) == '$') {
-        out.append('$');
+        expanded.append('$');
         i += 2;
       } else if (text.charAt(i + 1) == '{') {
-        int end = closing(text, i);
+        int end = indexOfClosingBrace(text, i);
         Expansion value =
             end < 0
                 ? Expansion.none("a '${' has no closing brace; write a literal $ as $$")
-                : braced(text.substring(i + 2, end), nesting);
+                : expandBraced(text.substring(i + 2, end), nesting);
         if (value.failed()) {
           return value;
         }
-        out.append(value.text());
+        expanded.append(value.text());
         i = end + 1;
       } else if (name.region(i + 1, text.length()).lookingAt()) {
-        Expansion value = value(name.group());
+        Expansion value = expandVariable(name.group());
         if (value.failed()) {
           return value;
         }
-        out.append(value.text());
+        expanded.append(value.text());
         i = name.end();
       } else {
-        out.append(c);
+        expanded.append(c);
         i++;
       }
-      if (out.length() > LENGTH_MAX) {
+      if (expanded.length() > LENGTH_MAX) {
         return Expansion.none("its value is longer than " + LENGTH_MAX + " characters");
       }
     }
-    return Expansion.of(out.toString());
+    return Expansion.of(expanded.toString());
   }
 
   /** The position of the brace that closes the one after the dollar sign, or -1. */
-  private static int closing(String text, int dollar) {
-    int open = 0;
-    for (int i = dollar + 1; i < text.length(); i++) {
+  private static int indexOfClosingBrace(String text, int dollarIndex) {
+    int depth = 0;
+    for (int i = dollarIndex + 1; i < text.length(); i++) {
       if (text.charAt(i) == '{') {
-        open++;
-      } else if (text.charAt(i) == '}' && --open == 0) {
+        depth++;
+      } else if (text.charAt(i) == '}' && --depth == 0) {
         return i;
       }
     }
     return -1;
   }
 
-  private Expansion braced(String body, int nesting) {
+  private Expansion expandBraced(String body, int nesting) {
     Matcher parts = BODY.matcher(body);
     if (!parts.matches()) {
       return Expansion.none("'${…}' holds no valid variable name; write a literal $ as $$");
     }
     String name = parts.group(1);
     String operator = parts.group(2) == null ? "" : parts.group(2);
-    String word = parts.group(3) == null ? "" : parts.group(3);
+    String operand = parts.group(3) == null ? "" : parts.group(3);
     Optional<ConfigNode> value = operator.startsWith(":") ? nonEmpty(name) : variables.get(name);
     return switch (operator) {
-      case "-", ":-" -> value.isPresent() ? value(name) : expand(word, nesting + 1);
+      case "-", ":-" -> value.isPresent() ? expandVariable(name) : expand(operand, nesting + 1);
       case "+", ":+" ->
-          value.filter(known -> !known.isUnresolved()).isPresent()
-              ? expand(word, nesting + 1)
-              : replacement(name);
-      case "?", ":?" -> value.isPresent() ? value(name) : required(name, word);
-      default -> value(name);
+          value.filter(variable -> !variable.isUnresolved()).isPresent()
+              ? expand(operand, nesting + 1)
+              : expandWithoutAlternative(name);
+      case "?", ":?" ->
+          value.isPresent() ? expandVariable(name) : missingRequiredVariable(name, operand);
+      default -> expandVariable(name);
     };
   }
 
-  private Expansion value(String name) {
+  private Expansion expandVariable(String name) {
     Optional<ConfigNode> value = variables.get(name);
     if (value.isEmpty()) {
       return Expansion.none("variable " + name + " has no value in the repository");
@@ -176,17 +193,18 @@ public final class Interpolation {
   }
 
   /**
-   * A variable that is set but empty gives no replacement; an unset or unresolved one gives an
-   * unknown result.
+   * Expands {@code ${NAME:+alternative}} when the alternative does not apply. An empty variable
+   * yields "", and an unset or unresolved one yields an unknown result.
    */
-  private Expansion replacement(String name) {
-    return variables.get(name).filter(known -> !known.isUnresolved()).isPresent()
+  private Expansion expandWithoutAlternative(String name) {
+    return variables.get(name).filter(variable -> !variable.isUnresolved()).isPresent()
         ? Expansion.of("")
-        : value(name);
+        : expandVariable(name);
   }
 
-  private static Expansion required(String name, String message) {
-    String given = message.isBlank() ? "" : " (" + message.strip() + ")";
-    return Expansion.none("variable " + name + " is required and not in the repository" + given);
+  private static Expansion missingRequiredVariable(String name, String message) {
+    String messageSuffix = message.isBlank() ? "" : " (" + message.strip() + ")";
+    return Expansion.none(
+        "variable " + name + " is required and not in the repository" + messageSuffix);
   }
 }

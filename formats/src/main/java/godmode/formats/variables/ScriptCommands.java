@@ -25,18 +25,28 @@ public final class ScriptCommands {
   public static final String ANY_VARIABLE =
       "\\$(?:\\{\\{[^{}]*+}}|\\{[^{}]*+}|\\([^()]*+\\)|\\w++)";
 
+  /**
+   * Matches a line that assigns a literal, such as {@code export ENV=prod}, {@code ENV ?= prod} or
+   * {@code ENV: prod}; the groups are the name and the value.
+   */
   private static final Pattern ASSIGNMENT =
       Pattern.compile(
           "(?m)^\\s*(?:export\\s+|readonly\\s+|local\\s+|-\\s+)?([A-Za-z_]\\w*)\\s*(?:[:?]?=|:\\s)\\s*"
               + "[\"']?([\\w./:@+-]+)[\"']?\\s*(?:#.*)?$");
 
+  /** Matches {@code ${NAME}}, {@code $(NAME)} and {@code $NAME}. */
   private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)}|\\((\\w+)\\)|(\\w+))");
 
+  /** Matches one shell word, which may have spaces within quotes or within {@code ${{ … }}}. */
   private static final Pattern WORD =
       Pattern.compile(
           "(?:\\$\\{\\{[^{}\\n]*+}}|\"(?:[^\"\\\\]|\\\\.)*+\"|'[^']*'|\\\\.|[^\\s\"'\\\\])++");
 
-  /** An option with its value, or with an empty name an argument. */
+  /**
+   * An option with its value, or a positional argument.
+   *
+   * @param name the option, such as {@code --values}; empty for a positional argument
+   */
   public record Word(String name, String value, SourceLocation at) {}
 
   /** The words of one command, in order. */
@@ -63,7 +73,10 @@ public final class ScriptCommands {
   private final String file;
   private final String text;
   private final int[] lineStarts;
+
+  /** The literal value of each variable; empty if the file assigns different values. */
   private final Map<String, Optional<String>> variables = new HashMap<>();
+
   private boolean hasReadVariables;
 
   public ScriptCommands(String file, String text) {
@@ -76,17 +89,22 @@ public final class ScriptCommands {
     this.lineStarts = starts.build().toArray();
   }
 
-  /** Tries a pattern only where the name of its program stands, because READMEs are long. */
+  /**
+   * Finds the commands that match a pattern. It is tried only where the program's name occurs,
+   * because READMEs are long.
+   */
   public static List<MatchResult> find(String program, Pattern pattern, String text) {
-    List<MatchResult> found = new ArrayList<>();
+    List<MatchResult> matches = new ArrayList<>();
     Matcher command = pattern.matcher(text).useTransparentBounds(true);
-    for (int at = text.indexOf(program); at >= 0; at = text.indexOf(program, at + 1)) {
-      if (command.region(at, text.length()).lookingAt()) {
-        found.add(command.toMatchResult());
-        at = command.end() - 1;
+    for (int offset = text.indexOf(program);
+        offset >= 0;
+        offset = text.indexOf(program, offset + 1)) {
+      if (command.region(offset, text.length()).lookingAt()) {
+        matches.add(command.toMatchResult());
+        offset = command.end() - 1;
       }
     }
-    return found;
+    return matches;
   }
 
   /**
@@ -97,21 +115,24 @@ public final class ScriptCommands {
   public Command read(int start, int end, Set<String> switches) {
     List<Word> words = new ArrayList<>();
     Matcher word = WORD.matcher(text).region(start, end);
-    String open = "";
+    String pendingOption = "";
     while (word.find()) {
-      String one = filled(unquoted(word.group()));
-      if (one.isBlank() || one.equals("\\") || one.equals("`")) {
+      String token = substituteVariables(unquoted(word.group()));
+      // A backslash continues the line in a POSIX shell, and a backtick does so in PowerShell.
+      if (token.isBlank() || token.equals("\\") || token.equals("`")) {
         continue;
       }
       SourceLocation at = place(word.start());
-      int equals = one.indexOf('=');
-      if (!open.isEmpty() || !one.startsWith("-")) {
-        words.add(new Word(open, one, at));
-        open = "";
-      } else if (equals > 0) {
-        words.add(new Word(one.substring(0, equals), unquoted(one.substring(equals + 1)), at));
-      } else if (!switches.contains(one)) {
-        open = one;
+      int equalsIndex = token.indexOf('=');
+      if (!pendingOption.isEmpty() || !token.startsWith("-")) {
+        words.add(new Word(pendingOption, token, at));
+        pendingOption = "";
+      } else if (equalsIndex > 0) {
+        words.add(
+            new Word(
+                token.substring(0, equalsIndex), unquoted(token.substring(equalsIndex + 1)), at));
+      } else if (!switches.contains(token)) {
+        pendingOption = token;
       }
     }
     return new Command(words);
@@ -129,11 +150,13 @@ public final class ScriptCommands {
       Optional<String> value = Optional.of(assignment.group(2));
       // A variable with two values may have either.
       variables.merge(
-          assignment.group(1), value, (old, now) -> old.equals(now) ? old : Optional.empty());
+          assignment.group(1),
+          value,
+          (earlier, later) -> earlier.equals(later) ? earlier : Optional.empty());
     }
   }
 
-  private String filled(String word) {
+  private String substituteVariables(String word) {
     if (!hasReadVariables && word.contains("$")) {
       readVariables();
     }
@@ -153,8 +176,10 @@ public final class ScriptCommands {
   }
 
   private SourceLocation place(int offset) {
-    int found = Arrays.binarySearch(lineStarts, offset);
-    int line = found >= 0 ? found : -found - 2;
+    int searchResult = Arrays.binarySearch(lineStarts, offset);
+    // Without an exact match, the result is -(insertion point) - 1, and the line is the one before
+    // that point.
+    int line = searchResult >= 0 ? searchResult : -searchResult - 2;
     return new SourceLocation(file, line + 1, offset - lineStarts[line] + 1);
   }
 }

@@ -11,8 +11,14 @@ import java.util.regex.Pattern;
  * @param index the position of the script among the words of the command
  */
 public record ShellScript(int index, String text) {
+
+  /** Matches sh, bash, dash, ash, ksh and zsh, with or without a directory. */
   private static final Pattern SHELL = Pattern.compile("(?:.*/)?(?:ba|da|a|k|z)?sh");
+
+  /** Matches {@code -c}, also combined with other flags as in {@code -ec}. */
   private static final Pattern RUNS_SCRIPT = Pattern.compile("-[a-zA-Z]*c[a-zA-Z]*");
+
+  /** Matches the options that consume the next word, as in {@code -eo pipefail}. */
   private static final Pattern TAKES_VALUE =
       Pattern.compile("[-+][a-zA-Z]*[oO][a-zA-Z]*|--rcfile|--init-file");
 
@@ -27,20 +33,20 @@ public record ShellScript(int index, String text) {
 
   /** The script that a command runs, also through programs such as {@code tini} or {@code env}. */
   public static Optional<ShellScript> in(List<String> words) {
-    for (int shell = 0; shell < words.size(); shell++) {
-      if (isShell(words.get(shell))) {
+    for (int shellIndex = 0; shellIndex < words.size(); shellIndex++) {
+      if (isShell(words.get(shellIndex))) {
         boolean runsScript = false;
-        int next = shell + 1;
-        while (next < words.size() && words.get(next).matches("[-+]\\S*")) {
-          String option = words.get(next);
+        int wordIndex = shellIndex + 1;
+        while (wordIndex < words.size() && words.get(wordIndex).matches("[-+]\\S*")) {
+          String option = words.get(wordIndex);
           runsScript |= RUNS_SCRIPT.matcher(option).matches();
-          next += TAKES_VALUE.matcher(option).matches() ? 2 : 1;
+          wordIndex += TAKES_VALUE.matcher(option).matches() ? 2 : 1;
           if (option.equals("--")) {
             break;
           }
         }
-        if (runsScript && next < words.size()) {
-          return Optional.of(new ShellScript(next, words.get(next)));
+        if (runsScript && wordIndex < words.size()) {
+          return Optional.of(new ShellScript(wordIndex, words.get(wordIndex)));
         }
       }
     }
@@ -49,10 +55,11 @@ public record ShellScript(int index, String text) {
 
   /** Whether the word at a position of the command has any effect. */
   public boolean uses(int position) {
-    int parameter = position - index - 1;
-    return parameter < 0
-        || expands(parameter < 10 ? "\\{?" + parameter : "\\{" + parameter)
-        || (parameter > 0 && passesAll());
+    int parameterNumber = position - index - 1;
+    // Words up to the script always count. $10 and higher need braces, and "$@" omits $0.
+    return parameterNumber < 0
+        || expands(parameterNumber < 10 ? "\\{?" + parameterNumber : "\\{" + parameterNumber)
+        || (parameterNumber > 0 && passesAll());
   }
 
   /** Whether the script expands {@code "$@"}, which is all words from {@code $1} on. */
@@ -60,8 +67,9 @@ public record ShellScript(int index, String text) {
     return expands("\\{?[@*]");
   }
 
-  private boolean expands(String parameter) {
-    String expanded = QUOTED_OR_INERT.matcher(text).replaceAll("$1");
-    return Pattern.compile("\\$" + parameter).matcher(expanded).find();
+  private boolean expands(String parameterRegex) {
+    // Removes comments and single-quoted text.
+    String expandableText = QUOTED_OR_INERT.matcher(text).replaceAll("$1");
+    return Pattern.compile("\\$" + parameterRegex).matcher(expandableText).find();
   }
 }

@@ -10,15 +10,15 @@ public final class ShellWords {
   /** Splits at a character, except inside {@code ${…}}. */
   public static List<String> outsideBraces(String text, char separator) {
     List<String> parts = new ArrayList<>();
-    int open = 0;
+    int braceDepth = 0;
     int start = 0;
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c == '{') {
-        open++;
+        braceDepth++;
       } else if (c == '}') {
-        open--;
-      } else if (c == separator && open <= 0) {
+        braceDepth--;
+      } else if (c == separator && braceDepth <= 0) {
         parts.add(text.substring(start, i));
         start = i + 1;
       }
@@ -27,6 +27,7 @@ public final class ShellWords {
     return parts;
   }
 
+  /** Joins the first two parts with a colon, which undoes one split at colons. */
   public static List<String> joinFirstTwo(List<String> parts) {
     List<String> joined = new ArrayList<>();
     joined.add(parts.get(0) + ":" + parts.get(1));
@@ -39,17 +40,17 @@ public final class ShellWords {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();
     boolean inWord = false;
-    char quote = 0;
+    char openQuote = 0;
     for (int i = 0; i < command.length(); i++) {
       char c = command.charAt(i);
-      if (quote != 0) {
-        if (c == quote) {
-          quote = 0;
+      if (openQuote != 0) {
+        if (c == openQuote) {
+          openQuote = 0;
         } else {
           word.append(c);
         }
       } else if (c == '"' || c == '\'') {
-        quote = c;
+        openQuote = c;
         inWord = true;
       } else if (Character.isWhitespace(c)) {
         if (inWord) {

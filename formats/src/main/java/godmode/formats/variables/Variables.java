@@ -25,9 +25,9 @@ public final class Variables {
   }
 
   /** These values, with those of another file as a fallback. */
-  public Variables over(Variables below) {
-    Map<String, ConfigNode> all = new LinkedHashMap<>(below.values);
-    all.putAll(values);
-    return new Variables(all);
+  public Variables over(Variables fallback) {
+    Map<String, ConfigNode> merged = new LinkedHashMap<>(fallback.values);
+    merged.putAll(values);
+    return new Variables(merged);
   }
 }

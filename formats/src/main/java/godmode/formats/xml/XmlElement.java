@@ -24,8 +24,8 @@ public final class XmlElement {
     children.add(child);
   }
 
-  void addText(String more) {
-    text.append(more);
+  void addText(String fragment) {
+    text.append(fragment);
   }
 
   public String name() {
@@ -53,27 +53,27 @@ public final class XmlElement {
     return children;
   }
 
-  private void collect(String wanted, List<XmlElement> found) {
+  private void collectChildren(String childName, List<XmlElement> matches) {
     for (XmlElement child : children) {
-      if (child.name.equals(wanted)) {
-        found.add(child);
+      if (child.name.equals(childName)) {
+        matches.add(child);
       }
     }
   }
 
-  public Optional<XmlElement> child(String wanted) {
-    return children.stream().filter(child -> child.name.equals(wanted)).findFirst();
+  public Optional<XmlElement> child(String childName) {
+    return children.stream().filter(child -> child.name.equals(childName)).findFirst();
   }
 
   /** The elements at the end of a path of names: {@code build/plugins/plugin}. */
   public List<XmlElement> all(String path) {
-    List<XmlElement> here = List.of(this);
+    List<XmlElement> elements = List.of(this);
     for (String step : path.split("/", -1)) {
-      List<XmlElement> next = new ArrayList<>();
-      here.forEach(element -> element.collect(step, next));
-      here = next;
+      List<XmlElement> matchingChildren = new ArrayList<>();
+      elements.forEach(element -> element.collectChildren(step, matchingChildren));
+      elements = matchingChildren;
     }
-    return here;
+    return elements;
   }
 
   /** The text of the first element at the end of a path; empty if there is none. */
@@ -86,10 +86,10 @@ public final class XmlElement {
     String step = slash < 0 ? path : path.substring(0, slash);
     for (XmlElement child : children) {
       if (child.name.equals(step)) {
-        Optional<String> found =
+        Optional<String> childText =
             slash < 0 ? Optional.of(child.text()) : child.textOf(path.substring(slash + 1));
-        if (found.isPresent()) {
-          return found;
+        if (childText.isPresent()) {
+          return childText;
         }
       }
     }

@@ -10,6 +10,10 @@ import org.yaml.snakeyaml.scanner.Constant;
  * characters, which takes quadratic time on a long value.
  */
 final class CodePointReader extends StreamReader {
+
+  /** This character occupies no column. */
+  private static final int BYTE_ORDER_MARK = '\uFEFF';
+
   private final int[] codePoints;
   private int index;
   private int documentStart;
@@ -19,17 +23,17 @@ final class CodePointReader extends StreamReader {
   CodePointReader(String text) {
     super("");
     char[] characters = text.toCharArray();
-    int[] found = new int[characters.length];
+    int[] decoded = new int[characters.length];
     int count = 0;
-    for (int at = 0; at < characters.length; at++) {
-      found[count] = characters[at];
-      if (Character.isHighSurrogate(characters[at])) {
-        found[count] = Character.codePointAt(characters, at);
-        at += Character.charCount(found[count]) - 1;
+    for (int charIndex = 0; charIndex < characters.length; charIndex++) {
+      decoded[count] = characters[charIndex];
+      if (Character.isHighSurrogate(characters[charIndex])) {
+        decoded[count] = Character.codePointAt(characters, charIndex);
+        charIndex += Character.charCount(decoded[count]) - 1;
       }
       count++;
     }
-    this.codePoints = count == found.length ? found : Arrays.copyOf(found, count);
+    this.codePoints = count == decoded.length ? decoded : Arrays.copyOf(decoded, count);
   }
 
   @Override
@@ -41,13 +45,15 @@ final class CodePointReader extends StreamReader {
   public void forward(int length) {
     for (int i = 0; i < length && index < codePoints.length; i++) {
       int c = codePoints[index++];
+      // Printable ASCII is by far the most common case, so it is tested first.
       if (c >= ' ' && c <= '~') {
         column++;
+        // A CR LF pair counts as one line break, at its LF.
       } else if (Constant.LINEBR.has(c)
           || (c == '\r' && index < codePoints.length && peek() != '\n')) {
         line++;
         column = 0;
-      } else if (c != '\uFEFF') {
+      } else if (c != BYTE_ORDER_MARK) {
         column++;
       }
     }
@@ -60,6 +66,7 @@ final class CodePointReader extends StreamReader {
 
   @Override
   public int peek(int ahead) {
+    // SnakeYAML expects 0 at the end of the input.
     return index + ahead < codePoints.length ? codePoints[index + ahead] : 0;
   }
 

@@ -50,8 +50,8 @@ public final class ConfigNode {
   private final String reason;
   private final List<Entry> entries;
 
-  /** Empty for a small mapping. */
-  private final Map<String, Entry> index;
+  /** The lookup index; empty for a small mapping. */
+  private final Map<String, Entry> entriesByKey;
 
   private final List<ConfigNode> items;
   private final long nodes;
@@ -77,26 +77,27 @@ public final class ConfigNode {
     this.quoted = quoted;
     this.reason = reason;
     this.entries = entries;
-    this.index = index;
+    this.entriesByKey = index;
     this.items = items;
     long nodeCount = 1;
     long characterCount = written.length();
-    int deepest = 0;
+    int maxChildDepth = 0;
     for (int i = 0; i < entries.size(); i++) {
       Entry entry = entries.get(i);
+      // The key counts as a node too.
       nodeCount += 1 + entry.value().nodes;
       characterCount += entry.value().characters;
-      deepest = Math.max(deepest, entry.value().depth);
+      maxChildDepth = Math.max(maxChildDepth, entry.value().depth);
     }
     for (int i = 0; i < items.size(); i++) {
       ConfigNode item = items.get(i);
       nodeCount += item.nodes;
       characterCount += item.characters;
-      deepest = Math.max(deepest, item.depth);
+      maxChildDepth = Math.max(maxChildDepth, item.depth);
     }
     this.nodes = nodeCount;
     this.characters = characterCount;
-    this.depth = deepest + 1;
+    this.depth = maxChildDepth + 1;
   }
 
   /** A mapping; of two entries with one key, the later wins. */
@@ -172,11 +173,11 @@ public final class ConfigNode {
   }
 
   /** The same value under an explicit tag; an empty one takes the tag away. */
-  public ConfigNode withTag(String other) {
-    return other.equals(tag)
+  public ConfigNode withTag(String newTag) {
+    return newTag.equals(tag)
         ? this
         : new ConfigNode(
-            kind, place, textPlace, other, written, quoted, reason, entries, index, items);
+            kind, place, textPlace, newTag, written, quoted, reason, entries, entriesByKey, items);
   }
 
   /** A scalar at the same place with another text. */
@@ -256,8 +257,8 @@ public final class ConfigNode {
   }
 
   private @Nullable Entry find(String key) {
-    if (!index.isEmpty()) {
-      return index.get(key);
+    if (!entriesByKey.isEmpty()) {
+      return entriesByKey.get(key);
     }
     for (int i = 0; i < entries.size(); i++) {
       if (entries.get(i).key().equals(key)) {
@@ -269,30 +270,30 @@ public final class ConfigNode {
 
   /** The value under a path of keys with dots between, {@code deploy.replicas}. */
   public Optional<ConfigNode> get(String path) {
-    ConfigNode here = this;
-    int from = 0;
-    for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', from)) {
-      Entry entry = here.find(path.substring(from, dot));
+    ConfigNode node = this;
+    int keyStart = 0;
+    for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', keyStart)) {
+      Entry entry = node.find(path.substring(keyStart, dot));
       if (entry == null) {
         return Optional.empty();
       }
-      here = entry.value();
-      from = dot + 1;
+      node = entry.value();
+      keyStart = dot + 1;
     }
-    return here.at(path.substring(from));
+    return node.at(path.substring(keyStart));
   }
 
   /** All values at a path with dots, where each list on the way stands for its items. */
   public List<ConfigNode> below(String path) {
-    List<ConfigNode> found = List.of(this);
+    List<ConfigNode> matches = List.of(this);
     for (String key : path.split("\\.", -1)) {
-      found =
-          found.stream()
+      matches =
+          matches.stream()
               .flatMap(it -> it.at(key).stream())
               .flatMap(it -> (it.isSequence() ? it.items() : List.of(it)).stream())
               .toList();
     }
-    return found;
+    return matches;
   }
 
   /** A scalar's text as written; empty for null and for all other kinds. */

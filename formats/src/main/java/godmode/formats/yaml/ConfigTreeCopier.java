@@ -50,25 +50,27 @@ public final class ConfigTreeCopier {
   }
 
   /** Merges mappings and replaces everything else. Null removes the overridden value. */
-  public static ConfigNode over(ConfigNode strong, ConfigNode weak) {
-    if (!strong.isMapping() || !weak.isMapping()) {
-      return strong;
+  public static ConfigNode over(ConfigNode overriding, ConfigNode base) {
+    if (!overriding.isMapping() || !base.isMapping()) {
+      return overriding;
     }
-    List<ConfigNode.Entry> entries = new ArrayList<>(weak.entries());
-    for (ConfigNode.Entry entry : strong.entries()) {
+    List<ConfigNode.Entry> entries = new ArrayList<>(base.entries());
+    for (ConfigNode.Entry entry : overriding.entries()) {
       ConfigNode value =
-          weak.at(entry.key()).map(below -> over(entry.value(), below)).orElse(entry.value());
+          base.at(entry.key())
+              .map(baseValue -> over(entry.value(), baseValue))
+              .orElse(entry.value());
       entries.add(entry(entry, value));
     }
-    return ConfigNode.mapping(strong.place(), entries);
+    return ConfigNode.mapping(overriding.place(), entries);
   }
 
   public static ConfigNode empty(SourceLocation place) {
     return ConfigNode.mapping(place, List.of());
   }
 
-  public static ConfigNode.Entry entry(ConfigNode.Entry old, ConfigNode value) {
-    return new ConfigNode.Entry(old.key(), old.keyPlace(), value);
+  public static ConfigNode.Entry entry(ConfigNode.Entry original, ConfigNode value) {
+    return new ConfigNode.Entry(original.key(), original.keyPlace(), value);
   }
 
   /** A copy with relocated keys and values, for text that was generated from other files. */

@@ -15,6 +15,7 @@ final class LineBreaks {
     IntStream.Builder starts = IntStream.builder().add(0);
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
+      // This cheap range check rules out printable ASCII.
       if ((c <= '\r' || c > '~') && endsLine(text, i)) {
         starts.add(i + 1);
       }
@@ -24,7 +25,9 @@ final class LineBreaks {
 
   private static boolean endsLine(String text, int i) {
     return switch (text.charAt(i)) {
+      // YAML 1.1 also breaks lines at NEL and at the Unicode line and paragraph separators.
       case '\n', '\u0085', '\u2028', '\u2029' -> true;
+      // In a CR LF pair, the LF ends the line.
       case '\r' -> i + 1 == text.length() || text.charAt(i + 1) != '\n';
       default -> false;
     };

@@ -5,29 +5,34 @@ import org.yaml.snakeyaml.error.Mark;
 
 /** Converts the parser's marks to locations in the enclosing file. */
 final class MarkLocator {
-  private final SourceLocation offset;
+
+  /** Where the YAML begins in its file; this is not the start if it is embedded in another file. */
+  private final SourceLocation origin;
+
+  /** The number of lines between the origin and the parsed text. */
   private final int linesBefore;
+
   private final String text;
   private final int[] lineStarts;
 
   MarkLocator(SourceLocation offset, int linesBefore, String text) {
-    this.offset = offset;
+    this.origin = offset;
     this.linesBefore = linesBefore;
     this.text = text;
     this.lineStarts = LineBreaks.lineStarts(text);
   }
 
   SourceLocation start() {
-    return new SourceLocation(offset.file(), offset.line() + linesBefore, offset.column());
+    return new SourceLocation(origin.file(), origin.line() + linesBefore, origin.column());
   }
 
   SourceLocation place(Mark mark) {
-    return at(mark.getLine(), mark.getColumn());
+    return locationAt(mark.getLine(), mark.getColumn());
   }
 
   /** The location after a mark, for quoted strings. */
   SourceLocation behind(Mark mark) {
-    return at(mark.getLine(), mark.getColumn() + 1);
+    return locationAt(mark.getLine(), mark.getColumn() + 1);
   }
 
   /** The first character of a block scalar whose {@code |} is at the mark. */
@@ -38,11 +43,11 @@ final class MarkLocator {
     while (start + column < text.length() && text.charAt(start + column) == ' ') {
       column++;
     }
-    return at(line, column);
+    return locationAt(line, column);
   }
 
-  private SourceLocation at(int line, int column) {
+  private SourceLocation locationAt(int line, int column) {
     return new SourceLocation(
-        offset.file(), offset.line() + linesBefore + line, offset.column() + column);
+        origin.file(), origin.line() + linesBefore + line, origin.column() + column);
   }
 }
