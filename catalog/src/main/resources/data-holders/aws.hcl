@@ -47,8 +47,9 @@ holder "aws_db_instance" "aws_rds_cluster" "aws_docdb_cluster" "aws_neptune_clus
     because = "skip_final_snapshot leaves no final snapshot"
   }
   deleted {
-    when    = set(final_snapshot_identifier)
-    because = "only a final snapshot remains"
+    when     = set(final_snapshot_identifier)
+    because  = "only a final snapshot remains"
+    snapshot = true
   }
 }
 
@@ -194,8 +195,9 @@ holder "aws_elasticache_replication_group" "aws_elasticache_cluster" "aws_elasti
   takeover = "Fill the second resource from a snapshot of the first one."
 
   deleted {
-    when    = set(final_snapshot_identifier) || set(final_snapshot_name)
-    because = "only a final snapshot remains"
+    when     = set(final_snapshot_identifier) || set(final_snapshot_name)
+    because  = "only a final snapshot remains"
+    snapshot = true
   }
 }
 
@@ -252,7 +254,8 @@ holder "aws_ebs_volume" "AWS::EC2::Volume" {
   takeover = "Create the second volume from a snapshot that is taken after the writes have stopped."
 
   deleted {
-    when    = final_snapshot
-    because = "only a final snapshot remains"
+    when     = final_snapshot
+    because  = "only a final snapshot remains"
+    snapshot = true
   }
 }

@@ -115,7 +115,8 @@ holder "google_compute_disk" "google_compute_region_disk" {
   takeover = "Create the second disk from a snapshot that is taken after the writes have stopped."
 
   deleted {
-    when    = create_snapshot_before_destroy
-    because = "only a final snapshot remains"
+    when     = create_snapshot_before_destroy
+    because  = "only a final snapshot remains"
+    snapshot = true
   }
 }

@@ -106,10 +106,12 @@ final class QuestionScreen {
     String hint =
         answers.has(field)
             ? QuestionText.remark("Enter keeps " + answers.now(field) + ".", request)
-            : QuestionText.hint(answers.asked(field), request);
+            : prompt.marks()
+                ? QuestionText.hintWithPreselection(answers.asked(field), request)
+                : QuestionText.hint(answers.asked(field), request);
 
     if (prompt.marks()) {
-      out.accept(first ? hint.replaceFirst("Enter for", "proposed:") : "");
+      out.accept(first ? hint : "");
     }
     if (field.choices().isEmpty() && prompt.marks()) {
       return prompt.line(QuestionText.prompt(Optional.empty()), now.orElse(""));

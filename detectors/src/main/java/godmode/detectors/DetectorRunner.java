@@ -4,6 +4,7 @@ import godmode.core.catalog.TechnologyLookup;
 import godmode.core.evidence.Claim;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
+import godmode.core.evidence.ProblemKind;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFileKind;
 import godmode.core.fact.InferenceLevel;
@@ -100,7 +101,11 @@ public final class DetectorRunner {
   private static Evidence unreadable(ReadProblem problem) {
     SourceLocation at = problem.at();
     return new Evidence(
-        new Claim.Unreadable(problem.what(), problem.isDetail()),
+        new Claim.Unreadable(
+            problem.what(),
+            problem.isDetail(),
+            /* isAdvisory= */ false,
+            problem.kind() == ProblemKind.NOT_DEPLOYED),
         at,
         READER,
         InferenceLevel.STATED,

@@ -1,5 +1,6 @@
 package godmode.formats;
 
+import godmode.core.evidence.ProblemKind;
 import godmode.core.fact.SourceLocation;
 
 /**
@@ -8,7 +9,16 @@ import godmode.core.fact.SourceLocation;
  * @param what one line: what is wrong and what to do about it; it quotes no value of the file
  * @param isDetail whether it cannot hide a component, so that it does not withhold the verdict
  */
-public record ReadProblem(SourceLocation at, String what, boolean isDetail) {
+public record ReadProblem(SourceLocation at, String what, boolean isDetail, ProblemKind kind) {
+  /** A problem that needs no special treatment. */
+  public ReadProblem(SourceLocation at, String what, boolean isDetail) {
+    this(at, what, isDetail, ProblemKind.OTHER);
+  }
+
+  /** A problem of a special kind that may hide a component. */
+  public ReadProblem(SourceLocation at, String what, ProblemKind kind) {
+    this(at, what, false, kind);
+  }
 
   /** A problem that may hide a component. */
   public ReadProblem(SourceLocation at, String what) {

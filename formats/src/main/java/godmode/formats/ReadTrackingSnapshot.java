@@ -2,6 +2,7 @@ package godmode.formats;
 
 import godmode.core.evidence.Downloads;
 import godmode.core.evidence.ParseCache;
+import godmode.core.evidence.ProblemKind;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SkippedFile;
 import godmode.core.evidence.SourceFile;
@@ -118,8 +119,8 @@ public final class ReadTrackingSnapshot implements RepositorySnapshot {
     }
 
     @Override
-    public void reportProblem(SourceLocation at, String why) {
-      snapshot.problems.add(new ReadProblem(at, why));
+    public void reportProblem(SourceLocation at, String why, ProblemKind kind) {
+      snapshot.problems.add(new ReadProblem(at, why, kind));
     }
 
     @Override

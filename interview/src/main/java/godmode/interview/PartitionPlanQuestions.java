@@ -51,19 +51,28 @@ final class PartitionPlanQuestions {
         fields,
         Attributes.PARTITION_DETECTION.record(),
         "partition detection",
+        "How is a partition detected, and how fast?",
         draft.detection());
     text(
         context,
         fields,
         Attributes.PARTITION_DURING.record(),
         "during a partition",
+        "What does each side do during a partition?",
         draft.during());
-    text(context, fields, Attributes.PARTITION_HEALING.record(), "healing", draft.healing());
+    text(
+        context,
+        fields,
+        Attributes.PARTITION_HEALING.record(),
+        "healing",
+        "How do the sides reconnect?",
+        draft.healing());
     text(
         context,
         fields,
         Attributes.PARTITION_AFTER.record(),
         "after a partition",
+        "How are differences found and reconciled?",
         draft.after(
             store ->
                 store
@@ -119,6 +128,7 @@ final class PartitionPlanQuestions {
         fields,
         Attributes.CONSENSUS_BECAUSE.record(),
         "reason for the protocol",
+        "Why this protocol?",
         draft.protocol().map(Proposal::because).orElse("no store runs a consensus protocol"));
   }
 
@@ -135,26 +145,17 @@ final class PartitionPlanQuestions {
     }
   }
 
-  private static String sentence(String label) {
-    return switch (label) {
-      case "partition detection" -> "How is a partition detected, and how fast?";
-      case "during a partition" -> "What does each side do during a partition?";
-      case "healing" -> "How do the sides reconnect?";
-      case "after a partition" -> "How are differences found and reconciled?";
-      default -> "Why this protocol?";
-    };
-  }
-
   private static void text(
       QuestionContext context,
       List<QuestionField> fields,
       String path,
       String label,
+      String question,
       String drafted) {
     if (context.isWanted(path)) {
       fields.add(
           context
-              .field(path, label, sentence(label))
+              .field(path, label, question)
               .propose(new Proposal(drafted, "drafted from the failure analysis"))
               .safe(drafted)
               .make());

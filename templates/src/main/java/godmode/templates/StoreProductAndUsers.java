@@ -33,19 +33,23 @@ public final class StoreProductAndUsers {
 
   /** The product. Where no file names it, the server may only speak its protocol. */
   public String product() {
+    return product(" or compatible");
+  }
+
+  private String product(String suffixIfInferred) {
     return store
         .cluster()
         .technology()
         .map(Technology::name)
         .map(
             name ->
-                component.recognized() == InferenceLevel.STATED ? name : name + " or compatible")
+                component.recognized() == InferenceLevel.STATED ? name : name + suffixIfInferred)
         .orElse(store.cluster().type().word().replace('-', ' '));
   }
 
   /** The product for a narrow column; a question mark stands for "or compatible". */
   public String shortProduct() {
-    return product().replace(" or compatible", "?");
+    return product("?");
   }
 
   /** Whether only a client library shows it. */

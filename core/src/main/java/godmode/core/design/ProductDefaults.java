@@ -112,6 +112,7 @@ public final class ProductDefaults {
             new Fact.Unknown<>(
                 attribute,
                 statedFacts.owner(),
+                unreadableCondition.cause(),
                 unreadableCondition.why(),
                 unreadableCondition.unmodelledSettings());
         return Optional.of(new Default<>(unknownDefault, List.of()));

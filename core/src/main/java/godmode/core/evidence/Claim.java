@@ -3,6 +3,7 @@ package godmode.core.evidence;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.fact.UnknownCause;
 import godmode.core.resource.PossibleEdit;
 import godmode.core.resource.Precaution;
 import godmode.core.resource.Resource;
@@ -61,7 +62,13 @@ public sealed interface Claim {
    *
    * @param why one clause: {@code ${REPLICAS} has no value}
    */
-  record AttributeUnread(String component, Attribute<?> attribute, String why) implements Claim {}
+  record AttributeUnread(String component, Attribute<?> attribute, String why, UnknownCause cause)
+      implements Claim {
+    /** A property whose value cannot be read. */
+    public AttributeUnread(String component, Attribute<?> attribute, String why) {
+      this(component, attribute, why, UnknownCause.UNREADABLE);
+    }
+  }
 
   /**
    * Components that are the members of one cluster.
@@ -236,16 +243,18 @@ public sealed interface Claim {
    * @param why one line: what is wrong, and what to do about it
    * @param isDetail whether the verdict can do without it
    * @param isAdvisory see {@link UnreadInput#isAdvisory}
+   * @param isLeftOut see {@link UnreadInput#isLeftOut}
    */
-  record Unreadable(String why, boolean isDetail, boolean isAdvisory) implements Claim {
+  record Unreadable(String why, boolean isDetail, boolean isAdvisory, boolean isLeftOut)
+      implements Claim {
     /** Something that fails a strict check. */
     public Unreadable(String why, boolean isDetail) {
-      this(why, isDetail, false);
+      this(why, isDetail, false, false);
     }
 
     /** A detail that is only listed. */
     public static Unreadable advisory(String why) {
-      return new Unreadable(why, true, true);
+      return new Unreadable(why, true, true, false);
     }
 
     /** Something that may change the verdict. */

@@ -82,10 +82,10 @@ final class ClusterMemberCounter {
           continue;
         }
         Evidence first = deployments.get(0);
-        List<String> unreadReasons = draft.statements().membersUnread(unit, environment);
+        List<FactCollector.Gap> gaps = draft.statements().membersUnread(unit, environment);
         // One unknown replica count makes the total unknown.
-        if (!unreadReasons.isEmpty()) {
-          collector.addGap(first, Attributes.MEMBERS, unreadReasons.get(0));
+        if (!gaps.isEmpty()) {
+          collector.addGap(first, Attributes.MEMBERS, gaps.get(0).cause(), gaps.get(0).why());
           return;
         }
         ObservedValue<?> count =

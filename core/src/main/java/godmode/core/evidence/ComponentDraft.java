@@ -205,7 +205,7 @@ final class ComponentDraft {
         if (item.claim() instanceof Claim.AttributeSeen attributeClaim) {
           collector.add(key.name(), item, attributeClaim.said());
         } else if (item.claim() instanceof Claim.AttributeUnread unread) {
-          collector.addGap(item, unread.attribute(), unread.why());
+          collector.addGap(item, unread.attribute(), unread.cause(), unread.why());
         }
       }
       return collector;

@@ -6,6 +6,7 @@ import godmode.core.fact.Fact;
 import godmode.core.fact.FactOrigin;
 import godmode.core.fact.Facts;
 import godmode.core.fact.SourceLocation;
+import godmode.core.fact.UnknownCause;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -42,16 +43,20 @@ final class FactCollector {
   record Statement(String about, Evidence.Source source, ObservedValue<?> value, String detector) {}
 
   /** A value that could not be read. */
-  private record Gap(
-      Evidence.Source source, Attribute<?> attribute, String why, SourceLocation at) {}
+  record Gap(
+      Evidence.Source source,
+      Attribute<?> attribute,
+      UnknownCause cause,
+      String why,
+      SourceLocation at) {}
 
   void add(String about, Evidence evidence, ObservedValue<?> value) {
     statements.add(new Statement(about, evidence.source(), value, evidence.detector()));
     Persistence.impliedBy(value).ifPresent(implied -> add(about, evidence, implied));
   }
 
-  void addGap(Evidence evidence, Attribute<?> attribute, String why) {
-    gaps.add(new Gap(evidence.source(), attribute, why, evidence.at()));
+  void addGap(Evidence evidence, Attribute<?> attribute, UnknownCause cause, String why) {
+    gaps.add(new Gap(evidence.source(), attribute, cause, why, evidence.at()));
   }
 
   /** A copy without the statements about an attribute. */
@@ -174,7 +179,7 @@ final class FactCollector {
     gaps.stream()
         .filter(gap -> gap.source.platform() == strongestPlatform)
         .min(Comparator.comparing(Gap::at).thenComparing(Gap::why))
-        .ifPresent(gap -> collector.unknown(gap.attribute, gap.why));
+        .ifPresent(gap -> collector.unknown(gap.attribute, gap.cause, gap.why));
   }
 
   /** Selects the statement that wins for each unit and name, among those of one platform. */
@@ -221,13 +226,12 @@ final class FactCollector {
   }
 
   /** Returns the reasons why a unit's replica count for one part could not be read. */
-  List<String> membersUnread(String unit, Environment environment) {
+  List<Gap> membersUnread(String unit, Environment environment) {
     return gaps.stream()
         .filter(gap -> gap.source.unit().equals(unit))
         .filter(gap -> gap.source.environment().equals(environment))
         .filter(gap -> gap.attribute.equals(Attributes.MEMBERS))
-        .map(Gap::why)
-        .sorted()
+        .sorted(Comparator.comparing(Gap::why))
         .toList();
   }
 
@@ -258,7 +262,8 @@ final class FactCollector {
       renaming
           .apply(gap.attribute)
           .ifPresent(
-              newAttribute -> mapped.gaps.add(new Gap(gap.source, newAttribute, gap.why, gap.at)));
+              newAttribute ->
+                  mapped.gaps.add(new Gap(gap.source, newAttribute, gap.cause, gap.why, gap.at)));
     }
     return mapped;
   }

@@ -55,7 +55,12 @@ public interface SourceFile {
    *
    * @param why one line that says what is wrong and what to do; it quotes no text of the file
    */
-  default void reportProblem(SourceLocation at, String why) {}
+  default void reportProblem(SourceLocation at, String why, ProblemKind kind) {}
+
+  /** Records a problem that needs no special treatment. */
+  default void reportProblem(SourceLocation at, String why) {
+    reportProblem(at, why, ProblemKind.OTHER);
+  }
 
   /** The last segment of the path. */
   default String name() {

@@ -93,7 +93,11 @@ public final class TopologyAssembler {
       if (evidence.claim() instanceof Claim.Unreadable unreadable) {
         unread.add(
             new UnreadInput(
-                evidence.at(), unreadable.why(), unreadable.isDetail(), unreadable.isAdvisory()));
+                evidence.at(),
+                unreadable.why(),
+                unreadable.isDetail(),
+                unreadable.isAdvisory(),
+                unreadable.isLeftOut()));
       } else if (evidence.claim() instanceof Claim.WiringSeen wiringClaim
           && wiringClaim.wiring() instanceof Limit limit
           && !limit.value().isKnown()) {
@@ -102,7 +106,11 @@ public final class TopologyAssembler {
                 .formatted(limit.setting().name(), limit.product());
         UnreadInput unreadLimit =
             new UnreadInput(
-                limit.setting().at(), why, /* isDetail= */ true, /* isAdvisory= */ true);
+                limit.setting().at(),
+                why,
+                /* isDetail= */ true,
+                /* isAdvisory= */ true,
+                /* isLeftOut= */ false);
         if (!unread.contains(unreadLimit)) {
           unread.add(unreadLimit);
         }

@@ -10,24 +10,20 @@ import godmode.core.fact.SourceLocation;
  *     A detail is listed as not checked only if a rule about a store needs it.
  * @param isAdvisory whether only an analysis that needs an opt-in reads it. It then fails no strict
  *     check and freezes no baseline, so that an upgrade of godmode breaks no pipeline.
+ * @param isLeftOut whether the file was skipped because it is certainly not deployed, so that
+ *     nothing is hidden
  */
-public record UnreadInput(SourceLocation at, String why, boolean isDetail, boolean isAdvisory)
+public record UnreadInput(
+    SourceLocation at, String why, boolean isDetail, boolean isAdvisory, boolean isLeftOut)
     implements Comparable<UnreadInput> {
   /** Something that fails a strict check. */
   public UnreadInput(SourceLocation at, String why, boolean isDetail) {
-    this(at, why, isDetail, false);
+    this(at, why, isDetail, false, false);
   }
 
   /** Something that may hide a component, such as a file. */
   public UnreadInput(SourceLocation at, String why) {
     this(at, why, false);
-  }
-
-  /**
-   * Whether the file was skipped because it is certainly not deployed, so that nothing is hidden.
-   */
-  public boolean isLeftOut() {
-    return why.contains("so it is not deployed");
   }
 
   /** What to do about it, without the names that differ from one place to the next. */

@@ -1,6 +1,7 @@
 package godmode.core.fact;
 
 import godmode.core.vocabulary.BackupAbsence;
+import godmode.core.vocabulary.CallProtection;
 import godmode.core.vocabulary.ConflictStrategy;
 import godmode.core.vocabulary.ConsensusChoice;
 import godmode.core.vocabulary.ConsistencyLevel;
@@ -962,9 +963,9 @@ public final class Attributes {
   public static final Attribute<String> ENABLED_BY =
       Attribute.observable("enabled-by", String.class);
 
-  /** The mechanism that stops waiting for an unresponsive service, or {@code nothing}. */
-  public static final Attribute<String> CIRCUIT_BREAKER =
-      Attribute.observable("circuit-breaker", String.class);
+  /** The mechanism that stops waiting for an unresponsive service. */
+  public static final Attribute<CallProtection> CIRCUIT_BREAKER =
+      Attribute.observable("circuit-breaker", CallProtection.class);
 
   /** The synchronous call chain of a request, in call order: {@code prices, taxes}. */
   public static final Attribute<String> CALL_CHAIN =

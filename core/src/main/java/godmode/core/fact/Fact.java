@@ -28,7 +28,7 @@ public sealed interface Fact<T> {
 
   /** Whether no file mentions it. An unknown fact that is not absent is set, but unreadable. */
   default boolean isAbsent() {
-    return this instanceof Unknown<T> unknown && unknown.why().equals(Facts.NOT_FOUND);
+    return this instanceof Unknown<T> unknown && unknown.cause() == UnknownCause.ABSENT;
   }
 
   /** Whether it is unknown because a setting that is not modelled can change it. */
@@ -106,14 +106,19 @@ public sealed interface Fact<T> {
    *     not modelled; empty if it is unknown for another reason
    */
   record Unknown<T>(
-      Attribute<T> attribute, String owner, String why, List<FactOrigin> unmodelledSettings)
+      Attribute<T> attribute,
+      String owner,
+      UnknownCause cause,
+      String why,
+      List<FactOrigin> unmodelledSettings)
       implements Fact<T> {
     public Unknown {
       unmodelledSettings = List.copyOf(unmodelledSettings);
     }
 
+    /** A fact that is set, but cannot be read. */
     public Unknown(Attribute<T> attribute, String owner, String why) {
-      this(attribute, owner, why, List.of());
+      this(attribute, owner, UnknownCause.UNREADABLE, why, List.of());
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** Everything known about one subject: at most one fact for each attribute. */
 public final class Facts {
-  static final String NOT_FOUND = "not found in the repository";
+  private static final String NOT_FOUND = "not found in the repository";
 
   private final String owner;
   private final Map<String, Fact<?>> byName;
@@ -33,7 +33,9 @@ public final class Facts {
   @SuppressWarnings("unchecked") // a fact is stored under the name of its own attribute only
   public <T> Fact<T> get(Attribute<T> attribute) {
     Fact<?> fact = byName.get(attribute.name());
-    return fact == null ? new Fact.Unknown<>(attribute, owner, NOT_FOUND) : (Fact<T>) fact;
+    return fact == null
+        ? new Fact.Unknown<>(attribute, owner, UnknownCause.ABSENT, NOT_FOUND, List.of())
+        : (Fact<T>) fact;
   }
 
   /** The subject these facts are about. */
@@ -88,7 +90,8 @@ public final class Facts {
             String why = "godmode does not model " + namesIn(settings);
             result.put(
                 affectedAttribute.name(),
-                new Fact.Unknown<>(affectedAttribute, owner, why, settings.origins()));
+                new Fact.Unknown<>(
+                    affectedAttribute, owner, UnknownCause.UNREADABLE, why, settings.origins()));
           }
         });
     return new Facts(owner, Collections.unmodifiableMap(result));
@@ -139,7 +142,13 @@ public final class Facts {
 
     /** Records that a value exists but could not be read. A known value takes precedence. */
     public <T> Collector unknown(Attribute<T> attribute, String why) {
-      byName.putIfAbsent(attribute.name(), new Fact.Unknown<>(attribute, owner, why));
+      return unknown(attribute, UnknownCause.UNREADABLE, why);
+    }
+
+    /** Records that an attribute has no value for this cause. A known value takes precedence. */
+    public <T> Collector unknown(Attribute<T> attribute, UnknownCause cause, String why) {
+      byName.putIfAbsent(
+          attribute.name(), new Fact.Unknown<>(attribute, owner, cause, why, List.of()));
       return this;
     }
 

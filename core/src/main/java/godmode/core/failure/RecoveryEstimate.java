@@ -110,7 +110,11 @@ public final class RecoveryEstimate {
 
   private Recovery afterLostMachines(Orchestrator platform) {
     // Pods that are only kept together can start again on any node, once the old ones are gone.
-    if (facts.store().fact(Attributes.NODE_SPREAD).key().equals(Optional.of("podAffinity"))
+    if (facts
+            .store()
+            .fact(Attributes.NODE_SPREAD)
+            .key()
+            .equals(Optional.of(SpreadConstraint.POD_AFFINITY))
         && !hasLocalVolume()) {
       return Recovery.UNKNOWN;
     }

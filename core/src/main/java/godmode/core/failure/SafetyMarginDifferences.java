@@ -3,6 +3,8 @@ package godmode.core.failure;
 import static godmode.core.failure.ChangeDirection.BETTER;
 import static godmode.core.failure.ChangeDirection.NEUTRAL;
 import static godmode.core.failure.ChangeDirection.WORSE;
+import static godmode.core.failure.DifferenceClause.plain;
+import static godmode.core.failure.DifferenceClause.versus;
 
 import godmode.core.design.Cluster;
 import godmode.core.design.MessageChannel;
@@ -57,7 +59,7 @@ final class SafetyMarginDifferences {
       String topic,
       Function<StoreAnalysis, DerivedValue<T>> value,
       Comparator<T> order,
-      BiFunction<T, T, String> clause) {
+      BiFunction<T, T, DifferenceClause> clause) {
     DerivedValue<T> before = value.apply(store.before());
     DerivedValue<T> after = value.apply(store.after());
     int sign = before.isKnown() && after.isKnown() ? order.compare(after.get(), before.get()) : 0;
@@ -76,7 +78,7 @@ final class SafetyMarginDifferences {
   private <T extends Comparable<T>> Optional<StoreDifference> moreIsBetter(
       String topic,
       Function<StoreAnalysis, DerivedValue<T>> value,
-      BiFunction<T, T, String> clause) {
+      BiFunction<T, T, DifferenceClause> clause) {
     return compare(store, topic, value, Comparator.<T>naturalOrder(), clause);
   }
 
@@ -90,20 +92,20 @@ final class SafetyMarginDifferences {
             "tolerated",
             it -> it.margins().tolerated(),
             (was, now) ->
-                "tolerates "
-                    + count(now, "failed member", "failed members")
-                    + "; it tolerated "
-                    + was);
+                versus(
+                    "tolerates " + count(now, "failed member", "failed members"),
+                    "it tolerated " + was));
     Optional<StoreDifference> copies =
         moreIsBetter(
             "copies",
             it -> it.replication().copies(),
-            (was, now) -> "keeps " + count(now, "copy", "copies") + " of its data; it kept " + was);
+            (was, now) ->
+                versus("keeps " + count(now, "copy", "copies") + " of its data", "it kept " + was));
     Optional<StoreDifference> members =
         moreIsBetter(
             "members",
             StoreAnalysis::members,
-            (was, now) -> "has " + count(now, "member", "members") + "; it had " + was);
+            (was, now) -> versus("has " + count(now, "member", "members"), "it had " + was));
     tolerated.ifPresent(differences::add);
     boolean everyMemberHasCopy =
         store.after().members().value().equals(store.after().replication().copies().value());
@@ -119,12 +121,13 @@ final class SafetyMarginDifferences {
       moreIsBetter(
               "voters",
               SafetyMarginDifferences::listedVoters,
-              (was, now) -> "has " + count(now, "voter", "voters") + "; it had " + was)
+              (was, now) -> versus("has " + count(now, "voter", "voters"), "it had " + was))
           .map(difference -> isResizeWithoutEffect() ? difference.as(NEUTRAL) : difference)
           .ifPresent(differences::add);
     }
     if (store.before().members().isKnown() && !store.after().members().isKnown()) {
-      String clause = "has an unknown number of members; it had " + store.before().members().get();
+      DifferenceClause clause =
+          versus("has an unknown number of members", "it had " + store.before().members().get());
       differences.add(
           StoreDifference.of(
               "members",
@@ -168,7 +171,7 @@ final class SafetyMarginDifferences {
             topicPrefix + "storage",
             it -> placementOf.apply(it).storage(),
             Comparator.comparing(SafetyMarginDifferences::durability),
-            (was, now) -> "keeps " + dataPhrase + place(now) + "; it was " + place(was))
+            (was, now) -> versus("keeps " + dataPhrase + place(now), "it was " + place(was)))
         // A cache can be rebuilt, so where it keeps its data is no risk.
         .map(difference -> store.isCache() ? difference.as(NEUTRAL) : difference)
         .ifPresent(differences::add);
@@ -203,9 +206,10 @@ final class SafetyMarginDifferences {
             topicPrefix + "drain-finishes",
             it -> placementOf.apply(it).drainFinishes(),
             (finishedBefore, finishesNow) ->
-                finishesNow
-                    ? "no longer blocks node drains"
-                    : "blocks node drains: none of its " + noun + " may be evicted")
+                plain(
+                    finishesNow
+                        ? "no longer blocks node drains"
+                        : "blocks node drains: none of its " + noun + " may be evicted"))
         .ifPresent(differences::add);
     // Spread and drain limits mean nothing for a single process.
     if (!before.size().matches(n -> n > 1) || !after.size().matches(n -> n > 1)) {
@@ -227,7 +231,7 @@ final class SafetyMarginDifferences {
       moreIsBetter(
               "zones",
               it -> placementOf.apply(it).zones(),
-              (was, now) -> "runs in " + count(now, "zone", "zones") + "; it ran in " + was)
+              (was, now) -> versus("runs in " + count(now, "zone", "zones"), "it ran in " + was))
           .ifPresent(differences::add);
     }
     // No budget is the same at every size, and a budget that blocks drains is judged above.
@@ -251,14 +255,15 @@ final class SafetyMarginDifferences {
                     limit -> isResized && limit < Integer.MAX_VALUE ? 1 : limit)
                 .reversed(),
             (was, now) ->
-                "lets drains evict "
-                    + evicted(after)
-                    + " of its "
-                    + after.size().get()
-                    + " "
-                    + noun
-                    + " at once; they could evict "
-                    + evicted(before))
+                versus(
+                    "lets drains evict "
+                        + evicted(after)
+                        + " of its "
+                        + after.size().get()
+                        + " "
+                        + noun
+                        + " at once",
+                    "they could evict " + evicted(before)))
         .ifPresent(differences::add);
   }
 
@@ -267,16 +272,16 @@ final class SafetyMarginDifferences {
     return group.size().is(evictable) ? "all" : evictable == 0 ? "none" : String.valueOf(evictable);
   }
 
-  private static String spread(
+  private static DifferenceClause spread(
       String noun, String places, SpreadStrictness was, SpreadStrictness now) {
     String apart = " its " + noun + " on different " + places;
     return switch (now) {
-      case NONE -> "no longer keeps" + apart + "; that was " + was;
+      case NONE -> versus("no longer keeps" + apart, "that was " + was);
       case PREFERRED ->
           was == SpreadStrictness.NONE
-              ? "now prefers" + apart
-              : "only prefers" + apart + "; that was required";
-      case REQUIRED -> "now requires" + apart;
+              ? plain("now prefers" + apart)
+              : versus("only prefers" + apart, "that was required");
+      case REQUIRED -> plain("now requires" + apart);
     };
   }
 
@@ -298,12 +303,9 @@ final class SafetyMarginDifferences {
               "topic " + topic.id(),
               it -> DerivedValue.of(topicIn.apply(it).fact(Attributes.REPLICATION_FACTOR)),
               (was, now) ->
-                  "keeps "
-                      + count(now, "copy", "copies")
-                      + " of "
-                      + topic.id()
-                      + "; it kept "
-                      + was);
+                  versus(
+                      "keeps " + count(now, "copy", "copies") + " of " + topic.id(),
+                      "it kept " + was));
       DerivedValue<Integer> spareBefore = spareCopies(earlierTopic, store.before());
       DerivedValue<Integer> spareAfter = spareCopies(topic, store.after());
       // A change of the broker's defaults is reported for the broker, not for each topic.
@@ -316,7 +318,12 @@ final class SafetyMarginDifferences {
         String clause = "no longer accepts writes to " + topic.id() + " after the loss of a member";
         differences.add(
             StoreDifference.of(
-                "topic " + topic.id(), WORSE, Stake.TOLERANCE, clause, spareBefore, spareAfter));
+                "topic " + topic.id(),
+                WORSE,
+                Stake.TOLERANCE,
+                plain(clause),
+                spareBefore,
+                spareAfter));
       } else {
         copies.ifPresent(differences::add);
       }
@@ -369,6 +376,13 @@ final class SafetyMarginDifferences {
             + usersBefore.size();
     ChangeDirection direction = isSharingRisky ? grew ? WORSE : BETTER : NEUTRAL;
     differences.add(
-        new StoreDifference("users", direction, Stake.MARGIN, clause, List.of(), connections));
+        new StoreDifference(
+            "users",
+            direction,
+            Stake.MARGIN,
+            clause,
+            List.of(),
+            connections,
+            /* statesEarlierValue= */ true));
   }
 }

@@ -1,5 +1,7 @@
 package godmode.core.failure;
 
+import static godmode.core.failure.DifferenceClause.plain;
+import static godmode.core.failure.DifferenceClause.versus;
 import static godmode.core.failure.SafetyMarginDifferences.compare;
 import static godmode.core.failure.SafetyMarginDifferences.count;
 
@@ -72,11 +74,9 @@ final class SafetySettingDifferences {
             it -> it.facts().least(Attributes.SHUTDOWN_GRACE),
             Comparator.<Duration>naturalOrder(),
             (was, now) ->
-                "is killed "
-                    + now.toSeconds()
-                    + " s after it is asked to stop; it had "
-                    + was.toSeconds()
-                    + " s"));
+                versus(
+                    "is killed " + now.toSeconds() + " s after it is asked to stop",
+                    "it had " + was.toSeconds() + " s")));
     // A cache can be rebuilt, so the protection of its data does not matter.
     if (!store.isCache()) {
       differences.addAll(ofData());
@@ -111,10 +111,9 @@ final class SafetySettingDifferences {
             it -> DataLossCalculator.flush(it.facts()),
             Comparator.<FlushPolicy>naturalOrder(),
             (was, now) ->
-                "flushes writes to disk "
-                    + describeTiming(now)
-                    + "; it did so "
-                    + describeTiming(was)),
+                versus(
+                    "flushes writes to disk " + describeTiming(now),
+                    "it did so " + describeTiming(was))),
         compare(
                 store,
                 "volatile-members",
@@ -122,11 +121,12 @@ final class SafetySettingDifferences {
                 Comparator.<Integer>reverseOrder(),
                 (was, now) ->
                     now == 0
-                        ? "now has a persistent volume for every member"
-                        : "now runs "
-                            + count(now, "member", "members")
-                            + " without a persistent volume; "
-                            + (was == 0 ? "every member had one" : "it ran " + was))
+                        ? plain("now has a persistent volume for every member")
+                        : versus(
+                            "now runs "
+                                + count(now, "member", "members")
+                                + " without a persistent volume",
+                            was == 0 ? "every member had one" : "it ran " + was))
             // If the storage as a whole is volatile in a revision, the comparison of storage
             // reports that.
             .filter(
@@ -176,17 +176,18 @@ final class SafetySettingDifferences {
             it -> it.placement().updateTakes().map(stopped -> Math.max(1, stopped)),
             Comparator.<Integer>reverseOrder(),
             (was, now) ->
-                "stops "
-                    + count(now, "member", "members")
-                    + " at once in an update; it stopped "
-                    + was),
+                versus(
+                    "stops " + count(now, "member", "members") + " at once in an update",
+                    "it stopped " + was)),
         compare(
                 store,
                 "failover-time",
                 it -> it.facts().most(Attributes.FAILOVER_TIME),
                 Comparator.<Duration>reverseOrder(),
                 (was, now) ->
-                    "fails over in " + now.toSeconds() + " s; it took " + was.toSeconds() + " s")
+                    versus(
+                        "fails over in " + now.toSeconds() + " s",
+                        "it took " + was.toSeconds() + " s"))
             // A faster failover also reacts to more false alarms, so neither direction is better.
             .map(it -> it.as(ChangeDirection.NEUTRAL)),
         copiesOf("consumer offsets", Attributes.OFFSETS_TOPIC_REPLICATION_FACTOR),
@@ -200,7 +201,8 @@ final class SafetySettingDifferences {
         it -> it.facts().least(factor),
         Comparator.<Integer>naturalOrder(),
         (was, now) ->
-            "keeps " + count(now, "copy", "copies") + " of its " + dataName + "; it kept " + was);
+            versus(
+                "keeps " + count(now, "copy", "copies") + " of its " + dataName, "it kept " + was));
   }
 
   private Optional<StoreDifference> compareFlag(
@@ -213,6 +215,6 @@ final class SafetySettingDifferences {
         topic,
         isSafe,
         Comparator.<Boolean>naturalOrder(),
-        (wasSafe, isNowSafe) -> isNowSafe ? gainedClause : lostClause);
+        (wasSafe, isNowSafe) -> plain(isNowSafe ? gainedClause : lostClause));
   }
 }

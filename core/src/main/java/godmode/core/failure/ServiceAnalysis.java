@@ -7,6 +7,7 @@ import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attribute;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.Fact;
+import godmode.core.fact.UnknownCause;
 import godmode.core.failure.Placement.Share;
 import godmode.core.vocabulary.Controller;
 import godmode.core.vocabulary.Orchestrator;
@@ -66,7 +67,7 @@ public final class ServiceAnalysis {
 
   private static boolean isScaledToZero(Fact<?> replicaCount) {
     return replicaCount instanceof Fact.Unknown<?> unknown
-        && unknown.why().startsWith("replicas is 0");
+        && unknown.cause() == UnknownCause.SCALED_TO_ZERO;
   }
 
   /** Whether a fault can hit it, by what the files say about its platform and about zones. */

@@ -309,8 +309,7 @@ final class StoreChangeClassifier {
   }
 
   private void addMargin(StoreDifference difference) {
-    // A clause with a semicolon already states the old and the new value.
-    add(difference, !difference.clause().contains(";"));
+    add(difference, !difference.statesEarlierValue());
   }
 
   /**

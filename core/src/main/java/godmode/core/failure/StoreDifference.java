@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  *     2}
  * @param before the facts behind the old state
  * @param after the facts behind the new state
+ * @param statesEarlierValue whether the clause gives the old value as well as the new one
  */
 record StoreDifference(
     String topic,
@@ -18,7 +19,17 @@ record StoreDifference(
     Stake stake,
     String clause,
     List<Fact<?>> before,
-    List<Fact<?>> after) {
+    List<Fact<?>> after,
+    boolean statesEarlierValue) {
+  StoreDifference(
+      String topic,
+      ChangeDirection direction,
+      Stake stake,
+      String clause,
+      List<Fact<?>> before,
+      List<Fact<?>> after) {
+    this(topic, direction, stake, clause, before, after, false);
+  }
 
   /** What a difference puts at stake. */
   enum Stake {
@@ -36,14 +47,22 @@ record StoreDifference(
       String topic,
       ChangeDirection direction,
       Stake stake,
-      String clause,
+      DifferenceClause clause,
       DerivedValue<?> before,
       DerivedValue<?> after) {
-    return new StoreDifference(topic, direction, stake, clause, before.facts(), after.facts());
+    return new StoreDifference(
+        topic,
+        direction,
+        stake,
+        clause.text(),
+        before.facts(),
+        after.facts(),
+        clause.statesEarlierValue());
   }
 
   StoreDifference as(ChangeDirection newDirection) {
-    return new StoreDifference(topic, newDirection, stake, clause, before, after);
+    return new StoreDifference(
+        topic, newDirection, stake, clause, before, after, statesEarlierValue);
   }
 
   /** The same facts, of which it is unknown whether they make the store worse. */

@@ -24,6 +24,9 @@ import java.util.Optional;
  * what a deletion leaves of it.
  */
 public final class Recoveries {
+  /** What is said about backups that are off, if no setting is known as the reason. */
+  public static final String SWITCHED_OFF = "backups are switched off";
+
   private static final String NONE_FOUND = "none found in this repository";
 
   private Recoveries() {}
@@ -164,7 +167,7 @@ public final class Recoveries {
         fact.value().map(isEnabled -> isEnabled ? Mode.PERIODIC : Mode.OFF).orElse(Mode.UNKNOWN);
     String because =
         fact.value()
-            .map(isEnabled -> isEnabled ? "backups are configured" : "backups are switched off")
+            .map(isEnabled -> isEnabled ? "backups are configured" : SWITCHED_OFF)
             .orElse("the files disagree about its backups");
     return firstLocation(fact)
         .map(location -> Precaution.Backup.of(mode, managedService, because, location));

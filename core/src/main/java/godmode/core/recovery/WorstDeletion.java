@@ -44,7 +44,7 @@ final class WorstDeletion {
       fates.add(deletion.onRemoval());
     }
     deletion.owners().stream()
-        .map(Deletion.Owner::onRemoval)
+        .map(Deletion.Owner::onAnyRemoval)
         .filter(it -> it.outcome() != Outcome.KEPT)
         .map(it -> ifOwnerIsDeleted(it, deletion))
         .forEach(fates::add);
@@ -65,9 +65,10 @@ final class WorstDeletion {
   private static Fate ifOwnerIsDeleted(Fate fate, Deletion deletion) {
     return new Fate(
         fate.outcome(),
-        fate.because().replaceFirst("^the change removes", "it removes"),
+        fate.because(),
         deletion.onReplacement().isCertain(),
         fate.steps(),
-        fate.evidence());
+        fate.evidence(),
+        fate.leavesSnapshot());
   }
 }

@@ -55,11 +55,17 @@ public record Deletion(
    * @param environment the name of its environment; empty if it is that of the resource
    * @param onRemoval the fate of the resource's data when the files no longer declare this owner
    * @param onSwitchOff the same when they still describe it, and say that it must not exist
+   * @param onAnyRemoval the same as {@code onRemoval}, but worded for a report that reviews no
+   *     change
    */
   public record Owner(
-      ResourceId id, Optional<String> environment, Fate onRemoval, Fate onSwitchOff) {
+      ResourceId id,
+      Optional<String> environment,
+      Fate onRemoval,
+      Fate onSwitchOff,
+      Fate onAnyRemoval) {
     public Owner(ResourceId id, Optional<String> environment, Fate onRemoval) {
-      this(id, environment, onRemoval, onRemoval);
+      this(id, environment, onRemoval, onRemoval, onRemoval);
     }
   }
 
@@ -86,25 +92,37 @@ public record Deletion(
    * @param because one clause: {@code Flux prunes it, and its class has the reclaim policy Delete}
    * @param isCertain false if it rests on a usual default that the repository does not show
    * @param steps how to remove it on purpose without losing the data, as full sentences
+   * @param leavesSnapshot whether the platform takes a final snapshot before it deletes the data
    */
   public record Fate(
       Outcome outcome,
       String because,
       boolean isCertain,
       List<String> steps,
-      List<SourceLocation> evidence) {
+      List<SourceLocation> evidence,
+      boolean leavesSnapshot) {
     public Fate {
       steps = List.copyOf(steps);
       evidence = List.copyOf(evidence);
+    }
+
+    /** A fate without a final snapshot. */
+    public Fate(
+        Outcome outcome,
+        String because,
+        boolean isCertain,
+        List<String> steps,
+        List<SourceLocation> evidence) {
+      this(outcome, because, isCertain, steps, evidence, false);
     }
 
     public static Fate of(Outcome outcome, String because) {
       return new Fate(outcome, because, true, List.of(), List.of());
     }
 
-    /** Whether the platform takes a last snapshot, in the words of {@code catalog/data-holders}. */
-    public boolean leavesSnapshot() {
-      return because.equals("only a final snapshot remains");
+    /** The same fate, but with a final snapshot of the data. */
+    public Fate withSnapshot() {
+      return new Fate(outcome, because, isCertain, steps, evidence, true);
     }
 
     /** The same outcome, if a condition holds that the files do not show. */

@@ -12,11 +12,16 @@ import java.util.stream.Collectors;
  * @param bounds the limits of the search (nodes, requests and faults), as clauses
  * @param states the number of distinct states explored before it was found
  * @param token replays the execution; encodes the choice at each step
+ * @param endsInViolation false for a replayed execution after which nothing is wrong
  */
 public record Counterexample(
-    String claim, List<Step> steps, String ending, List<String> bounds, int states, String token) {
-  /** The ending of a replayed execution without a violation. */
-  public static final String NOTHING_WRONG = "Nothing is wrong after these steps.";
+    String claim,
+    List<Step> steps,
+    String ending,
+    List<String> bounds,
+    int states,
+    String token,
+    boolean endsInViolation) {
 
   public Counterexample {
     steps = List.copyOf(steps);
@@ -24,6 +29,17 @@ public record Counterexample(
     if (steps.isEmpty()) {
       throw new IllegalArgumentException("nothing happens on the way to: " + ending);
     }
+  }
+
+  /** An execution that ends in a violation. */
+  public Counterexample(
+      String claim,
+      List<Step> steps,
+      String ending,
+      List<String> bounds,
+      int states,
+      String token) {
+    this(claim, steps, ending, bounds, states, token, true);
   }
 
   /**
@@ -41,11 +57,6 @@ public record Counterexample(
     public String sentence() {
       return actor + " " + action;
     }
-  }
-
-  /** Whether it ends in a violation. */
-  public boolean endsInViolation() {
-    return !ending.equals(NOTHING_WRONG);
   }
 
   /** The steps as numbered lines, for a reader and for tests. */

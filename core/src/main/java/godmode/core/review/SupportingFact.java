@@ -4,13 +4,20 @@ import godmode.core.fact.Attribute;
 import godmode.core.fact.Fact;
 import godmode.core.fact.FactOrigin;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A fact that an outcome rests on.
  *
  * @param text the fact as {@code name = value}
+ * @param attribute what it is about; empty for other evidence, such as a step through the code
  */
-public record SupportingFact(String text, FactOrigin origin) {
+public record SupportingFact(String text, FactOrigin origin, Optional<Attribute<?>> attribute) {
+  /** Evidence that is not the value of an attribute. */
+  public SupportingFact(String text, FactOrigin origin) {
+    this(text, origin, Optional.empty());
+  }
+
   /** Every reason behind a fact. */
   public static List<SupportingFact> of(Fact<?> fact) {
     return fact.match(
@@ -23,11 +30,11 @@ public record SupportingFact(String text, FactOrigin origin) {
   }
 
   /** Whether it is about that attribute. */
-  boolean isOf(Attribute<?> attribute) {
-    return text.startsWith(attribute.label() + " = ");
+  boolean isOf(Attribute<?> wanted) {
+    return attribute.isPresent() && attribute.get().equals(wanted);
   }
 
   private static SupportingFact of(Attribute<?> attribute, Object value, FactOrigin origin) {
-    return new SupportingFact(attribute.label() + " = " + value, origin);
+    return new SupportingFact(attribute.label() + " = " + value, origin, Optional.of(attribute));
   }
 }

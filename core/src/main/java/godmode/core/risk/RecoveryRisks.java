@@ -4,6 +4,7 @@ import godmode.core.design.Design;
 import godmode.core.evidence.ComponentType;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.recovery.Recoveries;
 import godmode.core.recovery.StoreRecovery;
 import godmode.core.resource.Deletion;
 import godmode.core.resource.Deletion.Fate;
@@ -156,10 +157,10 @@ final class RecoveryRisks {
             .anyMatch(store -> store.fact(Attributes.NO_BACKUP).value().isPresent());
     return isDeclared
         ? "no backup is made"
-        : "backups are switched off"
+        : Recoveries.SWITCHED_OFF
             + commonClause(stores.stream().map(StoreRecovery::because))
                 // The reason is left out if it would only repeat the message.
-                .filter(it -> !it.contains("switched off"))
+                .filter(it -> !it.equals(Recoveries.SWITCHED_OFF))
                 .map(it -> " (" + it + ")")
                 .orElse("");
   }

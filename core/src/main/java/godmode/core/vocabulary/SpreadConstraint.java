@@ -17,6 +17,9 @@ public enum SpreadConstraint {
   /** At most one member on each. */
   ONE_EACH;
 
+  /** The key of a {@link #PINNED} fact for pods that must share a node, which may be any node. */
+  public static final String POD_AFFINITY = "podAffinity";
+
   @Override
   public String toString() {
     return EnumSpelling.of(this);

@@ -91,4 +91,9 @@ public enum OutcomeLabel {
     // The harmful labels are declared before UNKNOWN.
     return compareTo(UNKNOWN) <= 0;
   }
+
+  /** Whether the effect happens only in some cases, such as after an unlucky placement of pods. */
+  public boolean dependsOnChance() {
+    return this == MAY_LOSE_ALL || this == MAY_SPLIT || this == MAY_STOP || this == MAY_LOSE_SOME;
+  }
 }

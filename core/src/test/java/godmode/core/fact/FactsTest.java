@@ -12,7 +12,13 @@ class FactsTest {
   @Test
   void what_nobody_said_is_unknown() {
     assertThat(Facts.none("kafka").get(Attributes.MEMBERS))
-        .isEqualTo(new Fact.Unknown<>(Attributes.MEMBERS, "kafka", "not found in the repository"));
+        .isEqualTo(
+            new Fact.Unknown<>(
+                Attributes.MEMBERS,
+                "kafka",
+                UnknownCause.ABSENT,
+                "not found in the repository",
+                List.of()));
   }
 
   @Test

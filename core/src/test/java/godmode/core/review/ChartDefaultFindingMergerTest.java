@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.evidence.ChartValueOrigins;
 import godmode.core.evidence.Environment;
+import godmode.core.fact.Attributes;
 import godmode.core.fact.Confidence;
 import godmode.core.fact.FactOrigin;
 import godmode.core.fact.InferenceLevel;
@@ -25,7 +26,10 @@ class ChartDefaultFindingMergerTest {
   }
 
   private static SupportingFact fact(String text, SourceLocation at) {
-    return new SupportingFact(text, new FactOrigin.Detected(at, "test", InferenceLevel.STATED));
+    return new SupportingFact(
+        text,
+        new FactOrigin.Detected(at, "test", InferenceLevel.STATED),
+        Attributes.named(text.split(" = ", -1)[0]));
   }
 
   private static Finding finding(String service, String printedFact) {

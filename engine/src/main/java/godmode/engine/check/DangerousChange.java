@@ -24,10 +24,13 @@ import godmode.core.transition.Effect;
 import godmode.core.transition.Transition;
 import godmode.core.transition.Transitions;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 
 /** Turns dangerous transitions into findings, which can be listed, explained and accepted. */
 @AutoService(RuleProvider.class)
@@ -78,11 +81,18 @@ public final class DangerousChange implements RuleProvider, Rule.OfDesign, DataD
    * Whether accepting a regression covers a danger. Whoever accepts that a line takes the volume
    * from a store need not also accept that the store then starts empty.
    */
-  static boolean followsFrom(Finding regression, Finding danger) {
-    return regression.rule().equals(FailureChangesSinceRevision.RULE)
-        && danger.because().equals(Effect.STARTS_EMPTY.meaning())
-        && danger.component().equals(regression.component())
-        && firstLine(danger).equals(firstLine(regression));
+  static BiPredicate<Finding, Finding> followsFrom(Transitions transitions) {
+    Set<String> emptyStartFingerprints = new HashSet<>();
+    for (List<Transition> alike : transitions.grouped()) {
+      if (alike.get(0).effect() == Effect.STARTS_EMPTY) {
+        emptyStartFingerprints.add(fingerprint(alike.get(0)));
+      }
+    }
+    return (regression, danger) ->
+        regression.rule().equals(FailureChangesSinceRevision.RULE)
+            && emptyStartFingerprints.contains(danger.fingerprint())
+            && danger.component().equals(regression.component())
+            && firstLine(danger).equals(firstLine(regression));
   }
 
   private static Optional<String> firstLine(Finding finding) {

@@ -107,7 +107,7 @@ public record MergeCheck(
                 .adding(
                     compared,
                     ofChange.stream().map(development::graded).toList(),
-                    DangerousChange::followsFrom);
+                    DangerousChange.followsFrom(transitions));
     return new MergeCheck(
         whole,
         new MergeGate(

@@ -68,7 +68,12 @@ record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
             input ->
                 byFile.putIfAbsent(
                     input.at().file(),
-                    new UnreadInput(input.at(), "in the earlier revision, " + input.why())));
+                    new UnreadInput(
+                        input.at(),
+                        "in the earlier revision, " + input.why(),
+                        /* isDetail= */ false,
+                        /* isAdvisory= */ false,
+                        input.isLeftOut())));
     return new UnreadChanges(List.copyOf(byFile.values()), hidesStores);
   }
 

@@ -62,7 +62,11 @@ public final class DownloadedEvidence {
     Optional<MountedPath> path = MountedPath.of(evidence.at().file());
     if (claim instanceof Claim.Unreadable it && path.isPresent()) {
       String place = path.get().inside() + ":" + evidence.at().line();
-      return new Claim.Unreadable("downloaded " + place + ": " + it.why(), it.isDetail());
+      return new Claim.Unreadable(
+          "downloaded " + place + ": " + it.why(),
+          it.isDetail(),
+          /* isAdvisory= */ false,
+          it.isLeftOut());
     }
     return claim;
   }

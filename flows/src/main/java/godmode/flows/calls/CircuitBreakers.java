@@ -3,6 +3,7 @@ package godmode.flows.calls;
 import godmode.code.libraries.LibraryNames;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode.Kind;
+import godmode.core.vocabulary.CallProtection;
 import godmode.flows.CallChainStep;
 import godmode.flows.ModuleSettings;
 import godmode.flows.TracedMethod;
@@ -18,10 +19,6 @@ import java.util.stream.Stream;
 
 /** Recognizes mechanisms that stop a caller from waiting for an unresponsive service. */
 final class CircuitBreakers {
-  static final String NOTHING = "nothing";
-
-  /** Stands for protection that may exist but cannot be tied to one call. */
-  static final String PERHAPS = "?";
 
   private static final LibraryNames CLIENTS = LibraryNames.of("clients.yaml");
 
@@ -39,26 +36,29 @@ final class CircuitBreakers {
     this.settings = ModuleSettings.of(repository);
   }
 
-  /** Describes the protection of a call on its path from a request. */
-  String on(TracedMethod request, TracedSideEffect effect) {
+  /**
+   * The protection of a call on its path from a request; empty if one may exist but cannot be tied
+   * to this call.
+   */
+  Optional<CallProtection> on(TracedMethod request, TracedSideEffect effect) {
     Optional<JavaType> client = RemoteCall.of(request, effect).declared();
     String folder = effect.last().type().folder();
     if (settings.isWritten(MESH_BREAKER)) {
-      return "the mesh";
+      return Optional.of(CallProtection.MESH);
     }
     if (client.filter(type -> breaksFeign(folder) || breaksFeign(type.folder())).isPresent()) {
-      return "Feign's circuit breakers";
+      return Optional.of(CallProtection.FEIGN_BREAKERS);
     }
     // A fallback suggests that breakers are switched on somewhere that the files do not show.
     if (client.filter(InactiveFeignFallbackDetector::hasFallback).isPresent()) {
-      return PERHAPS;
+      return Optional.empty();
     }
     if (Stream.concat(effect.path().stream().map(Declared::type), client.stream())
         .anyMatch(CircuitBreakers::hasBreaker)) {
-      return "a circuit breaker";
+      return Optional.of(CallProtection.CIRCUIT_BREAKER);
     }
     if (request.callChain(effect).stream().anyMatch(CircuitBreakers::swallowsFailure)) {
-      return "a fallback";
+      return Optional.of(CallProtection.FALLBACK);
     }
     // An aspect, an interceptor or a configuration may protect calls that do not name it.
     boolean moduleImportsBreaker =
@@ -67,7 +67,7 @@ final class CircuitBreakers {
             moduleFolder ->
                 request.program().inModule(moduleFolder).stream()
                     .anyMatch(CircuitBreakers::importsBreakerLibrary));
-    return moduleImportsBreaker ? PERHAPS : NOTHING;
+    return moduleImportsBreaker ? Optional.empty() : Optional.of(CallProtection.NOTHING);
   }
 
   /** Whether the module in a folder runs the calls of Feign in circuit breakers. */

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** The default timeouts of clients. Spring picks its HTTP library from the class path. */
 final class DefaultTimeouts {
-  private static final Timeout APACHE_5 = Timeout.of("3 min");
+  private static final Timeout APACHE_5 = Timeout.byDefault("3 min");
   private static final Pattern HTTP_CLIENT_5 = Pattern.compile(".*:httpclient5(-fluent)?");
   private static final Pattern HTTP_CLIENT_4 = Pattern.compile(".*httpcomponents:httpclient");
   private static final Pattern OK_HTTP = Pattern.compile("com\\.squareup\\.okhttp3:okhttp");
@@ -47,7 +47,7 @@ final class DefaultTimeouts {
     // A default that the code can be compared with needs no decision.
     return Optional.of(
         client.library().entry().any("default").stream()
-            .map(time -> time.contains(" ") ? Timeout.of(time) : Timeout.set(time))
+            .map(time -> time.contains(" ") ? Timeout.byDefault(time) : Timeout.set(time))
             .findFirst()
             .orElse(Timeout.NONE));
   }

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 final class FeignClients {
 
   /** The default of Feign itself: that of {@code Request.Options}, since OpenFeign 9. */
-  private static final Timeout FEIGN_DEFAULT = new Timeout("60 s", Timeout.set("60s").time());
+  private static final Timeout FEIGN_DEFAULT =
+      new Timeout(Timeout.Source.DEFAULT, "60 s", Timeout.set("60s").time());
 
   /** Matches the read timeout of Feign or Ribbon, or the timeout of Hystrix, in any file. */
   private static final Pattern TIMEOUT_KEY =
@@ -150,9 +151,9 @@ final class FeignClients {
                     .in(moduleFolder)
                     .flatMap(SpringCloudRelease::hasRibbon)
                     .stream())
-        .map(hasRibbon -> hasRibbon ? Timeout.of("until Ribbon's timeout") : FEIGN_DEFAULT)
+        .map(hasRibbon -> hasRibbon ? Timeout.byDefault("until Ribbon's timeout") : FEIGN_DEFAULT)
         .findFirst()
-        .or(() -> Optional.of(Timeout.of("until its library's timeout")));
+        .or(() -> Optional.of(Timeout.byDefault("until its library's timeout")));
   }
 
   /** The settings of its read timeout, the strongest first. */

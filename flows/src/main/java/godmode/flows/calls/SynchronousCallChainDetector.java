@@ -6,6 +6,7 @@ import godmode.core.evidence.CodeFlowKind;
 import godmode.core.evidence.CodeFlowStep;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.vocabulary.CallProtection;
 import godmode.detectors.Detector;
 import godmode.flows.CodeFlowMatch;
 import godmode.flows.JavaCodeDetector;
@@ -42,14 +43,14 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
    * A call that a request waits for.
    *
    * @param host empty if it is not known
-   * @param cutOffBy the circuit breaker around the call, or one of the markers of {@link
-   *     CircuitBreakers}
+   * @param protection what stops the call if the service does not respond; empty if that is unknown
    */
-  private record Awaited(RemoteCall call, String host, String cutOffBy, CallChain chain) {
+  private record Awaited(
+      RemoteCall call, String host, Optional<CallProtection> protection, CallChain chain) {
 
     /** Whether no circuit breaker protects the call. */
     boolean isOpen() {
-      return cutOffBy.equals(CircuitBreakers.NOTHING);
+      return protection.equals(Optional.of(CallProtection.NOTHING));
     }
 
     /** The type that makes the call, or is it. */
@@ -158,8 +159,9 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
               at)
           .fact(Attributes.CALL_CHAIN, String.join(", ", first.chain().hosts()), at);
     }
-    boolean isProtectionKnown =
-        reported.stream().noneMatch(call -> call.cutOffBy().equals(CircuitBreakers.PERHAPS));
-    return isProtectionKnown ? flow.fact(Attributes.CIRCUIT_BREAKER, first.cutOffBy(), at) : flow;
+    boolean isProtectionKnown = reported.stream().allMatch(call -> call.protection().isPresent());
+    return isProtectionKnown
+        ? flow.fact(Attributes.CIRCUIT_BREAKER, first.protection().orElseThrow(), at)
+        : flow;
   }
 }

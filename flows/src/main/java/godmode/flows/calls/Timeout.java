@@ -3,6 +3,7 @@ package godmode.flows.calls;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
 import godmode.core.evidence.CodeFlowStep;
+import godmode.core.vocabulary.EnumSpelling;
 import godmode.flows.ConfiguredValues;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.TracedSideEffect;
@@ -14,19 +15,35 @@ import java.util.stream.Stream;
 /**
  * The response timeout of a client.
  *
- * @param words {@code set}, {@code none}, or the default limit
+ * @param defaultLimit the words for the limit that the library has by default, such as {@code 3
+ *     min}; empty unless the source is {@link Source#DEFAULT}
  * @param time if it is known
  */
-public record Timeout(String words, Optional<ConfiguredValues.Time> time) {
-  public static final Timeout NONE = of("none");
-  static final Timeout SET = of("set");
+public record Timeout(Source source, String defaultLimit, Optional<ConfiguredValues.Time> time) {
+  public static final Timeout NONE = new Timeout(Source.NONE, "", Optional.empty());
+  static final Timeout SET = new Timeout(Source.SET, "", Optional.empty());
 
-  static Timeout of(String words) {
-    return new Timeout(words, Optional.empty());
+  /** Where a timeout comes from. */
+  public enum Source {
+    /** The client waits indefinitely. */
+    NONE,
+    /** The code or the configuration sets it. */
+    SET,
+    /** Only the default of the library limits the wait. */
+    DEFAULT
+  }
+
+  static Timeout byDefault(String limit) {
+    return new Timeout(Source.DEFAULT, limit, Optional.empty());
+  }
+
+  /** How a report states it: {@code set}, {@code none}, or the default limit. */
+  public String words() {
+    return source == Source.DEFAULT ? defaultLimit : EnumSpelling.of(source);
   }
 
   static Timeout set(Optional<ConfiguredValues.Time> time) {
-    return new Timeout(SET.words, time);
+    return new Timeout(Source.SET, "", time);
   }
 
   /** An explicit timeout, written as {@code 5s} or in milliseconds. */
@@ -39,7 +56,8 @@ public record Timeout(String words, Optional<ConfiguredValues.Time> time) {
   /** A copy with the location that sets its duration. */
   Timeout at(ConstructedClient client) {
     return new Timeout(
-        words,
+        source,
+        defaultLimit,
         time.map(
             limit -> {
               String clause = " lets it wait " + limit.duration().toMillis() + " ms";
@@ -52,7 +70,7 @@ public record Timeout(String words, Optional<ConfiguredValues.Time> time) {
   }
 
   boolean isSet() {
-    return words.equals(SET.words);
+    return source == Source.SET;
   }
 
   /**

@@ -29,14 +29,28 @@ final class ConditionalWrite {
 
   private ConditionalWrite() {}
 
-  /** A conditional write, with what checks its success, as the report words it. */
-  private record Found(AstNode call, String checkedBy) {}
+  /** What the code checks to learn whether a conditional write succeeded. */
+  private enum Check {
+    NOTHING("nothing"),
+    /** The write runs for each of several items, and only one result is checked. */
+    FIRST_RESULT("the first result"),
+    RESULT("its result");
+
+    private final String phrase;
+
+    Check(String phrase) {
+      this.phrase = phrase;
+    }
+  }
+
+  /** A conditional write, with what checks its success. */
+  private record Found(AstNode call, Check checkedBy) {}
 
   /** The method's conditional write whose result is ignored, or else its first. */
   static Optional<CodeFlowMatch> in(TracedMethod method) {
     return method.callSites().stream()
         .flatMap(callSite -> of(method, callSite).stream())
-        .min(Comparator.comparing(write -> write.checkedBy().equals("its result")))
+        .min(Comparator.comparing(write -> write.checkedBy() == Check.RESULT))
         .map(
             write ->
                 method
@@ -45,7 +59,7 @@ final class ConditionalWrite {
                         "{} runs a conditional update",
                         write.call())
                     .fact(Attributes.CALLED, write.call().text())
-                    .fact(Attributes.CONFLICT_CHECK, write.checkedBy()));
+                    .fact(Attributes.CONFLICT_CHECK, write.checkedBy().phrase));
   }
 
   /** Whether a call's statement checks the old value of what it sets. */
@@ -72,7 +86,7 @@ final class ConditionalWrite {
     if (NAMES.matches("optimistic", callSite.call().text())
         && countingTargets(method, callSite)
             .anyMatch(callee -> !callee.type().equals(method.type()))) {
-      return Optional.of(new Found(callSite.call(), isResultUsed ? "its result" : "nothing"));
+      return Optional.of(new Found(callSite.call(), isResultUsed ? Check.RESULT : Check.NOTHING));
     }
     Optional<SqlUpdate> update =
         update(method, callSite, MAX_CALL_DEPTH)
@@ -81,8 +95,8 @@ final class ConditionalWrite {
     boolean needsCheck = update.map(SqlUpdate::condition).filter(TO_CHECK::contains).isPresent();
     boolean runsPerItem =
         callSite.effect().isPresent() && update.filter(SqlUpdate::each).isPresent();
-    String result = runsPerItem ? "the first result" : "its result";
-    return Optional.of(new Found(callSite.call(), isResultUsed ? result : "nothing"))
+    Check result = runsPerItem ? Check.FIRST_RESULT : Check.RESULT;
+    return Optional.of(new Found(callSite.call(), isResultUsed ? result : Check.NOTHING))
         .filter(unused -> needsCheck);
   }
 

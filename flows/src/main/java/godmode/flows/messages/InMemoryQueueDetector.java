@@ -65,14 +65,13 @@ public final class InMemoryQueueDetector extends JavaCodeDetector {
 
   private static Stream<CodeFlowMatch> flowIfFilled(TracedMethod method, Variable field) {
     List<AnnotationUse> annotations = method.method().annotations();
-    String producer =
-        annotations.stream().anyMatch(HttpMappings::isAwaited) ? "requests" : "messages";
+    boolean servesRequests = annotations.stream().anyMatch(HttpMappings::isAwaited);
+    String producer = servesRequests ? "requests" : "messages";
     Optional<AstNode> fillingCall =
         method.first(
             code -> code.calls(MessagingAnalysisHelpers.NAMES.all("filling")) && isOn(code, field));
     if (fillingCall.isEmpty()
-        || (!producer.equals("requests")
-            && annotations.stream().noneMatch(MessageListeners::isListener))) {
+        || (!servesRequests && annotations.stream().noneMatch(MessageListeners::isListener))) {
       return Stream.empty();
     }
     return Stream.of(

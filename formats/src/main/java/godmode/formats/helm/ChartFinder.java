@@ -1,5 +1,6 @@
 package godmode.formats.helm;
 
+import godmode.core.evidence.ProblemKind;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.SourceLocation;
 import godmode.formats.FileIndex;
@@ -143,7 +144,8 @@ final class ChartFinder {
           problem.at(),
           isHelmfileTemplate
               ? "is a template and was skipped; review the output of `helmfile template`"
-              : problem.what());
+              : problem.what(),
+          isHelmfileTemplate ? ProblemKind.OTHER : problem.kind());
     }
     // Later documents of the file override earlier ones.
     Optional<ConfigNode> root =

@@ -65,7 +65,9 @@ final class RenderedYamlParser {
     for (ReadProblem problem : yamlProblems) {
       problems.add(
           new ReadProblem(
-              templateLocation(problem.at()), "in the rendered template: " + problem.what()));
+              templateLocation(problem.at()),
+              "in the rendered template: " + problem.what(),
+              problem.kind()));
     }
     List<ConfigNode> documents = new ArrayList<>();
     for (ConfigNode root : yaml.roots()) {

@@ -1,5 +1,6 @@
 package godmode.formats.helm;
 
+import godmode.core.evidence.ProblemKind;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.SourceLocation;
@@ -52,10 +53,11 @@ final class TemplateFiles {
   static ReadProblem skipped(String path, InvalidTemplateException e) {
     return new ReadProblem(
         new SourceLocation(path, Math.max(1, e.line()), 1),
-        SKIPPED + e.what() + "; review the output of `helm template` instead");
+        SKIPPED + e.what() + "; review the output of `helm template` instead",
+        ProblemKind.SKIPPED_TEMPLATE);
   }
 
   static boolean isSkipped(ReadProblem problem) {
-    return problem.what().startsWith(SKIPPED);
+    return problem.kind() == ProblemKind.SKIPPED_TEMPLATE;
   }
 }

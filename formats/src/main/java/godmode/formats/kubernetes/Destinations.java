@@ -2,6 +2,7 @@ package godmode.formats.kubernetes;
 
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.Evidence;
+import godmode.core.evidence.ProblemKind;
 import godmode.core.fact.SourceLocation;
 import godmode.formats.ProblemSink;
 import godmode.formats.ReadProblem;
@@ -317,6 +318,7 @@ final class Destinations {
                     new ReadProblem(
                         SourceLocation.startOf(file),
                         "is not listed in the kustomization above it, so it is not deployed; list"
-                            + " it there or remove it")));
+                            + " it there or remove it",
+                        ProblemKind.NOT_DEPLOYED)));
   }
 }

@@ -2,6 +2,7 @@ package godmode.formats.kubernetes;
 
 import com.google.auto.service.AutoService;
 import godmode.core.evidence.Environment;
+import godmode.core.evidence.ProblemKind;
 import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.SourceLocation;
@@ -148,8 +149,7 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
             manifest.problems().stream()
                 .filter(
                     problem ->
-                        !flux.replacesFile(path)
-                            || !problem.what().equals(ManifestFile.VARIABLE_NAMES))
+                        !flux.replacesFile(path) || problem.kind() != ProblemKind.VARIABLE_NAMES)
                 .forEach(problems::accept));
     manifests.keySet().removeIf(flux::replacesFile);
     List<KubernetesObjects> units = new ArrayList<>(units(manifests, processedTemplates));
@@ -212,7 +212,7 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
     return new ManifestFile(
         objectsByEnvironment.getOrDefault(Environment.DEFAULT, List.of()),
         unprocessed.problems().stream()
-            .filter(problem -> !problem.what().equals(ManifestFile.VARIABLE_NAMES))
+            .filter(problem -> problem.kind() != ProblemKind.VARIABLE_NAMES)
             .toList());
   }
 
@@ -224,7 +224,8 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
           new ReadProblem(
               SourceLocation.startOf(file.path()),
               "is not listed in the kustomization next to it, so it is not deployed; list it"
-                  + " there or remove it"));
+                  + " there or remove it",
+              ProblemKind.NOT_DEPLOYED));
     }
     return new ManifestFile(List.of(), problems);
   }

@@ -1,5 +1,6 @@
 package godmode.formats.kubernetes;
 
+import godmode.core.evidence.ProblemKind;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.SourceLocation;
 import godmode.formats.ReadProblem;
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
 
 /** The objects and problems of one YAML or JSON file. */
 record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) {
-  static final String VARIABLE_NAMES =
+  private static final String VARIABLE_NAMES =
       "objects with a variable in their name were skipped; pipe the output of `envsubst` into `godmode distributed --validate -`";
 
   /** The files of these build tools look like manifests, but are never applied to a cluster. */
@@ -96,7 +97,10 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
             object ->
                 object.name().contains("${") && RelevantKubernetesKinds.isRelevant(object.kind()))
         .findFirst()
-        .ifPresent(object -> problems.add(new ReadProblem(object.at(), VARIABLE_NAMES)));
+        .ifPresent(
+            object ->
+                problems.add(
+                    new ReadProblem(object.at(), VARIABLE_NAMES, ProblemKind.VARIABLE_NAMES)));
     return new ManifestFile(deployed(objects), problems);
   }
 

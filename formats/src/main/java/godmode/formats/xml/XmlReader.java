@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import javax.xml.stream.Location;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -22,6 +23,14 @@ import javax.xml.stream.XMLStreamReader;
 public final class XmlReader {
   private static final int NESTING_MAX = 200;
   private static final String TOO_DEEP = "more than " + NESTING_MAX + " nested elements";
+
+  private static final class TooDeepException extends XMLStreamException {
+    private static final long serialVersionUID = 1L;
+
+    TooDeepException(Location location) {
+      super(TOO_DEEP, location);
+    }
+  }
 
   private XmlReader() {}
 
@@ -40,7 +49,7 @@ public final class XmlReader {
       problems.accept(
           new ReadProblem(
               new SourceLocation(file.path(), line, 1),
-              String.valueOf(malformed.getMessage()).contains(TOO_DEEP)
+              malformed instanceof TooDeepException
                   ? TOO_DEEP + ", file skipped; flatten it"
                   : "invalid XML, file skipped; check the tags, and write & as &amp;"));
       return Optional.empty();
@@ -80,7 +89,7 @@ public final class XmlReader {
       int event = reader.next();
       if (event == XMLStreamConstants.START_ELEMENT) {
         if (open.size() >= NESTING_MAX) {
-          throw new XMLStreamException(TOO_DEEP, reader.getLocation());
+          throw new TooDeepException(reader.getLocation());
         }
         XmlElement element = element(path, linesBefore, reader);
         if (open.isEmpty()) {

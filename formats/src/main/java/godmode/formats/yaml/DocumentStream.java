@@ -1,5 +1,6 @@
 package godmode.formats.yaml;
 
+import godmode.core.evidence.ProblemKind;
 import godmode.core.fact.SourceLocation;
 import godmode.formats.FileTypes;
 import godmode.formats.ReadProblem;
@@ -96,7 +97,7 @@ record DocumentStream(
         }
       } catch (RejectedDocumentException e) {
         complaint = Optional.of("");
-        problems.add(new ReadProblem(e.at(), e.what()));
+        problems.add(new ReadProblem(e.at(), e.what(), e.kind()));
       } catch (MarkedYAMLException e) {
         Mark mark = e.getProblemMark() == null ? e.getContextMark() : e.getProblemMark();
         fail(locator.place(mark), e.getProblem() + " " + e.getContext());
@@ -126,10 +127,8 @@ record DocumentStream(
       problems.add(
           new ReadProblem(
               at,
-              SyntaxErrors.INVALID
-                  + language()
-                  + ": "
-                  + SyntaxErrors.describe(parserMessage, text)));
+              SyntaxErrors.INVALID + language() + ": " + SyntaxErrors.describe(parserMessage, text),
+              ProblemKind.LOST_DOCUMENT));
     }
   }
 }

@@ -1,5 +1,6 @@
 package godmode.formats.yaml;
 
+import godmode.core.evidence.ProblemKind;
 import godmode.core.fact.SourceLocation;
 import godmode.formats.ReadProblem;
 import java.util.ArrayList;
@@ -98,7 +99,8 @@ final class DocumentTree {
       throw new RejectedDocumentException(
           at,
           "not valid YAML: an alias has no anchor before it; define the anchor, or quote a value"
-              + " that starts with *");
+              + " that starts with *",
+          ProblemKind.LOST_DOCUMENT);
     }
     count(at, target.nodes() + target.characters() / CHARACTERS_PER_NODE);
     checkDepth(at, depth + target.depth());
@@ -154,7 +156,9 @@ final class DocumentTree {
       ConfigNode key = value();
       if (key.isScalar() && !key.quoted() && SyntaxErrors.hasFalseSpace(key.written())) {
         throw new RejectedDocumentException(
-            key.place(), SyntaxErrors.INVALID + "YAML: " + SyntaxErrors.FALSE_SPACES);
+            key.place(),
+            SyntaxErrors.INVALID + "YAML: " + SyntaxErrors.FALSE_SPACES,
+            ProblemKind.LOST_DOCUMENT);
       }
       ConfigNode value = checkedValue();
       if (key.isScalar() && !key.quoted() && key.written().equals(MERGE)) {

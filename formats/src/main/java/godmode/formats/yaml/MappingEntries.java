@@ -1,5 +1,6 @@
 package godmode.formats.yaml;
 
+import godmode.core.evidence.ProblemKind;
 import godmode.formats.ReadProblem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,7 +14,8 @@ import java.util.Set;
  * equal keys wins, and of several merged mappings the first one wins.
  */
 final class MappingEntries {
-  static final String MISSING_SEPARATOR = "one object replaces another; separate them with ---";
+  private static final String MISSING_SEPARATOR =
+      "one object replaces another; separate them with ---";
 
   private static final Set<String> OBJECT_KEYS = Set.of("apiVersion", "kind");
 
@@ -62,9 +64,8 @@ final class MappingEntries {
                 "%s is written twice, first in line %d, so %s",
                 name.matches("[\\w./-]{1,80}") ? "the key '" + name + "'" : "a key",
                 firstLine,
-                joinsDocuments
-                    ? MISSING_SEPARATOR
-                    : "the first value is lost; remove one of them")));
+                joinsDocuments ? MISSING_SEPARATOR : "the first value is lost; remove one of them"),
+            joinsDocuments ? ProblemKind.LOST_DOCUMENT : ProblemKind.OTHER));
   }
 
   /**

@@ -1,5 +1,6 @@
 package godmode.formats.yaml;
 
+import godmode.core.evidence.ProblemKind;
 import godmode.core.fact.SourceLocation;
 
 /**
@@ -11,11 +12,17 @@ final class RejectedDocumentException extends RuntimeException {
 
   private final transient SourceLocation at;
   private final String what;
+  private final ProblemKind kind;
 
   RejectedDocumentException(SourceLocation at, String what) {
+    this(at, what, ProblemKind.OTHER);
+  }
+
+  RejectedDocumentException(SourceLocation at, String what, ProblemKind kind) {
     super(what, null, false, false);
     this.at = at;
     this.what = what;
+    this.kind = kind;
   }
 
   SourceLocation at() {
@@ -24,5 +31,9 @@ final class RejectedDocumentException extends RuntimeException {
 
   String what() {
     return what;
+  }
+
+  ProblemKind kind() {
+    return kind;
   }
 }

@@ -1,5 +1,6 @@
 package godmode.formats.yaml;
 
+import godmode.core.evidence.ProblemKind;
 import godmode.core.evidence.SourceFile;
 import godmode.core.fact.SourceLocation;
 import godmode.formats.ReadProblem;
@@ -47,7 +48,7 @@ public final class YamlReader {
     if (!yaml.templated()) {
       file.markRead();
       yaml.problemsAndNotices()
-          .forEach(problem -> file.reportProblem(problem.at(), problem.what()));
+          .forEach(problem -> file.reportProblem(problem.at(), problem.what(), problem.kind()));
     }
     return yaml;
   }
@@ -94,8 +95,7 @@ public final class YamlReader {
 
   /** Whether a problem or notice of this reader says that a whole document or object is missing. */
   public static boolean losesDocument(ReadProblem problem) {
-    return problem.what().contains(SyntaxErrors.INVALID)
-        || problem.what().endsWith(MappingEntries.MISSING_SEPARATOR);
+    return problem.kind() == ProblemKind.LOST_DOCUMENT;
   }
 
   /** The position of the first document separator below a line, or -1. */

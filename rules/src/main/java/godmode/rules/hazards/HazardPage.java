@@ -49,17 +49,16 @@ final class HazardPage {
   }
 
   private static String condition(HazardCondition condition) {
-    String operands =
-        condition.operands().stream()
-            .map(operand -> operand.isEmpty() ? "empty" : "`" + operand + "`")
-            .collect(Collectors.joining(" or "));
+    String operands = operands(condition, " or ");
     String subject = condition.isFact() ? condition.subject() : "`" + condition.subject() + "`";
     return switch (condition.operator()) {
       case WRITTEN -> subject + (condition.operand().equals("true") ? " is set" : " is not set");
       case IS, ONE_OF -> subject + " is " + operands;
       case IS_NOT -> subject + " is not " + operands;
-      case INCLUDES -> subject + " includes " + operands.replace("` or `", "` and `");
-      case EXCLUDES -> subject + (operands.equals("`*`") ? " is not set" : " lacks " + operands);
+      case INCLUDES -> subject + " includes " + operands(condition, " and ");
+      case EXCLUDES ->
+          subject
+              + (condition.operands().equals(List.of("*")) ? " is not set" : " lacks " + operands);
       case BEGINS_WITH -> subject + " begins with " + operands;
       case ON_AT_MOST -> subject + " is on for at most " + operands + " of the members";
       case SHARED -> subject + " is the same as that of another component";
@@ -70,6 +69,12 @@ final class HazardPage {
               + " "
               + operands;
     };
+  }
+
+  private static String operands(HazardCondition condition, String conjunction) {
+    return condition.operands().stream()
+        .map(operand -> operand.isEmpty() ? "empty" : "`" + operand + "`")
+        .collect(Collectors.joining(conjunction));
   }
 
   private static void example(

@@ -17,6 +17,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.CallProtection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -52,8 +53,8 @@ public final class UnbrokenChainRule implements Rule.OfFlow {
         flow.fact(Attributes.CIRCUIT_BREAKER),
         flow.fact(Attributes.CALL_CHAIN));
     String called = facts.require(flow.fact(Attributes.CALLED));
-    String breaker = facts.require(flow.fact(Attributes.CIRCUIT_BREAKER));
-    if (!breaker.equals("nothing")) {
+    CallProtection breaker = facts.require(flow.fact(Attributes.CIRCUIT_BREAKER));
+    if (breaker != CallProtection.NOTHING) {
       return holds("calls to %s are stopped by %s when it does not respond", called, breaker);
     }
     List<String> chain =

@@ -241,9 +241,7 @@ public record FailureTable(
                   : "Compose runs its stores")
               + " on one host. If it is lost, so is all data without a backup.");
     }
-    if (allRows()
-        .flatMap(row -> row.cells().stream())
-        .anyMatch(it -> it.text().startsWith("may "))) {
+    if (allRows().flatMap(row -> row.cells().stream()).anyMatch(OutcomeLabel::dependsOnChance)) {
       notes.add("\"May\" depends on chance, such as where the scheduler puts the pods.");
     }
     buckets.stream()

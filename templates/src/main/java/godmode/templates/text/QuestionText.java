@@ -172,6 +172,15 @@ public final class QuestionText {
 
   /** What Enter takes, or what an answer may look like. */
   public static String hint(QuestionField field, ReportRequest request) {
+    return hint(field, "Enter for ", request);
+  }
+
+  /** The hint for a prompt that already shows the proposal as its selected or typed value. */
+  public static String hintWithPreselection(QuestionField field, ReportRequest request) {
+    return hint(field, "proposed: ", request);
+  }
+
+  private static String hint(QuestionField field, String proposalPrefix, ReportRequest request) {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
     if (field.choices().isEmpty() && !field.example().isEmpty()) {
       text.paragraph(INDENT, "for example: " + field.example());
@@ -182,7 +191,7 @@ public final class QuestionText {
     field
         .proposal()
         .map(it -> it.value() + ": " + it.because())
-        .ifPresent(it -> text.paragraph(text.ink()::good, INDENT, "Enter for " + it));
+        .ifPresent(it -> text.paragraph(text.ink()::good, INDENT, proposalPrefix + it));
     return text.toString();
   }
 

@@ -94,7 +94,8 @@ record DataHolderDeletion(DataHolder holder) {
             && holder.read(holder.description, "has_snapshots").flag().orElse(false);
     String because =
         takesSnapshot ? "only a final snapshot remains" : "no " + policyName + " retains it";
-    return fate(Outcome.DELETED, because, serviceFate.isCertain(), written);
+    Fate deleted = fate(Outcome.DELETED, because, serviceFate.isCertain(), written);
+    return takesSnapshot ? deleted.withSnapshot() : deleted;
   }
 
   /** The first outcome in the description whose condition holds. */
@@ -106,11 +107,15 @@ record DataHolderDeletion(DataHolder holder) {
         Optional<Boolean> conditionHolds =
             condition.isNull() ? Optional.of(false) : condition.flag();
         if (conditionHolds.orElse(false)) {
-          return fate(
-              Outcome.valueOf(block.type().toUpperCase(Locale.ROOT)),
-              holder.text(block.body(), "because"),
-              isCertain && holder.read(block.body(), "certain").flag().orElse(true),
-              condition);
+          Fate described =
+              fate(
+                  Outcome.valueOf(block.type().toUpperCase(Locale.ROOT)),
+                  holder.text(block.body(), "because"),
+                  isCertain && holder.read(block.body(), "certain").flag().orElse(true),
+                  condition);
+          return holder.read(block.body(), "snapshot").flag().orElse(false)
+              ? described.withSnapshot()
+              : described;
         } else if (conditionHolds.isEmpty() && block.type().equals("kept")) {
           return fate(Outcome.UNKNOWN, condition.reason(), false);
         }

@@ -26,7 +26,8 @@ public final class InstanceCountDetector extends UnitDetector {
       InstanceCount count = unit.orchestration().count();
       if (count.obstacle().isPresent()) {
         InstanceCount.Obstacle obstacle = count.obstacle().get();
-        Claim unread = new AttributeUnread(unit.name(), Attributes.MEMBERS, obstacle.why());
+        Claim unread =
+            new AttributeUnread(unit.name(), Attributes.MEMBERS, obstacle.why(), obstacle.cause());
         group.sinks(id(), sink, unit).forEach(out -> out.stated(unread, obstacle.at()));
       } else {
         count.values().forEach(value -> members(group, unit, value, sink));

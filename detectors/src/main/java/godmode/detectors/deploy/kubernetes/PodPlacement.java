@@ -137,7 +137,7 @@ final class PodPlacement {
                 () ->
                     keptTogether(PodPlacement::isNode)
                         .map(pinnedAt)
-                        .map(pinned -> pinned.withKey("podAffinity")));
+                        .map(pinned -> pinned.withKey(SpreadConstraint.POD_AFFINITY)));
     observed.addAll(
         spread(Attributes.NODE_SPREAD, Attributes.NODE_SPREAD_SCOPE, terms, PodPlacement::isNode));
     // The first value is the node spread. Pinning replaces it, unless a node can take only one pod.

@@ -11,6 +11,7 @@ import godmode.formats.kubernetes.KubernetesObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -19,15 +20,26 @@ import java.util.stream.Stream;
  *
  * @param object what configures it; a Helm release has a stand-in
  * @param parent the applier that applies this one
- * @param outside if it has no parent: subject and verb of a clause about what presumably deletes it
- *     when it leaves the files, such as "Terraform uninstalls"
+ * @param outside if it has no parent: what presumably deletes it when it leaves the files
  */
 record Applier(
     Tool tool,
     KubernetesObject object,
     Environment environment,
     Optional<Applier> parent,
-    Optional<String> outside) {
+    Optional<Remover> outside) {
+  /**
+   * What deletes an applier that has no parent, as the subject and verb of a clause, such as
+   * "Terraform uninstalls".
+   *
+   * @param inChange the words for the review of a change
+   * @param inGeneral the words for a report that reviews no change
+   */
+  record Remover(String inChange, String inGeneral) {
+    static final Remover UNKNOWN_TOOL = new Remover("the change removes", "it removes");
+    static final Remover TERRAFORM = new Remover("Terraform uninstalls", "Terraform uninstalls");
+  }
+
   private static final Fate KEPT = Fate.of(Outcome.KEPT, "");
 
   ResourceId id() {
@@ -55,8 +67,9 @@ record Applier(
           new Deletion.Owner(
               owner.id(),
               Optional.of(owner.environment.name()),
-              owner.onOwnRemoval(fateIfOwnerIsDeleted),
-              owner.onSwitchOff(fateIfOwnerIsDeleted)));
+              owner.onOwnRemoval(fateIfOwnerIsDeleted, Remover::inChange),
+              owner.onSwitchOff(fateIfOwnerIsDeleted),
+              owner.onOwnRemoval(fateIfOwnerIsDeleted, Remover::inGeneral)));
       child = owner.object;
     }
     Fate onRemoval =
@@ -66,21 +79,26 @@ record Applier(
     return new Deletion(onRemoval, onReplacement, owners, Optional.empty());
   }
 
-  private Fate onOwnRemoval(Fate ifDeleted) {
+  private Fate onOwnRemoval(Fate ifDeleted, Function<Remover, String> wording) {
     String removedObjects = Declared.label(object) + " with everything in it";
     return parent
         .map(it -> it.onRemovalOf(object, removedObjects, ifDeleted))
         .or(
             () ->
-                outside.map(
-                    actor -> after(actor + " " + removedObjects, false, object.at(), ifDeleted)))
+                outside
+                    .map(wording)
+                    .map(
+                        actor ->
+                            after(actor + " " + removedObjects, false, object.at(), ifDeleted)))
         .orElse(KEPT);
   }
 
   /** Only Helmfile keeps a release in its files in order to uninstall it. */
   private Fate onSwitchOff(Fate ifDeleted) {
     String cause = "Helmfile uninstalls " + Declared.label(object) + " with everything in it";
-    return tool == Tool.HELM ? after(cause, true, object.at(), ifDeleted) : onOwnRemoval(ifDeleted);
+    return tool == Tool.HELM
+        ? after(cause, true, object.at(), ifDeleted)
+        : onOwnRemoval(ifDeleted, Remover::inChange);
   }
 
   private Fate onRemovalOf(KubernetesObject applied, String removedObjects, Fate ifDeleted) {

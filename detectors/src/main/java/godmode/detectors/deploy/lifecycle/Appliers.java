@@ -146,12 +146,12 @@ final class Appliers {
    * The repository may not show how Flux or Argo CD is set up. Where it shows that for other
    * objects of the kind, this one is either the root or not deployed at all.
    */
-  private Optional<String> presumedApplier(KubernetesObject object) {
+  private Optional<Applier.Remover> presumedApplier(KubernetesObject object) {
     // The bootstrap of Flux creates the root Kustomization "flux-system".
     if (nestedKinds.contains(object.kind()) || object.name().equals("flux-system")) {
       return Optional.empty();
     }
-    return Optional.of("the change removes");
+    return Optional.of(Applier.Remover.UNKNOWN_TOOL);
   }
 
   /** Kustomize only renders a chart. */
@@ -183,7 +183,8 @@ final class Appliers {
             releaseLocation),
         objects.environment(),
         controller,
-        Optional.of("Terraform uninstalls").filter(it -> releaseLocation.file().endsWith(".tf")));
+        Optional.of(Applier.Remover.TERRAFORM)
+            .filter(it -> releaseLocation.file().endsWith(".tf")));
   }
 
   /** Flux puts the target namespace before the name of a HelmRelease that names no release. */

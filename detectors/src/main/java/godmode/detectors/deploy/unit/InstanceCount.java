@@ -3,6 +3,7 @@ package godmode.detectors.deploy.unit;
 import godmode.core.evidence.ObservedValue;
 import godmode.core.fact.Attributes;
 import godmode.core.fact.SourceLocation;
+import godmode.core.fact.UnknownCause;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,12 @@ public record InstanceCount(
    *
    * @param why one clause
    */
-  public record Obstacle(String why, SourceLocation at) {}
+  public record Obstacle(UnknownCause cause, String why, SourceLocation at) {
+    /** A number that cannot be read. */
+    public Obstacle(String why, SourceLocation at) {
+      this(UnknownCause.UNREADABLE, why, at);
+    }
+  }
 
   public static InstanceCount of(ObservedValue<Integer> value) {
     return new InstanceCount(List.of(value), Optional.empty(), List.of());
@@ -61,7 +67,10 @@ public record InstanceCount(
       if (number == 0) {
         obstacle =
             Optional.of(
-                new Obstacle("replicas is 0: it is off until it is scaled up", field.place()));
+                new Obstacle(
+                    UnknownCause.SCALED_TO_ZERO,
+                    "replicas is 0: it is off until it is scaled up",
+                    field.place()));
       }
     }
     return new InstanceCount(values, obstacle, List.of());

@@ -50,6 +50,8 @@ public final class Detections {
                 "$1=$2 $3")
             .replace(", isDetail=false", "")
             .replace(", isAdvisory=false", "")
+            .replace(", isLeftOut=false", "")
+            .replace(", cause=UNREADABLE", "")
             .replaceAll("Optional\\[?([^],]*)]?", "$1");
     String inferred = evidence.directness() == InferenceLevel.INFERRED ? " (inferred)" : "";
     return evidence.at() + " " + claim + inferred;

@@ -22,7 +22,7 @@ public final class ExplorationReports {
             .orElseGet(() -> Explorer.explore(scenario, budget));
     if (end instanceof ExplorationResult.Counterexample<W, A> found) {
       return new CounterexampleSearchResult.Found(
-          told(found, telling, telling.ending(found.last(), found.stuck()), found.states()));
+          told(found, telling, /* endsInViolation= */ true));
     }
     if (end instanceof ExplorationResult.Exhausted<W, A> all) {
       List<String> reached =
@@ -47,29 +47,25 @@ public final class ExplorationReports {
         .map(
             found -> {
               boolean wrong = found.stuck() || !scenario.property().holds().test(found.last());
-              return told(
-                  found,
-                  scenario.narrator(),
-                  wrong
-                      ? scenario.narrator().ending(found.last(), found.stuck())
-                      : Counterexample.NOTHING_WRONG,
-                  found.states());
+              return told(found, scenario.narrator(), wrong);
             });
   }
 
   private static <W extends Record, A> Counterexample told(
       ExplorationResult.Counterexample<W, A> found,
       ScenarioNarrator<W, A> telling,
-      String ending,
-      int states) {
+      boolean endsInViolation) {
     return new Counterexample(
         telling.claim(),
         found.schedule().stream()
             .map(t -> telling.describe(t.before(), t.action(), t.after(), t.fault()))
             .toList(),
-        ending,
+        endsInViolation
+            ? telling.ending(found.last(), found.stuck())
+            : "Nothing is wrong after these steps.",
         telling.bounds(),
-        states,
-        found.token());
+        found.states(),
+        found.token(),
+        endsInViolation);
   }
 }

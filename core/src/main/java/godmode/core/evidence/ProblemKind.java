@@ -1,0 +1,14 @@
+package godmode.core.evidence;
+
+/** The kinds of problem with a file that later steps treat differently from the others. */
+public enum ProblemKind {
+  /** A whole YAML document or object is missing, so what it may set is unknown. */
+  LOST_DOCUMENT,
+  /** A Helm template could not be rendered. */
+  SKIPPED_TEMPLATE,
+  /** Objects were skipped because their names contain a variable, which Flux may still fill in. */
+  VARIABLE_NAMES,
+  /** The file was skipped because it is certainly not deployed. */
+  NOT_DEPLOYED,
+  OTHER
+}
