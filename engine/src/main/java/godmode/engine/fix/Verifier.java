@@ -21,10 +21,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Verifies edits against one state of the files. Independent edits share a review, also within one
- * file. A batch is halved only if something goes wrong that cannot be traced to one of its edits.
+ * Verifies the edits that fix findings: it applies them in memory and reviews the result.
+ * Independent edits form a batch that shares one review, even within one file. A batch is halved
+ * only if a problem cannot be traced to one of its edits. If an edit causes a new finding, the edit
+ * for that finding is added as a <em>follow-up</em>.
  */
 final class Verifier {
+
+  /** How many follow-ups one edit may collect before it is rejected. */
   private static final int FOLLOW_UPS_MAX = 3;
 
   /** An edit that passed, and what it can affect. */
@@ -35,20 +39,25 @@ final class Verifier {
   private final EditPlanner planner;
   private final Function<EditedSnapshot, ReviewIndex> reviewer;
   private final Proposals proposals;
-  private final Set<Job> waiting = new LinkedHashSet<>();
+  private final Set<Job> pendingJobs = new LinkedHashSet<>();
   private final List<Verified> verified = new ArrayList<>();
   private final List<Refusal> refusals = new ArrayList<>();
   private int reviewsLeft;
 
-  /** A finding, and the candidates that are left for it. */
+  /** A finding, and the candidate edits that are left to try for it. */
   private final class Job {
     final Finding finding;
     final Deque<Candidate> candidates;
 
-    /** The components that a review has shown to share text with those of this job. */
+    /** The components that share text with those of this job, such as through a YAML anchor. */
     final Set<String> sharingText = new HashSet<>();
 
+    /** Whether no other edit of the same files may be in this job's batch. */
     boolean needsWholeFiles;
+
+    /**
+     * Why the first candidate failed. That is the preferred edit, so a refusal gives this reason.
+     */
     String firstProblem = "";
 
     Job(Finding finding) {
@@ -93,7 +102,7 @@ final class Verifier {
   void plan(List<Finding> findings) {
     for (Finding finding : findings) {
       try {
-        waiting.add(new Job(finding));
+        pendingJobs.add(new Job(finding));
       } catch (EditRefused refused) {
         refuse(finding, refused.reason());
       }
@@ -101,29 +110,34 @@ final class Verifier {
     rejectSharedEdits();
   }
 
-  /** The same edit for findings of different components changes both. That needs no review. */
+  /**
+   * Rejects an edit that is planned for findings of different components. It would change both,
+   * which is clear without a review.
+   */
   private void rejectSharedEdits() {
     Map<List<Splice>, List<Job>> byEdit = new HashMap<>();
-    waiting.forEach(job -> ReviewIndex.add(byEdit, job.candidate().splices(), job));
-    Map<Job, String> shared = new HashMap<>();
-    for (List<Job> same : byEdit.values()) {
-      for (Job job : same) {
-        same.stream()
+    pendingJobs.forEach(job -> ReviewIndex.add(byEdit, job.candidate().splices(), job));
+    Map<Job, String> problemsByJob = new HashMap<>();
+    for (List<Job> jobsWithSameEdit : byEdit.values()) {
+      for (Job job : jobsWithSameEdit) {
+        jobsWithSameEdit.stream()
             .filter(
-                it ->
-                    Collections.disjoint(it.candidate().components(), job.candidate().components()))
+                otherJob ->
+                    Collections.disjoint(
+                        otherJob.candidate().components(), job.candidate().components()))
             .findFirst()
-            .ifPresent(it -> shared.put(job, Verification.isShared(it.finding.component())));
+            .ifPresent(it -> problemsByJob.put(job, Verification.isShared(it.finding.component())));
       }
     }
-    for (Job job : List.copyOf(waiting)) {
-      Optional.ofNullable(shared.get(job)).ifPresent(it -> reject(job, it, Optional.empty()));
+    for (Job job : List.copyOf(pendingJobs)) {
+      Optional.ofNullable(problemsByJob.get(job))
+          .ifPresent(it -> reject(job, it, Optional.empty()));
     }
   }
 
   /** Leaves out the edits that depend on earlier ones. They are planned again on top of those. */
   void keepIndependent() {
-    waiting.retainAll(new HashSet<>(independent(waiting)));
+    pendingJobs.retainAll(new HashSet<>(independent(pendingJobs)));
   }
 
   private static List<Job> independent(Iterable<Job> jobs) {
@@ -140,10 +154,10 @@ final class Verifier {
   /** Verifies what was planned, with at most this many reviews. */
   void run(int reviewsMax) {
     reviewsLeft = reviewsMax;
-    while (!waiting.isEmpty() && reviewsLeft > 0) {
-      verify(independent(waiting));
+    while (!pendingJobs.isEmpty() && reviewsLeft > 0) {
+      verify(independent(pendingJobs));
     }
-    waiting.forEach(
+    pendingJobs.forEach(
         job -> refuse(job.finding, "the limit of reviews was reached; run 'godmode fix'"));
   }
 
@@ -162,34 +176,36 @@ final class Verifier {
     SpliceSet splices = new SpliceSet();
     batch.forEach(job -> splices.add(job.candidate().splices()));
     SortedMap<String, String> texts = splices.applyTo(snapshot);
-    Optional<String> malformed = SyntaxCheck.problem(snapshot, texts);
-    if (malformed.isPresent()) {
+    Optional<String> syntaxProblem = SyntaxCheck.problem(snapshot, texts);
+    if (syntaxProblem.isPresent()) {
       if (batch.size() > 1) {
         verifyHalves(batch);
       } else {
-        reject(batch.get(0), malformed.get(), Optional.empty());
+        reject(batch.get(0), syntaxProblem.get(), Optional.empty());
       }
       return;
     }
     reviewsLeft--;
     EditedSnapshot edited = snapshot.with(texts);
-    ReviewIndex after = reviewer.apply(edited);
-    Verification verification = new Verification(review, after);
-    Set<String> explained = new HashSet<>();
+    ReviewIndex editedReview = reviewer.apply(edited);
+    Verification verification = new Verification(review, editedReview);
+    Set<String> expectedToChange = new HashSet<>();
     for (Job job : batch) {
-      Set<String> sharing = verification.sharingTextWith(job.candidate().components());
-      job.sharingText.addAll(sharing);
-      explained.addAll(sharing);
-      explained.addAll(job.candidate().components());
+      Set<String> sharingComponents = verification.sharingTextWith(job.candidate().components());
+      job.sharingText.addAll(sharingComponents);
+      expectedToChange.addAll(sharingComponents);
+      expectedToChange.addAll(job.candidate().components());
     }
+    // The review may have shown that some edits share text, and so are not independent.
     if (independent(batch).size() < batch.size()) {
       return; // the next batches keep them apart
     }
-    if (batch.size() > 1 && verification.problemOutside(explained).isPresent()) {
+    // An unexpected component has changed, and any edit of the batch may be the cause.
+    if (batch.size() > 1 && verification.problemOutside(expectedToChange).isPresent()) {
       verifyHalves(batch);
       return;
     }
-    Trial trial = new Trial(splices, verification, planner.on(edited, after));
+    Trial trial = new Trial(splices, verification, planner.on(edited, editedReview));
     batch.forEach(job -> judge(job, trial, batch.size() == 1));
   }
 
@@ -202,43 +218,49 @@ final class Verifier {
     Candidate candidate = job.candidate();
     Set<String> scope = candidate.components();
     Verification verification = trial.verification();
-    Optional<String> outside =
+    // In a batch, other components change through the other edits, so only shared text counts.
+    Optional<String> sideEffect =
         isAlone
             ? verification.problemOutside(scope)
             : verification.sharingTextWith(scope).stream().findFirst().map(Verification::isShared);
-    Optional<String> problem = outside.or(() -> verification.problem(job.finding, scope));
+    Optional<String> problem = sideEffect.or(() -> verification.problem(job.finding, scope));
     if (problem.isEmpty()) {
       verified.add(
           new Verified(proposals.of(job.finding, candidate, verification), job.footprint()));
-      waiting.remove(job);
+      pendingJobs.remove(job);
       return;
     }
     Optional<Candidate> followUp =
         candidate.followUps() < FOLLOW_UPS_MAX
             ? followUp(isAlone ? verification.added() : verification.added(scope), trial.planner())
             : Optional.empty();
-    Optional<Candidate> both = followUp.flatMap(it -> combined(candidate, it, trial.splices()));
-    if (followUp.isPresent() && both.isEmpty() && !job.needsWholeFiles) {
+    Optional<Candidate> withFollowUp =
+        followUp.flatMap(it -> combined(candidate, it, trial.splices()));
+    if (followUp.isPresent() && withFollowUp.isEmpty() && !job.needsWholeFiles) {
       job.needsWholeFiles = true; // the follow-up is entangled with another edit of the batch
     } else {
-      reject(job, problem.get(), both);
+      reject(job, problem.get(), withFollowUp);
     }
   }
 
   /** Drops the current candidate of a job, and the job if it has no other. */
-  private void reject(Job job, String problem, Optional<Candidate> instead) {
+  private void reject(Job job, String problem, Optional<Candidate> replacement) {
     job.candidates.remove();
-    instead.ifPresent(job.candidates::addFirst);
+    replacement.ifPresent(job.candidates::addFirst);
     job.firstProblem = job.firstProblem.isEmpty() ? problem : job.firstProblem;
     if (job.candidates.isEmpty()) {
       refuse(job.finding, job.firstProblem);
-      waiting.remove(job);
+      pendingJobs.remove(job);
     }
   }
 
-  /** The edit for a finding that an edit has caused, if each of them has one. */
+  /**
+   * Returns the edit for the first finding that an edit has caused; empty unless each of those
+   * findings has one.
+   */
   private static Optional<Candidate> followUp(List<Finding> caused, EditPlanner planner) {
     try {
+      // toList() plans every finding, so that a refusal of any of them is noticed.
       return caused.stream().map(it -> planner.plan(it).get(0)).toList().stream().findFirst();
     } catch (EditRefused refused) {
       return Optional.empty();
@@ -247,16 +269,17 @@ final class Verifier {
 
   /** An edit with its follow-up, which was planned on top of a whole batch. */
   private Optional<Candidate> combined(Candidate first, Candidate followUp, SpliceSet batch) {
-    List<Splice> moved =
+    List<Splice> rebasedSplices =
         followUp.splices().stream()
             .flatMap(it -> batch.withOnly(first.splices(), it).stream())
             .toList();
-    if (moved.size() < followUp.splices().size()) {
+    // A splice is missing if it touches text that another edit of the batch wrote.
+    if (rebasedSplices.size() < followUp.splices().size()) {
       return Optional.empty();
     }
     SortedMap<String, String> texts =
         new TreeMap<>(SpliceSet.of(first.splices()).applyTo(snapshot));
-    texts.putAll(SpliceSet.of(moved).applyTo(snapshot.with(texts)));
+    texts.putAll(SpliceSet.of(rebasedSplices).applyTo(snapshot.with(texts)));
     return Optional.of(first.then(followUp, SpliceSet.between(snapshot, texts)));
   }
 

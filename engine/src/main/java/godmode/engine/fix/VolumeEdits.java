@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /** Gives a store a volume: a named one in Compose, a claim in Kubernetes. */
 final class VolumeEdits {
   /** A member that copies its data from another one at every start needs an empty directory. */
-  private static final Pattern CLONES =
+  private static final Pattern CLONE_COMMAND =
       Pattern.compile("pg_basebackup|xtrabackup|mariabackup|standby clone");
 
   /** ZooKeeper's images keep the transaction log apart. Without it, a snapshot is out of date. */
@@ -24,8 +24,12 @@ final class VolumeEdits {
 
   private VolumeEdits() {}
 
-  /** The edits; empty where a switch such as {@code persistence.enabled} decides. */
+  /**
+   * Returns the edits that add a volume; empty if a switch such as {@code persistence.enabled}
+   * decides instead.
+   */
   static List<Addition> add(Target target, EditedSnapshot snapshot) {
+    // These places state that the store has no persistent storage.
     List<SourceLocation> places =
         target.sites().stream()
             .filter(it -> it.value().equals("false"))
@@ -38,30 +42,36 @@ final class VolumeEdits {
     String directory =
         target.sites(Attributes.DATA_DIRECTORY).stream()
             .map(Site::value)
+            // Only a literal absolute path, such as /var/lib/mysql, can be mounted.
             .filter(it -> it.matches("/[\\w./-]+"))
             .findFirst()
             .orElseThrow(() -> new EditRefused("the data directory is unknown"));
     requireOwnDirectory(directory);
-    List<SourceLocation> images = target.sites(Attributes.VERSION).stream().map(Site::at).toList();
+    List<SourceLocation> imageLocations =
+        target.sites(Attributes.VERSION).stream().map(Site::at).toList();
     List<Addition> additions = new ArrayList<>();
     for (SourceLocation at : places) {
       YamlSource yaml = YamlSource.at(snapshot.text(at.file()), at);
-      if (CLONES.matcher(yaml.document()).find()) {
+      if (CLONE_COMMAND.matcher(yaml.document()).find()) {
         throw new EditRefused("a script in " + at.file() + " may need an empty data directory");
       }
-      Optional<String> log =
+      Optional<String> logDirectory =
           Optional.ofNullable(ZOOKEEPER_LOGS.get(directory)).filter(it -> target.runs("zookeeper"));
       if (ComposeEdits.isService(yaml.pathAt(at))) {
         additions.addAll(ComposeEdits.namedVolume(snapshot, at, "data", directory));
-        log.ifPresent(it -> additions.addAll(ComposeEdits.namedVolume(snapshot, at, "log", it)));
+        logDirectory.ifPresent(
+            it -> additions.addAll(ComposeEdits.namedVolume(snapshot, at, "log", it)));
       } else {
-        additions.add(ClaimEdits.mount(snapshot, at, directory, log, images));
+        additions.add(ClaimEdits.mount(snapshot, at, directory, logDirectory, imageLocations));
       }
     }
     return additions;
   }
 
-  /** A volume in /tmp belongs to root, and one for a major version is lost with the next. */
+  /**
+   * Refuses directories that are unfit for a volume. A volume in /tmp belongs to root, and one at
+   * {@code /var/lib/postgresql/18/docker} is lost with the next major version.
+   */
   static void requireOwnDirectory(String directory) {
     if (directory.startsWith("/tmp/")) {
       throw new EditRefused("the server writes to /tmp; set its data directory first");
@@ -71,7 +81,10 @@ final class VolumeEdits {
     }
   }
 
-  /** Whether a place is in a Compose service or a pod template, and not in values or a resource. */
+  /**
+   * Whether a place is in a Compose service or a pod template, and not in Helm values or a custom
+   * resource.
+   */
   static boolean isWorkload(EditedSnapshot snapshot, SourceLocation at) {
     if (!YamlSource.isYaml(at.file())) {
       return false;

@@ -11,13 +11,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A new Kubernetes volume belongs to root. This lets a server with another user start on it. */
+/**
+ * Lets a server that does not run as root write to a new Kubernetes volume, which belongs to root.
+ */
 final class VolumePermissions {
-  private static final String POSTGRES = "/var/lib/postgresql/data";
-  private static final List<String> GROUP = path(POD, "securityContext", "fsGroup");
+  private static final String POSTGRES_DATA_DIRECTORY = "/var/lib/postgresql/data";
+  private static final List<String> FS_GROUP = path(POD, "securityContext", "fsGroup");
 
-  /** Images that do not start as root, and so cannot take ownership of a new volume. */
-  private static final Map<Pattern, String> USERS =
+  /**
+   * The user IDs of images, such as {@code bitnami/redis}, that do not start as root and so cannot
+   * take ownership of a new volume.
+   */
+  private static final Map<Pattern, String> USER_IDS_BY_IMAGE =
       Map.of(
           Pattern.compile("(^|/)bitnami\\w*/"), "1001",
           Pattern.compile("(^|/)mssql/"), "10001",
@@ -32,16 +37,19 @@ final class VolumePermissions {
         runAsUser(yaml, container)
             .or(
                 () ->
-                    USERS.entrySet().stream()
+                    USER_IDS_BY_IMAGE.entrySet().stream()
                         .filter(it -> it.getKey().matcher(image(yaml, container)).find())
                         .map(Map.Entry::getValue)
+                        // Map.of has no fixed order, so this keeps the result stable if two
+                        // patterns match.
                         .max(Comparator.naturalOrder()));
-    return user.isEmpty() || yaml.has(GROUP) ? yaml : yaml.set(GROUP, user.get());
+    return user.isEmpty() || yaml.has(FS_GROUP) ? yaml : yaml.set(FS_GROUP, user.get());
   }
 
   /** Where to mount the volume for a data directory: above a PGDATA that is a subdirectory. */
   static String mountPoint(YamlSource yaml, List<String> container, String directory) {
-    String folder = directory.startsWith(POSTGRES + "/") ? POSTGRES : directory;
+    String folder =
+        directory.startsWith(POSTGRES_DATA_DIRECTORY + "/") ? POSTGRES_DATA_DIRECTORY : directory;
     if (folder.equals(directory)) {
       requireOwnable(yaml, container, folder);
     }
@@ -50,6 +58,8 @@ final class VolumePermissions {
 
   /** PostgreSQL must own its directory, and only root can take over the top of a volume. */
   static void requireOwnable(YamlSource yaml, List<String> container, String mount) {
+    // Matches images such as postgres and postgis. Bitnami's keep their data in a subdirectory.
+    // So does a server that mounts /var/lib/postgresql or names a path below the mount.
     if (image(yaml, container).matches("(?!.*bitnami).*(postg|timescale|pgvector).*")
         && runAsUser(yaml, container).isPresent()
         && !mount.equals("/var/lib/postgresql")
@@ -61,6 +71,7 @@ final class VolumePermissions {
   private static Optional<String> runAsUser(YamlSource yaml, List<String> container) {
     return yaml.scalar(path(container, "securityContext", "runAsUser"))
         .or(() -> yaml.scalar(path(POD, "securityContext", "runAsUser")))
+        // User 0 is root.
         .filter(it -> !it.equals("0"));
   }
 

@@ -25,7 +25,7 @@ final class WorkloadEdits {
     YamlSource edit(YamlSource yaml, List<String> at, String value);
   }
 
-  private static final Map<Attribute<?>, Editor> EDITS =
+  private static final Map<Attribute<?>, Editor> EDITORS_BY_ATTRIBUTE =
       Map.of(
           Attributes.UPDATE_ORDER, (yaml, at, value) -> recreate(yaml),
           Attributes.START_ORDER, (yaml, at, value) -> startInParallel(yaml),
@@ -40,28 +40,32 @@ final class WorkloadEdits {
 
   /** The edits for a change; empty if it is a plain value. */
   static List<Addition> of(Target target, EditedSnapshot snapshot) {
-    var edit = EDITS.get(target.attribute());
-    if (edit == null) {
+    var editor = EDITORS_BY_ATTRIBUTE.get(target.attribute());
+    if (editor == null) {
       return List.of();
     }
     List<Site> sites = target.sites();
+    // A disruption budget may state minAvailable instead of maxUnavailable.
     if (sites.isEmpty() && target.attribute().equals(Attributes.MAX_UNAVAILABLE)) {
       sites = target.sites(Attributes.MIN_AVAILABLE);
     }
+    // Leaves out the sites that have the wanted value. A minAvailable site always needs the edit.
     List<SourceLocation> places =
         sites.stream()
             .filter(
-                it -> !Literals.same(it.value(), target.value()) || !target.sites().contains(it))
+                site ->
+                    !Literals.same(site.value(), target.value()) || !target.sites().contains(site))
             .map(Site::at)
             .distinct()
             .toList();
-    boolean selects =
+    boolean usesPodSelector =
         target.attribute().equals(Attributes.NODE_SPREAD)
             || target.attribute().equals(Attributes.MAX_UNAVAILABLE);
-    if (selects) {
+    if (usesPodSelector) {
       target.owners().forEach(owner -> requireOneSelector(owner, target.attribute(), snapshot));
     }
-    if (selects
+    // A single pod cannot be the whole cluster, unless an overlay raises the number of replicas.
+    if (usesPodSelector
         && places.size() == 1
         && isSingle(document(snapshot, places.get(0)))
         && target.sites(Attributes.FEWEST_MEMBERS).isEmpty() // an autoscaler sets the number
@@ -75,15 +79,16 @@ final class WorkloadEdits {
           .forEach(workload -> Manifests.requireRoomForBudget(snapshot, selector(workload)));
     }
     return places.stream()
-        .filter(at -> !selects || places.size() == 1 || !isSingle(document(snapshot, at)))
-        .map(at -> Addition.ofYaml(at, yaml -> edit.edit(yaml, yaml.pathAt(at), target.value())))
+        // Among several variants of a workload, those with one pod need no edit.
+        .filter(at -> !usesPodSelector || places.size() == 1 || !isSingle(document(snapshot, at)))
+        .map(at -> Addition.ofYaml(at, yaml -> editor.edit(yaml, yaml.pathAt(at), target.value())))
         .map(it -> isRequiredSpread(target) ? withSpareNodes(it, snapshot) : it)
         .toList();
   }
 
   /** Writes the number of replicas of a service; empty if a file already has one to change. */
   static List<Addition> missingReplicas(Target target, EditedSnapshot snapshot) {
-    List<String> replicas = path("spec", "replicas");
+    List<String> replicasPath = path("spec", "replicas");
     return target.sites().stream()
         .map(Site::at)
         .distinct()
@@ -91,7 +96,7 @@ final class WorkloadEdits {
             at ->
                 YamlSource.isYaml(at.file())
                     && document(snapshot, at).has(POD)
-                    && !document(snapshot, at).has(replicas))
+                    && !document(snapshot, at).has(replicasPath))
         .map(
             at ->
                 Addition.ofYaml(
@@ -99,12 +104,12 @@ final class WorkloadEdits {
                     yaml -> {
                       require(yaml, "Deployment", "StatefulSet");
                       requirePlain(yaml, "the number of replicas");
-                      return yaml.set(replicas, target.value());
+                      return yaml.set(replicasPath, target.value());
                     }))
         .toList();
   }
 
-  /** Adds a budget for a service that has no fact about one. The change names its workload. */
+  /** Adds a disruption budget for a service that has none. The change names its workload. */
   static List<Addition> firstBudget(Target target, EditedSnapshot snapshot) {
     List<SourceLocation> workloads = target.change().places().stream().distinct().toList();
     if (workloads.size() != 1) {
@@ -129,7 +134,7 @@ final class WorkloadEdits {
     return YamlSource.at(snapshot.text(at.file()), at);
   }
 
-  /** A variant of the workload with one pod needs neither a budget nor an anti-affinity. */
+  /** Whether the workload has one pod, and so needs neither a budget nor an anti-affinity. */
   static boolean isSingle(YamlSource yaml) {
     return yaml.has(POD) && yaml.scalar(path("spec", "replicas")).orElse("1").equals("1");
   }
@@ -137,13 +142,13 @@ final class WorkloadEdits {
   /** The selector of one workload would leave out the members in the others. */
   private static void requireOneSelector(
       RuleSubject owner, Attribute<?> attribute, EditedSnapshot snapshot) {
-    long selectors =
+    long selectorCount =
         Target.sites(owner.fact(attribute))
             .map(site -> document(snapshot, site.at()))
             .map(WorkloadEdits::selector)
             .distinct()
             .count();
-    if (selectors > 1) {
+    if (selectorCount > 1) {
       throw new EditRefused("the members of " + owner.id() + " are in several workloads");
     }
   }
@@ -171,41 +176,48 @@ final class WorkloadEdits {
     }
   }
 
-  /** A template gets only fixed values; labels and volumes depend on its helpers and values. */
-  static void requirePlain(YamlSource yaml, String what) {
+  /**
+   * Refuses a Helm template, which gets only fixed values: its labels and volumes depend on helpers
+   * and values.
+   */
+  static void requirePlain(YamlSource yaml, String editedPart) {
     if (yaml.isTemplate()) {
-      throw new EditRefused(what + " depends on the helpers and values of the chart");
+      throw new EditRefused(editedPart + " depends on the helpers and values of the chart");
     }
   }
 
-  private static YamlSource fixed(YamlSource yaml, List<String> path, String value) {
+  /** Sets a value, but refuses to overwrite a Helm expression. */
+  private static YamlSource setLiteral(YamlSource yaml, List<String> path, String value) {
     if (yaml.scalar(path).isPresent() && yaml.span(path).in(yaml.text()).contains("{{")) {
       throw new EditRefused(String.join(".", path) + " comes from the values of the chart");
     }
     return yaml.set(path, value);
   }
 
-  /** The explicit null removes the field that the API server has filled in. */
+  /**
+   * Sets the strategy Recreate. The explicit null removes {@code rollingUpdate}, which the API
+   * server has filled in.
+   */
   static YamlSource recreate(YamlSource yaml) {
     require(yaml, "Deployment");
     List<String> strategy = path("spec", "strategy");
-    return fixed(yaml, path(strategy, "type"), "Recreate")
+    return setLiteral(yaml, path(strategy, "type"), "Recreate")
         .set(path(strategy, "rollingUpdate"), "null");
   }
 
   private static YamlSource startInParallel(YamlSource yaml) {
     require(yaml, "StatefulSet");
-    return fixed(yaml, path("spec", "podManagementPolicy"), "Parallel");
+    return setLiteral(yaml, path("spec", "podManagementPolicy"), "Parallel");
   }
 
   private static YamlSource publishAddresses(YamlSource yaml) {
     require(yaml, "Service");
-    return fixed(yaml, path("spec", "publishNotReadyAddresses"), "true");
+    return setLiteral(yaml, path("spec", "publishNotReadyAddresses"), "true");
   }
 
   static YamlSource gracePeriod(YamlSource yaml, String seconds) {
     require(yaml, "StatefulSet", "Deployment");
-    return fixed(yaml, path(POD, "terminationGracePeriodSeconds"), seconds);
+    return setLiteral(yaml, path(POD, "terminationGracePeriodSeconds"), seconds);
   }
 
   private static YamlSource retainClaims(YamlSource yaml) {
@@ -213,11 +225,15 @@ final class WorkloadEdits {
     List<String> policy = path("spec", "persistentVolumeClaimRetentionPolicy");
     YamlSource edited = yaml;
     for (String event : yaml.keys(policy)) {
-      edited = fixed(edited, path(policy, event), "Retain");
+      edited = setLiteral(edited, path(policy, event), "Retain");
     }
     return edited;
   }
 
+  /**
+   * Adds a term that keeps the pods on different nodes; {@code strength} is {@code required} or
+   * {@code preferred}.
+   */
   private static YamlSource antiAffinity(YamlSource yaml, String strength) {
     requireSelector(yaml, "an anti-affinity");
     List<String> terms =
@@ -231,51 +247,65 @@ final class WorkloadEdits {
       return yaml; // a second term would only repeat it
     }
     List<String> item = yaml.nextItem(terms);
-    boolean required = strength.equals("required");
-    List<String> term = required ? item : path(item, "podAffinityTerm");
-    YamlSource weighted = required ? yaml : yaml.set(path(item, "weight"), "100");
+    boolean isRequired = strength.equals("required");
+    // Kubernetes wraps a preferred term and gives it a weight, of which 100 is the highest.
+    List<String> term = isRequired ? item : path(item, "podAffinityTerm");
+    YamlSource weighted = isRequired ? yaml : yaml.set(path(item, "weight"), "100");
     return yaml.copy(SELECTOR, weighted, path(term, "labelSelector"))
         .set(path(term, "topologyKey"), HOSTNAME);
   }
 
-  private static void requireSelector(YamlSource yaml, String what) {
+  private static void requireSelector(YamlSource yaml, String editedPart) {
     require(yaml, "StatefulSet", "Deployment");
-    requirePlain(yaml, what);
+    requirePlain(yaml, editedPart);
     if (!yaml.has(path(SELECTOR, "matchLabels"))) {
-      throw new EditRefused("the workload in " + yaml.file() + " has no selector for " + what);
+      throw new EditRefused(
+          "the workload in " + yaml.file() + " has no selector for " + editedPart);
     }
   }
 
   /** Changes the budget at the site, or adds one for the workload there. */
   private static YamlSource budget(YamlSource yaml) {
-    List<String> limit = path("spec", "maxUnavailable");
-    List<String> minimum = path("spec", "minAvailable");
+    List<String> maxUnavailable = path("spec", "maxUnavailable");
+    List<String> minAvailable = path("spec", "minAvailable");
     if (is(yaml, "PodDisruptionBudget")) {
-      return fixed(yaml.has(minimum) ? yaml.rename(minimum, "maxUnavailable") : yaml, limit, "1");
+      return setLiteral(
+          yaml.has(minAvailable) ? yaml.rename(minAvailable, "maxUnavailable") : yaml,
+          maxUnavailable,
+          "1");
     }
     requireSelector(yaml, "a disruption budget");
     YamlSource budget = yaml.addObject("policy/v1", "PodDisruptionBudget");
     for (String key : List.of("name", "namespace")) {
       budget = yaml.copy(path("metadata", key), budget, path("metadata", key));
     }
-    return yaml.copy(SELECTOR, budget.set(limit, "1"), SELECTOR);
+    return yaml.copy(SELECTOR, budget.set(maxUnavailable, "1"), SELECTOR);
   }
 
-  /** Runs the check of the liveness probe for that many seconds before that probe starts. */
-  private static YamlSource startupProbe(YamlSource yaml, List<String> at, String seconds) {
+  /**
+   * Adds a startup probe with the same check as the liveness probe, which delays that probe by up
+   * to this many seconds.
+   */
+  private static YamlSource startupProbe(YamlSource yaml, List<String> sitePath, String seconds) {
     requirePlain(yaml, "a startup probe");
-    int index = at.indexOf("livenessProbe");
-    List<String> probe = path(at.subList(0, Math.max(index, 0)), "startupProbe");
-    if (index < 0 || yaml.has(probe) || !at.contains("containers")) {
+    int livenessIndex = sitePath.indexOf("livenessProbe");
+    List<String> startupProbePath =
+        path(sitePath.subList(0, Math.max(livenessIndex, 0)), "startupProbe");
+    if (livenessIndex < 0 || yaml.has(startupProbePath) || !sitePath.contains("containers")) {
       throw new EditRefused(
           yaml.file() + " has no container to which a startup probe can be added");
     }
     YamlSource edited = yaml;
     for (String key : List.of("exec", "httpGet", "tcpSocket", "grpc", "timeoutSeconds")) {
-      edited = yaml.copy(path(at.subList(0, index + 1), key), edited, path(probe, key));
+      edited =
+          yaml.copy(
+              path(sitePath.subList(0, livenessIndex + 1), key),
+              edited,
+              path(startupProbePath, key));
     }
+    // The time allowed is the period multiplied by the failure threshold.
     return edited
-        .set(path(probe, "periodSeconds"), "10")
-        .set(path(probe, "failureThreshold"), "" + Integer.parseInt(seconds) / 10);
+        .set(path(startupProbePath, "periodSeconds"), "10")
+        .set(path(startupProbePath, "failureThreshold"), "" + Integer.parseInt(seconds) / 10);
   }
 }

@@ -26,9 +26,9 @@ public final class DefaultBranch {
       return Optional.empty();
     }
     try (Repository repository = builder.build()) {
-      Optional<String> remote = target(repository, ORIGIN + Constants.HEAD, ORIGIN);
-      if (remote.isPresent()) {
-        return remote;
+      Optional<String> originDefault = target(repository, ORIGIN + Constants.HEAD, ORIGIN);
+      if (originDefault.isPresent()) {
+        return originDefault;
       }
       for (String name : USUAL) {
         if (repository.getRefDatabase().firstExactRef(Constants.R_HEADS + name, ORIGIN + name)
@@ -40,6 +40,7 @@ public final class DefaultBranch {
     }
   }
 
+  /** Returns the branch that a symbolic reference points to, without the prefix. */
   private static Optional<String> target(Repository repository, String link, String prefix)
       throws IOException {
     return Optional.ofNullable(repository.exactRef(link))

@@ -8,11 +8,11 @@ import org.eclipse.jgit.util.SystemReader;
 
 /** Isolates Git from configuration outside the repository, which is neither read nor written. */
 public final class GitConfigIsolation extends SystemReader.Delegate {
-  private GitConfigIsolation(SystemReader usual) {
-    super(usual);
+  private GitConfigIsolation(SystemReader delegate) {
+    super(delegate);
   }
 
-  /** From now on, for this process. */
+  /** Makes JGit ignore the system and user configuration for the rest of this process. */
   public static synchronized void useNone() {
     if (!(SystemReader.getInstance() instanceof GitConfigIsolation)) {
       SystemReader.setInstance(new GitConfigIsolation(SystemReader.getInstance()));

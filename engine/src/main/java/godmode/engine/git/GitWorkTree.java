@@ -22,9 +22,10 @@ public record GitWorkTree(Path top) {
    * @param directory a real path
    */
   public static Optional<GitWorkTree> around(Path directory) {
-    for (Path at = directory; at != null; at = at.getParent()) {
-      if (Files.exists(at.resolve(".git"), LinkOption.NOFOLLOW_LINKS)) {
-        return Optional.of(new GitWorkTree(at));
+    for (Path ancestor = directory; ancestor != null; ancestor = ancestor.getParent()) {
+      // In a linked work tree or a submodule, .git is a file.
+      if (Files.exists(ancestor.resolve(".git"), LinkOption.NOFOLLOW_LINKS)) {
+        return Optional.of(new GitWorkTree(ancestor));
       }
     }
     return Optional.empty();
@@ -68,6 +69,7 @@ public record GitWorkTree(Path top) {
     try (Repository repository = builder.build()) {
       return List.of(
           repository.getDirectory().toPath().toRealPath(),
+          // A linked work tree keeps its history in the common directory of the main one.
           repository.getCommonDirectory().toPath().toRealPath());
     }
   }

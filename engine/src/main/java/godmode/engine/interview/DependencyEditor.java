@@ -18,31 +18,32 @@ public final class DependencyEditor {
       Stream.of(EdgeType.values()).filter(it -> it != EdgeType.UNKNOWN).toList();
 
   private final Session session;
-  private final Runnable kept;
+  private final Runnable onChange;
 
-  DependencyEditor(Session session, Runnable kept) {
+  DependencyEditor(Session session, Runnable onChange) {
     this.session = session;
-    this.kept = kept;
+    this.onChange = onChange;
   }
 
   /** Lists the target under this type of the source's needs, and under no other. */
   public void declare(String source, String target, EdgeType type) {
     Map<String, String> values = new LinkedHashMap<>();
-    for (EdgeType each : TYPES) {
-      List<String> before = session.answers().declared().list(path(source, each));
-      if (before.contains(target) != (each == type)) {
-        List<String> targets = new ArrayList<>(before);
+    for (EdgeType listType : TYPES) {
+      List<String> currentTargets = session.answers().declared().list(path(source, listType));
+      // A list changes if it has the target but should not, or the reverse.
+      if (currentTargets.contains(target) != (listType == type)) {
+        List<String> targets = new ArrayList<>(currentTargets);
         targets.removeAll(List.of(target, DeclaredValues.NO_NEEDS));
-        if (each == type) {
+        if (listType == type) {
           targets.add(target);
         }
         values.put(
-            path(source, each),
+            path(source, listType),
             targets.isEmpty() ? DeclaredValues.NO_NEEDS : String.join(", ", targets));
       }
     }
     session.answers().answer(values, Map.of(path(source, type), DesignRecordWriter.Note.ANSWERED));
-    kept.run();
+    onChange.run();
   }
 
   private static String path(String source, EdgeType type) {

@@ -24,23 +24,33 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Records which functions a person confirms, renames, drops, merges and adds. */
+/**
+ * Records which functions a person confirms, renames, drops, merges and adds. A function is
+ * something that users do, such as "place an order"; it <em>covers</em> entry points and
+ * components.
+ */
 public final class FunctionEditor {
-  private static final Pattern PARAMETER =
+
+  /** Matches a parameter of a route: {@code :id}, {@code {id}}, {@code <id>} or {@code [id]}. */
+  private static final Pattern PATH_PARAMETER =
       Pattern.compile("(?<![^/]):\\w+|\\{[^/}]*}|<[^/>]*>|\\[[^/\\]]*]");
 
   private final Session session;
-  private final Runnable kept;
+  private final Runnable onChange;
 
   /**
-   * @param kept runs after each change, so that an interrupted session keeps it
+   * @param onChange runs after each change, so that an interrupted session keeps it
    */
-  public FunctionEditor(Session session, Runnable kept) {
+  public FunctionEditor(Session session, Runnable onChange) {
     this.session = session;
-    this.kept = kept;
+    this.onChange = onChange;
   }
 
-  /** A function as it is to be recorded, with the name under which its decisions stand now. */
+  /**
+   * A function as it will be recorded.
+   *
+   * @param formerName the name under which the record holds its decisions so far
+   */
   private record Entry(String name, String formerName, List<String> covers) {}
 
   /** The functions on the map, in their order. */
@@ -60,31 +70,33 @@ public final class FunctionEditor {
 
   private List<SystemFunction> entryPoints() {
     return DependencyGraph.of(session.review().shownDesign()).functions().stream()
+        // The record's lists are separated by commas, so they cannot hold such a name.
         .filter(it -> !it.name().contains(","))
         .toList();
   }
 
   /**
-   * The entry point or component with this name; else all entry points whose names contain it; else
-   * the only such component.
+   * Returns the entry point or component with this name. Failing that, it returns all entry points
+   * whose names contain the text, or else the only such component.
    */
   public List<String> matching(String text) {
     List<String> exact =
         Stream.concat(entryPoints().stream().map(SystemFunction::name), components(text).stream())
-            .filter(it -> spelling(it).equals(spelling(text)))
+            .filter(it -> normalize(it).equals(normalize(text)))
             .limit(1)
             .toList();
     if (!exact.isEmpty() || text.isEmpty()) {
       return exact;
     }
     List<String> components = components(text);
+    // If the text names a component, it must match the route itself, not the service's name in it.
     List<String> entries =
         entryPoints().stream()
             .filter(it -> contains(components.isEmpty() ? it.name() : Cover.entryOf(it), text))
             .map(SystemFunction::name)
             .toList();
-    boolean namesComponents = components.containsAll(entries);
-    return !namesComponents ? entries : components.size() == 1 ? components : List.of();
+    boolean matchesOnlyComponents = components.containsAll(entries);
+    return !matchesOnlyComponents ? entries : components.size() == 1 ? components : List.of();
   }
 
   /** The components that a text can mean, whether or not an entry point leads to them. */
@@ -94,13 +106,15 @@ public final class FunctionEditor {
 
   /** A part of a path must end where a segment ends, or it would name another route. */
   private static boolean contains(String name, String part) {
-    String end = part.contains("/") && !part.endsWith("/") ? "(?![^/\\s])" : "";
-    return Pattern.compile(Pattern.quote(spelling(part)) + end).matcher(spelling(name)).find();
+    String segmentEnd = part.contains("/") && !part.endsWith("/") ? "(?![^/\\s])" : "";
+    return Pattern.compile(Pattern.quote(normalize(part)) + segmentEnd)
+        .matcher(normalize(name))
+        .find();
   }
 
   /** Frameworks write a parameter of a path in different ways, and its name does not matter. */
-  private static String spelling(String name) {
-    return PARAMETER.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("{}");
+  private static String normalize(String name) {
+    return PATH_PARAMETER.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("{}");
   }
 
   /** What is wrong with a new name; empty if it may be recorded. */
@@ -109,73 +123,77 @@ public final class FunctionEditor {
                 .anyMatch(it -> it.name().equals(name))
             || functions().stream().anyMatch(it -> it.name().equals(name))
         ? Optional.of("There is a function '" + name + "' already.")
-        : DesignRecordSchema.check(covers(name), "any");
+        // Only the name in the key is checked; "any" is a placeholder value.
+        : DesignRecordSchema.check(coversPath(name), "any");
   }
 
   /** Records the proposed functions, unless the record names the functions already. */
   public void confirm() {
     if (session.answers().confirmFunctions()) {
-      kept.run();
+      onChange.run();
     }
   }
 
   /** Records the functions that were proposed before a correction, if it has replaced any. */
   public void retain(List<UserFunction> before) {
-    Set<String> names = before.stream().map(UserFunction::name).collect(Collectors.toSet());
+    Set<String> namesBefore = before.stream().map(UserFunction::name).collect(Collectors.toSet());
     if (!before.isEmpty()
         && !MapQuestions.proposedFunctions(session.review()).isEmpty()
         && !functions().stream()
             .map(UserFunction::name)
             .collect(Collectors.toSet())
-            .equals(names)) {
+            .equals(namesBefore)) {
       record(entries(before));
     }
   }
 
-  /** Its decisions move to the new name. */
+  /** Renames a function, and moves its decisions to the new name. */
   public void rename(UserFunction function, String name) {
     record(
         entries().stream()
-            .map(it -> is(it, function) ? new Entry(name, it.name(), it.covers()) : it)
+            .map(it -> isEntryOf(it, function) ? new Entry(name, it.name(), it.covers()) : it)
             .toList());
   }
 
   public void drop(UserFunction function) {
-    record(entries().stream().filter(it -> !is(it, function)).toList());
+    record(entries().stream().filter(it -> !isEntryOf(it, function)).toList());
   }
 
   /** The function that stays keeps its name and its decisions. */
   public void merge(UserFunction function, UserFunction into) {
-    List<String> both =
+    List<String> mergedCovers =
         Stream.of(into, function)
             .flatMap(it -> MapQuestions.listable(it).stream())
             .distinct()
             .toList();
     record(
         entries().stream()
-            .filter(it -> !is(it, function))
-            .map(it -> is(it, into) ? new Entry(it.name(), it.name(), both) : it)
+            .filter(it -> !isEntryOf(it, function))
+            .map(it -> isEntryOf(it, into) ? new Entry(it.name(), it.name(), mergedCovers) : it)
             .toList());
   }
 
   /**
-   * Its routes leave the other functions, unless these would have nothing left. Services are
-   * shared.
+   * Adds a function. Its routes leave the other functions, unless these would have nothing left.
+   * Services stay, because functions can share them.
    */
   public void add(String name, List<String> covers) {
-    List<Entry> all = new ArrayList<>();
-    for (Entry it : entries()) {
-      List<String> rest =
-          it.covers().stream()
-              .filter(one -> !covers.contains(one) || components(one).contains(one))
+    List<Entry> updatedEntries = new ArrayList<>();
+    for (Entry entry : entries()) {
+      List<String> remainingCovers =
+          entry.covers().stream()
+              .filter(cover -> !covers.contains(cover) || components(cover).contains(cover))
               .toList();
-      all.add(rest.isEmpty() ? it : new Entry(it.name(), it.name(), rest));
+      updatedEntries.add(
+          remainingCovers.isEmpty()
+              ? entry
+              : new Entry(entry.name(), entry.name(), remainingCovers));
     }
-    all.add(new Entry(name, name, covers));
-    record(all);
+    updatedEntries.add(new Entry(name, name, covers));
+    record(updatedEntries);
   }
 
-  private static boolean is(Entry entry, UserFunction function) {
+  private static boolean isEntryOf(Entry entry, UserFunction function) {
     return entry.name().equals(function.name());
   }
 
@@ -189,42 +207,46 @@ public final class FunctionEditor {
         .toList();
   }
 
-  private static String covers(String name) {
+  private static String coversPath(String name) {
     return DesignRecordKey.of(DeclaredFunction.COVERS, name);
   }
 
-  private static String prefix(String name) {
+  private static String pathPrefix(String name) {
     return DesignRecordKey.of("functions.*.", name);
   }
 
-  /** The functions are answered anew, so that the record gets them in the order of the map. */
+  /**
+   * Withdraws all functions and records these, so that the record gets them in the order of the
+   * map.
+   */
   private void record(List<Entry> entries) {
     SessionAnswers answers = session.answers();
-    List<String> former = functions().stream().map(UserFunction::name).toList();
+    List<String> formerNames = functions().stream().map(UserFunction::name).toList();
     Map<String, String> values = new LinkedHashMap<>();
     Map<String, DesignRecordWriter.Note> notes = new LinkedHashMap<>();
     Map<String, String> declared = DesignRecordWriter.values(answers.declared());
     for (Entry entry : entries) {
       if (!entry.covers().isEmpty()) {
-        String old = prefix(entry.formerName());
+        String formerPrefix = pathPrefix(entry.formerName());
         declared.forEach(
             (path, text) -> {
-              if (path.startsWith(old)) {
-                String moved = prefix(entry.name()) + path.substring(old.length());
-                values.put(moved, text);
+              if (path.startsWith(formerPrefix)) {
+                String newPath = pathPrefix(entry.name()) + path.substring(formerPrefix.length());
+                values.put(newPath, text);
                 Optional.ofNullable(answers.notes().get(path))
-                    .ifPresent(it -> notes.put(moved, it));
+                    .ifPresent(it -> notes.put(newPath, it));
               }
             });
-        values.put(covers(entry.name()), String.join(", ", entry.covers()));
+        values.put(coversPath(entry.name()), String.join(", ", entry.covers()));
       }
     }
-    answers.withdraw(path -> former.stream().anyMatch(it -> path.startsWith(prefix(it))));
-    former.stream()
-        .map(FunctionEditor::covers)
+    answers.withdraw(path -> formerNames.stream().anyMatch(it -> path.startsWith(pathPrefix(it))));
+    // A function that the record's file still lists must be removed explicitly.
+    formerNames.stream()
+        .map(FunctionEditor::coversPath)
         .filter(path -> !values.containsKey(path) && answers.declared().has(path))
         .forEach(path -> values.put(path, DeclaredFunction.DROPPED));
     answers.answer(values, notes);
-    kept.run();
+    onChange.run();
   }
 }

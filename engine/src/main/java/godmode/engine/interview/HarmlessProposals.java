@@ -11,19 +11,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Makes sure that Enter causes no finding. Each proposal is tried in a review, and one that the
- * files do not meet is withheld, so that only a person can ask for more than the system does.
+ * Makes sure that accepting a proposed answer with Enter causes no finding. Each proposal is tried
+ * in a review, and is withheld if the system's files do not meet it. Only a person can then ask for
+ * more than the system does.
  */
 final class HarmlessProposals {
   private final Session session;
-  private final Set<String> before;
+  private final Set<String> initialFindings;
 
   HarmlessProposals(Session session) {
     this.session = session;
-    this.before = findings();
+    this.initialFindings = findingKeys();
   }
 
-  private Set<String> findings() {
+  private Set<String> findingKeys() {
     return session.review().findings().stream()
         .map(it -> it.rule() + " " + it.subject() + " " + it.severity())
         .collect(Collectors.toSet());
@@ -31,7 +32,7 @@ final class HarmlessProposals {
 
   /** Whether the session now has no finding that it did not have at first. */
   boolean isUnharmed() {
-    return before.containsAll(findings());
+    return initialFindings.containsAll(findingKeys());
   }
 
   /** The question without the proposed values that would cause a finding. */
@@ -47,30 +48,31 @@ final class HarmlessProposals {
     if (proposed.isEmpty() || isHarmless(question, proposed)) {
       return question;
     }
-    Map<String, String> kept = new LinkedHashMap<>();
+    // Adds the proposals one by one to find those that cause the finding.
+    Map<String, String> harmlessValues = new LinkedHashMap<>();
     proposed.forEach(
         (path, value) -> {
-          kept.put(path, value);
-          if (!isHarmless(question, kept)) {
-            kept.remove(path);
+          harmlessValues.put(path, value);
+          if (!isHarmless(question, harmlessValues)) {
+            harmlessValues.remove(path);
           }
         });
-    proposed.keySet().removeAll(kept.keySet());
+    proposed.keySet().removeAll(harmlessValues.keySet());
     return question.withoutProposals(proposed.keySet());
   }
 
   private boolean isHarmless(Question question, Map<String, String> values) {
     SessionAnswers.State state = session.answers().state();
-    Map<String, String> given = new LinkedHashMap<>();
+    Map<String, String> recordValues = new LinkedHashMap<>();
     values.forEach(
         (path, text) ->
             RepliesToRecordValues.expand(
                 question,
                 path,
                 new Reply.FieldValue(text, Reply.Provenance.CONFIRMED, ""),
-                given,
+                recordValues,
                 new LinkedHashMap<>()));
-    session.answers().answer(given, Map.of());
+    session.answers().answer(recordValues, Map.of());
     boolean isHarmless = isUnharmed();
     session.answers().restore(state);
     return isHarmless;

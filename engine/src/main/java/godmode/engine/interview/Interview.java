@@ -39,27 +39,42 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Asks for what is open, one screen at a time, and reviews after each answer. Answers that exclude
- * each other put CAP again; an answer that a rule refuses is put once more, with the reason.
+ * Asks the open questions, one screen at a time, and reviews the design after each answer. If
+ * answers contradict each other, it repeats the CAP question, which decides how data behaves in a
+ * network partition. If a rule rejects an answer, it asks once more and gives the reason. The
+ * <em>map</em> is the overview of components and functions that the person confirms first.
  */
 public final class Interview {
-  private static final int DISCARDS_MAX = 5;
+  private static final int REJECTIONS_MAX = 5;
 
-  /** A need that the files do not meet is a result of the interview, not a mistake in it. */
-  private static final Pattern NEED =
+  /**
+   * Matches the record paths of requirements, such as {@code data.orders.rpo}. A requirement that
+   * the files do not meet is a result of the interview, not a mistake in it.
+   */
+  private static final Pattern REQUIREMENT_PATH =
       Pattern.compile(
           "survives\\..*|(functions|needs)\\..*|operations\\..*\\.duplicates|data\\..*\\.(rpo|rto|survives|reads|partition|no-backup)");
 
   private final Session session;
   private final List<ReviewSection> parts;
   private final int roundsMax;
-  private final Runnable kept;
+
+  /** Runs after each answer, to save it. */
+  private final Runnable onAnswer;
+
   private final InterviewAgenda agenda;
-  private final RejectedAnswers refusals;
+  private final RejectedAnswers rejectedAnswers;
+
+  /**
+   * The lists of needs, by path, as they were before a question about a connection changed them.
+   */
   private final Map<String, String> earlierNeeds = new LinkedHashMap<>();
+
   private boolean isPastMap;
-  private int discards;
+  private int rejectionsInARow;
   private int rounds;
+
+  /** The note to show with the next question; empty if there is none. */
   private String remark = "";
 
   /**
@@ -71,20 +86,24 @@ public final class Interview {
   }
 
   /**
-   * @param kept runs after each answer, so that nothing is lost by what comes next
+   * @param onAnswer runs after each answer, so that nothing is lost by what comes next
    */
-  public Interview(Session session, List<ReviewSection> parts, int roundsMax, Runnable kept) {
-    this(session, parts, roundsMax, kept, false);
+  public Interview(Session session, List<ReviewSection> parts, int roundsMax, Runnable onAnswer) {
+    this(session, parts, roundsMax, onAnswer, false);
   }
 
   private Interview(
-      Session session, List<ReviewSection> parts, int roundsMax, Runnable kept, boolean each) {
+      Session session,
+      List<ReviewSection> parts,
+      int roundsMax,
+      Runnable onAnswer,
+      boolean asksEachSeparately) {
     this.session = session;
     this.parts = List.copyOf(parts);
     this.roundsMax = roundsMax;
-    this.kept = kept;
-    this.agenda = new InterviewAgenda(session, parts, each);
-    this.refusals = new RejectedAnswers(session);
+    this.onAnswer = onAnswer;
+    this.agenda = new InterviewAgenda(session, parts, asksEachSeparately);
+    this.rejectedAnswers = new RejectedAnswers(session);
   }
 
   /** The open decisions that the asked parts need; those of the CAP gate always. */
@@ -93,15 +112,15 @@ public final class Interview {
   }
 
   /**
-   * Those that a person who was asked has to make still. What may stay empty is not among them, nor
-   * are operations, which functions replace.
+   * Returns the decisions that are still open after a person was asked. It leaves out those that
+   * may stay empty, and operations, which functions replace.
    */
   public List<OpenDecision> openAfterAsking() {
     List<OpenDecision> open = agenda.open();
     if (open.isEmpty()) {
       return open;
     }
-    Set<String> optional =
+    Set<String> optionalPaths =
         Questionnaire.open(session.review(), path -> false).stream()
             .flatMap(question -> question.fields().stream())
             .filter(QuestionField::mayStayEmpty)
@@ -109,13 +128,15 @@ public final class Interview {
             .collect(Collectors.toSet());
     return open.stream()
         .filter(
-            it -> !optional.contains(it.path()) && !it.attribute().equals(Attributes.OPERATIONS))
+            decision ->
+                !optionalPaths.contains(decision.path())
+                    && !decision.attribute().equals(Attributes.OPERATIONS))
         .toList();
   }
 
   /**
-   * What the interview would still ask, and only recommendations wait for. It is open where nobody
-   * can be asked, and makes no item of the checklist open.
+   * Returns the unanswered fields that only recommendations need. They remain if nobody can be
+   * asked, and leave no item of the checklist open.
    */
   public List<QuestionField> unanswered() {
     return isGateClosed() ? List.of() : agenda.unanswered();
@@ -130,8 +151,8 @@ public final class Interview {
   public List<ConflictingAnswers> impossible() {
     return situation().consistency().impossible().stream()
         .filter(
-            it ->
-                it.paths().stream()
+            conflict ->
+                conflict.paths().stream()
                     .anyMatch(
                         path ->
                             session.answers().answered().containsKey(path)
@@ -144,17 +165,17 @@ public final class Interview {
     return agenda.next().isPresent();
   }
 
-  /** Takes over a session that was stopped: what it had answered counts as put. */
+  /** Resumes a stopped session, whose answers count as asked, and returns their number. */
   public int resume(SessionDraft draft) throws IOException {
-    int answers = draft.resume(MapQuestions::isAbout);
-    List<Question> before = agenda.questions();
-    int toQuestions = draft.resume(path -> !MapQuestions.isAbout(path));
-    agenda.resumed(before);
-    isPastMap = toQuestions > 0;
-    return answers + toQuestions;
+    int mapAnswerCount = draft.resume(MapQuestions::isAbout);
+    List<Question> questionsBefore = agenda.questions();
+    int questionAnswerCount = draft.resume(path -> !MapQuestions.isAbout(path));
+    agenda.resumed(questionsBefore);
+    isPastMap = questionAnswerCount > 0;
+    return mapAnswerCount + questionAnswerCount;
   }
 
-  /** Whether a resumed session had answered a question behind the map. */
+  /** Whether a resumed session had answered a question that comes after the map. */
   public boolean isPastMap() {
     return isPastMap;
   }
@@ -174,7 +195,10 @@ public final class Interview {
     }
   }
 
-  /** Where the configuration leaves no choice, the record follows it. */
+  /**
+   * Records the deployment. Unless {@code isAsked}, it records the first candidate without a
+   * question.
+   */
   private void chooseDeployment(AnswerSource answers, boolean isAsked) {
     Optional<Question> question = MapQuestions.deployment(session.review());
     if (question.isEmpty()) {
@@ -190,23 +214,25 @@ public final class Interview {
         new Reply.Answered(
             Map.of(field.path(), new FieldValue(names.get(0), Reply.Provenance.IMPLIED, "")));
     if (isAsked) {
+      // This is the first screen, so there is nothing to go back to.
       do {
         reply = answers.ask(question.get(), new Progress(0, 0, "", isKnown));
       } while (reply.equals(Reply.BACK));
     }
-    if (reply instanceof Reply.Answered given && given.said().containsKey(field.path())) {
-      Map<String, String> said = new LinkedHashMap<>();
+    if (reply instanceof Reply.Answered answered && answered.said().containsKey(field.path())) {
+      Map<String, String> recordValues = new LinkedHashMap<>();
       Map<String, Note> notes = new LinkedHashMap<>();
-      given
+      answered
           .said()
           .forEach(
               (path, value) ->
-                  RepliesToRecordValues.expand(question.get(), path, value, said, notes));
-      if (!said.containsValue(session.review().shownDesign().environment().name())) {
+                  RepliesToRecordValues.expand(question.get(), path, value, recordValues, notes));
+      // The functions belong to the deployment that was shown, and do not fit another one.
+      if (!recordValues.containsValue(session.review().shownDesign().environment().name())) {
         session.answers().withdraw(path -> path.startsWith("functions."));
       }
-      session.answers().answer(said, notes);
-      kept.run();
+      session.answers().answer(recordValues, notes);
+      onAnswer.run();
     }
   }
 
@@ -216,18 +242,21 @@ public final class Interview {
 
   /** Asks until nothing is open, the person has had enough, or the rounds are spent. */
   public void run(AnswerSource answers) {
-    boolean going = true;
-    while (going && rounds < roundsMax) {
+    boolean shouldContinue = true;
+    while (shouldContinue && rounds < roundsMax) {
       Optional<Question> next = agenda.next();
+      // Before the final screen, the person confirms the needs of the functions that got no
+      // question.
       if (next.filter(it -> it.topic() != QuestionTopic.PROPOSALS).isEmpty()) {
-        List<String> unasked = agenda.takeUnaskedFunctions();
-        if (!unasked.isEmpty()) {
+        List<String> unaskedFunctions = agenda.takeUnaskedFunctions();
+        if (!unaskedFunctions.isEmpty()) {
           Review before = session.review();
-          answers.confirmNeeds(unasked);
+          answers.confirmNeeds(unaskedFunctions);
+          // A correction changes the review, and with it perhaps the next question.
           next = session.review().equals(before) ? next : agenda.next();
         }
       }
-      going = next.isEmpty() ? discard(answers) : put(next.get(), answers);
+      shouldContinue = next.isEmpty() ? reopenRejectedAnswer(answers) : ask(next.get(), answers);
     }
   }
 
@@ -238,22 +267,27 @@ public final class Interview {
         .forEach(it -> earlierNeeds.put(it.getKey(), it.getValue()));
   }
 
-  private boolean put(Question question, AnswerSource answers) {
+  /** Asks one question and handles the reply; returns whether the interview continues. */
+  private boolean ask(Question question, AnswerSource answers) {
     rounds++;
     int askedBefore = agenda.asked();
     int number = agenda.put(question);
+    // The number exceeds the earlier count only when a question is asked for the first time.
     if (question.topic() == QuestionTopic.UNKNOWN_EDGE && number > askedBefore) {
       noteEarlierNeeds(question);
     }
-    int about = Math.min(Questionnaire.QUESTIONS_MAX, agenda.asked() - 1 + agenda.ahead(question));
-    Progress progress = new Progress(number, about, remark, new Answering(question));
+    // The current question is in both counts, hence the subtraction.
+    int estimatedTotal =
+        Math.min(Questionnaire.QUESTIONS_MAX, agenda.asked() - 1 + agenda.ahead(question));
+    Progress progress = new Progress(number, estimatedTotal, remark, new Answering(question));
     Reply reply = answers.ask(question, progress);
     remark = "";
-    if (reply instanceof Reply.Answered said) {
-      take(question, said.said(), answers);
+    if (reply instanceof Reply.Answered answered) {
+      recordAnswers(question, answered.said(), answers);
     } else if (reply.equals(Reply.NOT_KNOWN)) {
-      take(question, RepliesToRecordValues.safe(question), answers);
+      recordAnswers(question, RepliesToRecordValues.safe(question), answers);
     } else if (reply.equals(Reply.CORRECTED)) {
+      // A correction of the function's needs is no answer, so it costs no round.
       rounds--;
       agenda.repeat(question);
     } else if (reply.equals(Reply.BACK)) {
@@ -268,13 +302,13 @@ public final class Interview {
     } else {
       return false;
     }
-    return !isEnough(answers);
+    return !endsAfterRejections(answers);
   }
 
   /** The answers on one screen: each is checked with the others, and kept at once. */
   private final class Answering implements AnswerSource.Check {
     private final Question question;
-    private final Map<String, String> screen = new LinkedHashMap<>();
+    private final Map<String, String> answersOnScreen = new LinkedHashMap<>();
 
     private Answering(Question question) {
       this.question = question;
@@ -295,77 +329,82 @@ public final class Interview {
 
     @Override
     public Optional<String> correct(String text) {
-      return new NeedsEditor(session, kept)
+      return new NeedsEditor(session, onAnswer)
           .correct(FunctionQuestions.functionOf(question).orElseThrow(), text);
     }
 
     private Optional<String> impossible(String path, String text) {
-      Map<String, String> said = new LinkedHashMap<>(screen);
-      said.put(path, text);
-      return situation().consistency().with(said).impossible().stream()
+      Map<String, String> values = new LinkedHashMap<>(answersOnScreen);
+      values.put(path, text);
+      return situation().consistency().with(values).impossible().stream()
           .filter(it -> it.paths().contains(path))
-          .filter(it -> it.paths().stream().allMatch(other -> isSettled(other, said)))
+          .filter(
+              it -> it.paths().stream().allMatch(conflictPath -> isSettled(conflictPath, values)))
           .map(ConflictingAnswers::explained)
           .findFirst();
     }
 
     /** Only answers that are given count against a new one, not those that this screen changes. */
-    private boolean isSettled(String path, Map<String, String> said) {
-      return said.containsKey(path) || question.field(path).isEmpty();
+    private boolean isSettled(String path, Map<String, String> values) {
+      return values.containsKey(path) || question.field(path).isEmpty();
     }
 
     @Override
     public void taken(String path, FieldValue value) {
-      screen.put(path, value.text());
-      Map<String, String> said = new LinkedHashMap<>();
+      answersOnScreen.put(path, value.text());
+      Map<String, String> recordValues = new LinkedHashMap<>();
       Map<String, Note> notes = new LinkedHashMap<>();
-      RepliesToRecordValues.expand(question, path, value, said, notes);
-      session.answers().remember(said, notes);
-      kept.run();
+      RepliesToRecordValues.expand(question, path, value, recordValues, notes);
+      session.answers().remember(recordValues, notes);
+      onAnswer.run();
     }
   }
 
-  private void take(Question question, Map<String, FieldValue> given, AnswerSource answers) {
+  private void recordAnswers(
+      Question question, Map<String, FieldValue> valuesByPath, AnswerSource answers) {
     agenda.answeredNow(question);
-    List<Recommendation> known = DecisionTable.of(situation());
-    Set<String> found = refusals.now();
-    Map<String, String> said = new LinkedHashMap<>();
+    List<Recommendation> recommendationsBefore = DecisionTable.of(situation());
+    Set<String> findingsBefore = rejectedAnswers.now();
+    Map<String, String> recordValues = new LinkedHashMap<>();
     Map<String, Note> notes = new LinkedHashMap<>();
-    given.forEach(
-        (path, value) -> RepliesToRecordValues.expand(question, path, value, said, notes));
-    withdraw(question, said.keySet());
-    if (said.isEmpty()) {
+    valuesByPath.forEach(
+        (path, value) -> RepliesToRecordValues.expand(question, path, value, recordValues, notes));
+    withdraw(question, recordValues.keySet());
+    if (recordValues.isEmpty()) {
       agenda.leave(question);
     } else {
       agenda.settle(question);
-      session.answers().answer(said, notes);
-      accepted(said.keySet());
-      refusals.answered(said.keySet(), found);
-      kept.run();
+      session.answers().answer(recordValues, notes);
+      addDetailsOfAcceptedDrafts(recordValues.keySet());
+      rejectedAnswers.answered(recordValues.keySet(), findingsBefore);
+      onAnswer.run();
     }
+    // A question that describes today's behavior is followed by the gaps between it and the answer.
+    // Other questions are followed by the recommendations that the answer has added.
     if (!question.consequences().today().isEmpty()) {
       answers.gaps(
           Requirements.of(session.review()).stream()
               .filter(requirement -> requirement.status().isGap())
-              .filter(requirement -> said.containsKey(requirement.path()))
+              .filter(requirement -> recordValues.containsKey(requirement.path()))
               .toList());
     } else if (!InterviewAgenda.LAST.contains(question.topic())
         && question.topic() != QuestionTopic.CONSISTENCY) {
-      List<Recommendation> follows =
+      List<Recommendation> newRecommendations =
           DecisionTable.of(situation()).stream()
-              .filter(recommendation -> !known.contains(recommendation))
+              .filter(recommendation -> !recommendationsBefore.contains(recommendation))
               .toList();
-      answers.tell(follows);
+      answers.tell(newRecommendations);
     }
-    contradicted();
+    reopenContradictions();
   }
 
   /** A new option replaces the one chosen before, including the values that only that one set. */
-  private void withdraw(Question question, Set<String> kept) {
+  private void withdraw(Question question, Set<String> keptPaths) {
     if (!question.consequences().options().isEmpty()) {
       Predicate<String> isReplaced =
-          path -> question.field(path).isPresent() && !kept.contains(path);
+          path -> question.field(path).isPresent() && !keptPaths.contains(path);
       session.answers().withdraw(isReplaced.and(path -> !earlierNeeds.containsKey(path)));
+      // A list that existed before the question returns to its earlier value instead.
       earlierNeeds.forEach(
           (path, targets) -> {
             if (isReplaced.test(path) && !targets.equals(session.answers().answered().get(path))) {
@@ -375,43 +414,44 @@ public final class Interview {
     }
   }
 
-  /** Drafts that were accepted bring what belongs to them. */
-  private void accepted(Set<String> said) {
+  /** Records the details of the drafted experiments that were just accepted. */
+  private void addDetailsOfAcceptedDrafts(Set<String> answeredPaths) {
     Map<String, String> details =
         Questionnaire.accepted(
             session.review(),
-            path -> said.contains(path.startsWith("experiments.") ? "experiments" : path));
+            // One answer, at the path "experiments", accepts all drafts.
+            path -> answeredPaths.contains(path.startsWith("experiments.") ? "experiments" : path));
     if (!details.isEmpty()) {
       session.answers().answer(details, Map.of());
     }
   }
 
-  /** Puts CAP again where answers exclude each other. */
-  private void contradicted() {
-    Optional<ConflictingAnswers> found =
+  /** Reopens the CAP question for data about which answers contradict each other. */
+  private void reopenContradictions() {
+    Optional<ConflictingAnswers> contradiction =
         situation().consistency().contradictions().stream()
             .filter(it -> it.paths().stream().noneMatch(agenda::isReopen))
             .findFirst();
-    if (found.isPresent()) {
-      discards++;
-      String data = found.get().data();
-      agenda.reopen(found.get().paths());
-      agenda.exclude(found.get().paths());
-      agenda.reopen(gate(data));
-      agenda.reopen(dependents(data));
+    if (contradiction.isPresent()) {
+      rejectionsInARow++;
+      String dataClass = contradiction.get().data();
+      agenda.reopen(contradiction.get().paths());
+      agenda.exclude(contradiction.get().paths());
+      agenda.reopen(capPaths(dataClass));
+      agenda.reopen(dependents(dataClass));
       remark =
-          found.get().explained()
+          contradiction.get().explained()
               + " These answers contradict each other; answer CAP for "
-              + data
+              + dataClass
               + " again.";
-    } else if (agenda.isSettled() && !refusals.isStanding()) {
-      discards = 0;
+    } else if (agenda.isSettled() && !rejectedAnswers.isStanding()) {
+      rejectionsInARow = 0;
     }
   }
 
-  private static List<String> gate(String dataClass) {
-    String data = "data." + DesignRecordKey.key(dataClass);
-    return List.of(data + ".reads", data + ".partition");
+  private static List<String> capPaths(String dataClass) {
+    String prefix = "data." + DesignRecordKey.key(dataClass);
+    return List.of(prefix + ".reads", prefix + ".partition");
   }
 
   /** What was answered in this session and rests on the CAP of a class of data. */
@@ -421,51 +461,55 @@ public final class Interview {
         .toList();
   }
 
-  /** Puts an answer again that a rule refuses; once for each finding. */
-  private boolean discard(AnswerSource answers) {
+  /**
+   * Reopens an answer that a rule rejects, once for each finding; returns whether the interview
+   * continues.
+   */
+  private boolean reopenRejectedAnswer(AnswerSource answers) {
     for (Finding finding : session.review().findings()) {
-      List<String> paths = refusals.refusedBy(finding);
+      List<String> paths = rejectedAnswers.refusedBy(finding);
       if (!paths.isEmpty()
-          && paths.stream().noneMatch(NEED.asMatchPredicate())
+          && paths.stream().noneMatch(REQUIREMENT_PATH.asMatchPredicate())
           && agenda.isReopened(paths)) {
-        discards++;
-        refusals.tell(finding);
+        rejectionsInARow++;
+        rejectedAnswers.tell(finding);
         remark = "Problem: " + finding.what() + ". " + finding.fix() + " Or keep the answer.";
-        return !isEnough(answers);
+        return !endsAfterRejections(answers);
       }
     }
     return false;
   }
 
   /** More than five answers in a row that cannot stay end the session. */
-  private boolean isEnough(AnswerSource answers) {
-    if (discards <= DISCARDS_MAX) {
+  private boolean endsAfterRejections(AnswerSource answers) {
+    if (rejectionsInARow <= REJECTIONS_MAX) {
       return false;
     }
     answers.remark(
         "The session ends here because more than "
-            + DISCARDS_MAX
+            + REJECTIONS_MAX
             + " answers in a row have problems. Your answers are kept; the problems are listed"
             + " below.");
     return true;
   }
 
   /**
-   * The questions as an answers file to fill in: those that are open, and those that open when what
-   * is proposed is said. The session is afterwards as it was.
+   * Returns the questions as an answers file to fill in: those that are open, and those that the
+   * proposed answers would open. The session is left unchanged.
    */
   public String template() {
     SessionAnswers.State state = session.answers().state();
-    Map<String, Question> found = new LinkedHashMap<>();
+    Map<String, Question> questionsById = new LinkedHashMap<>();
     new Interview(session, parts, roundsMax, () -> {}, true)
         .run(
             (question, progress) -> {
-              boolean first = found.putIfAbsent(question.id(), question) == null;
-              return first
+              boolean isFirstTime = questionsById.putIfAbsent(question.id(), question) == null;
+              // A repeated question would get the same answer again, so the run ends there.
+              return isFirstTime
                   ? new Reply.Answered(RepliesToRecordValues.likely(question))
                   : Reply.ENOUGH;
             });
     session.answers().restore(state);
-    return AnswersTemplate.of(session.system(), List.copyOf(found.values()));
+    return AnswersTemplate.of(session.system(), List.copyOf(questionsById.values()));
   }
 }

@@ -26,8 +26,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Tracks the asked and the remaining questions of an interview. The important ones are asked one by
- * one; the rest is one screen of proposals.
+ * Tracks the asked and the remaining questions of an interview. Important questions get a screen
+ * each, and the rest share one screen of proposals. A <em>gate</em> question, such as CAP, must be
+ * answered before anything is designed.
  */
 final class InterviewAgenda {
   /** What is drafted from the answers, and so comes after them. */
@@ -35,7 +36,7 @@ final class InterviewAgenda {
       List.of(QuestionTopic.PLAN, QuestionTopic.EXPERIMENTS, QuestionTopic.PROPOSALS);
 
   /** Decisions for which no proposal is safe enough to accept unread. */
-  private static final Set<QuestionTopic> ALONE =
+  private static final Set<QuestionTopic> TOPICS_ASKED_ALONE =
       EnumSet.of(
           QuestionTopic.CONTEXT,
           QuestionTopic.CAP,
@@ -52,23 +53,26 @@ final class InterviewAgenda {
 
   private final Session session;
   private final List<ReviewSection> parts;
-  private final boolean each;
-  private final Deque<Question> past = new ArrayDeque<>();
-  private final Set<String> left = new LinkedHashSet<>();
-  private final Set<String> again = new LinkedHashSet<>();
-  private final Set<String> asked = new LinkedHashSet<>();
-  private final Set<String> unasked = new LinkedHashSet<>();
-  private final Set<String> excluding = new LinkedHashSet<>();
-  private Optional<Question> returning = Optional.empty();
+  private final boolean asksEachSeparately;
+
+  /** The questions that a person can go back to, the latest first. */
+  private final Deque<Question> answeredQuestions = new ArrayDeque<>();
+
+  private final Set<String> skippedIds = new LinkedHashSet<>();
+  private final Set<String> reopenedPaths = new LinkedHashSet<>();
+  private final Set<String> askedIds = new LinkedHashSet<>();
+  private final Set<String> unaskedFunctions = new LinkedHashSet<>();
+  private final Set<String> contradictingPaths = new LinkedHashSet<>();
+  private Optional<Question> questionToRepeat = Optional.empty();
 
   /**
    * @param parts what to ask about; empty for the whole design
-   * @param each whether every question is asked by itself
+   * @param asksEachSeparately whether every question is asked by itself
    */
-  InterviewAgenda(Session session, List<ReviewSection> parts, boolean each) {
+  InterviewAgenda(Session session, List<ReviewSection> parts, boolean asksEachSeparately) {
     this.session = session;
     this.parts = List.copyOf(parts);
-    this.each = each;
+    this.asksEachSeparately = asksEachSeparately;
   }
 
   /** The open decisions that the asked parts need; those of the CAP gate always. */
@@ -83,24 +87,24 @@ final class InterviewAgenda {
             .anyMatch(section -> section.items().stream().anyMatch(decision.items()::contains));
   }
 
-  /** What only recommendations wait for. */
+  /** Returns the unanswered fields that only recommendations need, and no open decision does. */
   List<QuestionField> unanswered() {
-    Set<String> decisions = open().stream().map(OpenDecision::path).collect(Collectors.toSet());
+    Set<String> decisionPaths = open().stream().map(OpenDecision::path).collect(Collectors.toSet());
     List<QuestionField> fields = new ArrayList<>();
     for (Question question : questions()) {
-      Map<String, String> given = new LinkedHashMap<>();
+      Map<String, String> declaredValues = new LinkedHashMap<>();
       for (QuestionField field : question.fields()) {
         session
             .answers()
             .declared()
             .text(field.path())
-            .ifPresent(text -> given.put(field.path(), text));
-        boolean waits =
+            .ifPresent(text -> declaredValues.put(field.path(), text));
+        boolean isOnlyForRecommendations =
             field.isNeeded()
                 && !LAST.contains(question.topic())
-                && question.applies(field, given)
-                && field.paths().stream().noneMatch(decisions::contains);
-        if (waits) {
+                && question.applies(field, declaredValues)
+                && field.paths().stream().noneMatch(decisionPaths::contains);
+        if (isOnlyForRecommendations) {
           fields.add(field);
         }
       }
@@ -110,122 +114,145 @@ final class InterviewAgenda {
 
   /** The questions that are still to be put, in their order. */
   List<Question> questions() {
-    return Questionnaire.open(session.review(), again::contains).stream()
+    return Questionnaire.open(session.review(), reopenedPaths::contains).stream()
         .filter(this::isAsked)
-        .filter(question -> !left.contains(question.id()) && !isDone(question))
+        .filter(question -> !skippedIds.contains(question.id()) && !isDone(question))
         .toList();
   }
 
   /** Whether it was answered, and only fields that may stay empty remain. */
   private boolean isDone(Question question) {
-    return past.stream().anyMatch(it -> it.id().equals(question.id()))
+    return answeredQuestions.stream().anyMatch(it -> it.id().equals(question.id()))
         && question.fields().stream()
-            .allMatch(field -> field.mayStayEmpty() && !again.contains(field.path()));
+            .allMatch(field -> field.mayStayEmpty() && !reopenedPaths.contains(field.path()));
   }
 
-  /** Of a part, what its rules wait for, and what its recommendations need. */
+  /**
+   * Whether a question belongs to the interview. If that is limited to some sections, it asks only
+   * what their rules and recommendations need.
+   */
   private boolean isAsked(Question question) {
     if (question.topic().isAboutMap()) {
-      return each;
+      // A person answers these on the map, so only a template lists them.
+      return asksEachSeparately;
     }
     if (parts.isEmpty() || question.gate()) {
       return true;
     }
-    Set<String> needed = open().stream().map(OpenDecision::path).collect(Collectors.toSet());
-    boolean waiting =
-        question.fields().stream().flatMap(f -> f.paths().stream()).anyMatch(needed::contains);
-    return waiting || (question.topic() != QuestionTopic.PLAN && question.topic().isFor(parts));
+    Set<String> neededPaths = open().stream().map(OpenDecision::path).collect(Collectors.toSet());
+    boolean isNeededByRule =
+        question.fields().stream().flatMap(f -> f.paths().stream()).anyMatch(neededPaths::contains);
+    return isNeededByRule
+        || (question.topic() != QuestionTopic.PLAN && question.topic().isFor(parts));
   }
 
   /** The question to put now, with what was answered to it before. */
   Optional<Question> next() {
-    if (returning.isPresent()) {
-      return returning.map(this::answered);
+    if (questionToRepeat.isPresent()) {
+      return questionToRepeat.map(this::withEarlierAnswers);
     }
     List<Question> open = questions();
-    int room = Questionnaire.QUESTIONS_MAX - asked.size();
+    int remainingSlots = Questionnaire.QUESTIONS_MAX - askedIds.size();
     List<Question> required = open.stream().filter(Question::gate).toList();
     // Questions about functions must not take the room of those that have to be answered.
-    List<Question> alone =
-        !each && !required.isEmpty() && required.size() >= room - 1 && !asked.isEmpty()
+    List<Question> separateQuestions =
+        !asksEachSeparately
+                && !required.isEmpty()
+                && required.size() >= remainingSlots - 1
+                && !askedIds.isEmpty()
             ? required
-            : open.stream().filter(question -> each || isAlone(question)).toList();
-    return alone.stream()
-        .filter(question -> each || room > 1 || asked.contains(question.id()))
+            : open.stream().filter(question -> asksEachSeparately || isAlone(question)).toList();
+    return separateQuestions.stream()
+        // The last slot is reserved for the screen of proposals; a repeated question needs no slot.
+        .filter(
+            question ->
+                asksEachSeparately || remainingSlots > 1 || askedIds.contains(question.id()))
         .findFirst()
-        .map(question -> each ? question : new HarmlessProposals(session).of(question))
+        .map(
+            question -> asksEachSeparately ? question : new HarmlessProposals(session).of(question))
         .or(
             () ->
-                each
+                asksEachSeparately
                     ? Optional.empty()
-                    : ProposedAnswersFile.of(session, this::questions, asked.isEmpty()))
-        .filter(question -> !left.contains(question.id()))
+                    : ProposedAnswersFile.of(session, this::questions, askedIds.isEmpty()))
+        .filter(question -> !skippedIds.contains(question.id()))
+        // Without a screen of proposals, a separate question may take the last slot.
         .or(
             () ->
-                alone.stream()
-                    .filter(unused -> room > 0)
+                separateQuestions.stream()
+                    .filter(unused -> remainingSlots > 0)
                     .findFirst()
                     .map(new HarmlessProposals(session)::of))
-        .filter(question -> each || room > 0 || asked.contains(question.id()))
-        .map(this::answered);
+        .filter(
+            question ->
+                asksEachSeparately || remainingSlots > 0 || askedIds.contains(question.id()))
+        .map(this::withEarlierAnswers);
   }
 
+  /**
+   * Whether a question gets its own screen: it is important, it was reopened, or it has nothing to
+   * propose.
+   */
   private boolean isAlone(Question question) {
-    return ALONE.contains(question.topic())
+    return TOPICS_ASKED_ALONE.contains(question.topic())
         || (question.topic() == QuestionTopic.EXPERIMENTS
             && (parts.contains(ReviewSection.PARTITION)
                 || !question.consequences().today().isEmpty()))
         || question.fields().stream()
-            .anyMatch(field -> field.paths().stream().anyMatch(again::contains))
+            .anyMatch(field -> field.paths().stream().anyMatch(reopenedPaths::contains))
         || question.fields().stream()
             .allMatch(field -> field.proposal().isEmpty() && field.safe().isEmpty());
   }
 
   /** The question with the answers that were given to it instead of the first proposals. */
-  private Question answered(Question question) {
+  private Question withEarlierAnswers(Question question) {
     List<QuestionField> fields = new ArrayList<>();
     for (QuestionField field : question.fields()) {
-      if (excluding.contains(field.path()) && !field.choices().isEmpty()) {
+      if (contradictingPaths.contains(field.path()) && !field.choices().isEmpty()) {
+        // The choices are ordered from the strongest, which contradicts no other answer.
         String strongest = field.choices().get(0).value();
         fields.add(
             field.proposing(Optional.of(new Proposal(strongest, "it excludes no other answer"))));
         continue;
       }
-      String before = session.answers().answered().getOrDefault(field.path(), "");
+      String earlierAnswer = session.answers().answered().getOrDefault(field.path(), "");
       fields.add(
-          before.isEmpty()
+          earlierAnswer.isEmpty()
               ? field
-              : field.proposing(Optional.of(new Proposal(before, "your earlier answer"))));
+              : field.proposing(Optional.of(new Proposal(earlierAnswer, "your earlier answer"))));
     }
-    AnswerConsequences offer = question.consequences();
-    int chosen =
-        IntStream.range(0, offer.options().size())
+    AnswerConsequences consequences = question.consequences();
+    int chosenOptionIndex =
+        IntStream.range(0, consequences.options().size())
             .filter(
                 i ->
-                    !offer.options().get(i).values().isEmpty()
+                    !consequences.options().get(i).values().isEmpty()
                         && session
                             .answers()
                             .answered()
                             .entrySet()
-                            .containsAll(offer.options().get(i).values().entrySet()))
+                            .containsAll(consequences.options().get(i).values().entrySet()))
             .boxed()
             // A stricter option has all the values of "keep", and more.
-            .max(Comparator.comparingInt(i -> offer.options().get(i).values().size()))
-            .orElse(offer.proposed());
-    boolean isContradicted = fields.stream().anyMatch(field -> excluding.contains(field.path()));
+            .max(Comparator.comparingInt(i -> consequences.options().get(i).values().size()))
+            .orElse(consequences.proposed());
+    boolean isContradicted =
+        fields.stream().anyMatch(field -> contradictingPaths.contains(field.path()));
     return question
         .with(fields)
         .with(
             new AnswerConsequences(
-                offer.today(), isContradicted ? List.of() : offer.options(), chosen));
+                consequences.today(),
+                isContradicted ? List.of() : consequences.options(),
+                chosenOptionIndex));
   }
 
   /** The functions for whose questions there is no room, each only once. */
   List<String> takeUnaskedFunctions() {
     return questions().stream()
-        .filter(it -> !asked.contains(it.id()))
+        .filter(it -> !askedIds.contains(it.id()))
         .flatMap(it -> FunctionQuestions.functionOf(it).stream())
-        .filter(unasked::add)
+        .filter(unaskedFunctions::add)
         .toList();
   }
 
@@ -234,82 +261,83 @@ final class InterviewAgenda {
     Set<String> ids = new LinkedHashSet<>();
     ids.add(current.id());
 
-    boolean more = false;
+    boolean hasProposalsScreen = false;
     for (Question question : questions()) {
-      if (each || isAlone(question)) {
+      if (asksEachSeparately || isAlone(question)) {
         ids.add(question.id());
 
       } else {
-        more = true;
+        hasProposalsScreen = true;
       }
     }
-    return ids.size() + (more && current.topic() != QuestionTopic.PROPOSALS ? 1 : 0);
+    return ids.size() + (hasProposalsScreen && current.topic() != QuestionTopic.PROPOSALS ? 1 : 0);
   }
 
   /** How many different questions were put. */
   int asked() {
-    return asked.size();
+    return askedIds.size();
   }
 
   /** Counts a question as put; gives its number. */
   int put(Question question) {
-    asked.add(question.id());
-    return List.copyOf(asked).indexOf(question.id()) + 1;
+    askedIds.add(question.id());
+    return List.copyOf(askedIds).indexOf(question.id()) + 1;
   }
 
   /** Does not put this question any more. */
   void leave(Question question) {
-    left.add(question.id());
-    returning = Optional.empty();
+    skippedIds.add(question.id());
+    questionToRepeat = Optional.empty();
   }
 
   /** Remembers that a question was answered, so that a person can return to it. */
   void answeredNow(Question question) {
-    returning = Optional.empty();
-    past.removeIf(before -> before.id().equals(question.id()));
-    past.push(question);
+    questionToRepeat = Optional.empty();
+    answeredQuestions.removeIf(earlier -> earlier.id().equals(question.id()));
+    answeredQuestions.push(question);
   }
 
   /** Whether there is no question to return to. */
   boolean isAtStart(Question current) {
-    return past.stream().allMatch(before -> before.id().equals(current.id()));
+    return answeredQuestions.stream().allMatch(earlier -> earlier.id().equals(current.id()));
   }
 
   /** Starts counting again, because a corrected map can bring other questions. */
   void restart() {
-    asked.clear();
-    unasked.clear();
-    left.clear();
-    returning = Optional.empty();
+    askedIds.clear();
+    unaskedFunctions.clear();
+    skippedIds.clear();
+    questionToRepeat = Optional.empty();
   }
 
   /** Puts the question about a function again, with the corrections of what it needs. */
   void repeat(Question current) {
-    returning =
+    questionToRepeat =
         FunctionQuestions.updated(current, session.review())
             .map(new HarmlessProposals(session)::of);
   }
 
   /** Puts the question before this one again. Every answer stays. */
   void back(Question current) {
-    past.removeIf(before -> before.id().equals(current.id()));
-    if (!past.isEmpty()) {
-      Question before = past.pop();
-      left.remove(before.id());
-      returning = FunctionQuestions.updated(before, session.review()).or(() -> Optional.of(before));
+    answeredQuestions.removeIf(before -> before.id().equals(current.id()));
+    if (!answeredQuestions.isEmpty()) {
+      Question previous = answeredQuestions.pop();
+      skippedIds.remove(previous.id());
+      questionToRepeat =
+          FunctionQuestions.updated(previous, session.review()).or(() -> Optional.of(previous));
     }
   }
 
   /** Takes over the answers of a session that was stopped; a person can return to them, too. */
-  void resumed(List<Question> before) {
-    Set<String> open =
+  void resumed(List<Question> questionsBefore) {
+    Set<String> openIds =
         questions().stream().map(Question::id).collect(Collectors.toCollection(LinkedHashSet::new));
-    for (Question question : before) {
+    for (Question question : questionsBefore) {
       boolean isAnswered =
           question.fields().stream()
               .anyMatch(it -> session.answers().answered().containsKey(it.path()));
       boolean isClosed =
-          !open.contains(question.id())
+          !openIds.contains(question.id())
               || question.fields().stream().allMatch(QuestionField::mayStayEmpty);
       if (isAnswered && isAlone(question) && isClosed) {
         put(question);
@@ -320,40 +348,40 @@ final class InterviewAgenda {
 
   /** Answers that exclude each other are not proposed again; the strongest choices always agree. */
   void exclude(Collection<String> paths) {
-    excluding.addAll(paths);
+    contradictingPaths.addAll(paths);
   }
 
   /** Answers that are to be given again, though they were given. */
   void reopen(Collection<String> paths) {
-    again.addAll(paths);
+    reopenedPaths.addAll(paths);
   }
 
-  /** The same, if there is a question for any of them; says whether there is. */
+  /** Reopens these paths if there is a question for any of them, and returns whether there is. */
   boolean isReopened(Collection<String> paths) {
-    again.addAll(paths);
-    boolean asked =
+    reopenedPaths.addAll(paths);
+    boolean hasQuestion =
         questions().stream()
             .flatMap(question -> question.fields().stream())
             .flatMap(field -> field.paths().stream())
             .anyMatch(paths::contains);
-    if (!asked) {
-      again.removeAll(paths);
+    if (!hasQuestion) {
+      reopenedPaths.removeAll(paths);
     }
-    return asked;
+    return hasQuestion;
   }
 
-  /** This question was answered again. */
+  /** Records that a question was answered, so that it is neither reopened nor contradicted. */
   void settle(Question question) {
-    question.fields().forEach(field -> again.removeAll(field.paths()));
-    question.fields().forEach(field -> excluding.removeAll(field.paths()));
+    question.fields().forEach(field -> reopenedPaths.removeAll(field.paths()));
+    question.fields().forEach(field -> contradictingPaths.removeAll(field.paths()));
   }
 
   boolean isReopen(String path) {
-    return again.contains(path);
+    return reopenedPaths.contains(path);
   }
 
   /** Whether nothing has to be answered again. */
   boolean isSettled() {
-    return again.isEmpty();
+    return reopenedPaths.isEmpty();
   }
 }

@@ -21,22 +21,29 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Records what a person says that a function needs. */
+/**
+ * Records a person's typed corrections of the components that a function, such as "place an order",
+ * needs.
+ */
 public final class NeedsEditor {
 
   /** Before a name, it adds a service that the files do not show. */
-  private static final String NEW = "+";
+  private static final String NEW_SERVICE_PREFIX = "+";
 
+  /** Matches a name to add, such as {@code +payment-api}. */
   private static final Pattern NEW_NAME = Pattern.compile("\\+[\\p{L}\\p{N}][\\p{L}\\p{N}._-]*");
 
+  /**
+   * Matches a reply for every function, such as {@code all: needs postgres}; group 1 is the reply.
+   */
   private static final Pattern FOR_ALL = Pattern.compile("(?i)all(?: functions)?:? (.*)");
 
   private final Session session;
-  private final Runnable kept;
+  private final Runnable onChange;
 
-  NeedsEditor(Session session, Runnable kept) {
+  NeedsEditor(Session session, Runnable onChange) {
     this.session = session;
-    this.kept = kept;
+    this.onChange = onChange;
   }
 
   /** Records a typed reply as a whole, or else says why it cannot. */
@@ -47,9 +54,9 @@ public final class NeedsEditor {
       return Optional.of("That is no correction. " + FunctionQuestions.HOW_TO_CORRECT);
     }
     Map<String, String> values = new LinkedHashMap<>();
-    for (UserFunction each : UserFunctions.of(session.review().shownDesign())) {
-      if (forAll.matches() || each.name().equals(function)) {
-        Optional<String> problem = addValues(each.name(), reply.get(), values);
+    for (UserFunction userFunction : UserFunctions.of(session.review().shownDesign())) {
+      if (forAll.matches() || userFunction.name().equals(function)) {
+        Optional<String> problem = addValues(userFunction.name(), reply.get(), values);
         if (problem.isPresent()) {
           return problem;
         }
@@ -62,33 +69,33 @@ public final class NeedsEditor {
   private Optional<String> addValues(
       String function, NeedsReply reply, Map<String, String> values) {
     Map<String, Optional<Outcome>> outcomes = new LinkedHashMap<>();
-    for (Map.Entry<String, Optional<Outcome>> said : reply.outcomes().entrySet()) {
-      String typed = said.getKey();
-      List<String> found = components(typed, function);
-      if (found.size() > 1) {
-        return Optional.of(TypedComponentNames.ambiguity(typed, found));
+    for (Map.Entry<String, Optional<Outcome>> typedOutcome : reply.outcomes().entrySet()) {
+      String typed = typedOutcome.getKey();
+      List<String> matches = components(typed, function);
+      if (matches.size() > 1) {
+        return Optional.of(TypedComponentNames.ambiguity(typed, matches));
       }
-      if (found.isEmpty() && !NEW_NAME.matcher(typed).matches()) {
+      if (matches.isEmpty() && !NEW_NAME.matcher(typed).matches()) {
         return Optional.of(
             "No service or store matches '"
                 + typed
                 + "'. To add a service that the files do not show, write "
-                + NEW
+                + NEW_SERVICE_PREFIX
                 + " before its name.");
       }
-      String id = found.isEmpty() ? typed.substring(NEW.length()) : found.get(0);
-      if (found.isEmpty()) {
+      String id = matches.isEmpty() ? typed.substring(NEW_SERVICE_PREFIX.length()) : matches.get(0);
+      if (matches.isEmpty()) {
         values.put(DesignRecordKey.of("map.*.service", id), "true");
       }
-      outcomes.put(id, said.getValue());
+      outcomes.put(id, typedOutcome.getValue());
     }
     if (reply.ofRest().isPresent()) {
-      uncertain(function).forEach(it -> outcomes.putIfAbsent(it, reply.ofRest()));
+      uncertainNeeds(function).forEach(it -> outcomes.putIfAbsent(it, reply.ofRest()));
     }
     if (reply.isComplete()) {
       values.put(DesignRecordKey.of(DeclaredNeeds.COMPLETE, function), "true");
     }
-    Stream.of(Outcome.values()).forEach(it -> list(function, it, outcomes, values));
+    Stream.of(Outcome.values()).forEach(it -> addOutcomeList(function, it, outcomes, values));
     return Optional.empty();
   }
 
@@ -99,7 +106,7 @@ public final class NeedsEditor {
             .findFirst();
     if (problem.isEmpty()) {
       session.answers().answer(values, Map.of());
-      kept.run();
+      onChange.run();
     }
     return problem;
   }
@@ -107,19 +114,20 @@ public final class NeedsEditor {
   /** Of several matches, the only one that the function is thought to need is meant. */
   private List<String> components(String typed, String function) {
     TypedComponentNames names = new TypedComponentNames(session.review().shownDesign());
-    if (typed.startsWith(NEW)) {
-      String name = typed.substring(NEW.length());
+    if (typed.startsWith(NEW_SERVICE_PREFIX)) {
+      String name = typed.substring(NEW_SERVICE_PREFIX.length());
       return names.matching(name).stream().filter(name::equalsIgnoreCase).toList();
     }
-    List<String> found = names.matching(typed);
+    List<String> matches = names.matching(typed);
     List<String> needed =
-        needs(function).map(ComponentNeed::component).filter(found::contains).toList();
-    return needed.size() == 1 ? needed : found;
+        needs(function).map(ComponentNeed::component).filter(matches::contains).toList();
+    return needed.size() == 1 ? needed : matches;
   }
 
-  private List<String> uncertain(String function) {
+  private List<String> uncertainNeeds(String function) {
     return behavior(function)
         .flatMap(it -> NeedSentences.shown(it, session.review().shownDesign()).stream())
+        // The record's lists are separated by commas, so they cannot hold a name that has one.
         .filter(it -> !it.certain() && !it.component().contains(","))
         .map(ComponentNeed::component)
         .toList();
@@ -135,7 +143,7 @@ public final class NeedsEditor {
   }
 
   /** Adds the list of one outcome to the values, if the answers change it. */
-  private void list(
+  private void addOutcomeList(
       String function,
       Outcome outcome,
       Map<String, Optional<Outcome>> answers,
@@ -148,6 +156,7 @@ public final class NeedsEditor {
     List<String> after =
         Stream.concat(before.stream(), answers.keySet().stream())
             .distinct()
+            // A component that the reply does not mention stays in its list.
             .filter(
                 it -> answers.getOrDefault(it, Optional.of(outcome)).equals(Optional.of(outcome)))
             .toList();

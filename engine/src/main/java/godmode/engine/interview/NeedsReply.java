@@ -19,16 +19,17 @@ import java.util.regex.Pattern;
 record NeedsReply(
     Map<String, Optional<Outcome>> outcomes, Optional<Outcome> ofRest, boolean isComplete) {
 
-  private static final Pattern ALL =
+  /** Matches "that is all", "that's all" and "nothing else" as whole words. */
+  private static final Pattern COMPLETENESS_PHRASE =
       Pattern.compile("(?i)(?<![^\\s,;])(that( is|'?s) all|nothing else)(?![^\\s,;.])\\.?");
 
   private static final String ONLY = "only";
   private static final String UNSURE = "unsure";
   private static final String REST = "rest";
-  private static final Set<String> NEEDS = Set.of("needs", "need", "stops");
+  private static final Set<String> NEED_KEYWORDS = Set.of("needs", "need", "stops");
   private static final Set<String> FILLERS =
       Set.of("", "it", "is", "does", "and", "or", "but", "also", "the", "without");
-  private static final Map<String, Outcome> KEYWORDS =
+  private static final Map<String, Outcome> OUTCOMES_BY_KEYWORD =
       Map.of(
           ONLY,
           Outcome.STOPS,
@@ -47,45 +48,48 @@ record NeedsReply(
   static Optional<NeedsReply> parse(String text) {
     Map<String, Optional<Outcome>> outcomes = new LinkedHashMap<>();
     Optional<Outcome> ofRest = Optional.empty();
-    boolean isComplete = ALL.matcher(text).find();
+    boolean isComplete = COMPLETENESS_PHRASE.matcher(text).find();
     String keyword = "";
-    boolean lacksName = false;
-    for (String typed : ALL.matcher(text).replaceAll(" ").split("[\\s,;]+", -1)) {
+    boolean awaitsName = false;
+    for (String typed : COMPLETENESS_PHRASE.matcher(text).replaceAll(" ").split("[\\s,;]+", -1)) {
       String word = typed.toLowerCase(Locale.ROOT);
-      if (NEEDS.contains(word)) {
+      if (NEED_KEYWORDS.contains(word)) {
         // In "does not need" and "partly needs", the first word decides.
-        keyword = lacksName ? keyword : word;
-        lacksName = true;
-      } else if (KEYWORDS.containsKey(word) || word.equals(UNSURE)) {
-        if (lacksName && !NEEDS.contains(keyword)) {
+        keyword = awaitsName ? keyword : word;
+        awaitsName = true;
+      } else if (OUTCOMES_BY_KEYWORD.containsKey(word) || word.equals(UNSURE)) {
+        // Only "needs" may stand right before another keyword, as in "needs only postgres".
+        if (awaitsName && !NEED_KEYWORDS.contains(keyword)) {
           return Optional.empty();
         }
         keyword = word;
-        lacksName = true;
+        awaitsName = true;
       } else if (!FILLERS.contains(word)) {
         if (keyword.isEmpty()) {
           return Optional.empty();
         }
-        lacksName = false;
+        awaitsName = false;
         if (word.equals(REST)) {
           ofRest = outcomeOf(keyword);
         } else {
           outcomes.put(typed, outcomeOf(keyword));
         }
+        // "only postgres" implies that the function needs nothing else.
         if (keyword.equals(ONLY)) {
           ofRest = ofRest.or(() -> Optional.of(Outcome.UNAFFECTED));
           isComplete = true;
         }
       }
     }
-    return lacksName || (keyword.isEmpty() && !isComplete)
+    return awaitsName || (keyword.isEmpty() && !isComplete)
         ? Optional.empty()
         : Optional.of(new NeedsReply(outcomes, ofRest, isComplete));
   }
 
+  /** Returns the keyword's outcome; empty for "unsure", which takes an earlier answer back. */
   private static Optional<Outcome> outcomeOf(String keyword) {
-    return NEEDS.contains(keyword)
+    return NEED_KEYWORDS.contains(keyword)
         ? Optional.of(Outcome.STOPS)
-        : Optional.ofNullable(KEYWORDS.get(keyword));
+        : Optional.ofNullable(OUTCOMES_BY_KEYWORD.get(keyword));
   }
 }

@@ -19,12 +19,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Proposes answers to all remaining questions on one screen. What opens once the first of them are
- * accepted belongs to it.
+ * Proposes answers to all remaining questions on one screen. The screen includes the questions that
+ * open once the first proposals are accepted.
  */
 final class ProposedAnswersFile {
   /** Answers open further questions no deeper than this. */
-  private static final int ROUNDS = 6;
+  private static final int ROUNDS_MAX = 6;
 
   private final Session session;
   private final HarmlessProposals harmless;
@@ -32,117 +32,128 @@ final class ProposedAnswersFile {
   /** Whether each question is tried in a review of its own, which takes longer. */
   private final boolean isCareful;
 
-  private final Set<String> tried = new HashSet<>();
-  private final SessionAnswers.State before;
-  private final Supplier<List<Question>> open;
-  private final Map<String, QuestionField> fields = new LinkedHashMap<>();
-  private final Map<String, String> texts = new LinkedHashMap<>();
-  private final Map<String, Question> from = new LinkedHashMap<>();
+  private final Set<String> triedQuestionKeys = new HashSet<>();
+  private final SessionAnswers.State initialState;
+  private final Supplier<List<Question>> openQuestions;
+  private final Map<String, QuestionField> fieldsByPath = new LinkedHashMap<>();
+  private final Map<String, String> proposedValuesByPath = new LinkedHashMap<>();
+  private final Map<String, Question> sourceQuestionsById = new LinkedHashMap<>();
 
-  private ProposedAnswersFile(Session session, Supplier<List<Question>> open, boolean isCareful) {
+  private ProposedAnswersFile(
+      Session session, Supplier<List<Question>> openQuestions, boolean isCareful) {
     this.session = session;
     this.isCareful = isCareful;
     this.harmless = new HarmlessProposals(session);
-    this.before = session.answers().state();
-    this.open = open;
+    this.initialState = session.answers().state();
+    this.openQuestions = openQuestions;
   }
 
   /**
-   * The screen; nothing if nothing can be proposed. Where one question is left, it is asked as it
-   * is. The session is afterwards as it was.
+   * Returns the screen; empty if nothing can be proposed. If one question is left, it is asked as
+   * it is. The session is left unchanged.
    *
-   * @param first whether nothing was asked before
+   * @param isFirstQuestion whether nothing was asked before
    */
-  static Optional<Question> of(Session session, Supplier<List<Question>> open, boolean first) {
-    ProposedAnswersFile proposed = new ProposedAnswersFile(session, open, false);
+  static Optional<Question> of(
+      Session session, Supplier<List<Question>> openQuestions, boolean isFirstQuestion) {
+    ProposedAnswersFile proposed = new ProposedAnswersFile(session, openQuestions, false);
+    // The slow, careful pass is needed only if the proposals together cause a finding.
     if (!proposed.collect()) {
-      proposed = new ProposedAnswersFile(session, open, true);
+      proposed = new ProposedAnswersFile(session, openQuestions, true);
       proposed.collect();
     }
-    return proposed.fields.isEmpty() ? Optional.empty() : Optional.of(proposed.question(first));
+    return proposed.fieldsByPath.isEmpty()
+        ? Optional.empty()
+        : Optional.of(proposed.question(isFirstQuestion));
   }
 
   /** Collects the proposals; says whether all of them together cause no finding. */
   private boolean collect() {
     int rounds = 0;
-    while (rounds < ROUNDS && round()) {
+    while (rounds < ROUNDS_MAX && proposeOpenQuestions()) {
       rounds++;
     }
     boolean isUnharmed = harmless.isUnharmed();
-    session.answers().restore(before);
+    session.answers().restore(initialState);
     return isUnharmed;
   }
 
-  private Question question(boolean first) {
-    if (from.size() == 1) {
-      Question only = from.values().iterator().next();
-      return only.consequences().options().isEmpty()
-          ? only.with(List.copyOf(fields.values()))
-          : harmless.of(only);
+  private Question question(boolean isFirstQuestion) {
+    if (sourceQuestionsById.size() == 1) {
+      Question onlyQuestion = sourceQuestionsById.values().iterator().next();
+      // An option sets several fields at once, so a question with options keeps all its fields.
+      return onlyQuestion.consequences().options().isEmpty()
+          ? onlyQuestion.with(List.copyOf(fieldsByPath.values()))
+          : harmless.of(onlyQuestion);
     }
     return new Question(
         "proposals",
         QuestionTopic.PROPOSALS,
-        first
+        isFirstQuestion
             ? "Do you accept these proposals?"
             : "Do you accept these proposals for everything else?",
         List.of(),
         List.of(),
         List.of(),
-        List.copyOf(fields.values()),
+        List.copyOf(fieldsByPath.values()),
         List.of());
   }
 
-  /** Adds what is open now and says it; whether there was anything. */
-  private boolean round() {
-    int known = fields.size();
-    Map<String, String> all = new LinkedHashMap<>();
-    for (Question question : open.get()) {
-      if (!tried.add(
+  /** Proposes answers to the open questions and applies them; returns whether it added any. */
+  private boolean proposeOpenQuestions() {
+    int fieldCountBefore = fieldsByPath.size();
+    Map<String, String> roundValues = new LinkedHashMap<>();
+    for (Question question : openQuestions.get()) {
+      // A question is tried again if earlier answers have changed its fields.
+      if (!triedQuestionKeys.add(
           question.id() + question.fields().stream().map(QuestionField::path).toList())) {
         continue;
       }
-      Map<String, String> given = new LinkedHashMap<>();
+      Map<String, String> recordValues = new LinkedHashMap<>();
       Map<String, Note> notes = new LinkedHashMap<>();
-      Question proposing =
+      // Accepting the proposal of a CHOICE field records nothing, so the screen leaves it out.
+      Question withProposals =
           question.with(
               question.fields().stream()
                   .map(
-                      it ->
-                          it.proposing(it.role() == Role.CHOICE ? Optional.empty() : proposal(it)))
+                      field ->
+                          field.proposing(
+                              field.role() == Role.CHOICE ? Optional.empty() : proposal(field)))
                   .toList());
-      for (QuestionField field : (isCareful ? harmless.of(proposing) : proposing).fields()) {
+      for (QuestionField field :
+          (isCareful ? harmless.of(withProposals) : withProposals).fields()) {
         Optional<Proposal> proposal = field.proposal();
         if (proposal.isPresent()
-            && !fields.containsKey(field.path())
+            && !fieldsByPath.containsKey(field.path())
             && !isAnswered(field)
-            && question.applies(field, texts)) {
-          fields.put(field.path(), field.proposing(proposal));
-          from.put(question.id(), question);
-          texts.put(field.path(), proposal.get().value());
+            && question.applies(field, proposedValuesByPath)) {
+          fieldsByPath.put(field.path(), field.proposing(proposal));
+          sourceQuestionsById.put(question.id(), question);
+          proposedValuesByPath.put(field.path(), proposal.get().value());
           RepliesToRecordValues.expand(
               question,
               field.path(),
               new FieldValue(proposal.get().value(), Provenance.CONFIRMED, ""),
-              given,
+              recordValues,
               notes);
         }
       }
-      if (isCareful && !given.isEmpty()) {
-        session.answers().answer(given, notes);
+      // The careful pass tries each question on top of the answers to the previous ones.
+      if (isCareful && !recordValues.isEmpty()) {
+        session.answers().answer(recordValues, notes);
       }
-      all.putAll(given);
+      roundValues.putAll(recordValues);
     }
-    if (!isCareful && !all.isEmpty()) {
-      session.answers().answer(all, Map.of());
+    if (!isCareful && !roundValues.isEmpty()) {
+      session.answers().answer(roundValues, Map.of());
     }
-    return fields.size() > known;
+    return fieldsByPath.size() > fieldCountBefore;
   }
 
   /** What this session has answered is not proposed again, even if a rule still asks for it. */
   private boolean isAnswered(QuestionField field) {
-    return before.answered().containsKey(field.path())
-        && before.declared().text(field.path()).isPresent();
+    return initialState.answered().containsKey(field.path())
+        && initialState.declared().text(field.path()).isPresent();
   }
 
   private static Optional<Proposal> proposal(QuestionField field) {

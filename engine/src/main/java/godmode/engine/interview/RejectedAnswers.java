@@ -22,16 +22,16 @@ final class RejectedAnswers {
   private final Session session;
 
   /** The findings that an answer introduced, with the answer's paths. */
-  private final Map<String, List<String>> introduced = new LinkedHashMap<>();
+  private final Map<String, List<String>> answerPathsByFinding = new LinkedHashMap<>();
 
-  private final Set<String> told = new HashSet<>();
-  private Optional<String> last = Optional.empty();
+  private final Set<String> shownFindingKeys = new HashSet<>();
+  private Optional<String> lastFindingKey = Optional.empty();
 
   RejectedAnswers(Session session) {
     this.session = session;
   }
 
-  /** The findings that an answer may bring, as they are now. */
+  /** Returns the keys of the current findings that are severe enough to reject an answer. */
   Set<String> now() {
     return session.review().findings().stream()
         .filter(RejectedAnswers::isSevere)
@@ -40,10 +40,10 @@ final class RejectedAnswers {
   }
 
   /** Records an answer, and attributes any new findings to it. */
-  void answered(Collection<String> paths, Set<String> before) {
+  void answered(Collection<String> paths, Set<String> findingKeysBefore) {
     now().stream()
-        .filter(finding -> !before.contains(finding))
-        .forEach(finding -> introduced.put(finding, List.copyOf(paths)));
+        .filter(finding -> !findingKeysBefore.contains(finding))
+        .forEach(finding -> answerPathsByFinding.put(finding, List.copyOf(paths)));
   }
 
   /** The answers that a finding depends on or was introduced by; empty if it was already shown. */
@@ -54,22 +54,24 @@ final class RejectedAnswers {
             .distinct()
             .toList();
     if (paths.isEmpty()) {
-      paths = introduced.getOrDefault(key(finding), List.of());
+      paths = answerPathsByFinding.getOrDefault(key(finding), List.of());
     }
-    return isSevere(finding) && !paths.isEmpty() && told.add(key(finding)) ? paths : List.of();
+    return isSevere(finding) && !paths.isEmpty() && shownFindingKeys.add(key(finding))
+        ? paths
+        : List.of();
   }
 
   /** Records that this finding caused a question to be asked again. */
   void tell(Finding finding) {
-    last = Optional.of(key(finding));
+    lastFindingKey = Optional.of(key(finding));
   }
 
   /** Whether the last repeated answer is still rejected. */
   boolean isStanding() {
-    return last.isPresent()
+    return lastFindingKey.isPresent()
         && session.review().findings().stream()
             .map(RejectedAnswers::key)
-            .anyMatch(last.get()::equals);
+            .anyMatch(lastFindingKey.get()::equals);
   }
 
   private static boolean isSevere(Finding finding) {
