@@ -22,10 +22,22 @@ import java.util.zip.ZipInputStream;
  * depends on neither the protocol nor a server's compression.
  */
 final class ModuleSources {
-  private static final Pattern IN_REGISTRY =
+
+  /**
+   * Matches a registry address with an optional host, such as {@code
+   * terraform-aws-modules/vpc/aws}.
+   */
+  private static final Pattern REGISTRY_ADDRESS =
       Pattern.compile("(?:(?<host>[\\w.:-]+)/)?(?<module>[\\w-]+/[\\w-]+/\\w+)");
+
+  /**
+   * Matches Terraform's short form of a Git URL; group 1 is, for example, {@code
+   * github.com/org/repo}.
+   */
   private static final Pattern GIT_SHORTHAND =
       Pattern.compile("(?:git::)?((?:github\\.com|bitbucket\\.org)/[\\w.-]+/[\\w.-]+?)(?:\\.git)?");
+
+  /** Splits a location such as {@code git::https://host/repo.git//modules/db?ref=v1.0.0}. */
   private static final Pattern LOCATION =
       Pattern.compile("(?<address>[^?]+?)(?:(?<!:)//(?<folder>[^?]*))?(?:\\?(?<query>.*))?");
 
@@ -39,11 +51,12 @@ final class ModuleSources {
       }
       return new InGit(git.get(), decoded(module.version()));
     }
-    Matcher registry = IN_REGISTRY.matcher(module.source());
+    Matcher registry = REGISTRY_ADDRESS.matcher(module.source());
     if (!registry.matches()) {
       throw new NotDownloadable(
           "it comes from neither a registry nor Git over HTTP; run `terraform init`");
     }
+    // Registries name versions without the "v" of Git tags.
     return new InRegistry(
         Host.registry(Optional.ofNullable(registry.group("host")).orElse("registry.terraform.io")),
         registry.group("module"),
@@ -61,6 +74,7 @@ final class ModuleSources {
   }
 
   private static String decoded(String parameter) {
+    // URLDecoder would turn the plus of a version such as 1.0.0+build into a space.
     return URLDecoder.decode(parameter.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
@@ -74,33 +88,34 @@ final class ModuleSources {
   private record InRegistry(URI url, String module, String version) implements Source {
     @Override
     public byte[] download(Network network) throws IOException {
-      URI modules;
-      try (Network.Response services = network.get(url.resolve(".well-known/terraform.json"))) {
+      URI modulesUrl;
+      try (Network.Response discovery = network.get(url.resolve(".well-known/terraform.json"))) {
         String path =
-            services
+            discovery
                 .json()
                 .at("modules.v1")
                 .flatMap(node -> node.text())
                 .orElseThrow(() -> new IOException("its host is not a module registry"));
-        modules = Network.resolve(services.url(), path.endsWith("/") ? path : path + "/");
+        modulesUrl = Network.resolve(discovery.url(), path.endsWith("/") ? path : path + "/");
       }
-      try (Network.Response answer =
-          network.get(modules.resolve(module + "/" + version + "/download"))) {
-        answer.requireSuccess();
+      try (Network.Response response =
+          network.get(modulesUrl.resolve(module + "/" + version + "/download"))) {
+        response.requireSuccess();
         // Terraform's registry answers in a header, and OpenTofu's in the body.
-        Optional<String> header = answer.header("X-Terraform-Get");
-        String location = header.isPresent() ? header.get() : inBody(answer);
-        return located(location, answer.url(), network);
+        Optional<String> header = response.header("X-Terraform-Get");
+        String location = header.isPresent() ? header.get() : locationInBody(response);
+        return downloadLocation(location, response.url(), network);
       }
     }
 
-    private static String inBody(Network.Response answer) throws IOException {
-      return answer.json().text("location").orElse("");
+    private static String locationInBody(Network.Response response) throws IOException {
+      return response.json().text("location").orElse("");
     }
   }
 
   /** Downloads what a registry points to: a Git repository or an archive. */
-  private static byte[] located(String location, URI registry, Network network) throws IOException {
+  private static byte[] downloadLocation(String location, URI registry, Network network)
+      throws IOException {
     Matcher parts = LOCATION.matcher(location);
     if (!parts.matches()) {
       throw new IOException("the registry does not say where it is");
@@ -115,14 +130,17 @@ final class ModuleSources {
           new GitDownload(Network.resolve(registry, git.get().toString()), network);
       return packed(repository.any(ref.find() ? decoded(ref.group(1)) : "HEAD"), folder);
     }
+    // An archive has an HTTP URL, or a path such as /a.zip or ../a.zip in the registry.
     if (!address.matches("(https?://|\\.{0,2}/).*")) {
       throw new NotDownloadable(
           "the registry keeps it in neither Git nor an archive on HTTP; run `terraform init`");
     }
-    String forServer = query.replaceAll("(^|&)archive=[^&]*", "").replaceFirst("^&", "");
-    URI url = Network.resolve(registry, address + (forServer.isEmpty() ? "" : "?" + forServer));
+    // The parameter "archive" tells Terraform the format, and is not meant for the server.
+    String serverQuery = query.replaceAll("(^|&)archive=[^&]*", "").replaceFirst("^&", "");
+    URI url = Network.resolve(registry, address + (serverQuery.isEmpty() ? "" : "?" + serverQuery));
     try (Network.Response response = network.get(url)) {
       byte[] archive = response.archive();
+      // Every ZIP file starts with the letters PK.
       boolean isZip = archive.length > 1 && archive[0] == 'P' && archive[1] == 'K';
       return packed(isZip ? unzipped(archive) : TarArchive.read(archive), folder);
     }
@@ -131,9 +149,10 @@ final class ModuleSources {
   private static Map<String, byte[]> unzipped(byte[] archive) throws IOException {
     Map<String, byte[]> files = new HashMap<>();
     ModuleSize size = new ModuleSize();
-    try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(archive))) {
-      for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
-        byte[] content = in.readNBytes(TarArchive.BYTES_MAX + 1);
+    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(archive))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        // One byte more than the limit lets the size check see that an entry exceeds it.
+        byte[] content = zip.readNBytes(TarArchive.BYTES_MAX + 1);
         size.add(content.length);
         if (!entry.isDirectory() && content.length <= TarArchive.FILE_BYTES_MAX) {
           RepositoryPath.resolve("", entry.getName()).ifPresent(path -> files.put(path, content));
@@ -144,33 +163,38 @@ final class ModuleSources {
   }
 
   /**
-   * The text files below a folder.
+   * Packs the text files below a folder into a tar archive, with paths relative to that folder.
    *
    * @param folder a star in it stands for any name, such as that of an archive's top folder
    */
   private static byte[] packed(Map<String, byte[]> files, String folder) throws IOException {
-    String start = RepositoryPath.resolve("", folder).orElse("");
-    Pattern below =
+    String normalizedFolder = RepositoryPath.resolve("", folder).orElse("");
+    // For the folder "*/db", this matches the start of "repo-1.0/db/main.tf".
+    Pattern folderPrefix =
         Pattern.compile(
-            start.isEmpty() ? "" : Pattern.quote(start + "/").replace("*", "\\E[^/]*\\Q"));
-    Map<String, byte[]> kept = new TreeMap<>();
+            normalizedFolder.isEmpty()
+                ? ""
+                : Pattern.quote(normalizedFolder + "/").replace("*", "\\E[^/]*\\Q"));
+    Map<String, byte[]> textFiles = new TreeMap<>();
     new TreeMap<>(files)
         .forEach(
             (path, content) -> {
-              Matcher prefix = below.matcher(path);
+              Matcher prefix = folderPrefix.matcher(path);
               if (prefix.lookingAt() && isText(content)) {
-                kept.put(path.substring(prefix.end()), content);
+                textFiles.put(path.substring(prefix.end()), content);
               }
             });
-    if (kept.keySet().stream().noneMatch(path -> path.matches("(?s).*\\.(tf|tofu)(\\.json)?"))) {
+    if (textFiles.keySet().stream()
+        .noneMatch(path -> path.matches("(?s).*\\.(tf|tofu)(\\.json)?"))) {
       throw new IOException("it has no Terraform files");
     }
-    return TarArchive.write(kept);
+    return TarArchive.write(textFiles);
   }
 
+  /** Like Git, takes content with a NUL byte for binary. */
   private static boolean isText(byte[] content) {
-    for (byte each : content) {
-      if (each == 0) {
+    for (byte contentByte : content) {
+      if (contentByte == 0) {
         return false;
       }
     }

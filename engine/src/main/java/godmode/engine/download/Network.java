@@ -17,15 +17,16 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
- * The only way to the network. It checks the host of every request, follows redirects by itself for
- * that reason, and limits what it reads.
+ * The only way to the network. It checks the host of every request, and limits what it reads. It
+ * follows redirects itself, so that their hosts are checked too.
  *
- * @param received is told the size of each chunk that arrives
+ * @param allowed whether the user has allowed a host
+ * @param received is called with the size of each chunk that arrives
  */
 record Network(Predicate<Host> allowed, DownloadLimits limits, LongConsumer received) {
   private static final int REDIRECTS_MAX = 8;
   private static final int JSON_BYTES_MAX = 1 << 20;
-  private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+  private static final Set<Integer> REDIRECT_STATUSES = Set.of(301, 302, 303, 307, 308);
 
   /**
    * Checks a URL before it is contacted.
@@ -37,17 +38,19 @@ record Network(Predicate<Host> allowed, DownloadLimits limits, LongConsumer rece
     if (!allowed.test(host)) {
       throw new HostNotAllowed(host);
     }
-    checkTime();
+    checkNotInterrupted();
   }
 
-  /** An item that takes too long is interrupted. */
-  private static void checkTime() throws InterruptedIOException {
+  /**
+   * Stops a download whose thread was interrupted, which happens when it exceeds its time limit.
+   */
+  private static void checkNotInterrupted() throws InterruptedIOException {
     if (Thread.currentThread().isInterrupted()) {
       throw new InterruptedIOException();
     }
   }
 
-  /** The URL that a response refers to. What began encrypted stays encrypted. */
+  /** Resolves a URL that a response refers to, and refuses a step from HTTPS to plain HTTP. */
   static URI resolve(URI base, String reference) throws IOException {
     URI target = base.resolve(Host.url(reference));
     if ("https".equalsIgnoreCase(base.getScheme()) && "http".equalsIgnoreCase(target.getScheme())) {
@@ -61,8 +64,8 @@ record Network(Predicate<Host> allowed, DownloadLimits limits, LongConsumer rece
   }
 
   /** Sends a request. Its headers are not passed on to another host. */
-  Response get(URI first, Map<String, String> headers) throws IOException {
-    URI url = first;
+  Response get(URI requestedUrl, Map<String, String> headers) throws IOException {
+    URI url = requestedUrl;
     for (int redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
       check(url);
       HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
@@ -71,21 +74,22 @@ record Network(Predicate<Host> allowed, DownloadLimits limits, LongConsumer rece
       connection.setReadTimeout((int) limits.silence().toMillis());
       connection.setRequestProperty("User-Agent", "godmode");
       connection.setRequestProperty("Accept", "*/*");
-      if (Host.of(url).equals(Host.of(first))) {
+      if (Host.of(url).equals(Host.of(requestedUrl))) {
         headers.forEach(connection::setRequestProperty);
       }
       int status = connection.getResponseCode();
       String location = connection.getHeaderField("Location");
-      if (!REDIRECTS.contains(status) || location == null) {
+      if (!REDIRECT_STATUSES.contains(status) || location == null) {
         return new Response(this, url, status, connection);
       }
       connection.disconnect();
       url = resolve(url, location);
     }
-    throw new IOException(Host.of(first) + " redirects more than " + REDIRECTS_MAX + " times");
+    throw new IOException(
+        Host.of(requestedUrl) + " redirects more than " + REDIRECTS_MAX + " times");
   }
 
-  /** The failure that an unwanted status stands for. */
+  /** Returns the exception that explains an HTTP error status to the user. */
   static IOException refusal(Host host, int status) {
     return new IOException(
         host
@@ -103,20 +107,20 @@ record Network(Predicate<Host> allowed, DownloadLimits limits, LongConsumer rece
   /** A stream that fails once it exceeds a size. */
   InputStream limited(InputStream body, long bytesMax) {
     return new FilterInputStream(body) {
-      private long total;
+      private long bytesRead;
 
       @Override
       public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        byte[] singleByte = new byte[1];
+        return read(singleByte, 0, 1) < 0 ? -1 : singleByte[0] & 0xff;
       }
 
       @Override
       public int read(byte[] buffer, int offset, int length) throws IOException {
-        checkTime();
+        checkNotInterrupted();
         int count = in.read(buffer, offset, length);
-        total += Math.max(0, count);
-        if (total > bytesMax) {
+        bytesRead += Math.max(0, count);
+        if (bytesRead > bytesMax) {
           throw new IOException("the server sends more than " + (bytesMax >> 20) + " MiB");
         }
         received.accept(Math.max(0, count));
@@ -126,9 +130,9 @@ record Network(Predicate<Host> allowed, DownloadLimits limits, LongConsumer rece
   }
 
   /**
-   * An answer whose body has not been read yet.
+   * An HTTP response whose body has not been read yet.
    *
-   * @param url after redirects
+   * @param url the URL that responded, after all redirects
    */
   record Response(Network network, URI url, int status, HttpURLConnection connection)
       implements AutoCloseable {
@@ -171,6 +175,7 @@ record Network(Predicate<Host> allowed, DownloadLimits limits, LongConsumer rece
     ConfigNode json(byte[] document) throws IOException {
       Host host = Host.of(url);
       String text = new String(document, StandardCharsets.UTF_8);
+      // JSON is a subset of YAML, so the YAML reader parses it.
       return YamlReader.read(SourceLocation.startOf(host.name()), text).roots().stream()
           .filter(ConfigNode::isMapping)
           .findFirst()

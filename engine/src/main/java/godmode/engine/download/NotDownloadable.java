@@ -6,7 +6,7 @@ import java.io.IOException;
 final class NotDownloadable extends IOException {
   private static final long serialVersionUID = 1;
 
-  NotDownloadable(String why) {
-    super(why);
+  NotDownloadable(String reason) {
+    super(reason);
   }
 }

@@ -16,20 +16,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A chart in an OCI registry.
+ * A Helm chart in an OCI registry.
  *
- * @param url of the registry
+ * @param url the URL of the registry
+ * @param repository the path in the registry, such as {@code bitnamicharts/kafka}
  * @param reference a tag, or the digest of the manifest
  */
 record OciChart(URI url, String repository, String reference) implements Source {
+
+  /** Matches {@code oci://host/path/chart}, optionally with {@code :tag} and a digest. */
   private static final Pattern ADDRESS =
       Pattern.compile(
           "oci://(?<host>[^/]+)/(?<repository>\\w[\\w./-]*)(:[\\w.+-]+)?(@(?<digest>sha256:\\w+))?");
+
+  /**
+   * Matches a parameter of WWW-Authenticate, such as {@code service="ghcr.io"}: name, then value.
+   */
   private static final Pattern CHALLENGE_PARAMETER = Pattern.compile("(\\w+)=\"([^\"]*)\"");
-  private static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
+
+  private static final String MANIFEST_MEDIA_TYPE = "application/vnd.oci.image.manifest.v1+json";
 
   /** The second is what Helm pushed while its OCI support was experimental. */
-  private static final Set<String> CHART_LAYERS =
+  private static final Set<String> CHART_LAYER_MEDIA_TYPES =
       Set.of("application/vnd.cncf.helm.chart.content.v1.tar+gzip", "application/tar+gzip");
 
   /** The address or the version may end with the digest of the manifest. */
@@ -41,6 +49,7 @@ record OciChart(URI url, String repository, String reference) implements Source 
     String digest =
         Optional.ofNullable(parts.group("digest")).orElse(version.replaceFirst(".*@", ""));
     String host = parts.group("host");
+    // Docker Hub serves its registry API from another host than the one in addresses.
     return new OciChart(
         Host.registry(host.equals("docker.io") ? "registry-1.docker.io" : host),
         parts.group("repository"),
@@ -51,7 +60,7 @@ record OciChart(URI url, String repository, String reference) implements Source 
 
   @Override
   public byte[] download(Network network) throws IOException {
-    Map<String, String> headers = new HashMap<>(Map.of("Accept", MANIFEST));
+    Map<String, String> headers = new HashMap<>(Map.of("Accept", MANIFEST_MEDIA_TYPE));
     ConfigNode manifest;
     try (Network.Response response = get("manifests/" + reference, headers, network)) {
       byte[] document = response.document();
@@ -62,7 +71,7 @@ record OciChart(URI url, String repository, String reference) implements Source 
     }
     String digest =
         manifest.at("layers").map(ConfigNode::items).orElse(List.of()).stream()
-            .filter(layer -> CHART_LAYERS.contains(layer.text("mediaType").orElse("")))
+            .filter(layer -> CHART_LAYER_MEDIA_TYPES.contains(layer.text("mediaType").orElse("")))
             .flatMap(layer -> layer.text("digest").stream())
             .filter(DownloadCache::isDigest)
             .findFirst()
@@ -88,26 +97,32 @@ record OciChart(URI url, String repository, String reference) implements Source 
   }
 
   private String token(String challenge, URI challenger, Network network) throws IOException {
-    Map<String, String> given = new HashMap<>();
+    Map<String, String> parameters = new HashMap<>();
     CHALLENGE_PARAMETER
         .matcher(challenge)
         .results()
-        .forEach(found -> given.put(found.group(1).toLowerCase(Locale.ROOT), found.group(2)));
-    String realm = given.get("realm");
+        .forEach(
+            parameter ->
+                parameters.put(parameter.group(1).toLowerCase(Locale.ROOT), parameter.group(2)));
+    String realm = parameters.get("realm");
     if (realm == null) {
       throw new IOException(Host.of(challenger) + " demands a token and does not say from where");
     }
     String query =
         "scope="
-            + encoded(given.getOrDefault("scope", "repository:" + repository + ":pull"))
-            + (given.containsKey("service") ? "&service=" + encoded(given.get("service")) : "");
+            + encoded(parameters.getOrDefault("scope", "repository:" + repository + ":pull"))
+            + (parameters.containsKey("service")
+                ? "&service=" + encoded(parameters.get("service"))
+                : "");
     URI issuer = Network.resolve(challenger, realm + (realm.contains("?") ? "&" : "?") + query);
     try (Network.Response response = network.get(issuer)) {
-      ConfigNode answer = response.json();
+      ConfigNode tokenResponse = response.json();
       Host host = Host.of(issuer);
-      return answer
+      // The token specification allows both field names.
+      return tokenResponse
           .text("token")
-          .or(() -> answer.text("access_token"))
+          .or(() -> tokenResponse.text("access_token"))
+          // The token goes into a header, where spaces and line breaks would corrupt the request.
           .filter(token -> token.matches("\\p{Graph}+"))
           .orElseThrow(() -> new IOException(host + " issues no anonymous token"));
     }

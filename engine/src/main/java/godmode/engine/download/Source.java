@@ -26,9 +26,9 @@ interface Source {
   }
 
   /**
-   * Checks the digest of what has arrived.
+   * Returns the downloaded content if it has the expected digest.
    *
-   * @param authority what names the expected one
+   * @param authority where the expected digest comes from, such as "its manifest", for the message
    */
   static byte[] verified(byte[] content, String expected, String authority) throws IOException {
     String actual = DownloadCache.digest(content);

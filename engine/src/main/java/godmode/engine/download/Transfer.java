@@ -29,24 +29,25 @@ final class Transfer {
   static byte[] run(
       Source source, Predicate<Host> allowed, DownloadLimits limits, LongConsumer progress)
       throws IOException {
-    AtomicLong bytes = new AtomicLong();
+    AtomicLong receivedBytes = new AtomicLong();
     FutureTask<byte[]> task =
-        new FutureTask<>(() -> source.download(new Network(allowed, limits, bytes::addAndGet)));
+        new FutureTask<>(
+            () -> source.download(new Network(allowed, limits, receivedBytes::addAndGet)));
     Thread thread = new Thread(task, "download");
     thread.setDaemon(true);
     thread.start();
-    long start = System.nanoTime();
+    long startNanos = System.nanoTime();
     try {
-      while (System.nanoTime() - start < limits.time().toNanos()) {
+      while (System.nanoTime() - startNanos < limits.time().toNanos()) {
         try {
           return task.get(PROGRESS_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException running) {
-          progress.accept(bytes.get());
+        } catch (TimeoutException stillRunning) {
+          progress.accept(receivedBytes.get());
         }
       }
       throw new IOException("it takes more than " + limits.time().toSeconds() + " s");
     } catch (ExecutionException failed) {
-      throw explained(failed.getCause() == null ? failed : failed.getCause(), limits);
+      throw withUserMessage(failed.getCause() == null ? failed : failed.getCause(), limits);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("it was interrupted");
@@ -55,7 +56,7 @@ final class Transfer {
     }
   }
 
-  private static IOException explained(Throwable failure, DownloadLimits limits) {
+  private static IOException withUserMessage(Throwable failure, DownloadLimits limits) {
     if (failure instanceof UnknownHostException) {
       return new IOException("cannot find the host " + failure.getMessage(), failure);
     }
@@ -69,8 +70,8 @@ final class Transfer {
     if (failure instanceof SSLException) {
       return new IOException("TLS failed: " + failure.getMessage(), failure);
     }
-    return failure instanceof IOException known && known.getMessage() != null
-        ? known
+    return failure instanceof IOException ioFailure && ioFailure.getMessage() != null
+        ? ioFailure
         : new IOException("the server's answer cannot be used: " + failure, failure);
   }
 }

@@ -13,7 +13,7 @@ public final class BufferedStandardInput {
 
   private BufferedStandardInput() {}
 
-  /** Reads all of it. The file is gone when the program ends. */
+  /** Copies the whole stream to a temporary file, which is deleted when the program ends. */
   public static Path kept(InputStream in) throws IOException {
     Path folder = Files.createTempDirectory("godmode");
     Path file = folder.resolve(NAME);
@@ -23,7 +23,7 @@ public final class BufferedStandardInput {
     return file;
   }
 
-  /** What messages call a file of answers. */
+  /** Returns the name that messages use for a file of answers. */
   public static String name(Path file) {
     return file.endsWith(NAME) ? NAME : file.toString();
   }

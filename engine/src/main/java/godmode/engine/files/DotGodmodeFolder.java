@@ -45,24 +45,23 @@ public record DotGodmodeFolder(Path root) {
   }
 
   /**
-   * The system to review: the one that is asked for, else the one that is recorded, else a
-   * suggestion.
+   * Returns the system to review: the requested one, else the recorded one, else the suggestion.
    *
-   * @throws UserError if several are recorded and none is asked for
+   * @throws UserError if several are recorded and none is requested
    */
-  public String system(Optional<String> asked, String suggested) throws IOException {
-    if (asked.isPresent()) {
-      return asked.get();
+  public String system(Optional<String> requested, String suggested) throws IOException {
+    if (requested.isPresent()) {
+      return requested.get();
     }
-    List<String> recorded = recordedSystems();
-    if (recorded.size() > 1) {
+    List<String> recordedNames = recordedSystems();
+    if (recordedNames.size() > 1) {
       throw new UserError(
           FOLDER
               + " holds the design records of several systems ("
-              + String.join(", ", recorded)
+              + String.join(", ", recordedNames)
               + "); say which one with --system NAME");
     }
-    return recorded.isEmpty() ? suggested : recorded.get(0);
+    return recordedNames.isEmpty() ? suggested : recordedNames.get(0);
   }
 
   /** Where the design of a system is recorded, relative to the root. */
@@ -93,19 +92,20 @@ public record DotGodmodeFolder(Path root) {
     if (!Files.isReadable(file)) {
       throw new UserError(name + " cannot be read; allow it");
     }
-    UserWrittenFile read = UserWrittenFile.read(file, name);
-    refuse(read.problems());
-    return read.text();
+    UserWrittenFile decoded = UserWrittenFile.read(file, name);
+    throwIfAny(decoded.problems());
+    return decoded.text();
   }
 
   /**
-   * What the design record of a system declares; nothing where there is none.
+   * Reads the design record of a system. The result is empty if there is no record.
    *
    * @throws UserError that lists every problem of the record
    */
   public DesignRecord.ReadResult recorded(String system) throws IOException {
     String path = recordPath(system);
     Optional<String> text = text(path);
+    // An empty text is valid only as a part of a record, which has no required fields.
     return text.isEmpty()
         ? reading(path, "", DesignRecord.Kind.PART)
         : reading(path, text.get(), DesignRecord.Kind.RECORD);
@@ -131,14 +131,14 @@ public record DotGodmodeFolder(Path root) {
   }
 
   /**
-   * A record, or a part of one, without problems.
+   * Parses a design record, or a part of one.
    *
    * @throws UserError that lists every problem
    */
   public static DesignRecord.ReadResult reading(String path, String text, DesignRecord.Kind kind) {
-    DesignRecord.ReadResult reading = DesignRecord.read(path, text, kind);
-    refuse(reading.problems());
-    return reading;
+    DesignRecord.ReadResult result = DesignRecord.read(path, text, kind);
+    throwIfAny(result.problems());
+    return result;
   }
 
   /** The accepted findings. */
@@ -151,7 +151,7 @@ public record DotGodmodeFolder(Path root) {
         .orElse(List.of());
   }
 
-  /** What is reviewed, and how strictly. */
+  /** Reads the configuration, which says what is reviewed and how strictly. */
   public Config config() throws IOException {
     return read("config.yaml", Config::read, Config.ReadResult::problems, Config.ReadResult::config)
         .orElse(Config.NONE);
@@ -161,20 +161,22 @@ public record DotGodmodeFolder(Path root) {
     R read(String file, String text);
   }
 
+  /** Parses a file of this folder, if it exists, and throws if it has problems. */
   private <R, T> Optional<T> read(
       String name,
       Reader<R> reader,
-      Function<R, List<ValidationError>> problems,
-      Function<R, T> result)
+      Function<R, List<ValidationError>> problemsOf,
+      Function<R, T> contentOf)
       throws IOException {
     String path = FOLDER + "/" + name;
-    Optional<R> reading = text(path).map(text -> reader.read(path, text));
-    reading.ifPresent(found -> refuse(problems.apply(found)));
-    return reading.map(result);
+    Optional<R> parsed = text(path).map(text -> reader.read(path, text));
+    parsed.ifPresent(readResult -> throwIfAny(problemsOf.apply(readResult)));
+    return parsed.map(contentOf);
   }
 
-  private static void refuse(List<ValidationError> problems) {
+  private static void throwIfAny(List<ValidationError> problems) {
     if (!problems.isEmpty()) {
+      // The command prints "godmode: " before the first line only.
       throw new UserError(
           problems.stream()
               .map(ValidationError::toString)

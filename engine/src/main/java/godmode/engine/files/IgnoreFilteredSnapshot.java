@@ -11,18 +11,18 @@ import java.util.Optional;
 
 /** A repository without the files that its configuration ignores, and without godmode's own. */
 public final class IgnoreFilteredSnapshot implements RepositorySnapshot {
-  private final RepositorySnapshot whole;
+  private final RepositorySnapshot unfiltered;
   private final Config config;
   private final ParseCache cache;
 
   /** Asked for by every reader, so it is filtered once. */
   private final List<SourceFile> files;
 
-  public IgnoreFilteredSnapshot(RepositorySnapshot whole, Config config, ParseCache cache) {
+  public IgnoreFilteredSnapshot(RepositorySnapshot unfiltered, Config config, ParseCache cache) {
     this.cache = cache;
-    this.whole = whole;
+    this.unfiltered = unfiltered;
     this.config = config;
-    this.files = whole.files().stream().filter(file -> isReviewed(file.path())).toList();
+    this.files = unfiltered.files().stream().filter(file -> isReviewed(file.path())).toList();
   }
 
   @Override
@@ -32,27 +32,32 @@ public final class IgnoreFilteredSnapshot implements RepositorySnapshot {
 
   @Override
   public Optional<SourceFile> file(String path) {
-    return isReviewed(path) || valuesFiles().contains(path) ? whole.file(path) : Optional.empty();
+    // The user named the values files explicitly, so ignore patterns do not apply to them.
+    return isReviewed(path) || valuesFiles().contains(path)
+        ? unfiltered.file(path)
+        : Optional.empty();
   }
 
   @Override
   public List<String> valuesFiles() {
-    return whole.valuesFiles();
+    return unfiltered.valuesFiles();
   }
 
   @Override
   public List<SourceFile> installedFiles(String folder) {
-    return whole.installedFiles(folder).stream().filter(file -> isReviewed(file.path())).toList();
+    return unfiltered.installedFiles(folder).stream()
+        .filter(file -> isReviewed(file.path()))
+        .toList();
   }
 
   @Override
   public Downloads downloads() {
-    return whole.downloads();
+    return unfiltered.downloads();
   }
 
   @Override
   public List<SkippedFile> skipped() {
-    return whole.skipped().stream().filter(skipped -> isReviewed(skipped.path())).toList();
+    return unfiltered.skipped().stream().filter(skipped -> isReviewed(skipped.path())).toList();
   }
 
   @Override

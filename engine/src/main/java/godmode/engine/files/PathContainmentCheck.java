@@ -13,7 +13,7 @@ public final class PathContainmentCheck {
   private PathContainmentCheck() {}
 
   /**
-   * Where a file is, or would be made.
+   * Returns the absolute path of a file, which need not exist yet.
    *
    * @param root a real path
    * @param path relative to the root
@@ -21,14 +21,16 @@ public final class PathContainmentCheck {
    */
   public static Path resolve(Path root, String path) throws IOException {
     Path file = root.resolve(path).normalize();
-    Path there = file;
-    while (!Files.exists(there, LinkOption.NOFOLLOW_LINKS)) {
-      there = parent(there, root);
+    Path nearestExisting = file;
+    while (!Files.exists(nearestExisting, LinkOption.NOFOLLOW_LINKS)) {
+      nearestExisting = parent(nearestExisting, root);
     }
-    if (!Files.exists(there)) {
-      throw new UserError(root.relativize(there) + " is a broken symbolic link; remove it");
+    // Only a broken link exists itself, but not when links are followed.
+    if (!Files.exists(nearestExisting)) {
+      throw new UserError(
+          root.relativize(nearestExisting) + " is a broken symbolic link; remove it");
     }
-    if (!file.startsWith(root) || !there.toRealPath().startsWith(root)) {
+    if (!file.startsWith(root) || !nearestExisting.toRealPath().startsWith(root)) {
       throw new UserError(
           path
               + " leads out of the reviewed directory through a symbolic link; nothing is read or"

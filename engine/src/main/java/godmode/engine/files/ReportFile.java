@@ -18,8 +18,9 @@ public final class ReportFile {
    */
   public static void write(Path file, String text) {
     try {
-      boolean stream = Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
-      if (stream) {
+      boolean isPipeOrDevice =
+          Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
+      if (isPipeOrDevice) {
         Files.writeString(file, text, StandardCharsets.UTF_8);
       } else {
         AtomicFile.write(file, text);

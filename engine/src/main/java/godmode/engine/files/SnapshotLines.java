@@ -16,7 +16,7 @@ public final class SnapshotLines implements SourceLines {
 
   private final RepositorySnapshot snapshot;
   private final RepositorySecrets secrets;
-  private final Map<String, List<String>> read = new HashMap<>();
+  private final Map<String, List<String>> linesByFile = new HashMap<>();
 
   /**
    * @param snapshot the snapshot; files outside it are not shown
@@ -28,13 +28,13 @@ public final class SnapshotLines implements SourceLines {
 
   /** Shows no lines of a file. */
   public SnapshotLines without(String file) {
-    read.put(file, List.of());
+    linesByFile.put(file, List.of());
     return this;
   }
 
   @Override
   public List<String> of(String file) {
-    return read.computeIfAbsent(file, this::lines);
+    return linesByFile.computeIfAbsent(file, this::lines);
   }
 
   @Override

@@ -57,12 +57,13 @@ public final class StandaloneDesignRecord {
    * @throws UserError if several systems are recorded
    */
   public static Optional<String> text(Path root) throws IOException {
-    Path whole = root.toRealPath();
-    Optional<Path> record = in(whole);
+    Path realRoot = root.toRealPath();
+    Optional<Path> record = in(realRoot);
     return record.isEmpty()
         ? Optional.empty()
         : Optional.of(
             Files.readString(
-                PathContainmentCheck.resolve(whole, whole.relativize(record.get()).toString())));
+                PathContainmentCheck.resolve(
+                    realRoot, realRoot.relativize(record.get()).toString())));
   }
 }

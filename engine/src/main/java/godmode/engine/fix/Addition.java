@@ -12,13 +12,17 @@ import java.util.stream.Stream;
 /**
  * An edit that adds, moves or removes lines of one file.
  *
- * @param at the place that it works from; places further up stay valid
+ * @param at the location of the edit; locations further up in the file stay valid after it
  * @param edit gets the text of that file; returns its new text, followed by those of new files
  * @param cautions what a person must know because of how the edit is made
  */
 record Addition(SourceLocation at, Function<String, List<NewText>> edit, List<Caution> cautions) {
 
-  /** A step for the running system. */
+  /**
+   * A manual step that goes with the edit.
+   *
+   * @param needsDecision whether a person must decide before the fix is applied
+   */
   record Caution(String step, boolean needsDecision) {}
 
   Addition(SourceLocation at, UnaryOperator<String> edit) {
@@ -36,6 +40,7 @@ record Addition(SourceLocation at, Function<String, List<NewText>> edit, List<Ca
         at,
         text -> {
           List<NewText> texts = new ArrayList<>(edit.apply(text));
+          // The first text is that of the edited file; the others are new files.
           texts.set(
               0, new NewText(at.file(), next.apply(YamlSource.at(texts.get(0).text(), at)).text()));
           return texts;

@@ -25,14 +25,17 @@ final class Batch {
   private final Set<String> components = new HashSet<>();
   private final Set<String> related = new HashSet<>();
   private final Set<String> files = new HashSet<>();
+
+  /** The files in which an edit of this batch can affect anything. */
   private final Set<String> wholeFiles = new HashSet<>();
 
   boolean accepts(Footprint edit) {
-    Set<String> taken = edit.needsWholeFiles() ? files : wholeFiles;
+    // Two edits may share a file unless one of them can affect anything in it.
+    Set<String> conflictingFiles = edit.needsWholeFiles() ? files : wholeFiles;
     return edit.components().stream()
             .noneMatch(it -> components.contains(it) || related.contains(it))
         && edit.related().stream().noneMatch(components::contains)
-        && edit.files().stream().noneMatch(taken::contains)
+        && edit.files().stream().noneMatch(conflictingFiles::contains)
         && splices.accepts(edit.splices());
   }
 

@@ -28,19 +28,24 @@ record Candidate(
    * @param combined the splices of both
    */
   Candidate then(Candidate next, List<Splice> combined) {
-    Fix both =
+    Fix combinedFix =
         new Fix(
             fix.action().contains(next.fix.action())
                 ? fix.action()
                 : fix.action() + " " + next.fix.action(),
+            // Applicability is ordered from safest to least safe, and the less safe edit decides.
             Collections.max(List.of(fix.applicability(), next.fix.applicability())),
             Stream.concat(fix.steps().stream(), next.fix.steps().stream()).distinct().toList(),
             fix.alternatives(),
             fix.changes(),
             List.of());
-    Set<String> scope = new HashSet<>(components);
-    scope.addAll(next.components);
+    Set<String> allComponents = new HashSet<>(components);
+    allComponents.addAll(next.components);
     return new Candidate(
-        combined, both, scope, changesSharedValue || next.changesSharedValue, followUps + 1);
+        combined,
+        combinedFix,
+        allComponents,
+        changesSharedValue || next.changesSharedValue,
+        followUps + 1);
   }
 }

@@ -25,13 +25,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.eclipse.jgit.util.QuotedString;
 
-/** New texts for files on disk. */
+/** The new texts of the files that fixes change, which can be written or printed as a patch. */
 public final class ChangedFiles {
-  private static final FileEncoding NEW_FILES = new FileEncoding(StandardCharsets.UTF_8, "");
+  private static final FileEncoding NEW_FILE_ENCODING =
+      new FileEncoding(StandardCharsets.UTF_8, "");
 
   private final Session session;
   private final EditedSnapshot original;
-  private final SortedMap<String, String> texts;
+  private final SortedMap<String, String> newTextsByPath;
 
   /**
    * A patch for {@code git apply}.
@@ -40,15 +41,15 @@ public final class ChangedFiles {
    */
   public record GitPatch(String text, boolean lacksContext) {}
 
-  ChangedFiles(Session session, EditedSnapshot original, SortedMap<String, String> texts) {
+  ChangedFiles(Session session, EditedSnapshot original, SortedMap<String, String> newTextsByPath) {
     this.session = session;
     this.original = original;
-    this.texts = texts;
+    this.newTextsByPath = newTextsByPath;
   }
 
   /** The paths, as reports show them. */
   public List<String> paths() {
-    return List.copyOf(texts.keySet());
+    return List.copyOf(newTextsByPath.keySet());
   }
 
   /**
@@ -58,27 +59,27 @@ public final class ChangedFiles {
    */
   public GitPatch patch() {
     requireWellFormed();
-    StringBuilder out = new StringBuilder();
+    StringBuilder patchText = new StringBuilder();
     RepositorySecrets secrets = new RepositorySecrets(original);
     boolean lacksContext = false;
-    for (Map.Entry<String, String> text : texts.entrySet()) {
-      String file = text.getKey();
-      FileEncoding encoding = isNew(file) ? NEW_FILES : encoding(file, bytes(file));
+    for (Map.Entry<String, String> entry : newTextsByPath.entrySet()) {
+      String file = entry.getKey();
+      FileEncoding encoding = isNew(file) ? NEW_FILE_ENCODING : encoding(file, bytes(file));
       if (!encoding.charset().equals(StandardCharsets.UTF_8)) {
         throw new UserError(file + " is not UTF-8, so it cannot be part of a patch; use --apply");
       }
-      String before = encoding.mark() + original.textOrEmpty(file);
-      List<Splice> splices = Splice.between(file, before, encoding.mark() + text.getValue());
-      FileDiff diff = new FileDiff(secrets, file, new FileDiff.OldText(before), splices);
-      String old = QuotedString.GIT_PATH.quote("a/" + session.inRepository() + file);
-      String now = QuotedString.GIT_PATH.quote("b/" + session.inRepository() + file);
-      out.append("diff --git " + old + " " + now + "\n");
-      out.append(isNew(file) ? "new file mode 100644\n--- /dev/null" : "--- " + old);
-      out.append("\n+++ " + now + "\n");
-      out.append(diff.hunks());
+      String oldText = encoding.mark() + original.textOrEmpty(file);
+      List<Splice> splices = Splice.between(file, oldText, encoding.mark() + entry.getValue());
+      FileDiff diff = new FileDiff(secrets, file, new FileDiff.OldText(oldText), splices);
+      String oldPath = QuotedString.GIT_PATH.quote("a/" + session.inRepository() + file);
+      String newPath = QuotedString.GIT_PATH.quote("b/" + session.inRepository() + file);
+      patchText.append("diff --git " + oldPath + " " + newPath + "\n");
+      patchText.append(isNew(file) ? "new file mode 100644\n--- /dev/null" : "--- " + oldPath);
+      patchText.append("\n+++ " + newPath + "\n");
+      patchText.append(diff.hunks());
       lacksContext |= diff.lacksContext();
     }
-    return new GitPatch(out.toString(), lacksContext);
+    return new GitPatch(patchText.toString(), lacksContext);
   }
 
   /**
@@ -90,13 +91,14 @@ public final class ChangedFiles {
    */
   public List<String> write() throws IOException {
     requireWellFormed();
-    Map<Path, ByteBuffer> contents = new LinkedHashMap<>();
-    Map<Path, byte[]> read = new HashMap<>();
+    Map<Path, ByteBuffer> newContents = new LinkedHashMap<>();
+    Map<Path, byte[]> oldContents = new HashMap<>();
     List<String> notes = new ArrayList<>();
-    for (Map.Entry<String, String> text : texts.entrySet()) {
-      String file = text.getKey();
+    for (Map.Entry<String, String> entry : newTextsByPath.entrySet()) {
+      String file = entry.getKey();
       if (isNew(file)) {
-        contents.put(freePath(file), ByteBuffer.wrap(NEW_FILES.encode(text.getValue())));
+        newContents.put(
+            freePath(file), ByteBuffer.wrap(NEW_FILE_ENCODING.encode(entry.getValue())));
         continue;
       }
       Path path = onDisk(file);
@@ -104,24 +106,26 @@ public final class ChangedFiles {
         throw new UserError("cannot write " + file + ": it is read-only");
       }
       byte[] bytes = Files.readAllBytes(path);
-      read.put(path, bytes);
-      contents.put(path, ByteBuffer.wrap(encoding(file, bytes).encode(text.getValue())));
+      oldContents.put(path, bytes);
+      newContents.put(path, ByteBuffer.wrap(encoding(file, bytes).encode(entry.getValue())));
       if (FileOwnership.hasOtherNames(path)) {
         notes.add(file + " has hard links, which show the new text, too.");
       }
     }
     removeLeftovers();
     try {
-      AtomicFile.replaceAll(contents, read);
+      AtomicFile.replaceAll(newContents, oldContents);
     } catch (IOException failed) {
       throw new UserError(failed.getMessage() + "; no file was changed");
     }
     return notes;
   }
 
-  /** Edits from different reviews meet only here. */
+  /**
+   * Checks the syntax again, because edits that were verified separately are combined only here.
+   */
   private void requireWellFormed() {
-    Optional<String> problem = SyntaxCheck.problem(original, texts);
+    Optional<String> problem = SyntaxCheck.problem(original, newTextsByPath);
     if (problem.isPresent()) {
       throw new UserError(
           problem.get() + "; no file was changed. Fix one rule at a time with --rule");
@@ -129,6 +133,7 @@ public final class ChangedFiles {
   }
 
   private void removeLeftovers() throws IOException {
+    // Only files can be located on disk, so one file stands for each folder.
     Map<String, String> fileByFolder = new HashMap<>();
     original.files().forEach(it -> fileByFolder.putIfAbsent(it.folder(), it.path()));
     for (String file : fileByFolder.values()) {
@@ -141,7 +146,9 @@ public final class ChangedFiles {
     return original.file(file).isEmpty();
   }
 
-  /** A new file stands beside a file of the repository. */
+  /**
+   * Returns the unused path on disk for a new file, which always has a sibling in the repository.
+   */
   private Path freePath(String file) throws IOException {
     String folder = file.substring(0, Math.max(0, file.lastIndexOf('/')));
     SourceFile sibling =
@@ -162,14 +169,14 @@ public final class ChangedFiles {
   }
 
   private byte[] bytes(String file) {
-    return original.file(file).flatMap(SourceFile::bytes).orElseThrow(() -> changed(file));
+    return original.file(file).flatMap(SourceFile::bytes).orElseThrow(() -> changedSinceRead(file));
   }
 
   private FileEncoding encoding(String file, byte[] bytes) {
-    return FileEncoding.of(bytes, original.text(file)).orElseThrow(() -> changed(file));
+    return FileEncoding.of(bytes, original.text(file)).orElseThrow(() -> changedSinceRead(file));
   }
 
-  private static UserError changed(String file) {
+  private static UserError changedSinceRead(String file) {
     return new UserError(
         file + " has changed since it was read, or has an unknown encoding; no file was changed");
   }

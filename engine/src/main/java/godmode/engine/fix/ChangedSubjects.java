@@ -18,7 +18,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The subjects whose facts have other values after an edit, and where these are written. */
+/**
+ * The rule subjects, such as clusters and links, whose facts have other values after an edit, and
+ * the locations of those values. It shows whether a fix changed components that it should not.
+ */
 final class ChangedSubjects {
   private record Key(Environment environment, String id, String component) {}
 
@@ -27,15 +30,17 @@ final class ChangedSubjects {
 
   private record Changed(RuleSubject subject, Set<Place> places) {}
 
-  private final List<Changed> all = new ArrayList<>();
+  private final List<Changed> changedSubjects = new ArrayList<>();
   private final Map<String, List<Changed>> byComponent = new HashMap<>();
   private final Map<Place, List<Changed>> byPlace = new HashMap<>();
 
   ChangedSubjects(Review before, Review after) {
-    Map<Key, RuleSubject> old = subjects(before);
+    Map<Key, RuleSubject> unmatchedBefore = subjects(before);
     subjects(after)
-        .forEach((key, now) -> compare(Stream.ofNullable(old.remove(key)).toList(), List.of(now)));
-    old.values().forEach(gone -> compare(List.of(gone), List.of()));
+        .forEach(
+            (key, subject) ->
+                compare(Stream.ofNullable(unmatchedBefore.remove(key)).toList(), List.of(subject)));
+    unmatchedBefore.values().forEach(removed -> compare(List.of(removed), List.of()));
   }
 
   private static Map<Key, RuleSubject> subjects(Review review) {
@@ -52,21 +57,22 @@ final class ChangedSubjects {
 
   /** Each list has one subject, or none if it does not exist in that review. */
   private void compare(List<RuleSubject> before, List<RuleSubject> after) {
-    Map<Attribute<?>, List<String>> old = values(before);
-    Map<Attribute<?>, List<String>> now = values(after);
-    if (old.equals(now)) {
+    Map<Attribute<?>, List<String>> oldValues = values(before);
+    Map<Attribute<?>, List<String>> newValues = values(after);
+    if (oldValues.equals(newValues)) {
       return;
     }
-    Set<Attribute<?>> attributes = new HashSet<>(old.keySet());
-    attributes.addAll(now.keySet());
-    attributes.removeIf(it -> old.getOrDefault(it, List.of()).equals(now.get(it)));
+    Set<Attribute<?>> changedAttributes = new HashSet<>(oldValues.keySet());
+    changedAttributes.addAll(newValues.keySet());
+    changedAttributes.removeIf(
+        it -> oldValues.getOrDefault(it, List.of()).equals(newValues.get(it)));
     Set<Place> places = new HashSet<>();
-    for (Attribute<?> attribute : attributes) {
+    for (Attribute<?> attribute : changedAttributes) {
       before.forEach(it -> addPlaces(it.fact(attribute), true, places));
       after.forEach(it -> addPlaces(it.fact(attribute), false, places));
     }
     Changed changed = new Changed((after.isEmpty() ? before : after).get(0), places);
-    all.add(changed);
+    changedSubjects.add(changed);
     components(changed.subject()).forEach(it -> ReviewIndex.add(byComponent, it, changed));
     places.forEach(it -> ReviewIndex.add(byPlace, it, changed));
   }
@@ -94,12 +100,15 @@ final class ChangedSubjects {
         : Stream.of(subject.component());
   }
 
-  /** The changed components other than these. */
+  /** Returns the changed components that are not in the scope. */
   SortedSet<String> outside(Set<String> scope) {
-    return outside(scope, all.stream());
+    return outside(scope, changedSubjects.stream());
   }
 
-  /** The other components that changed at the same places as these, as through an anchor. */
+  /**
+   * Returns the components outside the scope that changed at the same locations as those in it, for
+   * example through a YAML anchor.
+   */
   SortedSet<String> sharingTextWith(Set<String> scope) {
     return outside(
         scope,

@@ -26,12 +26,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Sets the values of a third-party chart, also those that the repository leaves out. */
 final class ChartEdits {
-  private static final String DETECTOR = "kubernetes-charts";
+  private static final String CHART_DETECTOR = "kubernetes-charts";
 
   /**
    * A new value for a path of a chart.
    *
-   * @param written where the repository sets it now
+   * @param path the keys, separated by dots, such as {@code controller.replicaCount}
+   * @param written where the repository sets it; empty if the chart's default applies
    */
   record Assignment(ExternalChart chart, String path, String value, Optional<Site> written) {}
 
@@ -44,17 +45,20 @@ final class ChartEdits {
     this.catalog = catalog;
   }
 
-  /** The values that make a change; empty if no chart has any for it. */
+  /** Returns the chart values that achieve a change; empty if no chart has any for it. */
   List<Assignment> of(Target target, Finding finding) {
-    List<SourceLocation> references =
+    // The orchestrator fact of a component points at the line that installs its chart.
+    List<SourceLocation> chartReferences =
         target.owners().stream()
             .flatMap(it -> it.fact(Attributes.ORCHESTRATOR).origins().stream())
-            .filter(it -> it.label().equals(DETECTOR))
+            .filter(it -> it.label().equals(CHART_DETECTOR))
             .flatMap(it -> it.place().stream())
             .toList();
     List<Assignment> assignments = new ArrayList<>();
-    for (ExternalChart chart : references.isEmpty() ? List.<ExternalChart>of() : charts()) {
-      if (references.contains(chart.at()) && isIn(chart, finding, references)) {
+    // The charts are loaded only if the component comes from one.
+    for (ExternalChart chart : chartReferences.isEmpty() ? List.<ExternalChart>of() : charts()) {
+      if (chartReferences.contains(chart.at())
+          && appliesToFinding(chart, finding, chartReferences)) {
         ChartServer.of(chart, catalog).stream()
             .flatMap(it -> Stream.concat(Stream.of(it), it.coordinator(catalog).stream()))
             .filter(it -> target.runs(it.technology().id()))
@@ -67,10 +71,11 @@ final class ChartEdits {
   }
 
   /** A chart without values for an environment is the same in all of them. */
-  private boolean isIn(ExternalChart chart, Finding finding, List<SourceLocation> references) {
+  private boolean appliesToFinding(
+      ExternalChart chart, Finding finding, List<SourceLocation> chartReferences) {
     return finding.environments().stream().anyMatch(chart.environment()::selects)
         || charts().stream()
-            .filter(it -> references.contains(it.at()))
+            .filter(it -> chartReferences.contains(it.at()))
             .noneMatch(it -> finding.environments().stream().anyMatch(it.environment()::selects));
   }
 
@@ -96,27 +101,29 @@ final class ChartEdits {
             .map(it -> new Site(it.place(), key, it.written(), InferenceLevel.STATED)));
   }
 
-  /** Inserts a value into the strongest values that the chart has. */
+  /** Inserts a value into the chart's values that have the highest precedence. */
   Addition insert(Assignment assignment) {
     ExternalChart chart = assignment.chart();
-    List<String> names = List.of(assignment.path().split("\\.", -1));
+    List<String> keys = List.of(assignment.path().split("\\.", -1));
     String value = Literals.scalar(assignment.value(), false);
     for (ConfigNode values : chart.values()) {
       if (values.isMapping() && !values.entries().isEmpty()) {
-        ConfigNode.Entry first = values.entries().get(0);
+        ConfigNode.Entry firstEntry = values.entries().get(0);
         return Addition.ofYaml(
-            first.keyPlace(), yaml -> yaml.set(path(parent(yaml, first), names), value));
+            firstEntry.keyPlace(),
+            yaml -> yaml.set(path(pathOfEnclosingMapping(yaml, firstEntry), keys), value));
       }
     }
-    String own = chart.at().file().replaceFirst("Chart\\.yaml$", "values.yaml");
-    if (own.equals(chart.at().file())) {
+    // A dependency in Chart.yaml takes its values from the values.yaml beside that file.
+    String parentValuesFile = chart.at().file().replaceFirst("Chart\\.yaml$", "values.yaml");
+    if (parentValuesFile.equals(chart.at().file())) {
       throw new EditRefused("the repository has no values for the chart " + chart.name());
     }
     return Addition.ofYaml(
-        SourceLocation.startOf(own), yaml -> yaml.set(path(chart.key(), names), value));
+        SourceLocation.startOf(parentValuesFile), yaml -> yaml.set(path(chart.key(), keys), value));
   }
 
-  private static List<String> parent(YamlSource yaml, ConfigNode.Entry entry) {
+  private static List<String> pathOfEnclosingMapping(YamlSource yaml, ConfigNode.Entry entry) {
     List<String> path = yaml.pathAt(entry.keyPlace());
     if (path.isEmpty() || !path.get(path.size() - 1).equals(entry.key())) {
       throw new EditRefused("the values in " + yaml.file() + " are not a plain mapping");

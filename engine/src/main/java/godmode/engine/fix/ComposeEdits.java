@@ -28,8 +28,9 @@ final class ComposeEdits {
 
   /** Mounts a named volume in the file that has the mounts of the project, and declares it. */
   static List<Addition> namedVolume(
-      EditedSnapshot snapshot, SourceLocation at, String content, String directory) {
+      EditedSnapshot snapshot, SourceLocation at, String nameSuffix, String directory) {
     YamlSource yaml = YamlSource.at(snapshot.text(at.file()), at);
+    // The path of a service has two keys: "services" and its name.
     List<String> service = yaml.pathAt(at).subList(0, 2);
     if (yaml.has(path(service, "tmpfs"))) {
       throw new EditRefused(service.get(1) + " has a tmpfs, so its data may be meant to disappear");
@@ -37,13 +38,15 @@ final class ComposeEdits {
     if (!yaml.scalar(path(service, "deploy", "replicas")).orElse("1").equals("1")) {
       throw new EditRefused("the replicas of " + service.get(1) + " would share one volume");
     }
-    List<String> declared = yaml.keys(path("volumes"));
-    boolean underscores =
-        service.get(1).contains("_") || declared.stream().anyMatch(it -> it.contains("_"));
-    String name = service.get(1) + (underscores ? "_" : "-") + content;
-    if (declared.contains(name) && yaml.text().contains(name + ":/")) {
+    List<String> declaredVolumes = yaml.keys(path("volumes"));
+    boolean usesUnderscores =
+        service.get(1).contains("_") || declaredVolumes.stream().anyMatch(it -> it.contains("_"));
+    String name = service.get(1) + (usesUnderscores ? "_" : "-") + nameSuffix;
+    // A mount is written as name:/directory.
+    if (declaredVolumes.contains(name) && yaml.text().contains(name + ":/")) {
       throw new EditRefused("the volume " + name + " is already in use");
     }
+    // The override of compose.yaml is compose.override.yaml.
     SourceLocation override =
         SourceLocation.startOf(at.file().replaceFirst("(\\.\\w+)$", ".override$1"));
     boolean mountsInOverride =
@@ -51,11 +54,11 @@ final class ComposeEdits {
             && !hasMounts(yaml)
             && Stream.of(YamlSource.at(snapshot.text(override.file()), override))
                 .anyMatch(it -> it.has(service) && hasMounts(it));
-    SourceLocation mounts = mountsInOverride ? override : at;
+    SourceLocation mountLocation = mountsInOverride ? override : at;
     return List.of(
-        Addition.ofYaml(mounts, it -> mount(it, service, name, directory)),
+        Addition.ofYaml(mountLocation, it -> mount(it, service, name, directory)),
         Addition.ofYaml(
-            SourceLocation.startOf((declared.isEmpty() ? mounts : at).file()),
+            SourceLocation.startOf((declaredVolumes.isEmpty() ? mountLocation : at).file()),
             it -> declare(it, name)));
   }
 
@@ -70,20 +73,23 @@ final class ComposeEdits {
         .anyMatch(it -> yaml.scalar(it).orElse("").endsWith(":" + directory))) {
       throw new EditRefused(service.get(1) + " mounts something else at " + directory);
     }
-    Optional<List<String>> anonymous =
+    Optional<List<String>> anonymousMount =
         yaml.items(mounts).stream()
             .filter(it -> yaml.scalar(it).equals(Optional.of(directory)))
             .findFirst();
     return yaml.set(
-        anonymous.orElse(yaml.nextItem(mounts)), Literals.string(name + ":" + directory));
+        anonymousMount.orElse(yaml.nextItem(mounts)), Literals.string(name + ":" + directory));
   }
 
   private static YamlSource declare(YamlSource yaml, String name) {
-    List<String> declared = yaml.keys(path("volumes"));
-    boolean bare =
-        !declared.isEmpty()
-            && yaml.scalar(path("volumes", declared.get(0))).equals(Optional.of(""));
-    return declared.contains(name) ? yaml : yaml.set(path("volumes", name), bare ? "" : "{}");
+    List<String> declaredVolumes = yaml.keys(path("volumes"));
+    // Follow the style of the file: "name:" or "name: {}".
+    boolean usesEmptyValues =
+        !declaredVolumes.isEmpty()
+            && yaml.scalar(path("volumes", declaredVolumes.get(0))).equals(Optional.of(""));
+    return declaredVolumes.contains(name)
+        ? yaml
+        : yaml.set(path("volumes", name), usesEmptyValues ? "" : "{}");
   }
 
   /** Sets the time after which the service at a place is killed. */
@@ -98,16 +104,18 @@ final class ComposeEdits {
         site.at(),
         text -> {
           YamlSource yaml = YamlSource.at(text, site.at());
-          List<String> at = yaml.pathAt(site.at());
-          if (!isService(at) || yaml.scalar(at).isEmpty()) {
+          List<String> valuePath = yaml.pathAt(site.at());
+          // In the path of a value, the service's name comes second, after "services".
+          if (!isService(valuePath) || yaml.scalar(valuePath).isEmpty()) {
             throw new EditRefused("the name that clients connect to is unknown");
           }
-          if (yaml.has(path(at.subList(0, 2), "ports"))) {
+          if (yaml.has(path(valuePath.subList(0, 2), "ports"))) {
             throw new EditRefused(
-                at.get(1) + " publishes a port, so clients on the host need a second listener");
+                valuePath.get(1)
+                    + " publishes a port, so clients on the host need a second listener");
           }
-          String address = site.value().replaceFirst("localhost|127\\.0\\.0\\.1", at.get(1));
-          Span span = yaml.span(at);
+          String address = site.value().replaceFirst("localhost|127\\.0\\.0\\.1", valuePath.get(1));
+          Span span = yaml.span(valuePath);
           return span.replace(text, span.in(text).replace(site.value(), address));
         });
   }
@@ -120,20 +128,20 @@ final class ComposeEdits {
           YamlSource yaml = YamlSource.at(text, first);
           String name = yaml.pathAt(first).get(1);
           boolean inBraces = yaml.isFlow(path("services"));
-          List<Span> pair =
+          List<Span> numberedServices =
               yaml.keys(path("services")).stream()
                   .filter(it -> withoutNumbers(it).equals(withoutNumbers(name)))
                   .map(it -> yaml.lines(path("services", it)))
                   .toList();
-          if (pair.size() != 2) {
+          if (numberedServices.size() != 2) {
             throw new EditRefused("there are no two numbered services to continue");
           }
-          Span second = pair.get(1);
-          String gap = text.substring(pair.get(0).end(), second.start());
+          Span second = numberedServices.get(1);
+          String gap = text.substring(numberedServices.get(0).end(), second.start());
           if (inBraces && !gap.strip().equals(",")) {
             throw new EditRefused("the two services are not written one after the other");
           }
-          String third = continued(pair.get(0).in(text), second.in(text));
+          String third = continued(numberedServices.get(0).in(text), second.in(text));
           return second.replace(
               text,
               second.in(text) + (inBraces ? gap : Lines.ending(text) + blankLines(gap)) + third);
@@ -148,20 +156,26 @@ final class ComposeEdits {
     return NUMBER.matcher(text).replaceAll("0");
   }
 
-  /** A file or a volume with the next number would not exist. */
+  /**
+   * Continues the numbers of two services: kafka-1 and kafka-2 give kafka-3. It refuses if their
+   * paths differ, because a file or a volume with the next number would not exist.
+   */
   private static String continued(String first, String second) {
     List<String> firstLines = first.lines().toList();
     if (!withoutNumbers(first).equals(withoutNumbers(second))
         || second.lines().anyMatch(it -> it.contains("/") && !firstLines.contains(it))) {
       throw new EditRefused("each of the services has its own settings or files");
     }
-    var before = NUMBER.matcher(first).results().iterator();
+    var firstNumbers = NUMBER.matcher(first).results().iterator();
     return NUMBER
         .matcher(second)
         .replaceAll(
-            it -> {
-              long next = 2 * Long.parseLong(it.group()) - Long.parseLong(before.next().group());
-              return String.format(Locale.ROOT, "%0" + it.group().length() + "d", next);
+            secondNumber -> {
+              // Each number grows by the same step again, and keeps its leading zeros.
+              long next =
+                  2 * Long.parseLong(secondNumber.group())
+                      - Long.parseLong(firstNumbers.next().group());
+              return String.format(Locale.ROOT, "%0" + secondNumber.group().length() + "d", next);
             });
   }
 }

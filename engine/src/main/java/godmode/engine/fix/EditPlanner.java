@@ -33,31 +33,43 @@ import java.util.regex.Pattern;
 
 /** Proposes edits for the changes of a fix. Whether they work is for {@link Verification}. */
 final class EditPlanner {
+
+  /** In place of the index of one definition, selects all of them. */
+  private static final int ALL_DEFINITIONS = -1;
+
   /** How many definitions of a reference are tried, one by one. */
   private static final int DEFINITIONS_MAX = 3;
 
   private static final Pattern GENERATED_FOLDER =
       Pattern.compile("(^|/)(builds|generated|rendered|backup|archive|deprecated)/");
+
+  /** Matches the first line of output of {@code helm template}, or a "do not edit" comment. */
   private static final Pattern GENERATED_HEAD =
       Pattern.compile("(?i)(---\\s*)?# (Source: \\S+/templates/|.{0,200}do not edit)");
 
+  /**
+   * A new value for a setting that the repository already sets.
+   *
+   * @param definitions the places that define the old value, the one with highest precedence first
+   */
   private record Replacement(List<Definition> definitions, String value, String key) {}
 
   private final EditedSnapshot snapshot;
   private final ReviewIndex review;
   private final TechnologyLookup catalog;
   private final References references;
-  private final MissingSettings missing;
+  private final MissingSettings missingSettings;
   private final ChartEdits charts;
-  private final IdentityHashMap<Finding, List<Candidate>> planned = new IdentityHashMap<>();
+  private final IdentityHashMap<Finding, List<Candidate>> candidatesByFinding =
+      new IdentityHashMap<>();
 
   /** The edits for the changes of one fix. */
   private static final class Draft {
     final List<Replacement> replacements = new ArrayList<>();
     final List<Addition> additions = new ArrayList<>();
 
-    /** The lines whose value is replaced. */
-    final Set<SourceLocation> judged = new HashSet<>();
+    /** The lines of the settings whose value is replaced. */
+    final Set<SourceLocation> replacedLines = new HashSet<>();
 
     final Set<NewManifest> newManifests = new LinkedHashSet<>();
     boolean changesSharedValue;
@@ -68,7 +80,7 @@ final class EditPlanner {
     this.review = review;
     this.catalog = catalog;
     this.references = new References(snapshot);
-    this.missing = new MissingSettings(snapshot, catalog);
+    this.missingSettings = new MissingSettings(snapshot, catalog);
     this.charts = new ChartEdits(snapshot, catalog);
   }
 
@@ -79,13 +91,13 @@ final class EditPlanner {
    */
   List<Candidate> plan(Finding finding) {
     if (finding.remedy().changes().isEmpty()) {
-      throw new EditRefused(withoutValue(finding));
+      throw new EditRefused(reasonForNoEdit(finding));
     }
-    return planned.computeIfAbsent(finding, this::candidates);
+    return candidatesByFinding.computeIfAbsent(finding, this::candidates);
   }
 
   /** Why a fix that names no new value gets no edit, and what to do instead. */
-  private static String withoutValue(Finding finding) {
+  private static String reasonForNoEdit(Finding finding) {
     String reason;
     if (finding.places().stream().anyMatch(it -> it.file().matches(".*\\.(java|kt)"))) {
       reason = "it needs a change of the code";
@@ -104,21 +116,22 @@ final class EditPlanner {
     try {
       targets.forEach(target -> plan(target, finding, draft));
     } catch (EditRefused refused) {
+      // That a file must not be edited at all is the more useful reason, so it takes precedence.
       targets.forEach(it -> it.sites().forEach(site -> requireEditable(site.at().file())));
       throw refused;
     }
     List<Addition.Caution> cautions = new ArrayList<>();
     draft.additions.forEach(it -> cautions.addAll(it.cautions()));
-    List<List<Splice>> ways = ways(draft);
+    List<List<Splice>> alternatives = alternativeSplices(draft);
     draft.newManifests.forEach(it -> it.caution(snapshot).ifPresent(cautions::add));
     Fix fix = withCautions(finding.remedy(), cautions);
     Set<String> scope = Verification.scope(finding, review);
-    return ways.stream()
+    return alternatives.stream()
         .map(it -> new Candidate(it, fix, scope, draft.changesSharedValue, 0))
         .toList();
   }
 
-  /** What must be checked about the text that this edit writes comes before the steps. */
+  /** Puts the cautions about the written text before the steps of the fix. */
   private static Fix withCautions(Fix fix, List<Addition.Caution> cautions) {
     List<String> steps = new ArrayList<>(cautions.stream().map(Addition.Caution::step).toList());
     steps.addAll(fix.steps());
@@ -139,16 +152,22 @@ final class EditPlanner {
     return new EditPlanner(edited, reviewed, catalog);
   }
 
-  private List<List<Splice>> ways(Draft draft) {
+  /**
+   * Returns the alternative edits: one for each definition of a value, then one for all of them.
+   */
+  private List<List<Splice>> alternativeSplices(Draft draft) {
     List<Replacement> replacements = draft.replacements;
-    replacements.forEach(it -> requireUnshared(it, draft.judged, replacements));
-    int ways = replacements.stream().mapToInt(it -> it.definitions().size()).max().orElse(1);
+    replacements.forEach(it -> requireUnshared(it, draft.replacedLines, replacements));
+    int definitionCount =
+        replacements.stream().mapToInt(it -> it.definitions().size()).max().orElse(1);
     List<List<Splice>> candidates = new ArrayList<>();
-    for (int way = 0; way < Math.min(ways, DEFINITIONS_MAX); way++) {
-      candidates.add(splices(draft, way));
+    for (int definitionIndex = 0;
+        definitionIndex < Math.min(definitionCount, DEFINITIONS_MAX);
+        definitionIndex++) {
+      candidates.add(splices(draft, definitionIndex));
     }
-    if (ways > 1) {
-      candidates.add(splices(draft, -1));
+    if (definitionCount > 1) {
+      candidates.add(splices(draft, ALL_DEFINITIONS));
     }
     if (candidates.get(0).isEmpty()) {
       throw new EditRefused("no edit is known for it");
@@ -202,26 +221,28 @@ final class EditPlanner {
       }
       return;
     }
-    List<ChartEdits.Assignment> values = charts.of(target, finding);
-    for (ChartEdits.Assignment value : values) {
-      value
+    List<ChartEdits.Assignment> assignments = charts.of(target, finding);
+    for (ChartEdits.Assignment assignment : assignments) {
+      assignment
           .written()
           .ifPresentOrElse(
-              site -> replace(target, site, value.value(), draft),
-              () -> draft.additions.add(charts.insert(value)));
+              site -> replace(target, site, assignment.value(), draft),
+              () -> draft.additions.add(charts.insert(assignment)));
     }
-    if (!values.isEmpty()
+    // Chart values and structural edits make the whole change, so no setting is left to replace.
+    if (!assignments.isEmpty()
         || draft.additions.addAll(StructuralEdits.of(target, finding, snapshot))) {
       return;
     }
-    List<Site> written =
+    List<Site> writtenSites =
         target.sites().stream()
-            .filter(it -> it.inference() != InferenceLevel.DEFAULT && !missing.isDefault(it))
+            .filter(
+                it -> it.inference() != InferenceLevel.DEFAULT && !missingSettings.isDefault(it))
             .toList();
-    if (written.isEmpty()) {
-      draft.additions.addAll(missing.additions(target));
+    if (writtenSites.isEmpty()) {
+      draft.additions.addAll(missingSettings.additions(target));
     }
-    written.forEach(site -> replace(target, site, target.value(), draft));
+    writtenSites.forEach(site -> replace(target, site, target.value(), draft));
   }
 
   private void replace(Target target, Site site, String value, Draft draft) {
@@ -233,6 +254,8 @@ final class EditPlanner {
     if (definitions.isEmpty()) {
       throw new EditRefused("the value at " + site.at() + " is computed");
     }
+    // A chart value, a variable with several uses, and a definition in another file whose uses are
+    // unknown can all affect other settings.
     draft.changesSharedValue |=
         isInValues(site)
             || definitions.stream()
@@ -240,10 +263,11 @@ final class EditPlanner {
                     it ->
                         it.uses().size() > 1
                             || (it.uses().isEmpty() && !it.value().file().equals(token.file())));
-    draft.judged.add(references.lineOf(token));
+    draft.replacedLines.add(references.lineOf(token));
     draft.replacements.add(new Replacement(definitions, value, key(target, site)));
   }
 
+  /** Whether a template takes the value from a values file. */
   private static boolean isInValues(Site site) {
     return !site.at().written().equals(site.at().withoutOrigins());
   }
@@ -252,9 +276,10 @@ final class EditPlanner {
     return site.key().isEmpty() ? target.attribute().label() : site.key();
   }
 
+  /** Finds the text of the value that is to be replaced. */
   private Span token(Target target, Site site) {
     Class<?> type = target.attribute().type();
-    boolean exact = target.attribute().isSetting() || type == Integer.class;
+    boolean needsExactMatch = target.attribute().isSetting() || type == Integer.class;
     SourceLocation at = site.at().written();
     String text = snapshot.text(at.file());
     String key = key(target, site);
@@ -262,8 +287,9 @@ final class EditPlanner {
     Optional<Span> token =
         isInValues(site) ? ValueFinder.find(text, at, "", site.value(), true) : Optional.empty();
     if (token.isEmpty()) {
-      token = ValueFinder.find(text, at, key, site.value(), exact);
+      token = ValueFinder.find(text, at, key, site.value(), needsExactMatch);
     }
+    // Kafka producers call this setting "acks".
     if (token.isEmpty() && target.attribute().equals(Attributes.ACKNOWLEDGED_BY)) {
       token = ValueFinder.find(text, at, "acks", site.value(), false);
     }
@@ -271,6 +297,7 @@ final class EditPlanner {
       YamlSource yaml = YamlSource.at(text, at);
       token = ValueFinder.within(text, yaml.span(yaml.pathAt(at)), key, site.value());
     }
+    // The new value of a duration is a bare number, which cannot replace one with a unit.
     return token
         .filter(it -> type != Duration.class || it.in(text).matches("\\d+"))
         .orElseThrow(() -> new EditRefused(at + " does not spell out the value of " + key));
@@ -278,12 +305,12 @@ final class EditPlanner {
 
   /** Refuses a variable that other settings use, too. */
   private void requireUnshared(
-      Replacement replacement, Set<SourceLocation> judged, List<Replacement> all) {
+      Replacement replacement, Set<SourceLocation> replacedLines, List<Replacement> replacements) {
     Definition strongest = replacement.definitions().get(0);
     for (SourceLocation use : strongest.uses()) {
       if (strongest.uses().size() > 1
-          && !judged.contains(use)
-          && all.stream().noneMatch(it -> references.sets(use, it.key()))) {
+          && !replacedLines.contains(use)
+          && replacements.stream().noneMatch(it -> references.sets(use, it.key()))) {
         throw new EditRefused(
             "the value at " + references.lineOf(strongest.value()) + " is shared with " + use);
       }
@@ -291,47 +318,55 @@ final class EditPlanner {
   }
 
   /**
-   * @param way which definition of each value to change; all of them if negative
+   * Returns the splices of a draft.
+   *
+   * @param definitionIndex which definition of each value to change; all of them if negative
    */
-  private List<Splice> splices(Draft draft, int way) {
-    Map<Span, String> values = new HashMap<>();
+  private List<Splice> splices(Draft draft, int definitionIndex) {
+    Map<Span, String> newValuesBySpan = new HashMap<>();
     for (Replacement replacement : draft.replacements) {
-      List<Definition> all = replacement.definitions();
-      (way < 0 ? all : List.of(all.get(Math.min(way, all.size() - 1))))
-          .forEach(it -> values.put(it.value(), replacement.value()));
+      List<Definition> definitions = replacement.definitions();
+      (definitionIndex < 0
+              ? definitions
+              : List.of(definitions.get(Math.min(definitionIndex, definitions.size() - 1))))
+          .forEach(it -> newValuesBySpan.put(it.value(), replacement.value()));
     }
     SpliceSet replaced = new SpliceSet();
-    values.forEach(
+    newValuesBySpan.forEach(
         (span, value) -> {
           String text = snapshot.text(span.file());
           String spelled = Literals.replacing(text, span, value);
-          Span real = new Span(snapshot.realPath(span.file()), span.start(), span.end());
+          Span spanInRealFile = new Span(snapshot.realPath(span.file()), span.start(), span.end());
           replaced.add(
-              spelled.equals(span.in(text)) ? List.of() : List.of(new Splice(real, spelled)));
+              spelled.equals(span.in(text))
+                  ? List.of()
+                  : List.of(new Splice(spanInRealFile, spelled)));
         });
+    // From the bottom up, so that no addition moves the location of a later one.
     List<Addition> additions =
         draft.additions.stream().sorted(Comparator.comparing(Addition::at).reversed()).toList();
-    return together(replaced.all(), additions, draft)
-        .orElseGet(() -> inTurn(replaced, additions, draft));
+    return applyTogether(replaced.all(), additions, draft)
+        .orElseGet(() -> applyInTurn(replaced, additions, draft));
   }
 
   /** Applies each addition to the unchanged text, which need not be parsed again. */
-  private Optional<List<Splice>> together(
+  private Optional<List<Splice>> applyTogether(
       List<Splice> replaced, List<Addition> additions, Draft draft) {
-    SpliceSet all = SpliceSet.of(replaced);
+    SpliceSet combined = SpliceSet.of(replaced);
     for (Addition addition : additions) {
       List<Splice> splices = splices(addition, snapshot, draft);
       // Whether a removal leaves an empty collection depends on the others.
       boolean removes = splices.stream().anyMatch(it -> it.text().isEmpty());
-      if (!all.accepts(splices) || (removes && additions.size() > 1)) {
+      if (!combined.accepts(splices) || (removes && additions.size() > 1)) {
         return Optional.empty();
       }
-      all.add(splices);
+      combined.add(splices);
     }
-    return Optional.of(all.all());
+    return Optional.of(combined.all());
   }
 
-  private List<Splice> inTurn(SpliceSet replaced, List<Addition> additions, Draft draft) {
+  /** Applies each addition to the result of the one before, for additions that interfere. */
+  private List<Splice> applyInTurn(SpliceSet replaced, List<Addition> additions, Draft draft) {
     SortedMap<String, String> texts = replaced.applyTo(snapshot);
     for (Addition addition : additions) {
       EditedSnapshot state = snapshot.with(texts);
@@ -350,10 +385,14 @@ final class EditPlanner {
         draft.newManifests.add(created);
         created.listings(state).forEach(it -> splices.addAll(splices(it, state, draft)));
       }
-      String real = snapshot.realPath(edited.file());
+      String realPath = snapshot.realPath(edited.file());
       splices.addAll(
           Splice.between(
-              real, state.textOrEmpty(real), edited.text(), edited.sameHead(), edited.sameTail()));
+              realPath,
+              state.textOrEmpty(realPath),
+              edited.text(),
+              edited.sameHead(),
+              edited.sameTail()));
     }
     return splices;
   }
