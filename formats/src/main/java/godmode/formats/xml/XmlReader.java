@@ -34,7 +34,10 @@ public final class XmlReader {
 
   private XmlReader() {}
 
-  /** The root element; empty where the file is malformed, which becomes a problem. */
+  /**
+   * Returns the root element; empty if the file is blank or malformed. A malformed file is
+   * reported.
+   */
   public static Optional<XmlElement> read(SourceFile file, ProblemSink problems) {
     String text = file.text().orElse("");
     if (text.isBlank()) {
@@ -43,6 +46,7 @@ public final class XmlReader {
     try {
       return parse(SourceLocation.startOf(file.path()), text);
     } catch (XMLStreamException malformed) {
+      // The parser gives no location, or -1, if it does not know the line.
       int line =
           Math.max(
               1, malformed.getLocation() == null ? 1 : malformed.getLocation().getLineNumber());
@@ -75,33 +79,35 @@ public final class XmlReader {
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     factory.setProperty(XMLInputFactory.IS_COALESCING, true);
+    // The parser rejects white space before the XML declaration, so that is stripped and counted.
     XMLStreamReader reader = factory.createXMLStreamReader(new StringReader(text.stripLeading()));
-    int skipped =
+    int skippedLines =
         (int) text.substring(0, text.length() - text.stripLeading().length()).lines().count();
-    return tree(start.file(), start.line() - 1 + Math.max(0, skipped - 1), reader);
+    return tree(start.file(), start.line() - 1 + Math.max(0, skippedLines - 1), reader);
   }
 
   private static Optional<XmlElement> tree(String path, int linesBefore, XMLStreamReader reader)
       throws XMLStreamException {
-    Deque<XmlElement> open = new ArrayDeque<>();
+    Deque<XmlElement> openElements = new ArrayDeque<>();
     Optional<XmlElement> root = Optional.empty();
     while (reader.hasNext()) {
       int event = reader.next();
       if (event == XMLStreamConstants.START_ELEMENT) {
-        if (open.size() >= NESTING_MAX) {
+        if (openElements.size() >= NESTING_MAX) {
           throw new TooDeepException(reader.getLocation());
         }
         XmlElement element = element(path, linesBefore, reader);
-        if (open.isEmpty()) {
+        if (openElements.isEmpty()) {
           root = Optional.of(element);
         } else {
-          open.peek().add(element);
+          openElements.peek().add(element);
         }
-        open.push(element);
+        openElements.push(element);
       } else if (event == XMLStreamConstants.END_ELEMENT) {
-        open.pop();
+        openElements.pop();
       } else if (event == XMLStreamConstants.CHARACTERS || event == XMLStreamConstants.CDATA) {
-        Optional.ofNullable(open.peek()).ifPresent(element -> element.addText(reader.getText()));
+        Optional.ofNullable(openElements.peek())
+            .ifPresent(element -> element.addText(reader.getText()));
       }
     }
     return root;
@@ -114,8 +120,9 @@ public final class XmlReader {
     }
     String name = reader.getLocalName();
     // The parser points past the tag. Without attributes the tag is <name>, so its start is known.
-    int behind = Math.max(1, reader.getLocation().getColumnNumber());
-    int column = attributes.isEmpty() ? Math.max(1, behind - name.length() - 2) : 1;
+    int columnAfterTag = Math.max(1, reader.getLocation().getColumnNumber());
+    int column =
+        attributes.isEmpty() ? Math.max(1, columnAfterTag - name.length() - "<>".length()) : 1;
     int line = linesBefore + Math.max(1, reader.getLocation().getLineNumber());
     return new XmlElement(name, new SourceLocation(path, line, column), attributes);
   }

@@ -16,11 +16,12 @@ import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.parser.ParserImpl;
 
 /**
- * The documents of a text up to the first that is malformed.
+ * The YAML documents of a text, up to the first one that is malformed.
  *
- * @param failedLine where in the text the malformed document begins, the first line being 0; -1 if
- *     all are well-formed
- * @param nodes how many values and keys they hold, aliases expanded
+ * @param problems errors that made the reader skip something
+ * @param notices likely mistakes in text that could still be parsed
+ * @param failedLine the 0-based line at which the malformed document begins; -1 if there is none
+ * @param nodes how many values and keys the documents hold, with aliases expanded
  */
 record DocumentStream(
     List<ConfigNode> roots,
@@ -38,13 +39,15 @@ record DocumentStream(
   static DocumentStream read(SourceLocation offset, int linesBefore, String text, long nodesMax) {
     Reading reading = new Reading(offset, linesBefore, text, nodesMax);
     reading.run();
-    if (reading.complaint.isPresent()) {
-      Optional<String> repaired = YamlRepairer.after(reading.complaint.get(), text);
+    if (reading.parserError.isPresent()) {
+      Optional<String> repaired = YamlRepairer.after(reading.parserError.get(), text);
       if (repaired.isPresent()) {
-        Reading again = new Reading(offset, linesBefore, repaired.get(), nodesMax);
-        again.run();
-        if (again.roots.size() > reading.roots.size() || again.complaint.isEmpty()) {
-          reading = again;
+        Reading repairedReading = new Reading(offset, linesBefore, repaired.get(), nodesMax);
+        repairedReading.run();
+        // The repair counts only if it gets further than the original text did.
+        if (repairedReading.roots.size() > reading.roots.size()
+            || repairedReading.parserError.isEmpty()) {
+          reading = repairedReading;
         }
       }
     }
@@ -52,8 +55,8 @@ record DocumentStream(
         reading.roots,
         reading.problems,
         reading.notices,
-        reading.complaint.isPresent() ? reading.documentLine : -1,
-        reading.nodes);
+        reading.parserError.isPresent() ? reading.documentLine : -1,
+        reading.nodeCount);
   }
 
   /** One pass over a text. */
@@ -65,15 +68,19 @@ record DocumentStream(
     private final List<ReadProblem> problems = new ArrayList<>();
     private final List<ReadProblem> notices = new ArrayList<>();
     private final long nodesMax;
-    private Optional<String> complaint = Optional.empty();
+
+    /** The parser's message if it failed; an empty text for a failure that has none. */
+    private Optional<String> parserError = Optional.empty();
+
     private int documentLine;
-    private long nodes;
+    private long nodeCount;
 
     Reading(SourceLocation offset, int linesBefore, String text, long nodesMax) {
       this.locator = new MarkLocator(offset, linesBefore, text);
       this.text = text;
       this.nodesMax = nodesMax;
       LoaderOptions options = new LoaderOptions();
+      // DocumentTree enforces its own limits, and reports them with a location.
       options.setCodePointLimit(Integer.MAX_VALUE);
       options.setNestingDepthLimit(Integer.MAX_VALUE);
       this.parser = new ParserImpl(new CodePointReader(text), options);
@@ -81,10 +88,11 @@ record DocumentStream(
 
     void run() {
       try {
+        // Skips the event that starts the stream.
         parser.getEvent();
         while (parser.checkEvent(Event.ID.DocumentStart)
             && roots.size() < YamlReader.DOCUMENTS_MAX) {
-          document();
+          readDocument();
         }
         if (parser.checkEvent(Event.ID.DocumentStart)) {
           problems.add(
@@ -96,11 +104,12 @@ record DocumentStream(
                       YamlReader.DOCUMENTS_MAX)));
         }
       } catch (RejectedDocumentException e) {
-        complaint = Optional.of("");
+        parserError = Optional.of("");
         problems.add(new ReadProblem(e.at(), e.what(), e.kind()));
       } catch (MarkedYAMLException e) {
         Mark mark = e.getProblemMark() == null ? e.getContextMark() : e.getProblemMark();
         fail(locator.place(mark), e.getProblem() + " " + e.getContext());
+        // SnakeYAML throws NumberFormatException for some malformed escapes and numbers.
       } catch (YAMLException | NumberFormatException e) {
         fail(locator.start(), "");
       }
@@ -111,11 +120,13 @@ record DocumentStream(
       return FileTypes.extension(locator.start().file()).equals("json") ? "JSON" : "YAML";
     }
 
-    private void document() {
+    private void readDocument() {
       documentLine = parser.getEvent().getStartMark().getLine();
-      DocumentTree tree = new DocumentTree(parser, locator, problems, notices, nodesMax - nodes);
+      DocumentTree tree =
+          new DocumentTree(parser, locator, problems, notices, nodesMax - nodeCount);
       ConfigNode root = tree.value();
-      nodes += root.nodes();
+      nodeCount += root.nodes();
+      // Skips the event that ends the document.
       parser.getEvent();
       if (!root.isNull()) {
         roots.add(root);
@@ -123,7 +134,7 @@ record DocumentStream(
     }
 
     private void fail(SourceLocation at, String parserMessage) {
-      complaint = Optional.of(parserMessage);
+      parserError = Optional.of(parserMessage);
       problems.add(
           new ReadProblem(
               at,

@@ -26,7 +26,7 @@ import org.yaml.snakeyaml.parser.Parser;
  */
 final class DocumentTree {
   private static final String STANDARD_TAGS = "tag:yaml.org,2002:";
-  private static final String MERGE = "<<";
+  private static final String MERGE_KEY = "<<";
 
   /** Aliased text counts toward the limit too, because readers process each copy. */
   private static final int CHARACTERS_PER_NODE = 20;
@@ -34,7 +34,7 @@ final class DocumentTree {
   /** Many detectors look at every word of a command. Linux has the same limit for one argument. */
   private static final int COMMAND_LENGTH_MAX = 128 * 1024;
 
-  private static final Set<String> COMMANDS = Set.of("command", "args", "entrypoint");
+  private static final Set<String> COMMAND_KEYS = Set.of("command", "args", "entrypoint");
 
   private final Parser parser;
   private final MarkLocator locator;
@@ -42,7 +42,7 @@ final class DocumentTree {
   private final List<ReadProblem> notices;
   private final long nodesMax;
   private final Map<String, ConfigNode> anchors = new HashMap<>();
-  private long nodes;
+  private long nodeCount;
   private int depth;
 
   DocumentTree(
@@ -65,25 +65,23 @@ final class DocumentTree {
       return alias(alias);
     }
     SourceLocation at = locator.place(event.getStartMark());
-    count(at, 1);
+    countNodes(at, 1);
     ConfigNode value;
     if (event instanceof ScalarEvent scalar) {
       value = tagged(scalar(scalar), scalar.getTag());
     } else {
       CollectionStartEvent start = (CollectionStartEvent) event;
-      forget(start);
+      forgetAnchor(start);
       depth++;
       checkDepth(at, depth);
       value = tagged(event.is(Event.ID.MappingStart) ? mapping(at) : sequence(at), start.getTag());
       depth--;
     }
-    remember((NodeEvent) event, value);
+    rememberAnchor((NodeEvent) event, value);
     return value;
   }
 
-  /**
-   * The next value, with a notice if it only looks like the number, word or entry that it is not.
-   */
+  /** Reads the next value, and adds a notice if it has a character that only looks like a space. */
   private ConfigNode checkedValue() {
     ConfigNode value = value();
     if (value.isScalar() && !value.quoted() && SyntaxErrors.hasFalseSpace(value.written())) {
@@ -102,7 +100,7 @@ final class DocumentTree {
               + " that starts with *",
           ProblemKind.LOST_DOCUMENT);
     }
-    count(at, target.nodes() + target.characters() / CHARACTERS_PER_NODE);
+    countNodes(at, target.nodes() + target.characters() / CHARACTERS_PER_NODE);
     checkDepth(at, depth + target.depth());
     return target;
   }
@@ -111,13 +109,13 @@ final class DocumentTree {
    * An anchor that is being defined hides an older one of the same name, so that no value contains
    * itself.
    */
-  private void forget(NodeEvent event) {
+  private void forgetAnchor(NodeEvent event) {
     if (event.getAnchor() != null) {
       anchors.remove(event.getAnchor());
     }
   }
 
-  private void remember(NodeEvent event, ConfigNode value) {
+  private void rememberAnchor(NodeEvent event, ConfigNode value) {
     if (event.getAnchor() != null) {
       anchors.put(event.getAnchor(), value);
     }
@@ -126,15 +124,16 @@ final class DocumentTree {
   private ConfigNode scalar(ScalarEvent event) {
     SourceLocation at = locator.place(event.getStartMark());
     ScalarStyle style = event.getScalarStyle();
-    boolean plain = style == ScalarStyle.PLAIN;
+    boolean isPlain = style == ScalarStyle.PLAIN;
     SourceLocation textAt = at;
+    // The text of a block scalar begins on the next line, and a quoted one after the quote.
     if (style == ScalarStyle.LITERAL || style == ScalarStyle.FOLDED) {
       textAt = locator.below(event.getStartMark());
-    } else if (!plain) {
+    } else if (!isPlain) {
       textAt = locator.behind(event.getStartMark());
     }
-    boolean text = !plain || (STANDARD_TAGS + "str").equals(event.getTag());
-    ConfigNode value = ConfigNode.scalar(at, textAt, event.getValue(), text);
+    boolean isString = !isPlain || (STANDARD_TAGS + "str").equals(event.getTag());
+    ConfigNode value = ConfigNode.scalar(at, textAt, event.getValue(), isString);
     if (value.isUnresolved()) {
       problems.add(new ReadProblem(at, value.reason() + " and was skipped; shorten it"));
     }
@@ -151,9 +150,10 @@ final class DocumentTree {
   }
 
   private ConfigNode mapping(SourceLocation at) {
-    MappingEntries entries = new MappingEntries(notices, depth == 1);
+    MappingEntries entries = new MappingEntries(notices, /* isRoot= */ depth == 1);
     while (!parser.checkEvent(Event.ID.MappingEnd)) {
       ConfigNode key = value();
+      // Such a character is not indentation, so the structure is not what the author sees.
       if (key.isScalar() && !key.quoted() && SyntaxErrors.hasFalseSpace(key.written())) {
         throw new RejectedDocumentException(
             key.place(),
@@ -161,17 +161,17 @@ final class DocumentTree {
             ProblemKind.LOST_DOCUMENT);
       }
       ConfigNode value = checkedValue();
-      if (key.isScalar() && !key.quoted() && key.written().equals(MERGE)) {
-        count(value.place(), entries.merge(value));
+      if (key.isScalar() && !key.quoted() && key.written().equals(MERGE_KEY)) {
+        countNodes(value.place(), entries.merge(value));
       } else {
-        entries.own(key, COMMANDS.contains(key.written()) ? command(value) : value);
+        entries.own(key, COMMAND_KEYS.contains(key.written()) ? withinCommandLimit(value) : value);
       }
     }
     parser.getEvent();
     return ConfigNode.mapping(at, entries.inOrder());
   }
 
-  private ConfigNode command(ConfigNode value) {
+  private ConfigNode withinCommandLimit(ConfigNode value) {
     if (value.isMapping() || value.characters() <= COMMAND_LENGTH_MAX) {
       return value;
     }
@@ -182,21 +182,26 @@ final class DocumentTree {
     return ConfigNode.unresolved(value.place(), "", reason);
   }
 
+  /**
+   * Keeps tags that carry meaning, such as {@code !Ref}. YAML's basic types and the non-specific
+   * tag {@code !} add nothing.
+   */
   private static ConfigNode tagged(ConfigNode value, @Nullable String tag) {
     if (tag == null || tag.equals("!")) {
       return value;
     }
-    String standard = tag.startsWith(STANDARD_TAGS) ? tag.substring(STANDARD_TAGS.length()) : "";
-    return switch (standard) {
+    String standardName =
+        tag.startsWith(STANDARD_TAGS) ? tag.substring(STANDARD_TAGS.length()) : "";
+    return switch (standardName) {
       case "str", "int", "float", "bool", "null", "map", "seq" -> value;
       case "" -> value.withTag(tag);
-      default -> value.withTag("!!" + standard);
+      default -> value.withTag("!!" + standardName);
     };
   }
 
-  private void count(SourceLocation at, long more) {
-    nodes += more;
-    if (nodes > nodesMax) {
+  private void countNodes(SourceLocation at, long addedNodes) {
+    nodeCount += addedNodes;
+    if (nodeCount > nodesMax) {
       throw new RejectedDocumentException(
           at,
           String.format(

@@ -10,19 +10,21 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The entries of one mapping while it is read: its own ones win over merged ones, the last of two
- * equal keys wins, and of several merged mappings the first one wins.
+ * Collects the entries of one YAML mapping while it is read. Its own entries win over those merged
+ * with {@code <<}, the last of two equal keys wins, and of several merged mappings the first one
+ * wins.
  */
 final class MappingEntries {
   private static final String MISSING_SEPARATOR =
       "one object replaces another; separate them with ---";
 
+  /** If one of these occurs twice at the top, two Kubernetes objects lack a separator. */
   private static final Set<String> OBJECT_KEYS = Set.of("apiVersion", "kind");
 
   private final List<ReadProblem> notices;
   private final boolean isRoot;
-  private final Map<String, ConfigNode.Entry> own = new LinkedHashMap<>();
-  private final Map<String, ConfigNode.Entry> merged = new LinkedHashMap<>();
+  private final Map<String, ConfigNode.Entry> ownEntries = new LinkedHashMap<>();
+  private final Map<String, ConfigNode.Entry> mergedEntries = new LinkedHashMap<>();
 
   /** Whether it holds several Kubernetes objects; their other keys need no notices then. */
   private boolean joinsDocuments;
@@ -32,8 +34,10 @@ final class MappingEntries {
     this.notices = notices;
   }
 
+  /** Adds an entry that the mapping itself holds. */
   void own(ConfigNode key, ConfigNode value) {
     if (!key.isScalar()) {
+      // YAML parses the placeholder {{ name }} as a mapping whose key is a mapping.
       notices.add(
           new ReadProblem(
               key.place(),
@@ -42,14 +46,14 @@ final class MappingEntries {
                   : "a key that is not a string was skipped; use a string"));
       return;
     }
-    ConfigNode.Entry before =
-        own.put(key.written(), new ConfigNode.Entry(key.written(), key.place(), value));
-    if (before != null) {
-      duplicate(key, before.keyPlace().line());
+    ConfigNode.Entry previous =
+        ownEntries.put(key.written(), new ConfigNode.Entry(key.written(), key.place(), value));
+    if (previous != null) {
+      reportDuplicate(key, previous.keyPlace().line());
     }
   }
 
-  private void duplicate(ConfigNode key, int firstLine) {
+  private void reportDuplicate(ConfigNode key, int firstLine) {
     String name = key.written();
     // JSON has no comments, so people write them under keys such as "//".
     if (name.startsWith("//") || name.equals("_comment") || joinsDocuments) {
@@ -62,6 +66,7 @@ final class MappingEntries {
             String.format(
                 Locale.ROOT,
                 "%s is written twice, first in line %d, so %s",
+                // Only a short, plain name is fit to be quoted in a message.
                 name.matches("[\\w./-]{1,80}") ? "the key '" + name + "'" : "a key",
                 firstLine,
                 joinsDocuments ? MISSING_SEPARATOR : "the first value is lost; remove one of them"),
@@ -75,11 +80,11 @@ final class MappingEntries {
    */
   int merge(ConfigNode value) {
     if (value.isSequence()) {
-      int seen = 0;
+      int visitedCount = 0;
       for (ConfigNode item : value.items()) {
-        seen += merge(item);
+        visitedCount += merge(item);
       }
-      return seen;
+      return visitedCount;
     }
     if (!value.isMapping() && !value.isNull()) {
       notices.add(
@@ -88,14 +93,14 @@ final class MappingEntries {
               "a merge key '<<' needs a mapping or an alias of one; it was skipped"));
     }
     List<ConfigNode.Entry> entries = value.entries();
-    entries.forEach(entry -> merged.putIfAbsent(entry.key(), entry));
+    entries.forEach(entry -> mergedEntries.putIfAbsent(entry.key(), entry));
     return entries.size();
   }
 
-  /** Merged entries first, each where its key came first, with own values in their place. */
+  /** Returns the merged entries and then the own ones, which override them. */
   List<ConfigNode.Entry> inOrder() {
-    List<ConfigNode.Entry> all = new ArrayList<>(merged.values());
-    all.addAll(own.values());
-    return all;
+    List<ConfigNode.Entry> entries = new ArrayList<>(mergedEntries.values());
+    entries.addAll(ownEntries.values());
+    return entries;
   }
 }

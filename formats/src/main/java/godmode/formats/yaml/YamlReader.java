@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads YAML, and JSON as a part of it, into located trees.
+ * Reads YAML, and JSON as a subset of it, into trees whose values know their positions.
  *
  * <p>Anchors and merge keys are resolved, nothing is instantiated, and no input makes it throw. A
- * malformed document becomes a problem; the documents before it are read, and those after it unless
- * the file looks like a template, which may also parse as nonsense: see {@link YamlFile#templated}.
+ * malformed document becomes a problem, and the documents before it are read. So are those after
+ * it, unless the file looks like a template: see {@link YamlFile#templated}.
  */
 public final class YamlReader {
   /** Values and keys in one file with its aliases expanded; stops alias bombs. */
@@ -29,8 +29,13 @@ public final class YamlReader {
   /** Reading a file stops after this many errors, because each one restarts the parser. */
   private static final int PROBLEMS_MAX = 20;
 
+  /** Matches the {@code ---} that starts a document. */
   private static final Pattern SEPARATOR = Pattern.compile("^---(?=\\s|$)", Pattern.MULTILINE);
 
+  /**
+   * Matches the start of a Helm expression, such as {@code {{ .Values.x }}} or {@code {{ include
+   * "y" }}}, but not an expression of GitHub Actions, which begins with a dollar sign.
+   */
   private static final Pattern TEMPLATE =
       Pattern.compile(
           "\\{\\{-|(?<!\\$)\\{\\{\\s*(/\\*|\\(|\\$?\\.(Values|Release|Chart|Capabilities|Files"
@@ -68,29 +73,32 @@ public final class YamlReader {
     List<YamlDocument> documents = new ArrayList<>();
     List<ReadProblem> problems = new ArrayList<>();
     List<ReadProblem> notices = new ArrayList<>();
-    boolean templated = looksTemplated(text);
-    String rest = YamlRepairer.printable(text);
-    int line = 0;
-    long nodes = 0;
+    boolean isTemplate = looksTemplated(text);
+    String remainingText = YamlRepairer.printable(text);
+    int linesBefore = 0;
+    long nodeCount = 0;
     while (true) {
-      DocumentStream stream = DocumentStream.read(offset, line, rest, NODES_MAX - nodes);
+      DocumentStream stream =
+          DocumentStream.read(offset, linesBefore, remainingText, NODES_MAX - nodeCount);
       for (ConfigNode root : stream.roots()) {
         documents.add(new YamlDocument(documents.size(), root));
       }
       problems.addAll(stream.problems());
       notices.addAll(stream.notices());
-      nodes += stream.nodes();
+      nodeCount += stream.nodes();
       // What follows a broken document of a template would only be more nonsense.
-      boolean goOn = stream.failedLine() >= 0 && !templated;
-      int next = goOn ? separatorAfter(rest, stream.failedLine()) : -1;
-      if (next < 0 || documents.size() >= DOCUMENTS_MAX || problems.size() >= PROBLEMS_MAX) {
+      boolean shouldResume = stream.failedLine() >= 0 && !isTemplate;
+      int nextSeparator = shouldResume ? separatorAfter(remainingText, stream.failedLine()) : -1;
+      if (nextSeparator < 0
+          || documents.size() >= DOCUMENTS_MAX
+          || problems.size() >= PROBLEMS_MAX) {
         break;
       }
-      line += LineBreaks.count(rest.substring(0, next));
-      rest = rest.substring(next);
+      linesBefore += LineBreaks.count(remainingText.substring(0, nextSeparator));
+      remainingText = remainingText.substring(nextSeparator);
     }
     List<ReadProblem> firstNotices = notices.stream().distinct().limit(PROBLEMS_MAX).toList();
-    return new YamlFile(offset.file(), documents, problems, firstNotices, templated);
+    return new YamlFile(offset.file(), documents, problems, firstNotices, isTemplate);
   }
 
   /** Whether a problem or notice of this reader says that a whole document or object is missing. */
@@ -102,19 +110,20 @@ public final class YamlReader {
   private static int separatorAfter(String text, int line) {
     Matcher matcher = SEPARATOR.matcher(text);
     int[] starts = LineBreaks.lineStarts(text);
-    boolean found = line + 1 < starts.length && matcher.find(starts[line + 1]);
-    return found ? matcher.start() : -1;
+    boolean hasSeparator = line + 1 < starts.length && matcher.find(starts[line + 1]);
+    return hasSeparator ? matcher.start() : -1;
   }
 
   /** Whether a text holds expressions of Helm or Go templates, so that it is no YAML yet. */
   public static boolean looksTemplated(String text) {
     // Trying the pattern at every position would take longer than parsing the text.
     Matcher expression = TEMPLATE.matcher(text).useTransparentBounds(true);
-    for (int at = text.indexOf("{{"); at >= 0; at = text.indexOf("{{", at + 1)) {
-      if (expression.region(at, text.length()).lookingAt()) {
+    for (int start = text.indexOf("{{"); start >= 0; start = text.indexOf("{{", start + 1)) {
+      if (expression.region(start, text.length()).lookingAt()) {
         return true;
       }
     }
+    // Only a template trims white space in this way.
     return text.contains("-}}");
   }
 }
