@@ -92,7 +92,7 @@ public final class Engine {
             "preload");
     loader.setDaemon(true);
     // The review loads the same classes, so it reports any failure itself.
-    loader.setUncaughtExceptionHandler((thread, failure) -> {}); // the review meets it again
+    loader.setUncaughtExceptionHandler((thread, failure) -> {});
     loader.start();
   }
 

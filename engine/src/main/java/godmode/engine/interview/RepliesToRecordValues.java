@@ -16,26 +16,31 @@ import java.util.stream.Collectors;
 /** Converts replies to values of the design record. */
 public final class RepliesToRecordValues {
   static final Note IMPLIED = new Note(Provenance.IMPLIED.word(), "", "", "");
+
+  /** How many source locations a note in the record cites. */
   private static final int PLACES_NOTED = 3;
 
   private RepliesToRecordValues() {}
 
-  /** The safe values of what a screen asks; open risks. */
+  /**
+   * The safe value of each field that applies, by record path. These values are recorded as
+   * assumed, so they remain open risks.
+   */
   static Map<String, FieldValue> safe(Question question) {
-    Map<String, FieldValue> given = new LinkedHashMap<>();
-    Map<String, String> texts = new LinkedHashMap<>();
+    Map<String, FieldValue> valuesByPath = new LinkedHashMap<>();
+    Map<String, String> textsByPath = new LinkedHashMap<>();
     for (QuestionField field : question.fields()) {
-      if (!field.safe().isEmpty() && question.applies(field, texts)) {
-        given.put(field.path(), new FieldValue(field.safe(), Provenance.ASSUMED, ""));
-        texts.put(field.path(), field.safe());
+      if (!field.safe().isEmpty() && question.applies(field, textsByPath)) {
+        valuesByPath.put(field.path(), new FieldValue(field.safe(), Provenance.ASSUMED, ""));
+        textsByPath.put(field.path(), field.safe());
       }
     }
-    return given;
+    return valuesByPath;
   }
 
   /**
-   * Adds what a value puts into the record, and how it came about. Taking what is recommended
-   * writes nothing.
+   * Adds a reply to the values of the record, with notes on how it came about. Accepting the
+   * recommendation without a comment adds nothing.
    */
   static void expand(
       Question question,
@@ -45,37 +50,45 @@ public final class RepliesToRecordValues {
       Map<String, Note> notes) {
     QuestionField field = question.field(path).orElseThrow();
     Optional<Recommendation> advice = question.advice(field);
-    boolean agreed =
+    boolean acceptsRecommendation =
         advice.isPresent()
             && value.text().equals(advice.get().choice())
             && value.because().isEmpty();
-    if (agreed) {
+    if (acceptsRecommendation) {
       return;
     }
-    String instead =
+    String rejectedChoice =
         advice
             .map(Recommendation::choice)
-            .or(() -> field.proposal().map(Question.Proposal::value).filter(v -> isOther(v, value)))
+            .or(
+                () ->
+                    field
+                        .proposal()
+                        .map(Question.Proposal::value)
+                        .filter(v -> overridesProposal(v, value)))
             .orElse("");
-    for (String place : field.paths()) {
-      given.put(place, value.text());
-      if (!place.endsWith(".because") || place.startsWith("consensus.")) {
+    for (String recordPath : field.paths()) {
+      given.put(recordPath, value.text());
+      // A reason is not a decision and gets no note, except the reason for consensus.
+      if (!recordPath.endsWith(".because") || recordPath.startsWith("consensus.")) {
         notes.put(
-            place, new Note(value.how().word(), evidence(question), instead, value.because()));
+            recordPath,
+            new Note(value.how().word(), evidence(question), rejectedChoice, value.because()));
       }
-      ImpliedAnswers.of(place, value.text())
+      ImpliedAnswers.of(recordPath, value.text())
           .forEach(
-              (implied, text) -> {
-                given.put(implied, text);
-                notes.put(implied, IMPLIED);
+              (impliedPath, text) -> {
+                given.put(impliedPath, text);
+                notes.put(impliedPath, IMPLIED);
               });
     }
     if (advice.isPresent() && !value.because().isEmpty()) {
+      // The reason is stored beside the choice: "x.chosen" becomes "x.because".
       given.put(path.replaceFirst("chosen$", "because"), value.because());
     }
   }
 
-  private static boolean isOther(String proposed, FieldValue value) {
+  private static boolean overridesProposal(String proposed, FieldValue value) {
     return !proposed.equals(value.text()) && value.how() == Provenance.ANSWERED;
   }
 
@@ -89,18 +102,21 @@ public final class RepliesToRecordValues {
         .collect(Collectors.joining(", "));
   }
 
-  /** What is proposed; where nothing is, the safe value, or any. */
+  /**
+   * The likely value of each field: the proposed one, else the safe one, else the first choice or
+   * the example.
+   */
   public static Map<String, FieldValue> likely(Question question) {
-    Map<String, FieldValue> given = new LinkedHashMap<>();
+    Map<String, FieldValue> valuesByPath = new LinkedHashMap<>();
     for (QuestionField field : question.fields()) {
       String example = field.isNeeded() ? field.example() : "";
-      String any = field.choices().isEmpty() ? example : field.choices().get(0).value();
-      String safe = field.safe().isEmpty() ? any : field.safe();
-      String text = field.proposal().map(Question.Proposal::value).orElse(safe);
+      String arbitraryValue = field.choices().isEmpty() ? example : field.choices().get(0).value();
+      String fallback = field.safe().isEmpty() ? arbitraryValue : field.safe();
+      String text = field.proposal().map(Question.Proposal::value).orElse(fallback);
       if (!text.isEmpty()) {
-        given.put(field.path(), new FieldValue(text, Provenance.CONFIRMED, ""));
+        valuesByPath.put(field.path(), new FieldValue(text, Provenance.CONFIRMED, ""));
       }
     }
-    return given;
+    return valuesByPath;
   }
 }

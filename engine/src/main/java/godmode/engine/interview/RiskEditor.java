@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Records which of the risks on the page do not apply. */
+/** Lets the user dismiss the risks on the report page that do not apply. */
 public final class RiskEditor {
   private final Session session;
-  private final Runnable kept;
+  private final Runnable saveDraft;
 
   /**
-   * @param kept runs after each change, so that an interrupted session keeps it
+   * @param saveDraft runs after each change, so that an interrupted session keeps it
    */
-  RiskEditor(Session session, Runnable kept) {
+  RiskEditor(Session session, Runnable saveDraft) {
     this.session = session;
-    this.kept = kept;
+    this.saveDraft = saveDraft;
   }
 
   /** The risks whose fixes the page would list now, in its order. */
@@ -39,12 +39,14 @@ public final class RiskEditor {
   /** Records that a risk does not apply, or else says what is wrong with the reason. */
   public Optional<String> dismiss(Risk risk, String because) {
     Map<String, String> values = new LinkedHashMap<>();
-    String components = DesignRecordKey.of(DismissedRisk.COMPONENTS, risk.id());
+    String componentsPath = DesignRecordKey.of(DismissedRisk.COMPONENTS, risk.id());
+    // The new components are added to those for which the risk was already dismissed.
     if (!risk.components().isEmpty()) {
       values.put(
-          components,
+          componentsPath,
           Stream.concat(
-                  risk.components().stream(), session.review().declared().list(components).stream())
+                  risk.components().stream(),
+                  session.review().declared().list(componentsPath).stream())
               .distinct()
               .collect(Collectors.joining(", ")));
     }
@@ -55,7 +57,7 @@ public final class RiskEditor {
             .findFirst();
     if (problem.isEmpty()) {
       session.answers().answer(values, Map.of());
-      kept.run();
+      saveDraft.run();
     }
     return problem;
   }
@@ -63,6 +65,6 @@ public final class RiskEditor {
   /** Takes back what this session has dismissed. */
   public void restore() {
     session.answers().withdraw(path -> DesignRecordKey.split(path).get(0).equals("dismissed"));
-    kept.run();
+    saveDraft.run();
   }
 }

@@ -38,8 +38,13 @@ public final class SessionDraft implements AutoCloseable {
   private static final String CACHE = DotGodmodeFolder.FOLDER + "/cache";
 
   private final Session session;
+
+  /** The draft as an absolute path. */
   private final Path file;
+
+  /** The draft's path relative to the root. */
   private final String path;
+
   private final String user;
   private final Instant now;
   private final FileChannel channel;
@@ -63,13 +68,13 @@ public final class SessionDraft implements AutoCloseable {
    * @throws UserError if nothing can be written here, or another session is open
    */
   public static SessionDraft open(Session session, String user, Instant now) throws IOException {
-    String name = CACHE + "/" + session.system() + ".lock";
-    Path file = PathContainmentCheck.resolve(session.root(), name);
+    String lockPath = CACHE + "/" + session.system() + ".lock";
+    Path lockFile = PathContainmentCheck.resolve(session.root(), lockPath);
     try {
       Files.createDirectories(PathContainmentCheck.resolve(session.root(), CACHE));
-      ignore(session);
+      ignoreCacheInGit(session);
       FileChannel channel =
-          FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+          FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       FileLock lock = lock(channel);
       if (lock == null) {
         channel.close();
@@ -77,11 +82,11 @@ public final class SessionDraft implements AutoCloseable {
             "another session is designing "
                 + session.system()
                 + " here; finish it first (it holds "
-                + name
+                + lockPath
                 + ")");
       }
       return new SessionDraft(session, user, now, channel, lock);
-    } catch (FileSystemException refused) {
+    } catch (FileSystemException e) {
       throw new UserError(
           "cannot write below "
               + session.root().resolve(DotGodmodeFolder.FOLDER)
@@ -89,7 +94,7 @@ public final class SessionDraft implements AutoCloseable {
     }
   }
 
-  private static void ignore(Session session) throws IOException {
+  private static void ignoreCacheInGit(Session session) throws IOException {
     Path file = PathContainmentCheck.resolve(session.root(), CACHE + "/.gitignore");
     if (!Files.exists(file)) {
       AtomicFile.write(file, "*\n");
@@ -99,7 +104,8 @@ public final class SessionDraft implements AutoCloseable {
   private static @Nullable FileLock lock(FileChannel channel) throws IOException {
     try {
       return channel.tryLock();
-    } catch (OverlappingFileLockException sameProgram) {
+    } catch (OverlappingFileLockException e) {
+      // This JVM holds the lock already, which also means that another session is open.
       return null;
     }
   }
@@ -112,67 +118,76 @@ public final class SessionDraft implements AutoCloseable {
   /**
    * Loads the answers of an interrupted session.
    *
-   * @param wanted which of them, by path
-   * @return how many there are
+   * @param isWanted selects the answers to load, by record path
+   * @return how many decisions were loaded
    */
-  int resume(Predicate<String> wanted) throws IOException {
-    Optional<DeclaredValues> kept = kept();
-    if (kept.isEmpty()) {
+  int resume(Predicate<String> isWanted) throws IOException {
+    Optional<DeclaredValues> saved = readDraft();
+    if (saved.isEmpty()) {
       return 0;
     }
-    Map<String, String> given = new LinkedHashMap<>();
+    Map<String, String> answers = new LinkedHashMap<>();
     Map<String, Note> notes = new LinkedHashMap<>();
-    DesignRecordWriter.values(kept.get())
+    DesignRecordWriter.values(saved.get())
         .forEach(
             (field, text) -> {
+              // The record lists experiments one by one ("experiments.0.name"), but the answer is
+              // one list of names.
               if (field.matches("experiments\\.\\d+\\.name")) {
-                given.merge("experiments", text, (names, name) -> names + ", " + name);
+                answers.merge("experiments", text, (names, name) -> names + ", " + name);
+                // "schema" and "decided.*" describe the record and are not answers.
               } else if (!field.equals("schema") && !field.startsWith("decided.")) {
-                given.put(field, text);
+                answers.put(field, text);
               }
             });
-    for (String name : kept.get().keys("decided")) {
-      String mark = "decided." + DesignRecordKey.key(name) + ".";
+    for (String decisionPath : saved.get().keys("decided")) {
+      String notePrefix = "decided." + DesignRecordKey.key(decisionPath) + ".";
       notes.put(
-          name,
+          decisionPath,
           new Note(
-              kept.get().text(mark + "from").orElse("answered"),
-              kept.get().text(mark + "evidence").orElse(""),
-              kept.get().text(mark + "instead-of").orElse(""),
-              kept.get().text(mark + "because").orElse("")));
+              saved.get().text(notePrefix + "from").orElse("answered"),
+              saved.get().text(notePrefix + "evidence").orElse(""),
+              saved.get().text(notePrefix + "instead-of").orElse(""),
+              saved.get().text(notePrefix + "because").orElse("")));
     }
+    // The answer about operations was expanded to entries such as "operations.pay.data".
     if (notes.containsKey("operations")) {
-      given.keySet().removeIf(field -> field.matches("operations\\..*\\.data"));
-      given.put("operations", operations(kept.get()));
+      answers.keySet().removeIf(field -> field.matches("operations\\..*\\.data"));
+      answers.put("operations", operations(saved.get()));
     }
-    given.entrySet().removeIf(e -> DesignRecordSchema.check(e.getKey(), e.getValue()).isPresent());
-    given.keySet().removeIf(wanted.negate());
-    notes.keySet().removeIf(wanted.negate());
-    if (!given.isEmpty()) {
-      session.answers().answer(given, notes);
+    answers
+        .entrySet()
+        .removeIf(e -> DesignRecordSchema.check(e.getKey(), e.getValue()).isPresent());
+    answers.keySet().removeIf(isWanted.negate());
+    notes.keySet().removeIf(isWanted.negate());
+    if (!answers.isEmpty()) {
+      session.answers().answer(answers, notes);
     }
-    return (int) given.keySet().stream().filter(notes::containsKey).count();
+    return (int) answers.keySet().stream().filter(notes::containsKey).count();
   }
 
   /** The operations as they were answered: {@code pay on orders, browse}. */
-  private static String operations(DeclaredValues kept) {
-    return kept.keys("operations").stream()
+  private static String operations(DeclaredValues saved) {
+    return saved.keys("operations").stream()
         .map(
             name ->
                 name
-                    + kept.text(DesignRecordKey.of("operations.*.data", name))
+                    + saved
+                        .text(DesignRecordKey.of("operations.*.data", name))
                         .map(data -> " on " + data)
                         .orElse(""))
         .collect(Collectors.joining(", "));
   }
 
-  private Optional<DeclaredValues> kept() throws IOException {
+  private Optional<DeclaredValues> readDraft() throws IOException {
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }
-    DesignRecord.ReadResult reading =
+    DesignRecord.ReadResult readResult =
         DesignRecord.read(path, Files.readString(file), DesignRecord.Kind.PART);
-    return reading.problems().isEmpty() ? Optional.of(reading.declarations()) : Optional.empty();
+    return readResult.problems().isEmpty()
+        ? Optional.of(readResult.declarations())
+        : Optional.empty();
   }
 
   /** Saves the answers so far. */

@@ -55,7 +55,7 @@ public final class SessionFiles {
   public SessionFiles(Session session, DocumentRequest documents, String user, Instant now) {
     this.session = session;
     this.root = session.project().root();
-    this.documents = documents.in(inside(root, documents.folder()));
+    this.documents = documents.in(relativeFolderInside(root, documents.folder()));
     this.user = user;
     this.now = now;
   }
@@ -68,59 +68,65 @@ public final class SessionFiles {
    */
   public record Written(Review review, List<String> paths) {}
 
-  private static String inside(Path root, String folder) {
-    Path place = root.resolve(folder).normalize();
-    if (!place.startsWith(root)) {
+  private static String relativeFolderInside(Path root, String folder) {
+    Path resolved = root.resolve(folder).normalize();
+    if (!resolved.startsWith(root)) {
       throw new UserError(
           "--out " + folder + " leads out of " + root + "; name a folder inside it");
     }
-    return root.relativize(place).toString().replace('\\', '/');
+    return root.relativize(resolved).toString().replace('\\', '/');
   }
 
   /**
    * What is to be written.
    *
+   * @param review the review with the record as it will be written
    * @param documented the review that documents are made of
+   * @param files the design record first, and then the documents
    */
   private record Planned(Review review, Review documented, List<Document> files) {}
 
   private Planned plan() throws IOException {
     String path = session.project().recordPath(session.system());
-    Optional<String> before = session.project().text(path);
-    String after = recorded(DesignRecord.upgraded(path, before.orElse("")));
-    DeclaredValues written = DotGodmodeFolder.declarations(path, after, DesignRecord.Kind.RECORD);
-    Review review = session.reviewOf(written);
+    Optional<String> oldRecordText = session.project().text(path);
+    String newRecordText = recordWithAnswers(DesignRecord.upgraded(path, oldRecordText.orElse("")));
+    DeclaredValues declarations =
+        DotGodmodeFolder.declarations(path, newRecordText, DesignRecord.Kind.RECORD);
+    Review review = session.reviewOf(declarations);
     List<Document> files = new ArrayList<>();
-    files.add(new Document(path, after));
-    Review documented = session.documented(written, review);
-    files.addAll(Documents.of(documented, documents, this::present));
+    files.add(new Document(path, newRecordText));
+    Review documented = session.documented(declarations, review);
+    files.addAll(Documents.of(documented, documents, this::currentText));
     return new Planned(review, documented, files);
   }
 
-  /** Answers of a person are noted with their author; those of a file speak for themselves. */
-  private String recorded(String before) {
-    Map<String, String> given = new LinkedHashMap<>();
-    if (before.isEmpty()) {
-      given.put("system.name", session.system());
+  /**
+   * The text of the record with this session's answers. A person's answers are noted with their
+   * author; those from an answers file get no note.
+   */
+  private String recordWithAnswers(String oldRecordText) {
+    Map<String, String> unattributedValues = new LinkedHashMap<>();
+    if (oldRecordText.isEmpty()) {
+      unattributedValues.put("system.name", session.system());
     }
-    given.putAll(DesignRecordWriter.values(session.answers().fromFile()));
-    String after =
+    unattributedValues.putAll(DesignRecordWriter.values(session.answers().fromFile()));
+    String newRecordText =
         DesignRecordWriter.apply(
-            DesignRecordWriter.apply(before, given),
+            DesignRecordWriter.apply(oldRecordText, unattributedValues),
             session.answers().answered(),
             new DesignRecordWriter.Author(user, LocalDate.ofInstant(now, ZoneOffset.UTC)),
             notes());
-    Set<String> stated = new LinkedHashSet<>(session.answers().answered().keySet());
-    stated.addAll(given.keySet());
+    Set<String> answeredPaths = new LinkedHashSet<>(session.answers().answered().keySet());
+    answeredPaths.addAll(unattributedValues.keySet());
     Review review = session.review();
     String path = session.project().recordPath(session.system());
     return DesignRecordWriter.stale(
-        DesignRecordWriter.withoutDroppedEntries(after),
+        DesignRecordWriter.withoutDroppedEntries(newRecordText),
         StaleDecisions.of(
-            DotGodmodeFolder.declarations(path, before, DesignRecord.Kind.PART),
-            DotGodmodeFolder.declarations(path, after, DesignRecord.Kind.RECORD),
+            DotGodmodeFolder.declarations(path, oldRecordText, DesignRecord.Kind.PART),
+            DotGodmodeFolder.declarations(path, newRecordText, DesignRecord.Kind.RECORD),
             new DecisionContext(review.designs(), review.declared()),
-            stated));
+            answeredPaths));
   }
 
   /** A decision that neither a person nor an option gave follows from another answer. */
@@ -135,7 +141,7 @@ public final class SessionFiles {
     return notes;
   }
 
-  private Optional<String> present(String path) {
+  private Optional<String> currentText(String path) {
     try {
       return session.project().text(path);
     } catch (IOException failure) {
@@ -159,21 +165,22 @@ public final class SessionFiles {
     ExclusiveLock lock = lock();
     try (lock) {
       Planned plan = plan();
-      Map<Path, String> changed = new LinkedHashMap<>();
+      Map<Path, String> changedTexts = new LinkedHashMap<>();
       for (Document file : plan.files()) {
-        if (!present(file.path()).equals(Optional.of(file.text()))) {
-          changed.put(PathContainmentCheck.resolve(root, file.path()), file.text());
+        if (!currentText(file.path()).equals(Optional.of(file.text()))) {
+          changedTexts.put(PathContainmentCheck.resolve(root, file.path()), file.text());
         }
       }
       Path attributes =
           PathContainmentCheck.resolve(root, DotGodmodeFolder.FOLDER + "/.gitattributes");
+      // Git's union merge keeps the log rows of both branches without a conflict.
       if (!Files.exists(attributes)) {
-        changed.put(attributes, "distributed-results.tsv merge=union\n");
+        changedTexts.put(attributes, "distributed-results.tsv merge=union\n");
       }
       try {
-        AtomicFile.writeAll(changed, () -> append(lock, plan.review()));
-      } catch (IOException refused) {
-        throw new UserError(String.valueOf(refused.getMessage()));
+        AtomicFile.writeAll(changedTexts, () -> append(lock, plan.review()));
+      } catch (IOException e) {
+        throw new UserError(String.valueOf(e.getMessage()));
       }
       List<String> paths = new ArrayList<>(paths(plan.files()));
       paths.add(LOG);
@@ -191,11 +198,11 @@ public final class SessionFiles {
 
   /** Keeps other sessions from writing; nothing but the log's own lock is needed. */
   private ExclusiveLock lock() throws IOException {
-    Path log = log(LOG);
+    Path logFile = writableLogFile(LOG);
     Optional<ExclusiveLock> lock;
     try {
-      lock = new SessionLogFile(log).lock();
-    } catch (FileSystemException refused) {
+      lock = new SessionLogFile(logFile).lock();
+    } catch (FileSystemException e) {
       throw unwritable();
     }
     return lock.orElseThrow(
@@ -209,8 +216,8 @@ public final class SessionFiles {
   /**
    * The files that this session would change.
    *
-   * @param stale the record, if something else is answered than it says, and the documents that are
-   *     out of date; where there is none, those that would be written
+   * @param stale the record, if the answers differ from it, and the documents that are out of date;
+   *     if no document exists, those that would be written
    * @param inOlderFormat the documents that an earlier version wrote, which cannot be compared
    */
   public record Checked(List<String> stale, List<String> inOlderFormat) {
@@ -219,26 +226,28 @@ public final class SessionFiles {
 
   /** Compares the files with what {@link #write} would leave behind. */
   public Checked check() throws IOException {
-    boolean gated = session.review().open().stream().anyMatch(OpenDecision::isGate);
-    if (gated) {
+    boolean hasOpenGate = session.review().open().stream().anyMatch(OpenDecision::isGate);
+    // While a decision that gates the rest is open, only the documents are compared.
+    if (hasOpenGate) {
       return check(
           session.documented(session.answers().declared(), session.withCounterexamples()),
           List.of());
     }
     Planned plan = plan();
     Document record = plan.files().get(0);
-    boolean answered =
+    boolean hasAnswers =
         !session.answers().answered().isEmpty() || !session.answers().fromFile().isEmpty();
-    boolean differs =
-        answered && present(record.path()).filter(it -> !it.equals(record.text())).isPresent();
-    return check(plan.documented(), differs ? List.of(record.path()) : List.of());
+    boolean isRecordStale =
+        hasAnswers
+            && currentText(record.path()).filter(it -> !it.equals(record.text())).isPresent();
+    return check(plan.documented(), isRecordStale ? List.of(record.path()) : List.of());
   }
 
   private Checked check(Review review, List<String> staleRecords) {
     List<String> stale = new ArrayList<>(staleRecords);
     List<String> inOlderFormat = new ArrayList<>();
-    for (Document document : Documents.committed(review, documents, this::present)) {
-      Optional<String> text = present(document.path());
+    for (Document document : Documents.committed(review, documents, this::currentText)) {
+      Optional<String> text = currentText(document.path());
       if (text.filter(DocumentFormat::isOlder).isPresent()) {
         inOlderFormat.add(document.path());
       } else if (!text.equals(Optional.of(document.text()))) {
@@ -248,7 +257,7 @@ public final class SessionFiles {
     return new Checked(stale, inOlderFormat);
   }
 
-  private Path log(String path) throws IOException {
+  private Path writableLogFile(String path) throws IOException {
     Path file = PathContainmentCheck.resolve(root, path);
     Path folder = root.resolve(DotGodmodeFolder.FOLDER);
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
@@ -264,7 +273,7 @@ public final class SessionFiles {
   private void append(ExclusiveLock lock, Review review) {
     try {
       SessionLogFile.append(lock, SessionLog.HEADER, SessionLog.row(review, now));
-    } catch (IOException refused) {
+    } catch (IOException e) {
       throw unwritable();
     }
   }

@@ -16,7 +16,7 @@ import java.util.Optional;
  * next one terminates that line first. A row that does not fit on the disk is rolled back.
  */
 final class SessionLogFile {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
 
   private final Path file;
 
@@ -26,7 +26,7 @@ final class SessionLogFile {
 
   /** Keeps other sessions from writing; empty if one of them takes too long. */
   Optional<ExclusiveLock> lock() throws IOException {
-    return ExclusiveLock.acquire(file, PATIENCE);
+    return ExclusiveLock.acquire(file, LOCK_TIMEOUT);
   }
 
   /**
@@ -42,23 +42,23 @@ final class SessionLogFile {
     String text = size == 0 ? header + row : (endsLine(channel, size) ? row : "\n" + row);
     ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
     channel.position(size);
-    boolean done = false;
+    boolean isWritten = false;
     try {
       while (bytes.hasRemaining()) {
         channel.write(bytes);
       }
       channel.force(true);
-      done = true;
+      isWritten = true;
     } finally {
-      if (!done) {
+      if (!isWritten) {
         channel.truncate(size);
       }
     }
   }
 
   private static boolean endsLine(FileChannel channel, long size) throws IOException {
-    ByteBuffer last = ByteBuffer.allocate(1);
-    channel.read(last, size - 1);
-    return last.get(0) == '\n';
+    ByteBuffer lastByte = ByteBuffer.allocate(1);
+    channel.read(lastByte, size - 1);
+    return lastByte.get(0) == '\n';
   }
 }

@@ -17,16 +17,16 @@ final class StaleDecisions {
   private StaleDecisions() {}
 
   /** The record paths that depend on the CAP choice of a data class. */
-  static List<String> dependents(DecisionContext it, String dataClass) {
-    String data = "data." + DesignRecordKey.key(dataClass) + ".";
+  static List<String> dependents(DecisionContext context, String dataClass) {
+    String dataPrefix = "data." + DesignRecordKey.key(dataClass) + ".";
     List<String> paths = new ArrayList<>();
-    List.of("else", "conflicts.strategy", "rpo", "rto").forEach(f -> paths.add(data + f));
-    for (BusinessOperation operation : it.operations()) {
+    List.of("else", "conflicts.strategy", "rpo", "rto").forEach(f -> paths.add(dataPrefix + f));
+    for (BusinessOperation operation : context.operations()) {
       if (operation.dataClass().equals(dataClass)) {
         paths.add(DesignRecordKey.of("operations.*.consistency", operation.id()));
       }
     }
-    for (Cluster store : it.storesOf(dataClass)) {
+    for (Cluster store : context.storesOf(dataClass)) {
       paths.add(DesignRecordKey.of("stores.*.replication.style", store.id()));
       paths.add(DesignRecordKey.of("stores.*.failover", store.id()));
     }
@@ -41,25 +41,30 @@ final class StaleDecisions {
    *
    * @param before the previous declarations
    * @param after the current declarations
-   * @param given the answers of this session, which are not stale
+   * @param answeredPaths the answers of this session, which are not stale
    */
   static Map<String, String> of(
-      DeclaredValues before, DeclaredValues after, DecisionContext it, Set<String> given) {
-    Map<String, String> marks = new LinkedHashMap<>();
-    for (String dataClass : it.classes()) {
+      DeclaredValues before,
+      DeclaredValues after,
+      DecisionContext context,
+      Set<String> answeredPaths) {
+    Map<String, String> reasonsByPath = new LinkedHashMap<>();
+    for (String dataClass : context.classes()) {
+      // These two fields make up the CAP choice.
       for (String field : List.of("reads", "partition")) {
         String path = "data." + DesignRecordKey.key(dataClass) + "." + field;
-        Optional<String> old = before.text(path);
-        Optional<String> now = after.text(path);
-        if (old.isPresent() && now.isPresent() && !old.equals(now)) {
-          for (String dependent : dependents(it, dataClass)) {
-            if (before.text(dependent).isPresent() && !given.contains(dependent)) {
-              marks.putIfAbsent(dependent, path + " was " + old.get() + " and is " + now.get());
+        Optional<String> oldValue = before.text(path);
+        Optional<String> newValue = after.text(path);
+        if (oldValue.isPresent() && newValue.isPresent() && !oldValue.equals(newValue)) {
+          for (String dependent : dependents(context, dataClass)) {
+            if (before.text(dependent).isPresent() && !answeredPaths.contains(dependent)) {
+              reasonsByPath.putIfAbsent(
+                  dependent, path + " was " + oldValue.get() + " and is " + newValue.get());
             }
           }
         }
       }
     }
-    return marks;
+    return reasonsByPath;
   }
 }

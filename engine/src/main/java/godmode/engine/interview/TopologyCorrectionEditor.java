@@ -11,37 +11,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Records a person's corrections of the map in a session. */
+/**
+ * Records a person's corrections of the map, which is the interview's list of components and their
+ * connections.
+ */
 public final class TopologyCorrectionEditor {
   private final Session session;
-  private final Runnable kept;
+  private final Runnable saveDraft;
 
   /**
-   * @param kept runs after each correction, so that an interrupted session keeps it
+   * @param saveDraft runs after each correction, so that an interrupted session keeps it
    */
-  public TopologyCorrectionEditor(Session session, Runnable kept) {
+  public TopologyCorrectionEditor(Session session, Runnable saveDraft) {
     this.session = session;
-    this.kept = kept;
+    this.saveDraft = saveDraft;
   }
 
   /** Changes the functions on the map. */
   public FunctionEditor functions() {
-    return new FunctionEditor(session, kept);
+    return new FunctionEditor(session, saveDraft);
   }
 
   /** Changes the dependencies between the components. */
   public DependencyEditor dependencies() {
-    return new DependencyEditor(session, kept);
+    return new DependencyEditor(session, saveDraft);
   }
 
   /** Changes what single functions need. */
   public NeedsEditor needs() {
-    return new NeedsEditor(session, kept);
+    return new NeedsEditor(session, saveDraft);
   }
 
   /** Dismisses risks that do not apply. */
   public RiskEditor risks() {
-    return new RiskEditor(session, kept);
+    return new RiskEditor(session, saveDraft);
   }
 
   /** The stores on the map that a text can mean. */
@@ -80,10 +83,11 @@ public final class TopologyCorrectionEditor {
     Map<String, DesignRecordWriter.Note> notes = new LinkedHashMap<>();
     fields.forEach((field, value) -> values.put(path(name, field), value));
     fields.keySet().stream()
+        // A reason is not a decision of its own, so it gets no note.
         .filter(field -> !field.equals("because"))
         .forEach(field -> notes.put(path(name, field), DesignRecordWriter.Note.ANSWERED));
     session.answers().answer(values, notes);
-    kept.run();
+    saveDraft.run();
   }
 
   private static String path(String name, String field) {

@@ -50,7 +50,7 @@ public record DownloadCache(Path folder) {
     try (InputStream in = Files.newInputStream(file(digest))) {
       return Optional.of(in.readNBytes(ARCHIVE_BYTES_MAX))
           .filter(archive -> digest(archive).equals(digest));
-    } catch (IOException unreadable) {
+    } catch (IOException e) {
       return Optional.empty();
     }
   }
@@ -67,6 +67,7 @@ public record DownloadCache(Path folder) {
   }
 
   private Path file(String digest) {
+    // Windows allows no colon in a file name.
     return folder.resolve(digest.replace(':', '-'));
   }
 }

@@ -37,7 +37,7 @@ public record LockFile(SortedMap<Item, String> digests) {
   }
 
   /**
-   * That of a directory; empty if it has none.
+   * Reads the lock file of a directory; {@link #EMPTY} if it has none.
    *
    * @throws UserError if it is damaged, or of a later schema
    */
@@ -89,9 +89,9 @@ public record LockFile(SortedMap<Item, String> digests) {
         .orElseThrow(() -> damaged(entry.place(), "this entry has no " + name));
   }
 
-  private static UserError damaged(SourceLocation at, String what) {
+  private static UserError damaged(SourceLocation at, String problem) {
     return new UserError(
-        at + ": " + what + "; correct the file, or delete it and run `godmode download`");
+        at + ": " + problem + "; correct the file, or delete it and run `godmode download`");
   }
 
   private static String key(Kind kind) {
@@ -100,9 +100,9 @@ public record LockFile(SortedMap<Item, String> digests) {
 
   /** These entries, and those of another file for the items that this one lacks. */
   public LockFile orElse(LockFile other) {
-    SortedMap<Item, String> all = new TreeMap<>(other.digests);
-    all.putAll(digests);
-    return new LockFile(all);
+    SortedMap<Item, String> mergedDigests = new TreeMap<>(other.digests);
+    mergedDigests.putAll(digests);
+    return new LockFile(mergedDigests);
   }
 
   public Optional<String> digest(Item item) {
@@ -114,6 +114,7 @@ public record LockFile(SortedMap<Item, String> digests) {
     StringBuilder text = new StringBuilder("# Written by 'godmode download'. Commit this file.\n");
     text.append("schema: " + SCHEMA + "\n");
     for (Kind kind : Kind.values()) {
+      // The heading is written once, and only if the kind has an entry.
       String heading = key(kind) + ":\n";
       for (Map.Entry<Item, String> entry : digests.entrySet()) {
         if (entry.getKey().kind() == kind) {

@@ -18,16 +18,23 @@ import java.util.stream.Collectors;
 
 /** Answers readers from a lock file and the cache, and remembers what they asked for. */
 public final class LockedDownloads implements Downloads {
+
+  /** The result for a withheld item: it is locked, has no files, and causes no notice. */
   private static final Lookup WITHHELD = new Lookup(true, Map.of(), Optional.empty());
 
   private final LockFile lock;
   private final DownloadCache cache;
-  private final Set<String> withheld;
-  private final Set<Item> sources;
+
+  /** The charts and modules to treat as empty, named as by {@link #family}. */
+  private final Set<String> withheldFamilies;
+
+  /** The items of the lock file, without their versions. */
+  private final Set<Item> lockedSources;
+
   private final Map<Item, Lookup> lookups = new HashMap<>();
   private final SortedMap<Item, SourceLocation> references = new TreeMap<>();
 
-  /** What a review makes of an item. */
+  /** Whether an item is absent from the lock file, locked but not in the cache, or readable. */
   private enum State {
     UNLISTED,
     MISSING,
@@ -41,8 +48,8 @@ public final class LockedDownloads implements Downloads {
   private LockedDownloads(LockFile lock, DownloadCache cache, Set<String> withheld) {
     this.lock = lock;
     this.cache = cache;
-    this.withheld = withheld;
-    this.sources =
+    this.withheldFamilies = withheld;
+    this.lockedSources =
         lock.digests().keySet().stream().map(Item::withoutVersion).collect(Collectors.toSet());
   }
 
@@ -53,12 +60,12 @@ public final class LockedDownloads implements Downloads {
   }
 
   private Lookup lookUp(Item item) {
-    if (!withheld.isEmpty() && withheld.contains(family(item))) {
+    if (!withheldFamilies.isEmpty() && withheldFamilies.contains(family(item))) {
       return WITHHELD;
     }
     Optional<String> digest = lock.digest(item);
     if (digest.isEmpty()) {
-      return sources.contains(item.withoutVersion())
+      return lockedSources.contains(item.withoutVersion())
           ? new Lookup(
               false,
               Map.of(),
@@ -81,7 +88,7 @@ public final class LockedDownloads implements Downloads {
   private static Map<String, byte[]> unpack(Item item, byte[] archive) {
     try {
       return item.kind() == Kind.CHART ? TarArchive.readChart(archive) : TarArchive.read(archive);
-    } catch (IOException damaged) {
+    } catch (IOException e) {
       return Map.of();
     }
   }
@@ -96,19 +103,21 @@ public final class LockedDownloads implements Downloads {
   }
 
   /**
-   * The charts and modules that two reviews have not read alike: one from the cache, say, and the
-   * other from the catalog or not at all. Their differences would not be those of the revisions.
+   * The charts and modules that two reviews have read differently, such as from the cache in one
+   * and from the catalog in the other. Comparing them would report differences that no revision
+   * made.
    */
   public SortedSet<String> incomparableWith(LockedDownloads other) {
-    Map<String, Map<Item, State>> theirs = other.statesByFamily();
+    Map<String, Map<Item, State>> otherStatesByFamily = other.statesByFamily();
     SortedSet<String> families = new TreeSet<>();
     statesByFamily()
         .forEach(
-            (family, own) -> {
-              Map<Item, State> their = theirs.getOrDefault(family, own);
-              Set<State> states = new HashSet<>(own.values());
-              states.addAll(their.values());
-              if (!own.equals(their) && states.size() > 1) {
+            (family, ownStates) -> {
+              Map<Item, State> otherStates = otherStatesByFamily.getOrDefault(family, ownStates);
+              Set<State> states = new HashSet<>(ownStates.values());
+              states.addAll(otherStates.values());
+              // Different versions are comparable as long as all of them are in the same state.
+              if (!ownStates.equals(otherStates) && states.size() > 1) {
                 families.add(family);
               }
             });
@@ -134,6 +143,8 @@ public final class LockedDownloads implements Downloads {
 
   /** Names an item in all its versions. A chart keeps its name when it moves to another host. */
   private static String family(Item item) {
+    // A chart's name is the last path segment, without a digest ("@sha256:…") or the ending of an
+    // archive ("-1.2.3.tgz").
     return item.kind().word()
         + " "
         + (item.kind() == Kind.CHART

@@ -21,7 +21,7 @@ public final class CatalogTables {
         new StringBuilder("# Hazards\n\n| rule | technology | hazard |\n|---|---|---|\n");
     for (Technology technology : Catalog.load().all()) {
       for (Hazard hazard : technology.hazards()) {
-        row(table, hazard.name(), technology.id(), hazard.title());
+        appendRow(table, hazard.name(), technology.id(), hazard.title());
       }
     }
     return table.toString();
@@ -32,12 +32,12 @@ public final class CatalogTables {
     StringBuilder table =
         new StringBuilder("# Technologies\n\n| id | name | type |\n|---|---|---|\n");
     for (Technology technology : Catalog.load().all()) {
-      row(table, technology.id(), technology.name(), technology.type().word());
+      appendRow(table, technology.id(), technology.name(), technology.type().word());
     }
     return table.toString();
   }
 
-  private static void row(StringBuilder table, String... cells) {
+  private static void appendRow(StringBuilder table, String... cells) {
     table.append("| ").append(String.join(" | ", cells)).append(" |\n");
   }
 

@@ -35,13 +35,15 @@ public final class ExplainableNameIndex {
    * The technology of that id or name, without regard to case: {@code kafka}, {@code Apache Kafka}.
    */
   public Optional<Technology> technology(String name) {
-    String wanted = name.strip().toLowerCase(Locale.ROOT);
+    String normalizedName = name.strip().toLowerCase(Locale.ROOT);
     return technologies
-        .byId(wanted)
+        .byId(normalizedName)
         .or(
             () ->
                 technologies.all().stream()
-                    .filter(one -> one.name().toLowerCase(Locale.ROOT).equals(wanted))
+                    .filter(
+                        technology ->
+                            technology.name().toLowerCase(Locale.ROOT).equals(normalizedName))
                     .findFirst());
   }
 
@@ -50,10 +52,10 @@ public final class ExplainableNameIndex {
     List<String> stores = stores();
     return ValidationMessages.nearest(name.toLowerCase(Locale.ROOT), stores)
         .map(
-            near ->
+            suggestion ->
                 ValidationMessages.quote(name)
                     + " is not in the catalog; did you mean "
-                    + near
+                    + suggestion
                     + "?")
         .orElse(
             ValidationMessages.quote(name)
@@ -64,7 +66,7 @@ public final class ExplainableNameIndex {
   /** The ids of all stores, caches and brokers of the catalog, sorted. */
   public List<String> stores() {
     return technologies.all().stream()
-        .filter(known -> known.type().keepsState())
+        .filter(technology -> technology.type().keepsState())
         .map(Technology::id)
         .sorted()
         .toList();
@@ -88,8 +90,8 @@ public final class ExplainableNameIndex {
   }
 
   /** The closest name, if one is close enough. */
-  public static Optional<String> nearest(String name, List<String> known) {
-    return ValidationMessages.nearest(name, known);
+  public static Optional<String> nearest(String name, List<String> knownNames) {
+    return ValidationMessages.nearest(name, knownNames);
   }
 
   /** The error message for an unknown name, with the closest known one. */
@@ -101,14 +103,14 @@ public final class ExplainableNameIndex {
       names.add(concept.id());
       concept.aliases().forEach(alias -> names.add(alias.toLowerCase(Locale.ROOT)));
     }
-    String meant =
+    String hint =
         ValidationMessages.nearest(name.toLowerCase(Locale.ROOT), List.copyOf(new TreeSet<>(names)))
-            .map(near -> "did you mean " + near + "? ")
+            .map(suggestion -> "did you mean " + suggestion + "? ")
             .orElse("");
     return "no rule, technology or concept is named "
         + ValidationMessages.quote(name)
         + "; "
-        + meant
+        + hint
         + "'godmode rules' lists the rules, 'godmode explain concepts' the concepts";
   }
 }

@@ -22,31 +22,31 @@ public record RuleNameResolver(List<Rule> rules) {
     rules = List.copyOf(rules);
   }
 
-  /** Of the rules on the class path. */
+  /** Creates a resolver for the rules on the class path. */
   public static RuleNameResolver bundled() {
     return new RuleNameResolver(Rules.onClassPath());
   }
 
   /** The rule of that name. */
   public Optional<Rule> find(String name) {
-    return rules.stream().filter(rule -> answersTo(rule, name)).findFirst();
+    return rules.stream().filter(rule -> hasCurrentOrFormerName(rule, name)).findFirst();
   }
 
-  private static boolean answersTo(Rule rule, String name) {
+  private static boolean hasCurrentOrFormerName(Rule rule, String name) {
     return Rules.name(rule).equals(name)
         || Arrays.asList(Rules.metadata(rule).formerly()).contains(name);
   }
 
   /** The error message for an unknown rule, with the closest known name. */
   public String unknown(String name) {
-    String meant =
+    String hint =
         ValidationMessages.nearest(name, rules.stream().map(Rules::name).toList())
-            .map(near -> "did you mean " + near + "? ")
+            .map(suggestion -> "did you mean " + suggestion + "? ")
             .orElse("");
     return "unknown rule "
         + ValidationMessages.quote(name)
         + "; "
-        + meant
+        + hint
         + "run 'godmode rules' to see all rules";
   }
 
@@ -72,21 +72,22 @@ public record RuleNameResolver(List<Rule> rules) {
   }
 
   /**
-   * The ceilings by current rule name.
+   * The highest severity allowed for each rule, by the rule's current name.
    *
+   * @param ceilings the same by the names that the user wrote
    * @param file the name of their file in messages
    * @throws UserError if there is no such rule
    */
   public SortedMap<String, Severity> current(SortedMap<String, Severity> ceilings, String file) {
-    SortedMap<String, Severity> current = new TreeMap<>();
+    SortedMap<String, Severity> ceilingsByCurrentName = new TreeMap<>();
     ceilings.forEach(
         (name, ceiling) -> {
           Rule rule =
               find(name)
                   .orElseThrow(
                       () -> new UserError(file + ": severities." + name + ": " + unknown(name)));
-          current.put(Rules.name(rule), ceiling);
+          ceilingsByCurrentName.put(Rules.name(rule), ceiling);
         });
-    return current;
+    return ceilingsByCurrentName;
   }
 }

@@ -42,34 +42,40 @@ public final class StoreProductNames {
   }
 
   public static Optional<Technology> find(String name, TechnologyLookup catalog) {
-    String wanted = name.strip().toLowerCase(Locale.ROOT);
+    String normalizedName = name.strip().toLowerCase(Locale.ROOT);
     return catalog
-        .byId(NICKNAMES.getOrDefault(wanted, wanted))
+        .byId(NICKNAMES.getOrDefault(normalizedName, normalizedName))
         .or(
             () ->
-                catalog.all().stream().filter(it -> it.name().equalsIgnoreCase(wanted)).findFirst())
-        .or(() -> catalog.byImage(wanted))
-        .or(() -> catalog.byUrlScheme(wanted + "://host"))
-        .or(() -> byWords(wanted, catalog))
+                catalog.all().stream()
+                    .filter(it -> it.name().equalsIgnoreCase(normalizedName))
+                    .findFirst())
+        .or(() -> catalog.byImage(normalizedName))
+        .or(() -> catalog.byUrlScheme(normalizedName + "://host"))
+        .or(() -> byWords(normalizedName, catalog))
         .filter(it -> it.type().keepsState());
   }
 
   /** The only store whose name has all of several words, as for "SQL Server" or "AWS SQS". */
-  private static Optional<Technology> byWords(String wanted, TechnologyLookup catalog) {
-    List<String> words = List.of(wanted.replaceFirst("^aws ", "amazon ").split("\\s+", -1));
-    List<Technology> found =
+  private static Optional<Technology> byWords(String normalizedName, TechnologyLookup catalog) {
+    // The catalog writes "Amazon" where people type "AWS".
+    List<String> words = List.of(normalizedName.replaceFirst("^aws ", "amazon ").split("\\s+", -1));
+    List<Technology> matchingStores =
         catalog.all().stream()
             .filter(it -> it.type().keepsState())
             .filter(
                 it -> List.of(it.name().toLowerCase(Locale.ROOT).split(" ", -1)).containsAll(words))
             .toList();
-    return found.stream().filter(unused -> words.size() > 1 && found.size() == 1).findFirst();
+    return matchingStores.stream()
+        .filter(unused -> words.size() > 1 && matchingStores.size() == 1)
+        .findFirst();
   }
 
   /** How a product replicates unless it is configured otherwise. */
   public static Optional<ReplicationFamily> family(Technology product) {
     return product.replication().stream()
         .flatMap(profile -> profile.variants().stream())
+        // The variant without a condition and without a version range is the default one.
         .filter(variant -> variant.when().isEmpty() && variant.versions().isEmpty())
         .flatMap(
             variant ->
@@ -78,7 +84,7 @@ public final class StoreProductNames {
         .flatMap(Attributes.REPLICATION_FAMILY::parse);
   }
 
-  /** Whether its provider runs it without members or disks that anybody chooses. */
+  /** Whether only its provider runs the product, so that users choose no members or disks. */
   public static boolean isServerless(Technology product) {
     return family(product).equals(Optional.of(ReplicationFamily.SERVERLESS));
   }

@@ -28,32 +28,37 @@ public final class TypedComponentNames {
    * product with this name, such as {@code postgres}.
    */
   public List<String> matching(String text) {
-    String wanted = text.toLowerCase(Locale.ROOT);
-    List<String> containing =
+    String lowerCaseText = text.toLowerCase(Locale.ROOT);
+    List<String> matchingIds =
         DependencyGraph.of(design).nodes().stream()
             .map(RuleSubject::id)
+            // The record separates names with commas, so it could not refer to an id that contains
+            // one.
             .filter(it -> !text.isEmpty() && !it.contains(","))
-            .filter(it -> it.toLowerCase(Locale.ROOT).contains(wanted))
+            .filter(it -> it.toLowerCase(Locale.ROOT).contains(lowerCaseText))
             .toList();
-    if (containing.isEmpty()) {
+    if (matchingIds.isEmpty()) {
       return storesOf(text);
     }
-    return containing.stream()
+    return matchingIds.stream()
         .filter(text::equalsIgnoreCase)
         .findFirst()
         .map(List::of)
-        .orElseGet(() -> byOwnName(containing, wanted));
+        .orElseGet(() -> preferServiceNamed(matchingIds, lowerCaseText));
   }
 
-  /** As for {@code orders-service} beside {@code orders-db}; all, unless one service stands out. */
-  private List<String> byOwnName(List<String> ids, String word) {
-    List<String> named =
+  /**
+   * Narrows the ids to the one service whose name is about this word: "orders" selects {@code
+   * orders-service} and not {@code orders-db}. Without exactly one such service, all ids stay.
+   */
+  private List<String> preferServiceNamed(List<String> ids, String word) {
+    List<String> serviceIds =
         ServiceName.allOf(design).entrySet().stream()
             .filter(
                 it -> ids.contains(it.getKey()) && it.getValue().subject().equals(List.of(word)))
             .map(Map.Entry::getKey)
             .toList();
-    return named.size() == 1 ? named : ids;
+    return serviceIds.size() == 1 ? serviceIds : ids;
   }
 
   private List<String> storesOf(String product) {
@@ -61,16 +66,17 @@ public final class TypedComponentNames {
     return design.clusters().stream()
         .filter(store -> id.isPresent() && store.technology().map(Technology::id).equals(id))
         .map(Cluster::id)
+        // The record separates names with commas, so it could not refer to an id that contains one.
         .filter(it -> !it.contains(","))
         .toList();
   }
 
   /** Why a text that matches several components names none. */
-  public static String ambiguity(String text, List<String> found) {
+  public static String ambiguity(String text, List<String> matchingIds) {
     return "'"
         + text
         + "' matches "
-        + SharedPhrases.some(found, NAMES_SHOWN)
+        + SharedPhrases.some(matchingIds, NAMES_SHOWN)
         + ". Type more of the name.";
   }
 }

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 final class Absent {
   private Absent() {}
 
-  static <T> List<T> list(@Nullable List<T> given) {
-    return given == null ? List.of() : List.copyOf(given);
+  static <T> List<T> list(@Nullable List<T> items) {
+    return items == null ? List.of() : List.copyOf(items);
   }
 
   /** In the order in which they were given. */
-  static <V> Map<String, V> map(@Nullable Map<String, V> given) {
-    return given == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(given));
+  static <V> Map<String, V> map(@Nullable Map<String, V> entries) {
+    return entries == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(entries));
   }
 }

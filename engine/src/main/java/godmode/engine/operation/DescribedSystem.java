@@ -15,25 +15,32 @@ import java.util.Optional;
 
 /** Converts a system description to a design record, so that the rules can evaluate it. */
 final class DescribedSystem {
-  private static final String DATA = "data.records.";
+
+  /** The record path of the single data class, "records", that a described system has. */
+  private static final String DATA_PREFIX = "data.records.";
 
   /** A store in which every member votes, where consensus is asked for and no store is named. */
-  private static final String VOTING = "etcd";
+  private static final String DEFAULT_CONSENSUS_STORE = "etcd";
 
-  private static final int COPIES_STANDARD = 3;
-  private static final List<String> STRATEGIES = List.of("last-writer-wins", "version-vectors");
+  private static final int DEFAULT_REPLICAS = 3;
+  private static final List<String> CONFLICT_STRATEGIES =
+      List.of("last-writer-wins", "version-vectors");
 
   private final Topic topic;
-  private final SystemDescription it;
+  private final SystemDescription description;
   private final String store;
+
+  /** The values of the design record, by path. */
   private final Map<String, String> record = new LinkedHashMap<>();
 
   private DescribedSystem(Topic topic, SystemDescription description, Optional<String> technology) {
     this.topic = topic;
-    this.it = description;
+    this.description = description;
     this.store = technology.orElse("store");
     technology
-        .or(() -> topic == Topic.CONSENSUS ? Optional.of(VOTING) : Optional.empty())
+        .or(
+            () ->
+                topic == Topic.CONSENSUS ? Optional.of(DEFAULT_CONSENSUS_STORE) : Optional.empty())
         .ifPresent(id -> record.put("stores." + store + ".technology", id));
   }
 
@@ -42,8 +49,9 @@ final class DescribedSystem {
    *
    * @param technology the store, by its id in the catalog
    */
-  static DeclaredValues of(Topic topic, SystemDescription it, Optional<String> technology) {
-    Map<String, String> record = new DescribedSystem(topic, it, technology).record();
+  static DeclaredValues of(
+      Topic topic, SystemDescription description, Optional<String> technology) {
+    Map<String, String> record = new DescribedSystem(topic, description, technology).record();
     Map<String, DeclaredValues.Declared> declared = new LinkedHashMap<>();
     record.forEach(
         (path, text) ->
@@ -58,22 +66,23 @@ final class DescribedSystem {
   }
 
   private Map<String, String> record() {
-    boolean sharded = topic == Topic.SHARDING;
-    int copies = sharded ? COPIES_STANDARD : it.nodes().orElse(COPIES_STANDARD);
-    put("stores." + store + ".nodes", String.valueOf(copies));
+    boolean isSharded = topic == Topic.SHARDING;
+    // In a question about sharding, the nodes are shards and not replicas.
+    int replicas = isSharded ? DEFAULT_REPLICAS : description.nodes().orElse(DEFAULT_REPLICAS);
+    put("stores." + store + ".nodes", String.valueOf(replicas));
     put("services.application.uses", store);
-    put(DATA + "stores", store);
-    data(copies);
-    if (it.regions().isPresent()) {
-      put("system.topology", it.regions().get() > 1 ? "multi-region" : "single-region");
+    put(DATA_PREFIX + "stores", store);
+    putConsistency(replicas);
+    if (description.regions().isPresent()) {
+      put("system.topology", description.regions().get() > 1 ? "multi-region" : "single-region");
     }
     switch (topic) {
-      case CONSENSUS -> consensus(copies);
-      case LOCKS -> guard("locks.lock.");
-      case LEADER_ELECTION -> guard("leaders.leader.");
-      case SHARDING -> sharding();
-      case EVENTUAL_CONSISTENCY, CRDTS -> conflicts();
-      case TRANSACTIONS -> transaction(copies);
+      case CONSENSUS -> putConsensus(replicas);
+      case LOCKS -> putLockOrLeader("locks.lock.");
+      case LEADER_ELECTION -> putLockOrLeader("leaders.leader.");
+      case SHARDING -> putSharding();
+      case EVENTUAL_CONSISTENCY, CRDTS -> putConflictStrategy();
+      case TRANSACTIONS -> putDualWrite(replicas);
       case CAP, PARTITIONS, TOPOLOGY, MICROSERVICES -> {}
     }
     return record;
@@ -85,61 +94,76 @@ final class DescribedSystem {
     }
   }
 
-  private void data(int copies) {
-    Optional<Consistency> wanted = it.consistency();
-    boolean strict =
-        wanted
+  private void putConsistency(int replicas) {
+    Optional<Consistency> consistency = description.consistency();
+    boolean needsLatestReads =
+        consistency
             .filter(level -> level == Consistency.STRONG || level == Consistency.SEQUENTIAL)
             .isPresent();
-    if (wanted.isPresent() && wanted.get() != Consistency.BOUNDED_STALENESS) {
-      put(DATA + "reads", strict ? "latest" : "any");
+    // Bounded staleness is neither "latest" nor "any", so the reads stay undeclared.
+    if (consistency.isPresent() && consistency.get() != Consistency.BOUNDED_STALENESS) {
+      put(DATA_PREFIX + "reads", needsLatestReads ? "latest" : "any");
     }
-    if (copies == 1) {
-      put(DATA + "partition", "single-copy");
-    } else if (it.partition().isPresent()) {
-      put(DATA + "partition", it.partition().get() == Partition.SERVE ? "serve" : "refuse");
-    } else if (wanted.isPresent()) {
-      put(DATA + "partition", strict ? "refuse" : "serve");
+    if (replicas == 1) {
+      put(DATA_PREFIX + "partition", "single-copy");
+    } else if (description.partition().isPresent()) {
+      put(
+          DATA_PREFIX + "partition",
+          description.partition().get() == Partition.SERVE ? "serve" : "refuse");
+    } else if (consistency.isPresent()) {
+      put(DATA_PREFIX + "partition", needsLatestReads ? "refuse" : "serve");
     }
   }
 
-  private void consensus(int copies) {
-    String protocol = it.algorithm().orElse("raft").replace("multi-", "");
+  private void putConsensus(int replicas) {
+    // The record knows Multi-Paxos as "paxos".
+    String protocol = description.algorithm().orElse("raft").replace("multi-", "");
     put("consensus.protocol", protocol);
     put("consensus.because", "requested");
-    put("consensus.members", String.valueOf(copies));
+    put("consensus.members", String.valueOf(replicas));
   }
 
-  private void guard(String path) {
-    it.purpose().ifPresent(purpose -> put(path + "purpose", RequestJson.word(purpose)));
-    String mechanism = it.algorithm().or(it::db).orElse("").replace("redlock", "redis");
-    put(path + "mechanism", mechanism);
+  private void putLockOrLeader(String pathPrefix) {
+    description
+        .purpose()
+        .ifPresent(purpose -> put(pathPrefix + "purpose", RequestJson.word(purpose)));
+    // Redlock is a lock on Redis, and the record names only the store.
+    String mechanism =
+        description.algorithm().or(description::db).orElse("").replace("redlock", "redis");
+    put(pathPrefix + "mechanism", mechanism);
   }
 
-  private void sharding() {
-    put("sharding.strategy", it.algorithm().orElse(""));
-    put("sharding.key", it.keyOrder().isPresent() || it.keyValues().isPresent() ? "key" : "");
-    it.keyOrder()
+  private void putSharding() {
+    put("sharding.strategy", description.algorithm().orElse(""));
+    // The key needs a name only so that its properties can be declared.
+    put(
+        "sharding.key",
+        description.keyOrder().isPresent() || description.keyValues().isPresent() ? "key" : "");
+    description
+        .keyOrder()
         .ifPresent(
             order -> put("sharding.key-order", order == KeyOrder.RANDOM ? "random" : "monotonic"));
-    it.keyValues()
+    description
+        .keyValues()
         .ifPresent(values -> put("sharding.key-values", values == KeyValues.MANY ? "many" : "few"));
-    it.size().ifPresent(size -> put("load.size", size == Size.SMALL ? "small" : "large"));
+    description.size().ifPresent(size -> put("load.size", size == Size.SMALL ? "small" : "large"));
   }
 
-  private void conflicts() {
-    boolean serves = "serve".equals(record.get(DATA + "partition"));
-    String algorithm = it.algorithm().orElse("");
-    if (serves && (topic == Topic.CRDTS || algorithm.equals("crdt"))) {
-      put(DATA + "conflicts.strategy", "crdt");
-    } else if (serves && STRATEGIES.contains(algorithm)) {
-      put(DATA + "conflicts.strategy", algorithm);
+  private void putConflictStrategy() {
+    // Writes can conflict only if both sides of a partition accept them.
+    boolean servesDuringPartition = "serve".equals(record.get(DATA_PREFIX + "partition"));
+    String algorithm = description.algorithm().orElse("");
+    if (servesDuringPartition && (topic == Topic.CRDTS || algorithm.equals("crdt"))) {
+      put(DATA_PREFIX + "conflicts.strategy", "crdt");
+    } else if (servesDuringPartition && CONFLICT_STRATEGIES.contains(algorithm)) {
+      put(DATA_PREFIX + "conflicts.strategy", algorithm);
     }
   }
 
-  private void transaction(int copies) {
-    if (it.services().orElse(2) > 1) {
-      put("stores.other.nodes", String.valueOf(copies));
+  private void putDualWrite(int replicas) {
+    // A transaction across services, which is the default, is modeled as a write to two stores.
+    if (description.services().orElse(2) > 1) {
+      put("stores.other.nodes", String.valueOf(replicas));
       put("services.application.uses", store + ", other");
       put("dual-writes.application.after-crash", "both");
     }

@@ -102,7 +102,7 @@ public record Finding(
         Rules.stability(rule).word());
   }
 
-  /** The same for a system that no file shows. */
+  /** A copy without locations, for a system that a request describes and no file shows. */
   Finding elsewhere() {
     return new Finding(
         rule,

@@ -66,18 +66,18 @@ public record FixResponse(
 
   static FixResponse of(Fixer.Result result) {
     List<Patch> patches = result.proposals().stream().map(Proposal::patch).toList();
-    Stream<Refusal> secret =
+    Stream<Refusal> refusalsForSecrets =
         patches.stream()
             .filter(Patch::addsSecret)
             .map(it -> new Refusal(it.finding(), "the new text holds a secret; run 'godmode fix'"));
     return new FixResponse(
-        patches.stream().filter(it -> !it.addsSecret()).map(FixResponse::fix).toList(),
-        Stream.concat(result.refusals().stream(), secret)
+        patches.stream().filter(it -> !it.addsSecret()).map(FixResponse::toVerifiedFix).toList(),
+        Stream.concat(result.refusals().stream(), refusalsForSecrets)
             .map(it -> new NotFixed(it.finding().rule(), it.finding().subject(), it.reason()))
             .toList());
   }
 
-  private static VerifiedFix fix(Patch patch) {
+  private static VerifiedFix toVerifiedFix(Patch patch) {
     return new VerifiedFix(
         patch.finding().rule(),
         patch.finding().subject(),

@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Fills the templates of patterns; writes nothing. */
+/** Generates the code of patterns for a request, from their templates. It writes no file. */
 final class Generation {
-  private static final String PACKAGE = "com.example";
-  private static final int MEMBERS_STANDARD = 3;
+  private static final String DEFAULT_PACKAGE = "com.example";
+  private static final int DEFAULT_MEMBERS = 3;
 
-  private final List<Pattern> known = PatternRegistry.onClassPath();
+  private final List<Pattern> availablePatterns = PatternRegistry.onClassPath();
 
   GenerateResponse of(GenerateRequest request) {
     if (request.patterns().isEmpty()) {
@@ -28,13 +28,13 @@ final class Generation {
     }
     List<Pattern> patterns = new ArrayList<>();
     for (int i = 0; i < request.patterns().size(); i++) {
-      patterns.add(named("patterns[" + i + "]", request.patterns().get(i)));
+      patterns.add(findPattern("patterns[" + i + "]", request.patterns().get(i)));
     }
     Language language = request.language().orElse(Language.JAVA);
-    CodeGenerator code = code(request);
+    CodeGenerator generator = generatorFor(request);
     List<SourceFile> files = new ArrayList<>();
     for (Pattern pattern : patterns.stream().distinct().toList()) {
-      files.addAll(code.of(pattern, flavour(pattern, language)));
+      files.addAll(generator.of(pattern, flavour(pattern, language)));
     }
     if (request.namespace().isPresent()) {
       KubernetesNamespace namespace = namespace(request.namespace().get(), files);
@@ -50,40 +50,42 @@ final class Generation {
   }
 
   private List<String> names() {
-    return known.stream().map(Pattern::name).toList();
+    return availablePatterns.stream().map(Pattern::name).toList();
   }
 
-  private Pattern named(String field, String name) {
+  private Pattern findPattern(String field, String name) {
     try {
-      return new PatternSearch(known).named(List.of(name)).get(0);
-    } catch (UserError unknown) {
-      throw Refused.value(field, String.valueOf(unknown.getMessage()), names());
+      return new PatternSearch(availablePatterns).named(List.of(name)).get(0);
+    } catch (UserError e) {
+      throw Refused.value(field, String.valueOf(e.getMessage()), names());
     }
   }
 
   /** The pattern that deploys a store, where there is one. */
   Optional<String> deploymentOf(String technology) {
-    return known.stream()
+    return availablePatterns.stream()
         .map(Pattern::name)
         .filter(name -> name.equals(technology + "-kubernetes"))
         .findFirst();
   }
 
-  /** Whether a pattern is files to deploy. */
+  /**
+   * Whether a pattern consists of deployment files, such as Kubernetes manifests, instead of code.
+   */
   boolean isDeployment(String name) {
-    return known.stream()
+    return availablePatterns.stream()
         .anyMatch(it -> it.name().equals(name) && it.flavours().contains(Flavour.DEPLOYMENT));
   }
 
-  private static CodeGenerator code(GenerateRequest request) {
-    String folder = request.packageName().orElse(PACKAGE);
-    if (!CodeGenerator.isPackage(folder)) {
+  private static CodeGenerator generatorFor(GenerateRequest request) {
+    String packageName = request.packageName().orElse(DEFAULT_PACKAGE);
+    if (!CodeGenerator.isPackage(packageName)) {
       throw Refused.of(
           Problem.Code.INVALID_VALUE,
           "packageName",
           "packageName is no Java package; use a name such as com.example.orders");
     }
-    int members = request.members().orElse(MEMBERS_STANDARD);
+    int members = request.members().orElse(DEFAULT_MEMBERS);
     if (!CodeGenerator.isMembership(members)) {
       throw Refused.value(
           "members",
@@ -97,10 +99,12 @@ final class Generation {
           "zones",
           "use a number from 0 to 9, or names separated by commas");
     }
-    return new CodeGenerator(folder, members, Optional.empty(), zones.orElse(Zones.ANY), Set.of());
+    return new CodeGenerator(
+        packageName, members, Optional.empty(), zones.orElse(Zones.ANY), Set.of());
   }
 
   private static Flavour flavour(Pattern pattern, Language language) {
+    // Deployment files are the same for every language.
     if (pattern.flavours().contains(Flavour.DEPLOYMENT)) {
       return Flavour.DEPLOYMENT;
     }
@@ -125,16 +129,17 @@ final class Generation {
   }
 
   private static List<String> libraries(List<Pattern> patterns, Flavour flavour) {
-    List<Pattern> code =
+    List<Pattern> codePatterns =
         patterns.stream().filter(it -> it.flavours().contains(flavour)).distinct().toList();
-    return flavour.isJava() && !code.isEmpty()
-        ? Stream.of(BuildFiles.of(code, flavour))
+    return flavour.isJava() && !codePatterns.isEmpty()
+        ? Stream.of(BuildFiles.of(codePatterns, flavour))
             .flatMap(build -> build.libraries().stream())
+            // Spring Boot manages the versions of the libraries that come with it.
             .map(
-                it ->
-                    flavour == Flavour.SPRING && it.comesWithSpringBoot()
-                        ? it.name()
-                        : it.name() + ":" + it.version())
+                library ->
+                    flavour == Flavour.SPRING && library.comesWithSpringBoot()
+                        ? library.name()
+                        : library.name() + ":" + library.version())
             .toList()
         : List.of();
   }
