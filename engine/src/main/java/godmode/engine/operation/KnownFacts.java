@@ -10,20 +10,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The facts for advice: those of the system description, and the catalog's for its store. */
+/**
+ * Collects the facts on which the advice for a topic rests: the caller's description of a system,
+ * and what the catalog documents about its store.
+ */
 final class KnownFacts {
-  private static final int VOTERS_STANDARD = 3;
-  private static final int TEAM_SMALL = 8;
-  private static final double PERCENT_HIGH = 99.9;
+
+  /** The smallest cluster that keeps a majority when one member fails. */
+  private static final int DEFAULT_VOTERS = 3;
+
+  private static final int SMALL_TEAM_MAX_SIZE = 8;
+  private static final double HIGH_AVAILABILITY_PERCENT = 99.9;
 
   private final SystemDescription system;
   private final Optional<Technology> store;
-  private final boolean votes;
+  private final boolean nodesFormQuorum;
 
   KnownFacts(Topic topic, SystemDescription system, Optional<Technology> store) {
     this.system = system;
     this.store = store;
-    this.votes = topic != Topic.SHARDING && topic != Topic.MICROSERVICES && topic != Topic.CRDTS;
+    // Shards, services and CRDT replicas do not vote, so a majority means nothing for them.
+    this.nodesFormQuorum =
+        topic != Topic.SHARDING && topic != Topic.MICROSERVICES && topic != Topic.CRDTS;
   }
 
   /** The id of the store. */
@@ -33,10 +41,20 @@ final class KnownFacts {
 
   /** The next odd number of members that tolerates a failure. */
   int voters() {
-    return Math.max(VOTERS_STANDARD, system.nodes().orElse(VOTERS_STANDARD) | 1);
+    // "| 1" rounds an even count up, because an even cluster tolerates no more failures than the
+    // odd one below it.
+    return Math.max(DEFAULT_VOTERS, system.nodes().orElse(DEFAULT_VOTERS) | 1);
   }
 
-  /** The words that recommendations depend on. */
+  /**
+   * Returns the facts as the words that the conditions of the advice catalog test, such as {@code
+   * members: even}.
+   */
+
+  /**
+   * Returns the facts as the words that the conditions of the advice catalog test, such as {@code
+   * members: even}.
+   */
   Map<String, String> words() {
     Map<String, String> words = new LinkedHashMap<>();
     put(words, "db", technology());
@@ -46,11 +64,11 @@ final class KnownFacts {
     put(words, "availability", system.availability().map(KnownFacts::availability));
     put(words, "partition", system.partition().map(RequestJson::word));
     put(words, "algorithm", system.algorithm());
-    put(words, "members", system.nodes().map(KnownFacts::members));
-    put(words, "zones", system.zones().map(KnownFacts::members));
+    put(words, "members", system.nodes().map(KnownFacts::countCategory));
+    put(words, "zones", system.zones().map(KnownFacts::countCategory));
     put(words, "regions", system.regions().map(n -> n > 1 ? "several" : "one"));
     put(words, "services", system.services().map(n -> n > 1 ? "several" : "one"));
-    put(words, "team", system.team().map(n -> n > TEAM_SMALL ? "large" : "small"));
+    put(words, "team", system.team().map(n -> n > SMALL_TEAM_MAX_SIZE ? "large" : "small"));
     put(words, "purpose", system.purpose().map(RequestJson::word));
     put(words, "data", system.data().map(RequestJson::word));
     put(words, "size", system.size().map(RequestJson::word));
@@ -62,35 +80,38 @@ final class KnownFacts {
   }
 
   private static void put(Map<String, String> words, String name, Optional<String> word) {
-    word.ifPresent(known -> words.put(name, known));
+    word.ifPresent(value -> words.put(name, value));
   }
 
   private static String hasToken(FencingSupport fencing) {
     return fencing.token().startsWith("none") ? "no" : "yes";
   }
 
-  private static String members(int n) {
-    return n == 1 ? "one" : n == 2 ? "two" : n % 2 == 0 ? "even" : "odd";
+  private static String countCategory(int count) {
+    return count == 1 ? "one" : count == 2 ? "two" : count % 2 == 0 ? "even" : "odd";
   }
 
-  private static String availability(String said) {
-    if (said.equals("high") || said.equals("standard")) {
-      return said;
+  private static String availability(String requested) {
+    if (requested.equals("high") || requested.equals("standard")) {
+      return requested;
     }
-    if (!said.matches("\\d{1,3}(\\.\\d{1,9})? *%")) {
+    // Matches a percentage such as "99.95 %".
+    if (!requested.matches("\\d{1,3}(\\.\\d{1,9})? *%")) {
       throw Refused.value(
           "system.availability",
           "availability is high, standard or a percentage such as 99.9%",
           List.of("high", "standard", "99.9%"));
     }
-    double percent = Double.parseDouble(said.replace("%", "").strip());
-    return percent >= PERCENT_HIGH ? "high" : "standard";
+    double percent = Double.parseDouble(requested.replace("%", "").strip());
+    return percent >= HIGH_AVAILABILITY_PERCENT ? "high" : "standard";
   }
 
-  /** What the names in braces in a recommendation stand for. */
+  /**
+   * Returns the values for placeholders such as {@code {voters}} in the text of a recommendation.
+   */
   Map<String, String> values() {
     int voters = voters();
-    int nodes = system.nodes().orElse(VOTERS_STANDARD);
+    int nodes = system.nodes().orElse(DEFAULT_VOTERS);
     return Map.of(
         "db", store.map(Technology::name).orElse("the store"),
         "voters", String.valueOf(voters),
@@ -100,41 +121,56 @@ final class KnownFacts {
         "next", String.valueOf(nodes + 1));
   }
 
-  /** The numbers of the members, and what is documented of the store. */
+  /**
+   * Returns the facts for the response: the quorum arithmetic, and the documented behavior of the
+   * store.
+   */
   List<Fact> facts() {
     List<Fact> facts = new ArrayList<>();
-    if (votes && system.nodes().isPresent()) {
-      int n = system.nodes().get();
-      facts.add(new Fact("majority", (n / 2 + 1) + " of " + n, List.of()));
-      facts.add(new Fact("tolerated failures", String.valueOf((n - 1) / 2), List.of()));
+    if (nodesFormQuorum && system.nodes().isPresent()) {
+      int nodeCount = system.nodes().get();
+      facts.add(new Fact("majority", (nodeCount / 2 + 1) + " of " + nodeCount, List.of()));
+      facts.add(new Fact("tolerated failures", String.valueOf((nodeCount - 1) / 2), List.of()));
     }
-    store.ifPresent(it -> documented(it, facts));
+    store.ifPresent(it -> addDocumentedFacts(it, facts));
     return facts;
   }
 
-  private static void documented(Technology it, List<Fact> facts) {
-    it.cap()
+  private static void addDocumentedFacts(Technology technology, List<Fact> facts) {
+    technology
+        .cap()
         .ifPresent(
-            cap -> facts.add(fact(it.name() + ": CAP", cap.stance().word(), cap.provenance())));
-    it.pacelc()
+            cap ->
+                facts.add(
+                    fact(technology.name() + ": CAP", cap.stance().word(), cap.provenance())));
+    technology
+        .pacelc()
         .ifPresent(
             pacelc ->
                 facts.add(
                     fact(
-                        it.name() + ": PACELC",
+                        technology.name() + ": PACELC",
                         pacelc.stance().word()
                             + " with "
                             + pacelc.when()
-                            + pacelc.otherwise().map(other -> "; otherwise " + other).orElse(""),
+                            + pacelc
+                                .otherwise()
+                                .map(alternative -> "; otherwise " + alternative)
+                                .orElse(""),
                         pacelc.provenance())));
-    it.fencing()
+    technology
+        .fencing()
         .ifPresent(
             fencing ->
                 facts.add(
-                    fact(it.name() + ": fencing token", fencing.token(), fencing.provenance())));
+                    fact(
+                        technology.name() + ": fencing token",
+                        fencing.token(),
+                        fencing.provenance())));
   }
 
-  private static Fact fact(String name, String value, SourceCitations from) {
-    return new Fact(name, from.verified() ? value : value + " (unverified)", from.sources());
+  private static Fact fact(String name, String value, SourceCitations citations) {
+    return new Fact(
+        name, citations.verified() ? value : value + " (unverified)", citations.sources());
   }
 }

@@ -3,7 +3,7 @@ package godmode.engine.operation;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import godmode.templates.code.Flavour;
 
-/** What code is generated in. */
+/** The language and framework of generated code. */
 public enum Language {
   /** Plain Java 17. */
   @JsonProperty("java")

@@ -4,24 +4,27 @@ import godmode.core.review.CounterexampleFinder;
 import java.time.Duration;
 
 /**
- * How much one request may take.
+ * The resources that one simulation request may use.
  *
- * @param time after which a simulation ends with what it has
- * @param states that a model may look at
- * @param bytes that these states may take, about
+ * @param time the time after which a simulation stops and returns its partial result
+ * @param states the maximum number of states that the model checker explores
+ * @param bytes the approximate maximum memory for these states
  */
 public record Limits(Duration time, int states, long bytes) {
-  /** Enough for every protocol and most models. */
+
+  /** Allows 256 MiB, and suffices for every protocol and most models. */
   public static final Limits STANDARD = new Limits(Duration.ofSeconds(20), 500_000, 256L << 20);
 
   /** Ends a search when the time is over. */
   CounterexampleFinder.Budget budget() {
-    long end = end();
+    long deadlineNanos = end();
     return new CounterexampleFinder.Budget(
-        states, bytes, (seen, depth) -> System.nanoTime() - end > 0 || isInterrupted());
+        states,
+        bytes,
+        (stateCount, depth) -> System.nanoTime() - deadlineNanos > 0 || isInterrupted());
   }
 
-  /** When the time is over, by the clock of {@link System#nanoTime}. */
+  /** Returns the deadline of a request that starts now, as a value of {@link System#nanoTime}. */
   long end() {
     return System.nanoTime() + time.toNanos();
   }

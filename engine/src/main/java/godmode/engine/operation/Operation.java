@@ -4,14 +4,15 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Something that programs can ask for.
+ * An operation that programs can call through HTTP, MCP or the command line.
  *
- * @param name in kebab case; the resource, the tool and the word on the command line
- * @param title in a few words
+ * @param name in kebab case; it names the HTTP resource, the MCP tool and the command-line argument
+ * @param title a heading of a few words
  * @param about what it does, in a sentence
  * @param writes whether it can change files
- * @param <Q> the request
- * @param <A> the response
+ * @param work computes the response to a request
+ * @param <Q> the type of the request
+ * @param <A> the type of the response
  */
 public record Operation<Q, A>(
     String name,
@@ -27,8 +28,8 @@ public record Operation<Q, A>(
    *
    * @throws Refused if the caller can put something right
    */
-  public A answer(Q asked) {
-    return work.apply(asked);
+  public A answer(Q parsedRequest) {
+    return work.apply(parsedRequest);
   }
 
   /**

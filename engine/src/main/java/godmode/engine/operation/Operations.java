@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Every operation, on one engine. Safe for use by several threads. */
+/** The registry of all operations, which share one engine. It is thread-safe. */
 public final class Operations {
   /** The operation that takes a topic and an action. */
   public static final String SKILL = "advise";
 
-  private final List<Operation<?, ?>> all;
+  private final List<Operation<?, ?>> operations;
 
-  private Operations(List<Operation<?, ?>> all) {
-    this.all = List.copyOf(all);
+  private Operations(List<Operation<?, ?>> operations) {
+    this.operations = List.copyOf(operations);
   }
 
   /** On the standard engine, with the standard limits, for an embedding program. */
@@ -40,10 +40,10 @@ public final class Operations {
       Engine engine, Workspace workspace, Limits limits, Clock clock, String user) {
     Repositories repositories = new Repositories(engine, workspace, clock, user);
     Simulations simulations = new Simulations(limits);
-    Supplier<Generation> generation = once(Generation::new);
-    Supplier<Pages> pages = once(Pages::new);
+    Supplier<Generation> generation = memoize(Generation::new);
+    Supplier<Pages> pages = memoize(Pages::new);
     Supplier<Skill> skill =
-        once(() -> new Skill(engine, repositories, simulations, generation.get()));
+        memoize(() -> new Skill(engine, repositories, simulations, generation.get()));
     return new Operations(
         List.of(
             new Operation<>(
@@ -121,28 +121,28 @@ public final class Operations {
                 repositories::fix)));
   }
 
-  /** Made when it is first needed. */
-  private static <T> Supplier<T> once(Supplier<T> made) {
+  /** Returns a supplier that creates its value on first use. */
+  private static <T> Supplier<T> memoize(Supplier<T> factory) {
     return new Supplier<>() {
-      private Optional<T> known = Optional.empty();
+      private Optional<T> cached = Optional.empty();
 
       @Override
       public synchronized T get() {
-        if (known.isEmpty()) {
-          known = Optional.of(made.get());
+        if (cached.isEmpty()) {
+          cached = Optional.of(factory.get());
         }
-        return known.get();
+        return cached.get();
       }
     };
   }
 
-  /** All of them; the skill is the first. */
+  /** Returns all operations, starting with {@link #SKILL}. */
   public List<Operation<?, ?>> all() {
-    return all;
+    return operations;
   }
 
-  /** The one of this name. */
+  /** Returns the operation with this name. */
   public Optional<Operation<?, ?>> named(String name) {
-    return all.stream().filter(it -> it.name().equals(name)).findFirst();
+    return operations.stream().filter(it -> it.name().equals(name)).findFirst();
   }
 }

@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 
-/** The pages of rules, technologies and concepts. */
+/**
+ * Implements the operation {@code explain}, which returns the page of a rule, a technology or a
+ * concept.
+ */
 final class Pages {
   private final RuleNameResolver rules = RuleNameResolver.bundled();
   private final ExplainableNameIndex names = ExplainableNameIndex.bundled();
@@ -25,7 +28,11 @@ final class Pages {
     return names
         .technology(name)
         .map(it -> new ExplainResponse(it.id(), Kind.TECHNOLOGY, TechnologyPage.of(it)))
-        .or(() -> names.concept(name).map(it -> new ExplainResponse(name, Kind.CONCEPT, it)))
+        .or(
+            () ->
+                names
+                    .concept(name)
+                    .map(conceptPage -> new ExplainResponse(name, Kind.CONCEPT, conceptPage)))
         .orElseThrow(() -> Refused.of(Code.NOT_FOUND, "name", names.unknown(name)));
   }
 

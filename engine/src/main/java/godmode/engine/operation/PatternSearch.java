@@ -13,17 +13,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds patterns by what people call them.
+ * Finds the code patterns of {@code godmode generate} by name, alias, theme or keyword.
  *
- * @param all by theme and name
+ * @param all every pattern, sorted by theme and name
  */
 public record PatternSearch(List<Pattern> all) {
   private static final int SUGGESTED_MAX = 6;
 
   /**
-   * Those of these names, each once.
+   * Returns the patterns with these names, without duplicates.
    *
-   * @throws UserError if one has another name
+   * @throws UserError if a name is unknown
    */
   public List<Pattern> named(List<String> names) {
     return names.stream().map(this::named).distinct().toList();
@@ -33,72 +33,77 @@ public record PatternSearch(List<Pattern> all) {
     return all.stream()
         .filter(pattern -> pattern.isCalled(name))
         .findFirst()
-        .orElseThrow(() -> unknown(name));
+        .orElseThrow(() -> unknownPatternError(name));
   }
 
-  private UserError unknown(String name) {
-    List<String> meant = like(name).stream().map(Pattern::name).toList();
-    String some = meant.stream().limit(SUGGESTED_MAX).collect(Collectors.joining(", "));
+  private UserError unknownPatternError(String name) {
+    List<String> similarNames = search(name).stream().map(Pattern::name).toList();
+    String suggestions =
+        similarNames.stream().limit(SUGGESTED_MAX).collect(Collectors.joining(", "));
     return new UserError(
         "unknown pattern '"
             + name
             + "'; "
-            + (meant.isEmpty() ? "" : "did you mean " + some)
-            + (meant.size() > SUGGESTED_MAX ? ", …" : "")
-            + (meant.isEmpty() ? "" : "? ")
+            + (similarNames.isEmpty() ? "" : "did you mean " + suggestions)
+            + (similarNames.size() > SUGGESTED_MAX ? ", …" : "")
+            + (similarNames.isEmpty() ? "" : "? ")
             + "run 'godmode generate --list' to see all patterns");
   }
 
   /**
-   * Those of these themes or words, each once.
+   * Returns the patterns that match any of these themes or keywords, without duplicates.
    *
-   * @throws UserError if a word finds none
+   * @throws UserError if a word matches no pattern
    */
   public List<Pattern> about(List<String> words) {
-    List<Pattern> found =
+    List<Pattern> matchingPatterns =
         words.stream()
             .flatMap(
                 word ->
-                    Optional.of(like(word))
-                        .filter(some -> !some.isEmpty())
-                        .orElseThrow(() -> unknown(word))
+                    Optional.of(search(word))
+                        .filter(matches -> !matches.isEmpty())
+                        .orElseThrow(() -> unknownPatternError(word))
                         .stream())
             .toList();
-    return all.stream().filter(found::contains).toList();
+    return all.stream().filter(matchingPatterns::contains).toList();
   }
 
   /**
-   * By theme, by name and other names, by words and parts of them, by what they say, by letters.
+   * Returns the result of the first criterion that matches any pattern: theme, alias, word of the
+   * name, part of the name, word of the description, and finally similar spelling.
    */
-  private List<Pattern> like(String asked) {
-    String word = asked.toLowerCase(Locale.ROOT);
+  private List<Pattern> search(String query) {
+    String word = query.toLowerCase(Locale.ROOT);
     return Stream.<Predicate<Pattern>>of(
             pattern -> word(pattern.theme()).equals(word),
             pattern -> pattern.aliases().contains(word),
             pattern -> words(pattern.name()).anyMatch(word::equals),
+            // One or two letters occur in too many names.
             pattern -> word.length() > 2 && pattern.name().contains(word),
-            pattern -> words(text(pattern)).anyMatch(word::equals))
-        .map(likeness -> all.stream().filter(likeness).toList())
-        .filter(some -> !some.isEmpty())
+            pattern -> words(searchableText(pattern)).anyMatch(word::equals))
+        .map(criterion -> all.stream().filter(criterion).toList())
+        .filter(matches -> !matches.isEmpty())
         .findFirst()
-        .orElseGet(() -> misspelt(word));
+        .orElseGet(() -> withSimilarSpelling(word));
   }
 
-  private List<Pattern> misspelt(String word) {
-    Optional<String> name =
+  private List<Pattern> withSimilarSpelling(String word) {
+    Optional<String> nearestName =
         ExplainableNameIndex.nearest(word, all.stream().map(Pattern::name).toList());
-    List<String> parts = all.stream().flatMap(pattern -> words(pattern.name())).toList();
-    Optional<String> part = ExplainableNameIndex.nearest(word, parts);
-    Predicate<Pattern> near =
-        name.isPresent()
-            ? pattern -> pattern.name().equals(name.get())
+    List<String> nameWords = all.stream().flatMap(pattern -> words(pattern.name())).toList();
+    Optional<String> nearestWord = ExplainableNameIndex.nearest(word, nameWords);
+    Predicate<Pattern> isSimilar =
+        nearestName.isPresent()
+            ? pattern -> pattern.name().equals(nearestName.get())
             : pattern ->
-                part.filter(one -> words(pattern.name()).anyMatch(one::equals)).isPresent();
-    return all.stream().filter(near).toList();
+                nearestWord
+                    .filter(nameWord -> words(pattern.name()).anyMatch(nameWord::equals))
+                    .isPresent();
+    return all.stream().filter(isSimilar).toList();
   }
 
-  /** What it is about, and what its files are called. */
-  private static String text(Pattern pattern) {
+  /** Returns the description of a pattern, followed by the names of its files. */
+  private static String searchableText(Pattern pattern) {
     return pattern.variants().values().stream()
         .flatMap(variant -> variant.files().stream())
         .collect(Collectors.joining(" ", pattern.about() + " ", ""));
@@ -108,7 +113,7 @@ public record PatternSearch(List<Pattern> all) {
     return Arrays.stream(text.toLowerCase(Locale.ROOT).split("[^a-z0-9]+", -1));
   }
 
-  /** A theme as one asks for it. */
+  /** Returns the word by which users ask for a theme. */
   public static String word(Theme theme) {
     return theme.name().toLowerCase(Locale.ROOT);
   }

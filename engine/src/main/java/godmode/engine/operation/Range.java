@@ -5,13 +5,17 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The least and the most that a whole number of a request may be; the schema says so, too. */
+/**
+ * The inclusive bounds of an integer field of a request. They are validated, and published in the
+ * JSON schema.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.FIELD, ElementType.RECORD_COMPONENT})
 @interface Range {
-  /** The least value. */
+
+  /** The minimum value. */
   int min();
 
-  /** The most. */
+  /** The maximum value. */
   int max();
 }

@@ -4,7 +4,7 @@ import godmode.engine.operation.Problem.Code;
 import java.util.Collection;
 import java.util.List;
 
-/** A request that the caller can put right. */
+/** Rejects a request because of a problem that the caller can correct. */
 public final class Refused extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -15,12 +15,12 @@ public final class Refused extends RuntimeException {
     this.problem = problem;
   }
 
-  /** A field with a value that it does not take. */
+  /** Rejects the value of a field, and lists the allowed values. */
   static Refused value(String field, String message, Collection<String> allowed) {
     return new Refused(new Problem(Code.INVALID_VALUE, field, message, List.copyOf(allowed)));
   }
 
-  /** Something else about a field. */
+  /** Rejects a request for a problem that has no list of allowed values. */
   static Refused of(Code code, String field, String message) {
     return new Refused(new Problem(code, field, message, List.of()));
   }

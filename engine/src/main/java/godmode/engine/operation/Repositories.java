@@ -35,11 +35,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Operations on the files of a repository. */
+/** Implements the operations that read a repository: detect, review, fix, questions and answer. */
 final class Repositories {
-  private static final String DOCUMENTS = "docs/distributed";
-  private static final int ROUNDS_MAX = 50;
-  private static final int CAUSES_MAX = 10;
+  private static final String DOCUMENTS_FOLDER = "docs/distributed";
+  private static final int MAX_INTERVIEW_ROUNDS = 50;
+  private static final int MAX_LISTED_CAUSES = 10;
 
   private final Engine engine;
   private final Workspace workspace;
@@ -57,38 +57,39 @@ final class Repositories {
     T run() throws IOException;
   }
 
-  private static <T> T reading(Step<T> step) {
+  /** Runs a step, and turns a user error into a refusal of the request. */
+  private static <T> T translateErrors(Step<T> step) {
     try {
       return step.run();
-    } catch (UserError wrong) {
-      throw Refused.of(Code.NOT_POSSIBLE, "", String.valueOf(wrong.getMessage()));
+    } catch (UserError e) {
+      throw Refused.of(Code.NOT_POSSIBLE, "", String.valueOf(e.getMessage()));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
   }
 
-  private Session session(
+  private Session nonEmptySession(
       Optional<String> path,
       Optional<String> system,
       Optional<String> environment,
       Map<String, String> answers,
       UnaryOperator<SessionRequest> options) {
-    Session session = possiblyEmpty(path, system, environment, answers, options);
+    Session session = openSession(path, system, environment, answers, options);
     if (session.analysis().topology().isEmpty()) {
       throw Refused.of(Code.NOT_FOUND, "path", whyEmpty(session));
     }
     return session;
   }
 
-  private Session possiblyEmpty(
+  private Session openSession(
       Optional<String> path,
       Optional<String> system,
       Optional<String> environment,
       Map<String, String> answers,
       UnaryOperator<SessionRequest> options) {
     Path directory = workspace.directory("path", path);
-    answers.forEach(Repositories::check);
-    return reading(
+    answers.forEach(Repositories::validateAnswer);
+    return translateErrors(
         () ->
             new Session(
                 engine,
@@ -98,13 +99,18 @@ final class Repositories {
                         .in(environment.map(Environment::named)))));
   }
 
-  /** What could not be read comes first, because it is the likely cause. */
+  /**
+   * Explains why no component was detected. Unreadable inputs come first, because they are the
+   * likely cause.
+   */
   private static String whyEmpty(Session session) {
     List<UnreadInput> unread = session.analysis().topology().unread();
     List<String> causes = new ArrayList<>();
-    unread.stream().limit(CAUSES_MAX).forEach(input -> causes.add(input.at() + ": " + input.why()));
-    if (unread.size() > CAUSES_MAX) {
-      causes.add((unread.size() - CAUSES_MAX) + " more places could not be read");
+    unread.stream()
+        .limit(MAX_LISTED_CAUSES)
+        .forEach(input -> causes.add(input.at() + ": " + input.why()));
+    if (unread.size() > MAX_LISTED_CAUSES) {
+      causes.add((unread.size() - MAX_LISTED_CAUSES) + " more places could not be read");
     }
     session.review().notices().forEach(notice -> causes.add(notice.text()));
     causes.add(
@@ -113,8 +119,9 @@ final class Repositories {
     return String.join("\n", causes);
   }
 
-  private static void check(String path, String text) {
+  private static void validateAnswer(String path, String text) {
     Optional<String> problem = DesignRecordSchema.check(path, text);
+    // "I do not know" is a valid reply to every question, although the schema does not list it.
     if (problem.isPresent() && !Reply.isNotKnown(text)) {
       throw Refused.value("answers." + path, problem.get(), Views.legal(path));
     }
@@ -122,12 +129,13 @@ final class Repositories {
 
   /** Reads the repository of a request without answers. */
   Session at(Optional<String> path) {
-    return session(path, Optional.empty(), Optional.empty(), Map.of(), UnaryOperator.identity());
+    return nonEmptySession(
+        path, Optional.empty(), Optional.empty(), Map.of(), UnaryOperator.identity());
   }
 
   DetectResponse detect(DetectRequest request) {
     Session session =
-        session(
+        nonEmptySession(
             request.path(),
             Optional.empty(),
             request.environment(),
@@ -141,23 +149,25 @@ final class Repositories {
         topology.environments().stream().map(Environment::name).toList(),
         topology.components().stream()
             .map(
-                it ->
+                component ->
                     new DetectResponse.Component(
-                        it.id(),
-                        it.type().word(),
-                        it.technology(),
-                        it.replicas().value(),
-                        Location.all(it.detectionSites().stream().map(seen -> seen.at()).toList())))
+                        component.id(),
+                        component.type().word(),
+                        component.technology(),
+                        component.replicas().value(),
+                        Location.all(
+                            component.detectionSites().stream().map(site -> site.at()).toList())))
             .toList(),
         topology.connections().stream()
             .map(
-                it ->
+                connection ->
                     new DetectResponse.Connection(
-                        it.source(),
-                        it.target(),
-                        it.kind().word(),
-                        it.protocol(),
-                        Location.all(it.detectionSites().stream().map(seen -> seen.at()).toList())))
+                        connection.source(),
+                        connection.target(),
+                        connection.kind().word(),
+                        connection.protocol(),
+                        Location.all(
+                            connection.detectionSites().stream().map(site -> site.at()).toList())))
             .toList(),
         topology.unread().stream()
             .map(it -> new DetectResponse.Unread(Location.of(it.at()), it.why()))
@@ -166,14 +176,18 @@ final class Repositories {
 
   ReviewResponse review(ReviewRequest request) {
     Session session =
-        possiblyEmpty(
+        openSession(
             request.path(),
             request.system(),
             request.environment(),
             request.answers(),
-            it ->
-                it.showing(request.counterexamples()).withClusterMode(request.since().isPresent()));
-    MergeCheck check = reading(() -> check(session, request.since()));
+            sessionRequest ->
+                sessionRequest
+                    .showing(request.counterexamples())
+                    .withClusterMode(request.since().isPresent()));
+    MergeCheck check = translateErrors(() -> mergeCheck(session, request.since()));
+    // A change that deletes the last component leaves nothing to detect, but it must still be
+    // reported.
     if (session.analysis().topology().isEmpty() && check.transitions().found().isEmpty()) {
       throw Refused.of(Code.NOT_FOUND, "path", whyEmpty(session));
     }
@@ -181,7 +195,8 @@ final class Repositories {
   }
 
   /** Applies the configured baseline, and compares with a revision if the request names one. */
-  private MergeCheck check(Session session, Optional<String> since) throws IOException {
+  private MergeCheck mergeCheck(Session session, Optional<String> since) throws IOException {
+    // A confined server must not read a .git directory above its root.
     if (since.isPresent()
         && workspace.confined()
         && !GitWorkTree.hasHistoryInside(session.root(), workspace.root())) {
@@ -202,8 +217,8 @@ final class Repositories {
           Code.NOT_POSSIBLE, "", "risks fixes risks and rules selects findings; use one of them");
     }
     Session session = at(request.path());
-    var wanted =
-        reading(
+    var isSelected =
+        translateErrors(
             () ->
                 FindingFilter.of(
                     session,
@@ -212,16 +227,18 @@ final class Repositories {
                     false));
     if (request.risks()) {
       Fixer fixer =
-          reading(() -> Fixer.ofRisks(session, request.environment().map(Environment::named)));
+          translateErrors(
+              () -> Fixer.ofRisks(session, request.environment().map(Environment::named)));
       return FixResponse.of(fixer.propose(fixer.open()));
     }
     return FixResponse.of(
-        new Fixer(session).propose(session.review().findings().stream().filter(wanted).toList()));
+        new Fixer(session)
+            .propose(session.review().findings().stream().filter(isSelected).toList()));
   }
 
   QuestionsResponse questions(QuestionsRequest request) {
     Session session =
-        session(
+        nonEmptySession(
             request.path(),
             request.system(),
             Optional.empty(),
@@ -237,11 +254,11 @@ final class Repositories {
                         question.topic().explanation(),
                         question.gate(),
                         question.detected().stream().map(fact -> fact.text()).toList(),
-                        question.fields().stream().map(Repositories::reply).toList()))
+                        question.fields().stream().map(Repositories::answerDescription).toList()))
             .toList());
   }
 
-  private static QuestionsResponse.Answer reply(QuestionField field) {
+  private static QuestionsResponse.Answer answerDescription(QuestionField field) {
     return new QuestionsResponse.Answer(
         field.path(),
         field.sentence(),
@@ -257,16 +274,17 @@ final class Repositories {
       throw Refused.value("save", "this server does not write files; use false", List.of("false"));
     }
     Session session =
-        session(
+        nonEmptySession(
             request.path(),
             request.system(),
             Optional.empty(),
             request.answers(),
             UnaryOperator.identity());
-    Interview interview = new Interview(session, List.of(), ROUNDS_MAX);
-    refuse(interview.impossible());
-    boolean designed = !interview.isGateClosed();
-    if (request.save() && !designed) {
+    Interview interview = new Interview(session, List.of(), MAX_INTERVIEW_ROUNDS);
+    refuseConflicts(interview.impossible());
+    // The gate is closed until the user has decided how the data behaves in a network partition.
+    boolean hasRequiredDecisions = !interview.isGateClosed();
+    if (request.save() && !hasRequiredDecisions) {
       throw Refused.of(
           Code.NOT_POSSIBLE,
           "save",
@@ -278,11 +296,13 @@ final class Repositories {
                       .map(it -> it.path())
                       .toList()));
     }
-    DocumentRequest documents = new DocumentRequest(DOCUMENTS, List.of(), Set.of());
-    SessionFiles artifacts = new SessionFiles(session, documents, user, clock.instant());
+    DocumentRequest documents = new DocumentRequest(DOCUMENTS_FOLDER, List.of(), Set.of());
+    SessionFiles sessionFiles = new SessionFiles(session, documents, user, clock.instant());
     Optional<SessionFiles.Written> written =
-        designed
-            ? Optional.of(reading(() -> request.save() ? artifacts.write() : artifacts.planned()))
+        hasRequiredDecisions
+            ? Optional.of(
+                translateErrors(
+                    () -> request.save() ? sessionFiles.write() : sessionFiles.planned()))
             : Optional.empty();
     Review review = written.map(SessionFiles.Written::review).orElse(session.review());
     ReviewResponse results =
@@ -298,9 +318,9 @@ final class Repositories {
         written.map(SessionFiles.Written::paths).orElse(List.of()));
   }
 
-  private static void refuse(List<ConflictingAnswers> found) {
-    if (!found.isEmpty()) {
-      ConflictingAnswers first = found.get(0);
+  private static void refuseConflicts(List<ConflictingAnswers> conflicts) {
+    if (!conflicts.isEmpty()) {
+      ConflictingAnswers first = conflicts.get(0);
       throw Refused.of(Code.NOT_POSSIBLE, "answers." + first.paths().get(0), first.explained());
     }
   }

@@ -28,9 +28,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Requests and responses as JSON. What a request may not say is refused with the field. */
+/**
+ * Converts requests from JSON and responses to JSON. An invalid request is refused with the name of
+ * the offending field.
+ */
 public final class RequestJson {
-  private static final int DEPTH_MAX = 20;
+  private static final int MAX_NESTING_DEPTH = 20;
   private static final ObjectMapper MAPPER = mapper();
 
   private RequestJson() {}
@@ -46,7 +49,7 @@ public final class RequestJson {
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .disable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
             .streamReadConstraints(
-                StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build())
+                StreamReadConstraints.builder().maxNestingDepth(MAX_NESTING_DEPTH).build())
             .build();
     return JsonMapper.builder(factory)
         .addModule(new Jdk8Module())
@@ -67,7 +70,7 @@ public final class RequestJson {
    */
   public static <Q> Q read(String text, Class<Q> type) {
     try {
-      return checked(MAPPER.readValue(text, type), type);
+      return validated(MAPPER.readValue(text, type), type);
     } catch (JsonProcessingException malformed) {
       throw new Refused(problem(malformed));
     }
@@ -80,12 +83,12 @@ public final class RequestJson {
    */
   public static <Q> Q read(Map<String, ?> tree, Class<Q> type) {
     try {
-      return checked(MAPPER.convertValue(tree, type), type);
-    } catch (IllegalArgumentException wrong) {
-      if (wrong.getCause() instanceof JsonProcessingException cause) {
+      return validated(MAPPER.convertValue(tree, type), type);
+    } catch (IllegalArgumentException e) {
+      if (e.getCause() instanceof JsonProcessingException cause) {
         throw new Refused(problem(cause));
       }
-      throw wrong;
+      throw e;
     }
   }
 
@@ -99,12 +102,12 @@ public final class RequestJson {
     return read(text, Map.class);
   }
 
-  private static <Q> Q checked(@Nullable Q request, Class<Q> type) {
+  private static <Q> Q validated(@Nullable Q request, Class<Q> type) {
     if (request == null) {
       throw Refused.of(Code.INVALID_JSON, "", "the request is null; send a JSON object");
     }
     if (type.isRecord()) {
-      ranges(request, type, "");
+      checkRanges(request, type, "");
     }
     return request;
   }
@@ -127,12 +130,16 @@ public final class RequestJson {
 
   private static Problem problem(JsonProcessingException malformed) {
     if (!(malformed instanceof JsonMappingException mapping)) {
-      return new Problem(Code.INVALID_JSON, "", "no JSON object: " + told(malformed), List.of());
+      return new Problem(
+          Code.INVALID_JSON, "", "no JSON object: " + describeParseError(malformed), List.of());
     }
-    String field = field(mapping);
-    if (mapping instanceof UnrecognizedPropertyException unknown) {
+    String field = fieldPath(mapping);
+    if (mapping instanceof UnrecognizedPropertyException unrecognized) {
       List<String> names =
-          known(unknown.getKnownPropertyIds()).stream().map(String::valueOf).sorted().toList();
+          emptyIfNull(unrecognized.getKnownPropertyIds()).stream()
+              .map(String::valueOf)
+              .sorted()
+              .toList();
       return new Problem(Code.UNKNOWN_FIELD, field, field + " is no field; remove it", names);
     }
     if (mapping instanceof InvalidFormatException format && format.getTargetType().isEnum()) {
@@ -146,37 +153,44 @@ public final class RequestJson {
     if (mapping instanceof MismatchedInputException mismatch) {
       return mismatch(field, mismatch);
     }
-    return new Problem(Code.INVALID_JSON, field, "no JSON object: " + told(malformed), List.of());
+    return new Problem(
+        Code.INVALID_JSON, field, "no JSON object: " + describeParseError(malformed), List.of());
   }
 
-  /** What the parser says, and where; without what it says of itself. */
-  private static String told(JsonProcessingException malformed) {
-    String at =
+  /** Returns the parser's message with its line and column. */
+  private static String describeParseError(JsonProcessingException malformed) {
+    String position =
         malformed.getLocation() == null
             ? ""
             : " at line "
                 + malformed.getLocation().getLineNr()
                 + ", column "
                 + malformed.getLocation().getColumnNr();
-    return line(malformed).replaceFirst(" *\\(start marker.*| *\\[Source.*", "") + at;
+    // Removes Jackson's own location suffix, such as " (start marker at [Source: …])".
+    return firstMessageLine(malformed).replaceFirst(" *\\(start marker.*| *\\[Source.*", "")
+        + position;
   }
 
-  private static Collection<Object> known(@Nullable Collection<Object> ids) {
+  private static Collection<Object> emptyIfNull(@Nullable Collection<Object> ids) {
     return ids == null ? List.of() : ids;
   }
 
-  private static Problem mismatch(String field, MismatchedInputException wrong) {
-    if (line(wrong).startsWith("Missing required creator property")) {
+  private static Problem mismatch(String field, MismatchedInputException exception) {
+    // Jackson has no exception type for a missing required field.
+    if (firstMessageLine(exception).startsWith("Missing required creator property")) {
       return new Problem(Code.MISSING_FIELD, field, field + " is missing", List.of());
     }
     if (field.isEmpty()) {
       return new Problem(Code.INVALID_JSON, "", "the request is no JSON object", List.of());
     }
     return new Problem(
-        Code.INVALID_VALUE, field, field + " must be " + kind(wrong.getTargetType()), List.of());
+        Code.INVALID_VALUE,
+        field,
+        field + " must be " + describeType(exception.getTargetType()),
+        List.of());
   }
 
-  private static String kind(@Nullable Class<?> type) {
+  private static String describeType(@Nullable Class<?> type) {
     if (type == null || Map.class.isAssignableFrom(type) || type.isRecord()) {
       return "an object";
     }
@@ -189,13 +203,13 @@ public final class RequestJson {
     return Number.class.isAssignableFrom(type) || type.isPrimitive() ? "a whole number" : "a text";
   }
 
-  private static String line(JsonProcessingException malformed) {
+  private static String firstMessageLine(JsonProcessingException malformed) {
     return String.valueOf(malformed.getOriginalMessage()).lines().findFirst().orElse("");
   }
 
-  private static String field(JsonMappingException wrong) {
+  private static String fieldPath(JsonMappingException exception) {
     StringBuilder field = new StringBuilder();
-    for (JsonMappingException.Reference step : wrong.getPath()) {
+    for (JsonMappingException.Reference step : exception.getPath()) {
       if (step.getFieldName() == null) {
         field.append('[').append(step.getIndex()).append(']');
       } else {
@@ -228,27 +242,29 @@ public final class RequestJson {
   }
 
   /** Compares whole numbers with their ranges, in the request and the records within it. */
-  private static void ranges(Object request, Class<?> type, String path) {
+  private static void checkRanges(Object request, Class<?> type, String path) {
     for (RecordComponent component : type.getRecordComponents()) {
       Object value = value(component, request);
-      Object known = value instanceof Optional<?> optional ? optional.orElse(null) : value;
+      Object unwrapped = value instanceof Optional<?> optional ? optional.orElse(null) : value;
       String field = path + component.getName();
       Range range = component.getAnnotation(Range.class);
-      if (range != null && known instanceof Integer n && (n < range.min() || n > range.max())) {
+      if (range != null
+          && unwrapped instanceof Integer number
+          && (number < range.min() || number > range.max())) {
         throw Refused.value(
             field,
-            field + " is " + n + "; use a number from " + range.min() + " to " + range.max(),
+            field + " is " + number + "; use a number from " + range.min() + " to " + range.max(),
             List.of(range.min() + " to " + range.max()));
       }
-      if (known != null && known.getClass().isRecord()) {
-        ranges(known, known.getClass(), field + ".");
+      if (unwrapped != null && unwrapped.getClass().isRecord()) {
+        checkRanges(unwrapped, unwrapped.getClass(), field + ".");
       }
     }
   }
 
-  private static @Nullable Object value(RecordComponent component, Object of) {
+  private static @Nullable Object value(RecordComponent component, Object instance) {
     try {
-      return component.getAccessor().invoke(of);
+      return component.getAccessor().invoke(instance);
     } catch (ReflectiveOperationException defect) {
       throw new IllegalStateException(defect);
     }

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * JSON Schemas (2020-12) of requests and responses, derived from their types, so that both cannot
- * differ.
+ * Derives the JSON Schemas (2020-12) of requests and responses from their Java types, so that the
+ * two cannot differ.
  */
 public final class Schemas {
   private static final String DEFINITIONS = "#/$defs/";
@@ -34,19 +34,19 @@ public final class Schemas {
   /** The schema of one type, with all that it refers to. */
   public static Map<String, Object> of(Class<?> type) {
     Schemas schemas = new Schemas(DEFINITIONS);
-    Map<String, Object> schema = schemas.object(type);
+    Map<String, Object> schema = schemas.recordSchema(type);
     if (!schemas.definitions.isEmpty()) {
       schema.put("$defs", schemas.definitions);
     }
     return schema;
   }
 
-  /** A reference to the schema of a type, which is defined then. */
+  /** Returns a reference to the schema of a type, and adds its definition if it is missing. */
   public Map<String, Object> reference(Class<?> type) {
     String name = type.getSimpleName();
     if (!definitions.containsKey(name)) {
       definitions.put(name, Map.of()); // for types that hold themselves
-      definitions.put(name, type.isEnum() ? words(type) : object(type));
+      definitions.put(name, type.isEnum() ? enumSchema(type) : recordSchema(type));
     }
     return Map.of("$ref", prefix + name);
   }
@@ -56,22 +56,25 @@ public final class Schemas {
     return definitions;
   }
 
-  private Map<String, Object> object(Class<?> type) {
+  private Map<String, Object> recordSchema(Class<?> type) {
     Map<String, Object> properties = new LinkedHashMap<>();
     List<String> required = new ArrayList<>();
     for (RecordComponent component : type.getRecordComponents()) {
-      JsonProperty named = component.getAccessor().getAnnotation(JsonProperty.class);
-      String name = named == null || named.value().isEmpty() ? component.getName() : named.value();
+      JsonProperty annotation = component.getAccessor().getAnnotation(JsonProperty.class);
+      String name =
+          annotation == null || annotation.value().isEmpty()
+              ? component.getName()
+              : annotation.value();
       properties.put(name, property(component));
-      if (named != null && named.required()) {
+      if (annotation != null && annotation.required()) {
         required.add(name);
       }
     }
     Map<String, Object> schema = new LinkedHashMap<>();
     schema.put("type", "object");
-    JsonClassDescription about = type.getAnnotation(JsonClassDescription.class);
-    if (about != null) {
-      schema.put("description", about.value());
+    JsonClassDescription description = type.getAnnotation(JsonClassDescription.class);
+    if (description != null) {
+      schema.put("description", description.value());
     }
     schema.put("properties", properties);
     if (!required.isEmpty()) {
@@ -83,10 +86,10 @@ public final class Schemas {
 
   private Map<String, Object> property(RecordComponent component) {
     Map<String, Object> schema = new LinkedHashMap<>(schema(component.getGenericType()));
-    JsonPropertyDescription about =
+    JsonPropertyDescription description =
         component.getAccessor().getAnnotation(JsonPropertyDescription.class);
-    if (about != null) {
-      schema.put("description", about.value());
+    if (description != null) {
+      schema.put("description", description.value());
     }
     Range range = component.getAnnotation(Range.class);
     if (range != null) {
@@ -102,33 +105,36 @@ public final class Schemas {
       if (generic.getRawType() == Optional.class) {
         return schema(arguments[0]);
       }
+      // The only other generic type in the API is a Map, whose second argument is the type of its
+      // values.
       return generic.getRawType() == List.class
-          ? typed("array", "items", schema(arguments[0]))
-          : typed("object", "additionalProperties", schema(arguments[1]));
+          ? containerSchema("array", "items", schema(arguments[0]))
+          : containerSchema("object", "additionalProperties", schema(arguments[1]));
     }
-    Class<?> plain = (Class<?>) type;
-    if (plain == String.class) {
+    Class<?> rawClass = (Class<?>) type;
+    if (rawClass == String.class) {
       return Map.of("type", "string");
     }
-    if (plain == boolean.class) {
+    if (rawClass == boolean.class) {
       return Map.of("type", "boolean");
     }
-    if (plain == double.class) {
+    if (rawClass == double.class) {
       return Map.of("type", "number");
     }
-    return plain == int.class || plain == long.class || plain == Integer.class
+    return rawClass == int.class || rawClass == long.class || rawClass == Integer.class
         ? Map.of("type", "integer")
-        : reference(plain);
+        : reference(rawClass);
   }
 
-  private static Map<String, Object> typed(String type, String of, Object what) {
+  private static Map<String, Object> containerSchema(
+      String type, String elementKeyword, Object elementSchema) {
     Map<String, Object> schema = new LinkedHashMap<>();
     schema.put("type", type);
-    schema.put(of, what);
+    schema.put(elementKeyword, elementSchema);
     return schema;
   }
 
-  private static Map<String, Object> words(Class<?> type) {
+  private static Map<String, Object> enumSchema(Class<?> type) {
     Map<String, Object> schema = new LinkedHashMap<>();
     schema.put("type", "string");
     schema.put("enum", RequestJson.words(type));

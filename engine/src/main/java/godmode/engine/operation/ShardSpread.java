@@ -8,8 +8,11 @@ import java.util.function.LongToIntFunction;
 
 /** Simulates sharding: distributes keys, adds a shard, and counts the keys that move. */
 final class ShardSpread {
-  private static final int KEYS = 100_000;
+  private static final int KEY_COUNT = 100_000;
+
+  /** The number of points that each shard has on the hash ring. */
   private static final int VIRTUAL_NODES = 150;
+
   private static final double PERCENT = 100;
 
   private ShardSpread() {}
@@ -23,42 +26,49 @@ final class ShardSpread {
   static SimulateResponse of(String strategy, int shards, boolean increasing) {
     LongToIntFunction before = placement(strategy, shards);
     LongToIntFunction after =
-        strategy.equals("range") ? split(shards) : placement(strategy, shards + 1);
-    int[] load = new int[shards];
-    int[] fresh = new int[shards];
+        strategy.equals("range")
+            ? placementAfterRangeSplit(shards)
+            : placement(strategy, shards + 1);
+    int[] keysPerShard = new int[shards];
+    int[] newKeysPerShard = new int[shards];
     int moved = 0;
-    int latest = KEYS - KEYS / shards / 2;
-    for (long key = 0; key < KEYS; key++) {
+    // The largest keys, as many as half a shard holds, stand for the most recent writes.
+    int firstNewKey = KEY_COUNT - KEY_COUNT / shards / 2;
+    for (long key = 0; key < KEY_COUNT; key++) {
       int shard = before.applyAsInt(key);
-      load[shard]++;
-      fresh[shard] += increasing && key >= latest ? 1 : 0;
+      keysPerShard[shard]++;
+      newKeysPerShard[shard] += increasing && key >= firstNewKey ? 1 : 0;
       moved += shard == after.applyAsInt(key) ? 0 : 1;
     }
     return new SimulateResponse(
         "shards",
         "keys that are placed on shards, before and after one is added",
         Outcome.HOLDS,
-        List.of("strategy=" + strategy, "shards=" + shards, "keys=" + KEYS),
+        List.of("strategy=" + strategy, "shards=" + shards, "keys=" + KEY_COUNT),
         List.of("each key is on one shard"),
         1,
         0,
         List.of(),
         List.of(),
         List.of(
-            measure("keys on the fullest shard, compared to the mean", most(load), KEYS / shards),
+            measure(
+                "keys on the fullest shard, compared to the mean",
+                max(keysPerShard),
+                KEY_COUNT / shards),
             measure(
                 "new keys on the shard that gets most of them",
-                increasing ? most(fresh) : most(load),
-                increasing ? KEYS - latest : KEYS),
-            measure("keys that move when a shard is added", moved, KEYS)),
+                increasing ? max(newKeysPerShard) : max(keysPerShard),
+                increasing ? KEY_COUNT - firstNewKey : KEY_COUNT),
+            measure("keys that move when a shard is added", moved, KEY_COUNT)),
         "");
   }
 
-  private static int most(int... counts) {
+  private static int max(int... counts) {
     return java.util.Arrays.stream(counts).max().orElse(0);
   }
 
   private static Measure measure(String name, int part, int whole) {
+    // Rounds to one decimal place.
     double percent = Math.round(PERCENT * 10 * part / whole) / 10.0;
     return new Measure(name, "percent", percent, percent, percent);
   }
@@ -66,27 +76,31 @@ final class ShardSpread {
   private static LongToIntFunction placement(String strategy, int shards) {
     return switch (strategy) {
       case "hash" -> key -> (int) Long.remainderUnsigned(mixed(key), shards);
-      case "range" -> key -> (int) (key * shards / KEYS);
+      case "range" -> key -> (int) (key * shards / KEY_COUNT);
       default -> ring(shards);
     };
   }
 
-  /** A range grows by a split: half of the last one moves. */
-  private static LongToIntFunction split(int shards) {
-    int middle = KEYS - KEYS / shards / 2;
-    return key -> key >= middle ? shards : (int) (key * shards / KEYS);
+  /**
+   * Range sharding adds a shard by a split: the upper half of the last range moves to the new
+   * shard.
+   */
+  private static LongToIntFunction placementAfterRangeSplit(int shards) {
+    int middle = KEY_COUNT - KEY_COUNT / shards / 2;
+    return key -> key >= middle ? shards : (int) (key * shards / KEY_COUNT);
   }
 
   private static LongToIntFunction ring(int shards) {
     TreeMap<Long, Integer> ring = new TreeMap<>();
     for (int shard = 0; shard < shards; shard++) {
       for (int n = 0; n < VIRTUAL_NODES; n++) {
+        // The negative inputs are distinct for each virtual node, and differ from all keys.
         ring.put(mixed(-1L - shard * 1_000L - n), shard);
       }
     }
     return key -> {
-      var next = ring.ceilingEntry(mixed(key));
-      return next == null ? ring.firstEntry().getValue() : next.getValue();
+      var nextNode = ring.ceilingEntry(mixed(key));
+      return nextNode == null ? ring.firstEntry().getValue() : nextNode.getValue();
     };
   }
 

@@ -19,9 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Runs protocols under faults, and models within limits. */
+/**
+ * Implements the operation {@code simulate}: it runs a protocol under faults, or searches a model
+ * for a violation, within the request limits.
+ */
 final class Simulations {
-  private static final int RUNS_STANDARD = 5;
+  private static final int DEFAULT_RUNS = 5;
   private static final double NANOS_PER_MILLI = 1e6;
 
   private final Limits limits;
@@ -34,23 +37,28 @@ final class Simulations {
     Map<String, String> protocols = SimulationRunner.protocols();
     Map<String, String> models = RuleSimulator.named();
     if (!protocols.containsKey(request.name()) && !models.containsKey(request.name())) {
-      TreeSet<String> known = new TreeSet<>(protocols.keySet());
-      known.addAll(models.keySet());
+      TreeSet<String> validNames = new TreeSet<>(protocols.keySet());
+      validNames.addAll(models.keySet());
       throw Refused.value(
-          "name", request.name() + " is no protocol and no model that needs no repository", known);
+          "name",
+          request.name() + " is no protocol and no model that needs no repository",
+          validNames);
     }
     try {
       return protocols.containsKey(request.name()) && !isModel(request)
-          ? protocol(request)
-          : model(request, String.valueOf(models.get(request.name())));
-    } catch (UserError wrong) {
-      throw Refused.of(Code.INVALID_VALUE, "", String.valueOf(wrong.getMessage()));
+          ? runProtocol(request)
+          : checkModel(request, String.valueOf(models.get(request.name())));
+    } catch (UserError e) {
+      throw Refused.of(Code.INVALID_VALUE, "", String.valueOf(e.getMessage()));
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
   }
 
-  /** Some names are both; the numbers tell which is meant. */
+  /**
+   * Some names denote both a protocol and a model. The model is meant if the request has settings,
+   * but none of the fields that only protocols take.
+   */
   private static boolean isModel(SimulateRequest request) {
     return RuleSimulator.named().containsKey(request.name())
         && request.nodes().isEmpty()
@@ -58,28 +66,32 @@ final class Simulations {
         && !request.with().isEmpty();
   }
 
-  private SimulateResponse protocol(SimulateRequest request) throws IOException {
-    Map<String, String> removable = SimulationRunner.mutants(request.name());
-    if (request.without().filter(one -> !removable.containsKey(one)).isPresent()) {
+  private SimulateResponse runProtocol(SimulateRequest request) throws IOException {
+    Map<String, String> removableMechanisms = SimulationRunner.mutants(request.name());
+    if (request
+        .without()
+        .filter(mechanism -> !removableMechanisms.containsKey(mechanism))
+        .isPresent()) {
       throw Refused.value(
           "without",
           request.without().get() + " is no mechanism of " + request.name(),
-          removable.keySet());
+          removableMechanisms.keySet());
     }
-    SimulationRunner laboratory =
+    SimulationRunner runner =
         SimulationRunner.of(
             new SimulationRequest(
                 request.name(),
                 SimulationRequest.Placement.here(request.nodes().orElse(SimulationRequest.NODES)),
                 request.seed().orElse(1),
-                request.runs().orElse(RUNS_STANDARD),
+                request.runs().orElse(DEFAULT_RUNS),
                 request.faults().isEmpty() ? List.of(FaultParser.ALL) : request.faults(),
                 request.without(),
                 request.with()),
             Optional.empty());
-    long end = limits.end();
+    long deadlineNanos = limits.end();
     SimulationReport report =
-        laboratory.report((runs, wrong) -> System.nanoTime() - end > 0 || Limits.isInterrupted());
+        runner.report(
+            (runs, failedRuns) -> System.nanoTime() - deadlineNanos > 0 || Limits.isInterrupted());
     return response(report);
   }
 
@@ -88,10 +100,12 @@ final class Simulations {
     List<String> steps = new ArrayList<>();
     String command = report.replay();
     if (report.first().isPresent()) {
-      SimulationReport.Failure first = report.first().get();
-      first.violations().forEach(one -> violated.add(one.property() + ": " + one.what()));
-      steps.addAll(first.needed());
-      command = first.command();
+      SimulationReport.Failure firstFailure = report.first().get();
+      firstFailure
+          .violations()
+          .forEach(violation -> violated.add(violation.property() + ": " + violation.what()));
+      steps.addAll(firstFailure.needed());
+      command = firstFailure.command();
     }
     Outcome outcome =
         report.failedRuns() > 0
@@ -112,32 +126,38 @@ final class Simulations {
   }
 
   private static Measure measure(Distribution distribution) {
-    double unit = distribution.isTime() ? NANOS_PER_MILLI : 1;
+    double divisor = distribution.isTime() ? NANOS_PER_MILLI : 1;
     return new Measure(
         distribution.name(),
         distribution.isTime() ? "ms" : "count",
-        distribution.p50() / unit,
-        distribution.p99() / unit,
-        distribution.max() / unit);
+        distribution.p50() / divisor,
+        distribution.p99() / divisor,
+        distribution.max() / divisor);
   }
 
-  private SimulateResponse model(SimulateRequest request, String about) {
+  private SimulateResponse checkModel(SimulateRequest request, String about) {
     CounterexampleSearchResult result =
         RuleSimulator.named(request.name(), request.with(), Optional.empty(), limits.budget())
             .end();
     return result.match(
-        found ->
+        execution ->
             response(
                 request,
                 about,
-                found.counterexample().endsInViolation() ? Outcome.VIOLATED : Outcome.HOLDS,
-                found.counterexample().claim(),
-                found.counterexample().bounds(),
-                found.counterexample().states(),
-                found.counterexample().timeline().lines().toList()),
-        all ->
+                execution.counterexample().endsInViolation() ? Outcome.VIOLATED : Outcome.HOLDS,
+                execution.counterexample().claim(),
+                execution.counterexample().bounds(),
+                execution.counterexample().states(),
+                execution.counterexample().timeline().lines().toList()),
+        exhaustive ->
             response(
-                request, about, Outcome.HOLDS, all.claim(), all.bounds(), all.states(), List.of()),
+                request,
+                about,
+                Outcome.HOLDS,
+                exhaustive.claim(),
+                exhaustive.bounds(),
+                exhaustive.states(),
+                List.of()),
         unfinished ->
             response(
                 request,
@@ -147,8 +167,8 @@ final class Simulations {
                 unfinished.bounds(),
                 unfinished.states(),
                 List.of()),
-        none -> {
-          throw Refused.of(Code.NOT_POSSIBLE, "with", none.why());
+        notApplicable -> {
+          throw Refused.of(Code.NOT_POSSIBLE, "with", notApplicable.why());
         });
   }
 
@@ -170,6 +190,7 @@ final class Simulations {
         List.of(claim),
         states,
         outcome == Outcome.VIOLATED ? 1 : 0,
+        // The last step of an execution describes its result.
         steps.isEmpty() ? List.of() : List.of(steps.get(steps.size() - 1)),
         steps,
         List.of(),

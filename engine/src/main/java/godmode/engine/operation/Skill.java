@@ -20,11 +20,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Advice on one topic: the first recommendation that fits what is described, and what the rules say
- * about it.
+ * Implements the operation {@code advise}. For one topic, such as consensus, it picks the first
+ * recommendation of the advice catalog that fits the caller's system, and adds the findings of the
+ * topic's rules.
  */
 final class Skill {
-  private static final int SHARDS_STANDARD = 3;
+  private static final int DEFAULT_SHARDS = 3;
 
   private final Map<String, AdviceTopic> topics = AdviceCatalog.load().topics();
   private final ExplainableNameIndex names = ExplainableNameIndex.bundled();
@@ -43,49 +44,52 @@ final class Skill {
   SkillResponse answer(SkillRequest request) {
     Topic topic = request.topic();
     Action action = request.action().orElse(Action.ANALYZE);
-    AdviceTopic book = book(topic);
+    AdviceTopic catalogTopic = catalogTopic(topic);
     SystemDescription system = request.described();
     Optional<Technology> technology = system.db().map(this::technology);
-    Optional<AdviceTopic.Algorithm> algorithm = algorithm(book, system);
-    KnownFacts known = new KnownFacts(topic, system, technology);
-    AdviceTopic.Choice choice = book.choice(known.words());
-    Advice advice = choice.advice().filled(known.values());
+    Optional<AdviceTopic.Algorithm> algorithm = algorithm(catalogTopic, system);
+    KnownFacts facts = new KnownFacts(topic, system, technology);
+    AdviceTopic.Choice choice = catalogTopic.choice(facts.words());
+    Advice advice = choice.advice().filled(facts.values());
     DeclaredValues declared = DescribedSystem.of(topic, system, technology.map(Technology::id));
+    // Without a repository, the rules review a design that is built from the description alone.
     Review review =
         system.path().isPresent()
             ? repositories.at(system.path()).review()
             : engine.planned("system", declared);
     List<godmode.core.review.Finding> findings = findings(topic, review);
-    List<ConflictingAnswers> impossible = impossible(review, declared);
+    List<ConflictingAnswers> conflicts = conflictingAnswers(review, declared);
     return new SkillResponse(
         topic,
         action,
         advice.choose(),
         advice.because(),
-        advice.insteadOf().stream().map(other -> new Rejected(other.what(), other.why())).toList(),
+        advice.insteadOf().stream()
+            .map(alternative -> new Rejected(alternative.what(), alternative.why()))
+            .toList(),
         verdict(
-            topic, review, !findings.isEmpty() || !impossible.isEmpty(), system.path().isEmpty()),
-        impossible.stream().map(ConflictingAnswers::explained).toList(),
+            topic, review, !findings.isEmpty() || !conflicts.isEmpty(), system.path().isEmpty()),
+        conflicts.stream().map(ConflictingAnswers::explained).toList(),
         system.path().isPresent()
             ? Views.findings(findings)
             : Views.findings(findings).stream().map(Finding::elsewhere).toList(),
         Views.recommendations(Recommendations.of(review, topic.parts())),
-        known.facts(),
-        explained(book, findings),
+        facts.facts(),
+        pagesToRead(catalogTopic, findings),
         action == Action.SIMULATE
-            ? Optional.of(simulated(book, algorithm, system))
+            ? Optional.of(simulated(catalogTopic, algorithm, system))
             : Optional.empty(),
         action == Action.IMPLEMENT
-            ? Optional.of(implemented(request, choice, algorithm, known))
+            ? Optional.of(implemented(request, choice, algorithm, facts))
             : Optional.empty());
   }
 
-  private AdviceTopic book(Topic topic) {
-    AdviceTopic book = topics.get(topic.word());
-    if (book == null) {
+  private AdviceTopic catalogTopic(Topic topic) {
+    AdviceTopic catalogTopic = topics.get(topic.word());
+    if (catalogTopic == null) {
       throw new IllegalStateException("no advice on " + topic);
     }
-    return book;
+    return catalogTopic;
   }
 
   private Technology technology(String name) {
@@ -97,49 +101,60 @@ final class Skill {
 
   private static Optional<AdviceTopic.Algorithm> algorithm(
       AdviceTopic topic, SystemDescription system) {
-    Optional<String> asked = system.algorithm();
-    Optional<AdviceTopic.Algorithm> found = asked.flatMap(topic::algorithm);
-    if (asked.isPresent() && found.isEmpty()) {
+    Optional<String> requestedName = system.algorithm();
+    Optional<AdviceTopic.Algorithm> algorithm = requestedName.flatMap(topic::algorithm);
+    if (requestedName.isPresent() && algorithm.isEmpty()) {
       throw Refused.value(
           "system.algorithm",
           topic.algorithms().isEmpty()
               ? "the topic " + topic.name() + " has no algorithm to choose; remove it"
-              : asked.get() + " is no algorithm of the topic " + topic.name(),
+              : requestedName.get() + " is no algorithm of the topic " + topic.name(),
           topic.algorithms().keySet());
     }
-    return found;
+    return algorithm;
   }
 
   private static List<godmode.core.review.Finding> findings(Topic topic, Review review) {
     return review.findings().stream()
         .filter(
-            it -> topic.parts().stream().anyMatch(section -> section.items().contains(it.item())))
+            finding ->
+                topic.parts().stream()
+                    .anyMatch(section -> section.items().contains(finding.item())))
         .toList();
   }
 
   /** Guarantees that were asked for and exclude each other. */
-  private static List<ConflictingAnswers> impossible(Review review, DeclaredValues declared) {
+  private static List<ConflictingAnswers> conflictingAnswers(
+      Review review, DeclaredValues declared) {
     return new DecisionContext(review.designs(), declared)
         .consistency().impossible().stream()
+            // A conflict counts only if the caller stated all of its answers.
             .filter(it -> it.paths().stream().allMatch(path -> declared.text(path).isPresent()))
             .toList();
   }
 
-  /** Of a described system only the gate can be open: the rest is not asked for. */
-  private static String verdict(Topic topic, Review review, boolean isWrong, boolean isDescribed) {
-    if (isWrong) {
+  /**
+   * Returns the verdict for a topic. Without a repository, only the gate (the required decision
+   * about network partitions) counts as open, because a description cannot answer the rest.
+   */
+  private static String verdict(
+      Topic topic, Review review, boolean hasProblems, boolean hasNoRepository) {
+    if (hasProblems) {
       return "NEEDS REVISION";
     }
     List<ChecklistItem> items =
         topic.parts().stream().map(ReviewSection::items).flatMap(List::stream).toList();
-    boolean open =
+    boolean hasOpenDecision =
         review.open().stream()
             .anyMatch(
-                it -> isDescribed ? it.isGate() : it.items().stream().anyMatch(items::contains));
-    return open ? "OPEN QUESTIONS" : "SOUND";
+                decision ->
+                    hasNoRepository
+                        ? decision.isGate()
+                        : decision.items().stream().anyMatch(items::contains));
+    return hasOpenDecision ? "OPEN QUESTIONS" : "SOUND";
   }
 
-  private static List<String> explained(
+  private static List<String> pagesToRead(
       AdviceTopic topic, List<godmode.core.review.Finding> findings) {
     List<String> pages = new ArrayList<>(List.of(topic.concept()));
     findings.forEach(finding -> pages.add(finding.rule()));
@@ -152,10 +167,11 @@ final class Skill {
     if (protocol.equals("shards")) {
       return ShardSpread.of(
           system.algorithm().orElse("consistent-hashing"),
-          system.nodes().orElse(SHARDS_STANDARD),
+          system.nodes().orElse(DEFAULT_SHARDS),
           system.keyOrder().filter(SystemDescription.KeyOrder.INCREASING::equals).isPresent());
     }
     Map<String, String> settings = new LinkedHashMap<>();
+    // The catalog gives a name, followed by settings of the form key=value.
     String[] words = protocol.split(" ", -1);
     for (String setting : List.of(words).subList(1, words.length)) {
       String[] pair = setting.split("=", 2);
@@ -176,13 +192,14 @@ final class Skill {
       SkillRequest request,
       AdviceTopic.Choice choice,
       Optional<AdviceTopic.Algorithm> algorithm,
-      KnownFacts known) {
+      KnownFacts facts) {
     List<String> patterns =
         algorithm.map(it -> List.of(it.generate())).orElse(choice.generate()).stream()
+            // A deployment pattern is replaced by the one for the caller's store, if there is one.
             .map(
                 name ->
                     generation.isDeployment(name)
-                        ? known.technology().flatMap(generation::deploymentOf).orElse(name)
+                        ? facts.technology().flatMap(generation::deploymentOf).orElse(name)
                         : name)
             .toList();
     return generation.of(
@@ -190,7 +207,8 @@ final class Skill {
             patterns,
             request.language(),
             Optional.empty(),
-            Optional.of(Math.max(3, Math.min(known.voters(), 7))),
+            // The generated cluster gets 3 to 7 members, the usual sizes of a consensus group.
+            Optional.of(Math.max(3, Math.min(facts.voters(), 7))),
             Optional.empty(),
             Optional.empty()));
   }

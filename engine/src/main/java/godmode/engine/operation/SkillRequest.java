@@ -18,22 +18,22 @@ public record SkillRequest(
     @JsonPropertyDescription("Language of generated code; java by default.")
         Optional<Language> language) {
 
-  /** The system with the algorithm in it. */
+  /** Returns the system description, with the top-level {@code algorithm} field merged into it. */
   SystemDescription described() {
-    SystemDescription known = system.orElse(SystemDescription.NOTHING);
-    if (algorithm.isEmpty() || algorithm.equals(known.algorithm())) {
-      return known;
+    SystemDescription description = system.orElse(SystemDescription.NOTHING);
+    if (algorithm.isEmpty() || algorithm.equals(description.algorithm())) {
+      return description;
     }
-    if (known.algorithm().isPresent()) {
+    if (description.algorithm().isPresent()) {
       throw Refused.value(
           "algorithm",
           "algorithm is '"
               + algorithm.get()
               + "', but system.algorithm is '"
-              + known.algorithm().get()
+              + description.algorithm().get()
               + "'; remove one of them",
-          java.util.List.of(known.algorithm().get()));
+          java.util.List.of(description.algorithm().get()));
     }
-    return known.running(algorithm.get());
+    return description.running(algorithm.get());
   }
 }
