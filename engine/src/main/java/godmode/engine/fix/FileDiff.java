@@ -17,20 +17,25 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.eclipse.jgit.diff.EditList;
 
-/** The difference between two texts of a file. Lines keep their endings. */
+/**
+ * The difference between the old and the edited text of a file, as edits and as a unified diff with
+ * masked secrets. A <em>run</em> is a block of consecutive changed lines; as in JGit, side A is the
+ * old text and side B the new one. Lines keep their endings.
+ */
 final class FileDiff {
-  private static final int CONTEXT = 3;
+  private static final int CONTEXT_LINES = 3;
 
   /** How many unchanged lines around new ones are searched for the names of their secrets. */
   private static final int NEIGHBORS = 40;
 
+  /** Matches a carriage return that no line feed follows. */
   private static final Pattern LONE_RETURN = Pattern.compile("\\r(?!\\n)");
 
   private final RepositorySecrets secrets;
   private final FileSecrets oldSecrets;
   private final String file;
-  private final List<String> before;
-  private final List<String> after = new ArrayList<>();
+  private final List<String> oldLines;
+  private final List<String> newLines = new ArrayList<>();
   private final EditList runs = new EditList();
 
   /** The secret characters of the added lines, by their index in the new text. */
@@ -42,19 +47,20 @@ final class FileDiff {
   static final class OldText {
     private final String text;
     private final List<String> lines;
-    private final int[] starts;
+    private final int[] lineStarts;
     private final boolean hasLoneReturn;
 
     OldText(String text) {
       this.text = text;
       this.lines = lines(text);
-      this.starts = Splice.lineStarts(text);
+      this.lineStarts = Splice.lineStarts(text);
       this.hasLoneReturn = LONE_RETURN.matcher(text).find();
     }
 
     private int lineAt(int offset) {
-      int found = Arrays.binarySearch(starts, 0, starts.length - 1, offset);
-      return found < 0 ? -found - 2 : found;
+      int index = Arrays.binarySearch(lineStarts, 0, lineStarts.length - 1, offset);
+      // For an offset within a line, the search returns -(index of the next line) - 1.
+      return index < 0 ? -index - 2 : index;
     }
   }
 
@@ -67,37 +73,41 @@ final class FileDiff {
   FileDiff(RepositorySecrets secrets, String file, OldText old, List<Splice> splices) {
     this.secrets = secrets;
     this.file = file;
-    this.before = old.lines;
-    int copied = 0;
+    this.oldLines = old.lines;
+    int copiedLineCount = 0;
     for (int next = 0; next < splices.size(); ) {
-      int first = old.lineAt(splices.get(next).start());
-      int last = first;
+      int firstLine = old.lineAt(splices.get(next).start());
+      int lastLine = firstLine;
       List<Splice> adjacent = new ArrayList<>();
-      for (; next < splices.size() && old.lineAt(splices.get(next).start()) <= last + 1; next++) {
-        adjacent.add(splices.get(next).moved(-old.starts[first]));
-        last = old.lineAt(splices.get(next).end());
+      // Splices on the same or adjacent lines are compared together.
+      for (;
+          next < splices.size() && old.lineAt(splices.get(next).start()) <= lastLine + 1;
+          next++) {
+        adjacent.add(splices.get(next).moved(-old.lineStarts[firstLine]));
+        lastLine = old.lineAt(splices.get(next).end());
       }
-      after.addAll(before.subList(copied, first));
-      String lines = old.text.substring(old.starts[first], old.starts[last + 1]);
-      compare(first, lines, SpliceSet.of(adjacent).applyTo(file, lines));
-      copied = Math.min(last + 1, before.size());
+      newLines.addAll(oldLines.subList(copiedLineCount, firstLine));
+      String touchedText =
+          old.text.substring(old.lineStarts[firstLine], old.lineStarts[lastLine + 1]);
+      compare(firstLine, touchedText, SpliceSet.of(adjacent).applyTo(file, touchedText));
+      copiedLineCount = Math.min(lastLine + 1, oldLines.size());
     }
-    after.addAll(before.subList(copied, before.size()));
+    newLines.addAll(oldLines.subList(copiedLineCount, oldLines.size()));
     // A carriage return by itself ends a line in reports, but not in a diff.
-    this.oldSecrets = old.hasLoneReturn ? scan(this.before) : secrets.of(file);
+    this.oldSecrets = old.hasLoneReturn ? scan(this.oldLines) : secrets.of(file);
     runs.forEach(this::findAddedSecrets);
   }
 
-  private void compare(int line, String old, String now) {
-    for (var edit : Splice.changedLines(old, now)) {
+  private void compare(int firstLine, String oldText, String newText) {
+    for (var edit : Splice.changedLines(oldText, newText)) {
       runs.add(
           new org.eclipse.jgit.diff.Edit(
-              line + edit.getBeginA(),
-              line + edit.getEndA(),
-              after.size() + edit.getBeginB(),
-              after.size() + edit.getEndB()));
+              firstLine + edit.getBeginA(),
+              firstLine + edit.getEndA(),
+              newLines.size() + edit.getBeginB(),
+              newLines.size() + edit.getEndB()));
     }
-    after.addAll(lines(now));
+    newLines.addAll(lines(newText));
   }
 
   private static List<String> lines(String text) {
@@ -111,59 +121,67 @@ final class FileDiff {
     return lines;
   }
 
-  /** A changed line gives only its changed words, and other runs give whole lines. */
+  /**
+   * Returns one edit for the changed words of each line if a run keeps its number of lines, and
+   * otherwise one edit for the whole run.
+   */
   List<Edit> edits() {
     List<Edit> edits = new ArrayList<>();
     for (var edit : runs) {
       if (edit.getLengthA() == edit.getLengthB()) {
         for (int i = 0; i < edit.getLengthA(); i++) {
           int line = edit.getBeginA() + i;
-          edits.add(trimmed(line, before.get(line), after.get(edit.getBeginB() + i)));
+          edits.add(trimmed(line, oldLines.get(line), newLines.get(edit.getBeginB() + i)));
         }
       } else {
         edits.add(
             trimmed(
                 edit.getBeginA(),
-                String.join("", before.subList(edit.getBeginA(), edit.getEndA())),
-                String.join("", after.subList(edit.getBeginB(), edit.getEndB()))));
+                String.join("", oldLines.subList(edit.getBeginA(), edit.getEndA())),
+                String.join("", newLines.subList(edit.getBeginB(), edit.getEndB()))));
       }
     }
     return edits;
   }
 
-  private Edit trimmed(int line, String old, String now) {
-    int shorter = Math.min(old.length(), now.length());
-    int head = 0;
-    while (head < shorter && old.charAt(head) == now.charAt(head)) {
-      head++;
+  /** The edit without the common start and end of both texts, widened to whole words. */
+  private Edit trimmed(int line, String oldText, String newText) {
+    int shorter = Math.min(oldText.length(), newText.length());
+    int prefixLength = 0;
+    while (prefixLength < shorter && oldText.charAt(prefixLength) == newText.charAt(prefixLength)) {
+      prefixLength++;
     }
-    while (head > 0 && head < old.length() && isInWord(old.charAt(head - 1))) {
-      head--;
+    while (prefixLength > 0
+        && prefixLength < oldText.length()
+        && isInWord(oldText.charAt(prefixLength - 1))) {
+      prefixLength--;
     }
-    int tail = 0;
-    while (tail < shorter - head
-        && old.charAt(old.length() - 1 - tail) == now.charAt(now.length() - 1 - tail)) {
-      tail++;
+    int suffixLength = 0;
+    while (suffixLength < shorter - prefixLength
+        && oldText.charAt(oldText.length() - 1 - suffixLength)
+            == newText.charAt(newText.length() - 1 - suffixLength)) {
+      suffixLength++;
     }
-    while (tail > 0 && isInWord(old.charAt(old.length() - tail))) {
-      tail--;
+    while (suffixLength > 0 && isInWord(oldText.charAt(oldText.length() - suffixLength))) {
+      suffixLength--;
     }
     return new Edit(
-        place(line, old.substring(0, head)),
-        place(line, old.substring(0, old.length() - tail)),
-        now.substring(head, now.length() - tail));
+        place(line, oldText.substring(0, prefixLength)),
+        place(line, oldText.substring(0, oldText.length() - suffixLength)),
+        newText.substring(prefixLength, newText.length() - suffixLength));
   }
 
   private static boolean isInWord(char c) {
     return Character.isLetterOrDigit(c) || Character.isSurrogate(c) || c == '_';
   }
 
-  private SourceLocation place(int line, String passed) {
-    int start = passed.lastIndexOf('\n') + 1;
+  /** The location at the end of a text that begins on the line with this zero-based index. */
+  private SourceLocation place(int line, String precedingText) {
+    int lastLineStart = precedingText.lastIndexOf('\n') + 1;
     return new SourceLocation(
         file,
-        line + 1 + (int) passed.chars().filter(c -> c == '\n').count(),
-        1 + passed.codePointCount(start, passed.length()));
+        line + 1 + (int) precedingText.chars().filter(c -> c == '\n').count(),
+        1 + precedingText.codePointCount(lastLineStart, precedingText.length()));
   }
 
   /** Whether the new text of an edit has a part of a secret. */
@@ -171,7 +189,7 @@ final class FileDiff {
     List<Edit> edits = edits();
     for (var run : runs) {
       for (int i = run.getBeginB(); i < run.getEndB(); i++) {
-        for (String secret : spans(after.get(i), hiddenAfter(i))) {
+        for (String secret : hiddenParts(newLines.get(i), hiddenAfter(i))) {
           if (edits.stream().anyMatch(edit -> edit.text().contains(secret))) {
             return true;
           }
@@ -200,19 +218,23 @@ final class FileDiff {
    */
   private void findAddedSecrets(org.eclipse.jgit.diff.Edit edit) {
     int from = Math.max(0, edit.getBeginB() - NEIGHBORS);
-    List<String> near = after.subList(from, Math.min(after.size(), edit.getEndB() + NEIGHBORS));
-    FileSecrets nearSecrets = scan(near);
-    Set<String> removed = new HashSet<>();
+    List<String> nearbyLines =
+        newLines.subList(from, Math.min(newLines.size(), edit.getEndB() + NEIGHBORS));
+    FileSecrets nearbySecrets = scan(nearbyLines);
+    Set<String> removedSecrets = new HashSet<>();
     for (int i = edit.getBeginA(); i < edit.getEndA(); i++) {
-      removed.addAll(spans(before.get(i), hiddenBefore(i)));
+      removedSecrets.addAll(hiddenParts(oldLines.get(i), hiddenBefore(i)));
     }
     for (int i = edit.getBeginB(); i < edit.getEndB(); i++) {
-      String line = after.get(i);
-      BitSet hidden = nearSecrets.hidden(i - from, -1);
+      String line = newLines.get(i);
+      // The column -1 means that no finding points into the line.
+      BitSet hidden = nearbySecrets.hidden(i - from, -1);
       hidden.or(oldSecrets.occurrences(line));
-      for (String secret : removed) {
-        for (int at = line.indexOf(secret); at >= 0; at = line.indexOf(secret, at + 1)) {
-          hidden.set(at, at + secret.length());
+      for (String secret : removedSecrets) {
+        for (int index = line.indexOf(secret);
+            index >= 0;
+            index = line.indexOf(secret, index + 1)) {
+          hidden.set(index, index + secret.length());
         }
       }
       hiddenInAdded.put(i, hidden);
@@ -223,18 +245,20 @@ final class FileDiff {
     return secrets.of(file, lines.stream().map(String::stripTrailing).toList());
   }
 
-  private static List<String> spans(String line, BitSet hidden) {
-    List<String> spans = new ArrayList<>();
-    for (int at = hidden.nextSetBit(0); at >= 0; at = hidden.nextSetBit(hidden.nextClearBit(at))) {
-      spans.add(line.substring(at, hidden.nextClearBit(at)));
+  private static List<String> hiddenParts(String line, BitSet hidden) {
+    List<String> parts = new ArrayList<>();
+    for (int start = hidden.nextSetBit(0);
+        start >= 0;
+        start = hidden.nextSetBit(hidden.nextClearBit(start))) {
+      parts.add(line.substring(start, hidden.nextClearBit(start)));
     }
-    return spans;
+    return parts;
   }
 
   /** A patch starts with the file's byte order mark, which the scanned text does not have. */
   private BitSet hiddenBefore(int index) {
     BitSet hidden = oldSecrets.hidden(index, -1);
-    if (index > 0 || !before.get(0).startsWith("\uFEFF")) {
+    if (index > 0 || !oldLines.get(0).startsWith("\uFEFF")) {
       return hidden;
     }
     BitSet shifted = new BitSet();
@@ -253,61 +277,67 @@ final class FileDiff {
   /** The hunks in unified format. Context ends at a secret, and changed lines are masked. */
   String hunks() {
     StringBuilder out = new StringBuilder();
-    int shown = 0;
-    for (int first = 0; first < runs.size(); ) {
-      int last = first;
-      while (last + 1 < runs.size() && isJoined(last)) {
-        last++;
+    int shownUpTo = 0;
+    for (int firstRun = 0; firstRun < runs.size(); ) {
+      int lastRun = firstRun;
+      while (lastRun + 1 < runs.size() && sharesHunkWithNext(lastRun)) {
+        lastRun++;
       }
-      int begin = runs.get(first).getBeginA();
-      int end = runs.get(last).getEndA();
-      int above = context(begin - 1, -1, begin - shown);
-      int next = last + 1 < runs.size() ? runs.get(last + 1).getBeginA() : before.size();
-      int below = context(end, 1, next - end);
-      lacksContext |= below == 0 && end < before.size();
+      int begin = runs.get(firstRun).getBeginA();
+      int end = runs.get(lastRun).getEndA();
+      int linesAbove = contextLineCount(begin - 1, -1, begin - shownUpTo);
+      int nextRunBegin =
+          lastRun + 1 < runs.size() ? runs.get(lastRun + 1).getBeginA() : oldLines.size();
+      int linesBelow = contextLineCount(end, 1, nextRunBegin - end);
+      lacksContext |= linesBelow == 0 && end < oldLines.size();
       out.append("@@ -")
-          .append(range(begin - above, end + below))
+          .append(range(begin - linesAbove, end + linesBelow))
           .append(" +")
-          .append(range(runs.get(first).getBeginB() - above, runs.get(last).getEndB() + below))
+          .append(
+              range(
+                  runs.get(firstRun).getBeginB() - linesAbove,
+                  runs.get(lastRun).getEndB() + linesBelow))
           .append(" @@\n");
-      int from = begin - above;
-      for (var edit : runs.subList(first, last + 1)) {
-        print(' ', before, from, edit.getBeginA(), out);
-        print('-', before, edit.getBeginA(), edit.getEndA(), out);
-        print('+', after, edit.getBeginB(), edit.getEndB(), out);
+      int from = begin - linesAbove;
+      for (var edit : runs.subList(firstRun, lastRun + 1)) {
+        print(' ', oldLines, from, edit.getBeginA(), out);
+        print('-', oldLines, edit.getBeginA(), edit.getEndA(), out);
+        print('+', newLines, edit.getBeginB(), edit.getEndB(), out);
         from = edit.getEndA();
       }
-      shown = end + below;
-      print(' ', before, from, shown, out);
-      first = last + 1;
+      shownUpTo = end + linesBelow;
+      print(' ', oldLines, from, shownUpTo, out);
+      firstRun = lastRun + 1;
     }
     return out.toString();
   }
 
-  /** Whether a hunk that was printed has no context below it, which {@code git apply} minds. */
+  /** Whether a printed hunk has no context below it, which {@code git apply} rejects by default. */
   boolean lacksContext() {
     return lacksContext;
   }
 
-  private boolean isJoined(int index) {
+  /** Two runs share a hunk if their contexts would touch, and no secret lies between them. */
+  private boolean sharesHunkWithNext(int index) {
     int from = runs.get(index).getEndA();
     int to = runs.get(index + 1).getBeginA();
-    boolean joined = to - from <= 2 * CONTEXT;
+    boolean joined = to - from <= 2 * CONTEXT_LINES;
     for (int i = from; joined && i < to; i++) {
       joined = !isSecret(i);
     }
     return joined;
   }
 
-  private int context(int from, int step, int available) {
+  private int contextLineCount(int from, int step, int available) {
     int count = 0;
-    while (count < Math.min(CONTEXT, available) && !isSecret(from + count * step)) {
+    while (count < Math.min(CONTEXT_LINES, available) && !isSecret(from + count * step)) {
       count++;
     }
     return count;
   }
 
   private static String range(int begin, int end) {
+    // The unified format counts lines from 1, but names the line before an empty range.
     return (end == begin ? begin : begin + 1) + "," + (end - begin);
   }
 

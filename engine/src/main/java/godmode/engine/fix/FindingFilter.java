@@ -27,20 +27,20 @@ public final class FindingFilter {
   public static Predicate<Finding> of(
       Session session, List<String> rules, Optional<Environment> environment, boolean preview)
       throws IOException {
-    RuleNameResolver known = session.rules();
-    List<String> names =
+    RuleNameResolver resolver = session.rules();
+    List<String> ruleNames =
         rules.stream()
-            .map(it -> known.find(it).orElseThrow(() -> new UserError(known.unknown(it))))
+            .map(it -> resolver.find(it).orElseThrow(() -> new UserError(resolver.unknown(it))))
             .map(Rules::name)
             .toList();
-    List<Environment> all =
+    List<Environment> environments =
         session.review().designs().stream().map(it -> it.environment()).toList();
-    if (environment.isPresent() && all.stream().noneMatch(environment.get()::selects)) {
+    if (environment.isPresent() && environments.stream().noneMatch(environment.get()::selects)) {
       throw new UserError(
           "no environment '"
               + environment.get().name()
               + "' was found; use one of: "
-              + String.join(", ", all.stream().map(Environment::name).toList()));
+              + String.join(", ", environments.stream().map(Environment::name).toList()));
     }
     MergeCheck.Options options =
         new MergeCheck.Options(Optional.empty(), Optional.empty(), Optional.empty(), preview);
@@ -53,10 +53,10 @@ public final class FindingFilter {
             .collect(Collectors.toSet());
     return finding ->
         environment
-                .map(name -> finding.environments().stream().anyMatch(name::selects))
+                .map(selector -> finding.environments().stream().anyMatch(selector::selects))
                 .orElse(true)
-            && (names.isEmpty()
+            && (ruleNames.isEmpty()
                 ? shown.contains(FindingKey.of(finding))
-                : names.contains(finding.rule()));
+                : ruleNames.contains(finding.rule()));
   }
 }

@@ -38,11 +38,17 @@ public final class Fixer {
   private static final int FILES_PER_COMPONENT = 30;
 
   private final Session session;
+
+  /** The deployment whose risks are fixed; empty if findings are fixed. */
   private final Optional<Environment> risksOf;
+
   private final EditedSnapshot original;
   private final List<Proposal> accepted = new ArrayList<>();
   private EditPlanner planner;
+
+  /** The edited texts that {@link #lastReview} was computed from, by path. */
   private Map<String, String> lastTexts = Map.of();
+
   private ReviewIndex lastReview;
 
   /** Verified edits, and the findings that get none. */
@@ -68,6 +74,7 @@ public final class Fixer {
             .map(Design::environment)
             .filter(environment.get()::selects)
             .toList();
+    // A name that selects several deployments is fine if it is also the exact name of one.
     if (selected.size() > 1 && !selected.contains(environment.get())) {
       throw new UserError(
           "--risks edits one deployment; use --env with one of: "
@@ -123,11 +130,14 @@ public final class Fixer {
       }
       verifier.refusals().forEach(it -> refusals.put(FindingKey.of(it.finding()), it));
       List<Finding> fixed = offer(verifier.verified(), accepts, offered);
-      Set<String> components = fixed.stream().map(Finding::component).collect(Collectors.toSet());
-      Set<String> rules = fixed.stream().map(Finding::rule).collect(Collectors.toSet());
+      Set<String> fixedComponents =
+          fixed.stream().map(Finding::component).collect(Collectors.toSet());
+      Set<String> fixedRules = fixed.stream().map(Finding::rule).collect(Collectors.toSet());
+      // A fix of the same component or rule may remove the obstacle, so those are tried again.
       refusals
           .keySet()
-          .removeIf(it -> components.contains(it.component()) || rules.contains(it.rule()));
+          .removeIf(
+              it -> fixedComponents.contains(it.component()) || fixedRules.contains(it.rule()));
       refusals.values().removeIf(it -> !planner.review().has(it.finding()));
     }
   }
@@ -135,21 +145,21 @@ public final class Fixer {
   /** Applies the edits of one round that are accepted, and returns their findings. */
   private List<Finding> offer(
       List<Verified> round, Predicate<Proposal> accepts, Set<FindingKey> offered) {
-    Batch taken = new Batch();
+    Batch batch = new Batch();
     List<Finding> fixed = new ArrayList<>();
     for (Verified edit : round) {
       Finding finding = edit.proposal().patch().finding();
       // An edit that has come to depend on an accepted one is planned again in the next round.
-      if (taken.accepts(edit.footprint())) {
+      if (batch.accepts(edit.footprint())) {
         offered.add(FindingKey.of(finding));
-        if (accepts.test(edit.proposal()) && taken.tryAdd(edit.footprint())) {
+        if (accepts.test(edit.proposal()) && batch.tryAdd(edit.footprint())) {
           accepted.add(edit.proposal());
           fixed.add(finding);
         }
       }
     }
     if (!fixed.isEmpty()) {
-      EditedSnapshot snapshot = planner.files().with(taken.splices().applyTo(planner.files()));
+      EditedSnapshot snapshot = planner.files().with(batch.splices().applyTo(planner.files()));
       planner = planner.on(snapshot, reviewed(snapshot));
     }
     return fixed;
@@ -163,10 +173,10 @@ public final class Fixer {
     Verifier verifier = verifier();
     verifier.plan(findings);
     int components = session.analysis().topology().components().size();
-    int cost = Math.max(session.analysis().filesRead(), FILES_PER_COMPONENT * components);
-    int affordable = REPORT_FILES_MAX / Math.max(1, cost);
-    verifier.run(Math.max(1, Math.min(REPORT_REVIEWS_MAX, affordable)));
-    List<Proposal> ranges = new ArrayList<>();
+    int filesPerReview = Math.max(session.analysis().filesRead(), FILES_PER_COMPONENT * components);
+    int affordableReviews = REPORT_FILES_MAX / Math.max(1, filesPerReview);
+    verifier.run(Math.max(1, Math.min(REPORT_REVIEWS_MAX, affordableReviews)));
+    List<Proposal> proposals = new ArrayList<>();
     List<Refusal> refusals = new ArrayList<>(verifier.refusals());
     for (Verified edit : verifier.verified()) {
       if (edit.proposal().createsFile()) {
@@ -174,10 +184,10 @@ public final class Fixer {
             new Refusal(
                 edit.proposal().patch().finding(), "the edit creates a file; run 'godmode fix'"));
       } else {
-        ranges.add(edit.proposal());
+        proposals.add(edit.proposal());
       }
     }
-    return new Result(ranges, refusals);
+    return new Result(proposals, refusals);
   }
 
   /**
@@ -224,6 +234,7 @@ public final class Fixer {
           patches =
               fixer().propose(shown).proposals().stream()
                   .map(Proposal::patch)
+                  // A report must not print a secret, and a masked edit could not be applied.
                   .filter(it -> !it.addsSecret())
                   .toList();
         }

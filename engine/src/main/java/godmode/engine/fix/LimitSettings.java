@@ -8,7 +8,10 @@ import godmode.engine.fix.Target.Site;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds where to write the limit that a change is about. */
+/**
+ * Finds where to write a limit, such as a timeout, a pool size or a grace period, that a fix
+ * changes.
+ */
 final class LimitSettings {
   private LimitSettings() {}
 
@@ -45,12 +48,14 @@ final class LimitSettings {
                 detected.wiring() instanceof Limit limit ? Stream.of(limit) : Stream.empty());
   }
 
+  /** The places where the files set the limit of a change, or the overflow of its pool. */
   static List<Site> sites(Fix.Change change, Review review) {
     return limits(review)
         .map(Limit::setting)
         .flatMap(it -> Stream.concat(Stream.of(it), it.overflow().stream()))
         .filter(
             it -> it.name().equals(change.attribute().label()) && change.places().contains(it.at()))
+        // A limit without text is not written in a file, so there is no value to replace.
         .filter(it -> !it.text().isEmpty())
         .map(it -> new Site(it.at(), it.name(), it.text(), InferenceLevel.STATED))
         .distinct()

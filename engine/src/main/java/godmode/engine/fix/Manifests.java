@@ -14,16 +14,32 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** What the other files of a repository say about a new claim, budget or anti-affinity. */
+/**
+ * Checks whether the other files of a repository allow a fix to add a PersistentVolumeClaim, a
+ * PodDisruptionBudget or an anti-affinity. The checks search the texts, which need not be valid
+ * YAML.
+ */
 final class Manifests {
-  private static final Pattern CLASS =
+
+  /** Matches {@code storageClassName: fast}; group 1 is the name. */
+  private static final Pattern STORAGE_CLASS =
       Pattern.compile("(?m)^ *storageClassName: *[\"']?([\\w.-]+)");
+
+  /** Matches {@code kind: PersistentVolumeClaim} up to the next {@code name}, which is group 1. */
   private static final Pattern DECLARED_CLAIM =
       Pattern.compile("(?ms)^kind: PersistentVolumeClaim\\b.{0,300}?^ *name: *[\"']?([\\w.-]+)");
+
+  /** Matches {@code claimName: data} outside a comment; group 1 is the name. */
   private static final Pattern USED_CLAIM =
       Pattern.compile("(?m)^[^#\\n]*claimName: *[\"']?([\\w.-]+)");
+
+  /** Matches a beta API, such as {@code apiVersion: policy/v1beta1}. */
   private static final Pattern OLD_API =
       Pattern.compile("apiVersion: *[\"']?(policy|apps|extensions)/v1beta");
+
+  /**
+   * Matches Kubernetes 1.10 to 1.20, as in {@code kindest/node:v1.19} or {@code K8S_VERSION=1.20}.
+   */
   private static final Pattern OLD_CLUSTER =
       Pattern.compile(
           "(?i)(kube[a-z]{0,7}|k8s|kindest/node)([-_ ]?version)?[ =:\"'${A-Z_-]{1,40}v?1\\.(1\\d|20)\\b");
@@ -32,9 +48,20 @@ final class Manifests {
   private static final Pattern ONE_NODE =
       Pattern.compile("(?i)minikube|docker[- ]desktop|kind create cluster|microk8s|k3d");
 
-  /** Each of these is computed once for a state of the files. */
+  /**
+   * The claims of the repository. Like the next two records, it is cached for a state of the files.
+   *
+   * @param unused the name of a claim that is declared and never mounted
+   * @param storageClass the class that a new claim should have
+   */
   private record Claims(Optional<String> unused, Optional<String> storageClass) {}
 
+  /**
+   * What stands in the way of a new budget.
+   *
+   * @param tooOld why the cluster may lack {@code policy/v1}
+   * @param fileByLine the file of each stripped line of the existing budgets
+   */
   private record Budgets(Optional<String> tooOld, Map<String, String> fileByLine) {}
 
   private record SingleNodeReadmes(List<SourceFile> all) {}
@@ -54,20 +81,22 @@ final class Manifests {
   }
 
   private static Claims claims(EditedSnapshot snapshot) {
-    Set<String> declared = new TreeSet<>();
-    Set<String> used = new HashSet<>();
-    Set<String> classes = new HashSet<>();
-    boolean hasVolumes = false;
+    Set<String> declaredClaims = new TreeSet<>();
+    Set<String> usedClaims = new HashSet<>();
+    Set<String> storageClasses = new HashSet<>();
+    boolean hasManualVolumes = false;
     for (String text : texts(snapshot).values()) {
-      DECLARED_CLAIM.matcher(text).results().forEach(it -> declared.add(it.group(1)));
-      USED_CLAIM.matcher(text).results().forEach(it -> used.add(it.group(1)));
-      CLASS.matcher(text).results().forEach(it -> classes.add(it.group(1)));
-      hasVolumes |= text.lines().anyMatch(it -> it.strip().equals("kind: PersistentVolume"));
+      DECLARED_CLAIM.matcher(text).results().forEach(it -> declaredClaims.add(it.group(1)));
+      USED_CLAIM.matcher(text).results().forEach(it -> usedClaims.add(it.group(1)));
+      STORAGE_CLASS.matcher(text).results().forEach(it -> storageClasses.add(it.group(1)));
+      hasManualVolumes |= text.lines().anyMatch(it -> it.strip().equals("kind: PersistentVolume"));
     }
-    declared.removeAll(used);
+    declaredClaims.removeAll(usedClaims);
     return new Claims(
-        declared.stream().findFirst(),
-        classes.size() == 1 && !hasVolumes ? classes.stream().findFirst() : Optional.empty());
+        declaredClaims.stream().findFirst(),
+        storageClasses.size() == 1 && !hasManualVolumes
+            ? storageClasses.stream().findFirst()
+            : Optional.empty());
   }
 
   /**
@@ -93,6 +122,7 @@ final class Manifests {
     Map<String, String> fileByLine = new HashMap<>();
     for (SourceFile file : snapshot.files()) {
       String text = texts.getOrDefault(file.path(), "");
+      // Scripts, documents, Terraform and YAML files may name the version of the cluster.
       if (file.path().matches("(?i).*(\\.(sh|md|tf|ya?ml)|makefile)")
           && OLD_CLUSTER.matcher(file.text().orElse("")).find()) {
         return new Budgets(
@@ -115,6 +145,7 @@ final class Manifests {
   /** A required anti-affinity leaves pods pending where there are too few nodes. */
   static void requireSeveralNodes(EditedSnapshot snapshot, String manifest) {
     for (SourceFile readme : snapshot.derived(SingleNodeReadmes.class, Manifests::readmes).all()) {
+      // A README speaks for its own folder and those below it.
       if (readme.folder().isEmpty() || manifest.startsWith(readme.folder() + "/")) {
         throw new EditRefused(
             readme.path() + " describes a cluster with one node, where members would stay pending");
@@ -138,6 +169,7 @@ final class Manifests {
       if (!YamlSource.isJson(file.path(), text)) {
         texts.put(file.path(), text);
       } else if (text.contains("\"apiVersion\"")) {
+        // Turns {"kind": "Pod"} into the line kind: Pod, so that the patterns for YAML match.
         texts.put(
             file.path(),
             text.replaceAll("\"\\s*+:\\s*+", ": ")

@@ -29,7 +29,7 @@ import java.util.function.Function;
 /** Finds the place and the spelling for a setting that no file has yet. */
 final class MissingSettings {
   /** Pseudo settings that describe the container. Nothing can be added beside them. */
-  private static final Set<String> OF_CONTAINER =
+  private static final Set<String> CONTAINER_PSEUDO_SETTINGS =
       Set.of(
           "FLOATING_IMAGE", "CONTAINER_MEMORY", "PROBE", "NETWORK_STORAGE", "SAMPLE_CONFIGURATION");
 
@@ -56,30 +56,33 @@ final class MissingSettings {
             .orElseThrow(
                 () -> new EditRefused("no file sets " + target.attribute().label() + " directly"));
     List<SourceLocation> resources =
+        // A cloud resource takes the setting as an argument.
         target.sites().stream().filter(this::isDefault).map(Site::at).distinct().toList();
-    Optional<String> terraform = terraformName(wanted);
-    if (!resources.isEmpty() && terraform.isPresent()) {
-      List<String> names = List.of(wanted.key(), terraform.get());
+    Optional<String> terraformArgument = terraformName(wanted);
+    if (!resources.isEmpty() && terraformArgument.isPresent()) {
+      List<String> names = List.of(wanted.key(), terraformArgument.get());
       return resources.stream()
           .map(at -> new Addition(at, text -> ResourceEditor.add(text, at, names, wanted.value())))
           .toList();
     }
-    List<Addition> operated =
+    List<Addition> operatorAdditions =
         target.sites(Attributes.ORCHESTRATOR).stream()
             .map(Site::at)
             .distinct()
             .flatMap(at -> inOperatorResource(wanted, at).stream())
             .toList();
-    if (!operated.isEmpty()) {
-      return operated;
+    if (!operatorAdditions.isEmpty()) {
+      return operatorAdditions;
     }
-    String prefix = wanted.technology().id() + ":";
+    String attributePrefix = wanted.technology().id() + ":";
+    // The product's existing settings show where the new one goes and how it is spelled.
     List<Site> neighbors =
         target.owners().stream()
             .flatMap(owner -> owner.facts().all().stream())
-            .filter(fact -> fact.attribute().name().startsWith(prefix))
+            .filter(fact -> fact.attribute().name().startsWith(attributePrefix))
             .flatMap(Target::sites)
-            .filter(site -> !site.key().isEmpty() && !OF_CONTAINER.contains(site.key()))
+            .filter(
+                site -> !site.key().isEmpty() && !CONTAINER_PSEUDO_SETTINGS.contains(site.key()))
             .distinct()
             .toList();
     List<SourceLocation> servers =
@@ -96,6 +99,7 @@ final class MissingSettings {
 
   /** Adds to the settings of an operator's resource, at the path that the catalog has. */
   private Optional<Addition> inOperatorResource(Wanted wanted, SourceLocation at) {
+    // A key that starts with "spec." is a field of the resource itself, not of its settings.
     if (!YamlSource.isYaml(at.file())
         || wanted.key().startsWith("spec.")
         || wanted.technology().spelling().files().stream().anyMatch(it -> it.endsWith(".conf"))) {
@@ -111,12 +115,13 @@ final class MissingSettings {
         .map(it -> List.of(it.split("\\.", -1)))
         .findFirst()
         .map(
-            config ->
+            configPath ->
                 Addition.ofYaml(
                     at,
                     yaml ->
                         yaml.set(
-                            path(config, wanted.key()), Literals.scalar(wanted.value(), false))));
+                            path(configPath, wanted.key()),
+                            Literals.scalar(wanted.value(), false))));
   }
 
   /** A managed service has no files, and lists the argument of a setting as its other name. */
@@ -129,6 +134,7 @@ final class MissingSettings {
 
   private Optional<Wanted> wanted(Target target) {
     String name = target.attribute().name();
+    // The attribute of a product's setting is named "technology:key".
     if (target.attribute().isSetting()) {
       return catalog
           .byId(name.substring(0, name.indexOf(':')))
@@ -141,12 +147,15 @@ final class MissingSettings {
             technology ->
                 technology.settings().stream()
                     .filter(it -> it.mappings().containsKey(name))
-                    .map(it -> new Wanted(technology, it.key(), word(it, name, target.value()))))
+                    .map(
+                        it ->
+                            new Wanted(
+                                technology, it.key(), productValue(it, name, target.value()))))
         .findFirst();
   }
 
   /** The product's word for a value of our vocabulary. */
-  private static String word(DocumentedSetting setting, String attribute, String value) {
+  private static String productValue(DocumentedSetting setting, String attribute, String value) {
     return setting.mappings().getOrDefault(attribute, new TreeMap<>()).entrySet().stream()
         .filter(it -> it.getValue().equals(value))
         .map(Map.Entry::getKey)
@@ -155,6 +164,8 @@ final class MissingSettings {
   }
 
   /**
+   * Adds the setting to one server, beside an existing setting or else to its container.
+   *
    * @param at the first setting of a server, or the server itself if it has none
    */
   private Addition addition(Wanted wanted, SourceLocation at, List<Site> neighbors, Target target) {
@@ -163,15 +174,17 @@ final class MissingSettings {
           at, yaml -> SettingInserter.nested(yaml, List.of(), wanted.key(), wanted.value()));
     }
     String text = snapshot.text(at.file());
-    List<Site> near = neighbors.stream().filter(it -> it.at().file().equals(at.file())).toList();
-    Optional<String> neighbor =
-        near.stream()
+    List<Site> neighborsInFile =
+        neighbors.stream().filter(it -> it.at().file().equals(at.file())).toList();
+    Optional<String> neighborKey =
+        neighborsInFile.stream()
             .filter(site -> site.at().equals(at))
             .map(Site::key)
             .findFirst()
             .or(() -> SettingInserter.keyAt(text, at));
+    // Without a neighbor, the nearest image (which states the version) identifies the container.
     SourceLocation place =
-        neighbor.isPresent()
+        neighborKey.isPresent()
             ? at
             : target.sites(Attributes.VERSION).stream()
                 .map(Site::at)
@@ -182,44 +195,45 @@ final class MissingSettings {
         setting ->
             new Addition(
                 place,
-                now ->
-                    neighbor.isPresent()
-                        ? SettingInserter.beside(now, place, neighbor.get(), setting)
-                        : SettingInserter.toContainer(now, place, setting));
-    Setting setting = spelled(wanted, place, neighbor.orElse(""), near, text);
-    Optional<String> guess = variables(wanted).guess(neighbor.orElse(""), text);
-    if (setting.variable().isPresent() || guess.isEmpty()) {
+                currentText ->
+                    neighborKey.isPresent()
+                        ? SettingInserter.beside(currentText, place, neighborKey.get(), setting)
+                        : SettingInserter.toContainer(currentText, place, setting));
+    Setting setting = spelled(wanted, place, neighborKey.orElse(""), neighborsInFile, text);
+    Optional<String> guessedVariable = variables(wanted).guess(neighborKey.orElse(""), text);
+    if (setting.variable().isPresent() || guessedVariable.isEmpty()) {
       return insert.apply(setting);
     }
     return insert
-        .apply(new Setting(setting.key(), setting.value(), guess, setting.option()))
+        .apply(new Setting(setting.key(), setting.value(), guessedVariable, setting.option()))
         .withDecision(
             "Check that the image passes "
-                + guess.get()
+                + guessedVariable.get()
                 + " on to the server; that variable is not documented. If it does not, set "
                 + wanted.key()
                 + " in the server's configuration file instead.");
   }
 
   private static Setting spelled(
-      Wanted wanted, SourceLocation at, String neighbor, List<Site> near, String text) {
+      Wanted wanted, SourceLocation at, String neighbor, List<Site> neighborsInFile, String text) {
     SettingSyntax syntax = wanted.technology().spelling();
-    String dashed = wanted.key().replace('_', '-');
+    String dashedKey = wanted.key().replace('_', '-');
     boolean singleDash = syntax.options().contains("-{key}={value}"); // Go's flag package
     Optional<String> option =
         syntax.options().stream()
             .findFirst()
-            .map(it -> it.replace("{key}", singleDash ? dashed : wanted.key()))
+            .map(it -> it.replace("{key}", singleDash ? dashedKey : wanted.key()))
             .map(it -> it.replace("{value}", wanted.value()));
     return new Setting(
-        nestedKey(wanted, at, near),
+        nestedKey(wanted, at, neighborsInFile),
         wanted.value(),
-        variables(wanted).known(SettingInserter.imageAt(text, at), !near.isEmpty(), neighbor, text),
+        variables(wanted)
+            .known(SettingInserter.imageAt(text, at), !neighborsInFile.isEmpty(), neighbor, text),
         option);
   }
 
   /** The key with the sections above it, for products whose settings have some. */
-  private static String nestedKey(Wanted wanted, SourceLocation at, List<Site> near) {
+  private static String nestedKey(Wanted wanted, SourceLocation at, List<Site> neighborsInFile) {
     SettingSyntax syntax = wanted.technology().spelling();
     if (syntax.parentKeys().isEmpty() || !YamlSource.isYaml(at.file())) {
       return wanted.key();
@@ -230,9 +244,13 @@ final class MissingSettings {
             .filter(it -> it.endsWith("." + wanted.key()))
             .findFirst()
             .orElse(wanted.key());
-    boolean ownFile = syntax.files().stream().anyMatch(at.file()::endsWith);
+    boolean isProductFile = syntax.files().stream().anyMatch(at.file()::endsWith);
+    // Elsewhere than in the product's own file, a section applies only if a neighbor uses it.
     return syntax.parentKeys().stream()
-        .filter(it -> ownFile || near.stream().anyMatch(site -> site.key().startsWith(it + ".")))
+        .filter(
+            it ->
+                isProductFile
+                    || neighborsInFile.stream().anyMatch(site -> site.key().startsWith(it + ".")))
         .findFirst()
         .map(it -> it + "." + key)
         .orElse(key);

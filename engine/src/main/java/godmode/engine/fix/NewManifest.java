@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file for a new object. A JSON manifest holds only one, so the new file is deployed like it.
+ * A new file for a Kubernetes object that a fix adds. A JSON manifest holds only one object, so the
+ * new one needs its own file, which must be deployed wherever the manifest is.
  *
  * @param manifest the file of the workload
  * @param file the new file in the same folder
@@ -29,27 +30,29 @@ record NewManifest(String manifest, String file) {
     if (snapshot.file(file).isPresent()) {
       throw new EditRefused("the new object belongs into " + file + ", which already exists");
     }
+    // A file that was named on the command line is reviewed alone, so a new one would be missed.
     if (snapshot.file(manifest).filter(SourceFile::isExplicit).isPresent()) {
       throw new EditRefused(
           manifest + " is JSON, so the new object needs a file of its own; name the folder");
     }
-    return mentions(snapshot).stream()
+    return filesNamingManifest(snapshot).stream()
         .filter(NewManifest::isKustomization)
         .map(
-            it ->
+            kustomization ->
                 Addition.ofYaml(
-                    SourceLocation.startOf(it.path()), yaml -> listed(yaml, it.folder())))
+                    SourceLocation.startOf(kustomization.path()),
+                    yaml -> withNewFileListed(yaml, kustomization.folder())))
         .toList();
   }
 
-  private YamlSource listed(YamlSource kustomization, String folder) {
+  private YamlSource withNewFileListed(YamlSource kustomization, String folder) {
     List<String> resources = path("resources");
     for (List<String> item : kustomization.items(resources)) {
       String entry = kustomization.scalar(item).orElse("");
       if (entry.endsWith(name(manifest))
           && Path.of(folder).resolve(entry).normalize().equals(Path.of(manifest))) {
-        String added = entry.substring(0, entry.length() - name(manifest).length()) + name(file);
-        return kustomization.set(kustomization.nextItem(resources), Literals.string(added));
+        String newEntry = entry.substring(0, entry.length() - name(manifest).length()) + name(file);
+        return kustomization.set(kustomization.nextItem(resources), Literals.string(newEntry));
       }
     }
     return kustomization;
@@ -57,14 +60,14 @@ record NewManifest(String manifest, String file) {
 
   /** A script that names the manifest would leave the new file out. */
   Optional<Addition.Caution> caution(EditedSnapshot snapshot) {
-    return mentions(snapshot).stream()
+    return filesNamingManifest(snapshot).stream()
         .filter(it -> !isKustomization(it))
         .findFirst()
         .map(it -> "Deploy " + file + ", too: " + it.path() + " names only " + name(manifest) + ".")
         .map(step -> new Addition.Caution(step, false));
   }
 
-  private List<SourceFile> mentions(EditedSnapshot snapshot) {
+  private List<SourceFile> filesNamingManifest(EditedSnapshot snapshot) {
     String name = name(manifest);
     return snapshot.derived(Deployers.class, Deployers::of).all().stream()
         .filter(it -> it.text().orElse("").contains(name))
@@ -76,6 +79,8 @@ record NewManifest(String manifest, String file) {
     static Deployers of(EditedSnapshot snapshot) {
       return new Deployers(
           snapshot.files().stream()
+              // Scripts, documents, Terraform and YAML files, and names without an extension
+              // ("Makefile").
               .filter(it -> it.name().matches("(?i)[^.]+|.*\\.(sh|bash|ps1|mk|md|tf|py|ya?ml)"))
               .toList());
     }

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 final class Proposals {
   private final EditedSnapshot snapshot;
   private final RepositorySecrets secrets;
-  private final Map<String, FileDiff.OldText> texts = new HashMap<>();
+  private final Map<String, FileDiff.OldText> oldTextsByFile = new HashMap<>();
 
   /** For edits of these files. */
   Proposals(EditedSnapshot snapshot) {
@@ -30,21 +30,24 @@ final class Proposals {
   }
 
   Proposal of(Finding finding, Candidate candidate, Verification verification) {
-    SortedMap<String, List<Splice>> byFile = new TreeMap<>();
-    SpliceSet.of(candidate.splices()).all().forEach(it -> ReviewIndex.add(byFile, it.file(), it));
+    SortedMap<String, List<Splice>> splicesByFile = new TreeMap<>();
+    SpliceSet.of(candidate.splices())
+        .all()
+        .forEach(it -> ReviewIndex.add(splicesByFile, it.file(), it));
     List<FileDiff> diffs = new ArrayList<>();
-    StringBuilder shown = new StringBuilder();
-    byFile.forEach(
+    StringBuilder diffText = new StringBuilder();
+    splicesByFile.forEach(
         (file, splices) -> {
-          FileDiff.OldText old =
-              texts.computeIfAbsent(file, it -> new FileDiff.OldText(snapshot.textOrEmpty(it)));
-          FileDiff diff = new FileDiff(secrets, file, old, splices);
+          FileDiff.OldText oldText =
+              oldTextsByFile.computeIfAbsent(
+                  file, it -> new FileDiff.OldText(snapshot.textOrEmpty(it)));
+          FileDiff diff = new FileDiff(secrets, file, oldText, splices);
           diffs.add(diff);
-          shown
+          diffText
               .append("--- ")
               .append(file)
               .append(snapshot.file(file).isEmpty() ? " (new)\n" : "\n");
-          shown.append(diff.hunks());
+          diffText.append(diff.hunks());
         });
     List<Change> effects = verification.effects(candidate.components());
     Patch patch =
@@ -61,12 +64,12 @@ final class Proposals {
             diffs.stream().anyMatch(FileDiff::addsSecret));
     return new Proposal(
         patch,
-        shown.toString(),
+        diffText.toString(),
         diffs.stream().anyMatch(FileDiff::changesSecretLine),
-        byFile.keySet().stream().anyMatch(it -> snapshot.file(it).isEmpty()));
+        splicesByFile.keySet().stream().anyMatch(it -> snapshot.file(it).isEmpty()));
   }
 
-  /** The edited files can show a danger that the proposed edit did not. */
+  /** Adds steps for the dangers of applying the edit that only the edited files reveal. */
   private static Fix withDangers(Fix fix, List<Transition> transitions) {
     List<Transition> unmentioned =
         transitions.stream()

@@ -5,6 +5,6 @@ import godmode.core.review.Finding;
 /**
  * A finding that gets no edit.
  *
- * @param reason a clause
+ * @param reason why, as a lower-case clause such as "the finding remains after the edit"
  */
 public record Refusal(Finding finding, String reason) {}

@@ -15,6 +15,11 @@ import java.util.regex.Pattern;
 
 /** Changes that name an argument of a cloud resource by its place, because no fact holds it. */
 final class ResourceArguments {
+
+  /**
+   * Matches a number or a boolean after an optional quote, such as {@code "7}; group 1 is the
+   * value.
+   */
   private static final Pattern LITERAL = Pattern.compile("[\"']?(\\d+|(?i:true|false))\\b");
 
   private ResourceArguments() {}

@@ -28,15 +28,19 @@ final class ReviewIndex {
     }
   }
 
+  /** A subject in one environment; {@code position} keeps the order of the review. */
   private record Entry(int position, Environment environment, RuleSubject subject) {}
 
   private final Review review;
   private final List<Entry> subjects = new ArrayList<>();
-  private final Map<String, List<Entry>> byId = new HashMap<>();
-  private final Map<Attribute<?>, Map<SourceLocation, List<Entry>>> byPlace = new HashMap<>();
-  private final Map<String, List<Finding>> findings = new HashMap<>();
-  private final Map<String, Set<String>> files = new HashMap<>();
+  private final Map<String, List<Entry>> subjectsById = new HashMap<>();
+  private final Map<Attribute<?>, Map<SourceLocation, List<Entry>>> subjectsByPlace =
+      new HashMap<>();
+  private final Map<String, List<Finding>> findingsByComponent = new HashMap<>();
+  private final Map<String, Set<String>> filesByComponent = new HashMap<>();
   private final Map<String, Set<String>> linkedStores = new HashMap<>();
+
+  /** The pairs of a rule and a subject on which the rule could not decide. */
   private final Set<List<String>> undecided = new HashSet<>();
 
   private final Map<FindingKey, RiskTasks.Task> risks = new LinkedHashMap<>();
@@ -44,8 +48,8 @@ final class ReviewIndex {
   /** Indexes a review, and the risks of one of its deployments if that is given. */
   ReviewIndex(Review review, Optional<Environment> withRisks) {
     withRisks.ifPresent(
-        it ->
-            RiskTasks.of(review, it)
+        environment ->
+            RiskTasks.of(review, environment)
                 .forEach(task -> risks.put(FindingKey.of(task.finding()), task)));
     this.review = review;
     for (Design design : review.designs()) {
@@ -53,7 +57,7 @@ final class ReviewIndex {
         if (!(subject instanceof Design)) {
           Entry entry = new Entry(subjects.size(), design.environment(), subject);
           subjects.add(entry);
-          add(byId, subject.id(), entry);
+          add(subjectsById, subject.id(), entry);
         }
       }
       for (DependencyLink link : design.links()) {
@@ -63,11 +67,12 @@ final class ReviewIndex {
         }
       }
     }
-    review.findings().forEach(it -> add(findings, it.component(), it));
+    review.findings().forEach(it -> add(findingsByComponent, it.component(), it));
     review.undecided().forEach(it -> undecided.add(List.of(it.rule(), it.subject())));
     for (var component : review.topology().components()) {
-      Set<String> own = files.computeIfAbsent(component.id(), it -> new HashSet<>());
-      component.detectionSites().forEach(it -> own.add(it.at().file()));
+      Set<String> componentFiles =
+          filesByComponent.computeIfAbsent(component.id(), it -> new HashSet<>());
+      component.detectionSites().forEach(it -> componentFiles.add(it.at().file()));
     }
   }
 
@@ -81,13 +86,14 @@ final class ReviewIndex {
 
   /** The subject with an id in each environment of a finding. */
   List<RuleSubject> subjects(String id, Finding finding) {
-    return in(finding, byId.getOrDefault(id, List.of()).stream());
+    return inEnvironmentsOf(finding, subjectsById.getOrDefault(id, List.of()).stream());
   }
 
   /** The subjects in the environments of a finding that have a value from one of these places. */
   List<RuleSubject> having(Attribute<?> attribute, List<SourceLocation> places, Finding finding) {
-    Map<SourceLocation, List<Entry>> index = byPlace.computeIfAbsent(attribute, this::placesOf);
-    return in(
+    Map<SourceLocation, List<Entry>> index =
+        subjectsByPlace.computeIfAbsent(attribute, this::indexByPlace);
+    return inEnvironmentsOf(
         finding,
         places.stream()
             .distinct()
@@ -95,7 +101,7 @@ final class ReviewIndex {
             .sorted(Comparator.comparingInt(Entry::position)));
   }
 
-  private Map<SourceLocation, List<Entry>> placesOf(Attribute<?> attribute) {
+  private Map<SourceLocation, List<Entry>> indexByPlace(Attribute<?> attribute) {
     Map<SourceLocation, List<Entry>> index = new HashMap<>();
     for (Entry entry : subjects) {
       Target.sites(entry.subject().fact(attribute))
@@ -104,7 +110,7 @@ final class ReviewIndex {
     return index;
   }
 
-  private static List<RuleSubject> in(Finding finding, Stream<Entry> entries) {
+  private static List<RuleSubject> inEnvironmentsOf(Finding finding, Stream<Entry> entries) {
     return entries
         .filter(it -> finding.environments().contains(it.environment()))
         .map(Entry::subject)
@@ -112,7 +118,7 @@ final class ReviewIndex {
   }
 
   List<Finding> findingsOf(String component) {
-    return findings.getOrDefault(component, List.of());
+    return findingsByComponent.getOrDefault(component, List.of());
   }
 
   /** The findings of this review that are about the same thing as one of any review. */
@@ -144,12 +150,12 @@ final class ReviewIndex {
   }
 
   boolean exists(String component) {
-    return files.containsKey(component);
+    return filesByComponent.containsKey(component);
   }
 
   /** The files in which a component was detected. */
   Set<String> filesOf(String component) {
-    return files.getOrDefault(component, Set.of());
+    return filesByComponent.getOrDefault(component, Set.of());
   }
 
   /** The stores that a store connects to, such as its coordinator. */

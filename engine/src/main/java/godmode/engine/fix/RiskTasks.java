@@ -30,13 +30,14 @@ import java.util.stream.Stream;
  * verified like any other. These never become part of a review.
  */
 public final class RiskTasks {
-  private static final String RULE = "risk:";
-  private static final String OUTAGE = "outage:";
-  private static final String FROM_FINDING = "finding:";
+  private static final String RULE_PREFIX = "risk:";
+  private static final String OUTAGE_ID_PREFIX = "outage:";
+  private static final String FINDING_ID_PREFIX = "finding:";
 
   private static final List<Fault> ORDINARY_FIRST =
       List.of(Fault.MEMBER, Fault.NODE, Fault.MAINTENANCE, Fault.ZONE);
 
+  /** The name of a task's rule, by the attribute that its fix changes. */
   private static final Map<Attribute<?>, String> REMEDIES =
       Map.of(
           Attributes.MEMBERS, "replicas",
@@ -55,19 +56,22 @@ public final class RiskTasks {
 
   /** Whether a finding stands for a risk. */
   public static boolean isRisk(Finding finding) {
-    return finding.rule().startsWith(RULE);
+    return finding.rule().startsWith(RULE_PREFIX);
   }
 
   /** The greatest risk first. One that a finding explains is left to the fix of that finding. */
   static List<Task> of(Review review, Environment environment) {
-    Set<Fix> ofFindings =
+    Set<Fix> fixesOfFindings =
         review.findings().stream().map(Finding::remedy).collect(Collectors.toSet());
     Map<ReviewIndex.FindingKey, Task> tasks = new LinkedHashMap<>();
     for (SystemAnalysis analysis : SystemAnalysis.of(review)) {
       if (analysis.environment().equals(environment)) {
         Stream<Task> ranked =
             analysis.risks().stream()
-                .filter(it -> !it.id().startsWith(FROM_FINDING) && !ofFindings.contains(it.fix()))
+                .filter(
+                    it ->
+                        !it.id().startsWith(FINDING_ID_PREFIX)
+                            && !fixesOfFindings.contains(it.fix()))
                 .flatMap(it -> tasks(it, analysis));
         Stream.concat(ranked, unluckilyPlaced(analysis).flatMap(id -> outages(id, analysis)))
             .forEach(it -> tasks.putIfAbsent(ReviewIndex.FindingKey.of(it.finding()), it));
@@ -78,7 +82,8 @@ public final class RiskTasks {
 
   /** Services that share a risk have an edit each, and can need another one for each fault. */
   private static Stream<Task> tasks(Risk risk, SystemAnalysis analysis) {
-    if (!risk.id().startsWith(OUTAGE)) {
+    if (!risk.id().startsWith(OUTAGE_ID_PREFIX)) {
+      // A risk's id starts with its cause, followed by a colon.
       String cause = risk.id().replaceFirst(":.*", "");
       return risk.components().isEmpty()
           ? Stream.empty()
@@ -98,13 +103,16 @@ public final class RiskTasks {
         .map(Impact::component)
         .distinct()
         .flatMap(id -> design.service(id).stream())
+        // Leaves out services that the design record allows to survive no failure.
         .filter(
-            it ->
-                !it.fact(Attributes.SURVIVES)
+            service ->
+                !service
+                    .fact(Attributes.SURVIVES)
                     .value()
                     .or(() -> design.fact(Attributes.SURVIVES_FAILURES).value())
                     .equals(Optional.of(0)))
         .map(it -> it.id())
+        // A certain outage is already among the ranked risks.
         .filter(
             id ->
                 analysis.faults().stream()
@@ -126,8 +134,8 @@ public final class RiskTasks {
         .outage(id, fault)
         .filter(it -> !it.fix().changes().isEmpty())
         .map(
-            it -> {
-              Attribute<?> changed = it.fix().changes().get(0).attribute();
+            outage -> {
+              Attribute<?> changedAttribute = outage.fix().changes().get(0).attribute();
               String message =
                   "When "
                       + FaultWords.of(fault).title()
@@ -135,35 +143,37 @@ public final class RiskTasks {
                       + id
                       + " "
                       + ImpactWords.effect(
-                          Impact.Effect.STOPS, it.likelihood() == Outage.Likelihood.CERTAIN, false)
+                          Impact.Effect.STOPS,
+                          outage.likelihood() == Outage.Likelihood.CERTAIN,
+                          false)
                       + ": "
-                      + it.because();
+                      + outage.because();
               return task(
-                  REMEDIES.getOrDefault(changed, changed.label()),
+                  REMEDIES.getOrDefault(changedAttribute, changedAttribute.label()),
                   List.of(id),
                   message,
-                  it.fix(),
+                  outage.fix(),
                   analysis);
             });
   }
 
   private static Task task(
       String name, List<String> components, String message, Fix fix, SystemAnalysis analysis) {
-    String first = components.get(0);
+    String firstComponent = components.get(0);
     return new Task(
         new Finding(
-            RULE + name,
+            RULE_PREFIX + name,
             ChecklistItem.REPLICATION_TOPOLOGY,
             Severity.WARNING,
             Confidence.CERTAIN,
-            first,
-            first,
+            firstComponent,
+            firstComponent,
             message,
             "",
             fix,
             List.of(analysis.environment()),
             List.of(),
-            RULE + name + " " + first,
+            RULE_PREFIX + name + " " + firstComponent,
             Optional.empty(),
             List.of()),
         components);

@@ -19,17 +19,21 @@ final class RouteEdits {
         yaml -> {
           List<String> path = yaml.pathAt(at);
           String conditions = yaml.scalar(path).orElse("");
+          // "{{" starts a Helm template expression.
           if (conditions.isEmpty() || yaml.span(path).in(yaml.text()).contains("{{")) {
             throw new EditRefused("the value at " + at + " is computed");
           }
-          String old = yaml.span(path).in(yaml.text());
+          String oldLiteral = yaml.span(path).in(yaml.text());
+          // The keys are those of Linkerd, Istio and, by default, ingress-nginx's
+          // proxy-next-upstream.
           return switch (path.get(path.size() - 1)) {
             case "isRetryable" -> yaml.set(path, "false");
-            case "retryOn" -> yaml.set(path, Literals.like(old, BEFORE_PROCESSING));
+            case "retryOn" -> yaml.set(path, Literals.like(oldLiteral, BEFORE_PROCESSING));
             default ->
                 yaml.set(
                     path,
-                    Literals.like(old, conditions.replaceAll(" *non_idempotent", "").strip()));
+                    Literals.like(
+                        oldLiteral, conditions.replaceAll(" *non_idempotent", "").strip()));
           };
         });
   }

@@ -10,7 +10,7 @@ import java.util.Set;
 /** Names the environment variable for a setting. Each image has its own. */
 record SettingVariables(Technology technology, String key) {
   /** Their images turn every variable into a setting. Others read only documented variables. */
-  private static final Set<String> ANY_VARIABLE =
+  private static final Set<String> ACCEPTING_ANY_VARIABLE =
       Set.of("kafka", "kafka-connect", "etcd", "keycloak", "elasticsearch", "opensearch", "pulsar");
 
   /**
@@ -21,14 +21,17 @@ record SettingVariables(Technology technology, String key) {
    */
   Optional<String> known(
       Optional<String> image, boolean hasSettings, String neighbor, String text) {
-    List<String> images = technology.fingerprints().images();
-    Optional<String> name =
+    List<String> knownImages = technology.fingerprints().images();
+    // Reduces "docker.io/library/redis:7" to "redis": no registry, tag or digest.
+    Optional<String> imageName =
         image.map(it -> it.replaceFirst("^([^/]*\\.[^/]*/)?(library/)?([^:@]*).*", "$3"));
-    if (!ANY_VARIABLE.contains(technology.id())) { // the catalog documents its first image
-      return documented().filter(unused -> name.equals(images.stream().findFirst()));
+    if (!ACCEPTING_ANY_VARIABLE.contains(
+        technology.id())) { // the catalog documents its first image
+      return documented().filter(unused -> imageName.equals(knownImages.stream().findFirst()));
     }
     boolean isCustom =
-        name.filter(it -> !images.contains(it) && !it.startsWith("bitnami")).isPresent();
+        imageName.filter(it -> !knownImages.contains(it) && !it.startsWith("bitnami")).isPresent();
+    // An unknown image is trusted to read variables only if the file already sets some.
     return isCustom && !hasSettings
         ? Optional.empty()
         : byPattern(neighbor, text).or(this::documented);
@@ -36,6 +39,7 @@ record SettingVariables(Technology technology, String key) {
 
   /** For a server that has variables or nothing, and a setting for which no image documents one. */
   Optional<String> guess(String neighbor, String text) {
+    // The neighbor is an environment variable, or there is none.
     return neighbor.matches("[A-Z0-9_]*") && documented().isEmpty()
         ? byPattern(neighbor, text)
             .or(() -> technology.spelling().environment().stream().findFirst().map(this::fill))
@@ -46,22 +50,25 @@ record SettingVariables(Technology technology, String key) {
     return technology.setting(key).flatMap(DocumentedSetting::environment);
   }
 
+  /**
+   * Fills the catalog's pattern, such as {@code KAFKA_{KEY}}, that the neighbor or the file uses.
+   */
   private Optional<String> byPattern(String neighbor, String text) {
     List<String> patterns = technology.spelling().environment();
     return patterns.stream()
-        .filter(it -> neighbor.startsWith(start(it)))
+        .filter(it -> neighbor.startsWith(prefixOf(it)))
         .findFirst()
-        .or(() -> patterns.stream().filter(it -> text.contains(start(it))).findFirst())
+        .or(() -> patterns.stream().filter(it -> text.contains(prefixOf(it))).findFirst())
         .or(() -> patterns.size() == 1 ? Optional.of(patterns.get(0)) : Optional.empty())
         .map(this::fill);
   }
 
   private String fill(String pattern) {
-    String upper = key.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
-    return pattern.replace("{KEY}", upper).replace("{key}", key);
+    String upperCaseKey = key.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
+    return pattern.replace("{KEY}", upperCaseKey).replace("{key}", key);
   }
 
-  private static String start(String pattern) {
+  private static String prefixOf(String pattern) {
     return pattern.substring(0, pattern.indexOf('{'));
   }
 }

@@ -23,73 +23,84 @@ record Splice(Span range, String text) {
   }
 
   /** The same, if this many characters at the start and at the end are known to be unchanged. */
-  static List<Splice> between(String file, String before, String after, int head, int tail) {
-    Splice whole =
+  static List<Splice> between(
+      String file, String before, String after, int prefixLength, int suffixLength) {
+    Splice wholeChange =
         trimmed(
             file,
-            head,
-            before.substring(head, before.length() - tail),
-            after.substring(head, after.length() - tail));
-    if (whole.start() == whole.end() && whole.text.isEmpty()) {
+            prefixLength,
+            before.substring(prefixLength, before.length() - suffixLength),
+            after.substring(prefixLength, after.length() - suffixLength));
+    if (wholeChange.start() == wholeChange.end() && wholeChange.text.isEmpty()) {
       return List.of();
     }
-    String old = whole.range.in(before);
-    if (old.indexOf('\n') == old.lastIndexOf('\n')) {
-      return List.of(whole);
+    String oldText = wholeChange.range.in(before);
+    // A change with at most one line break is too small to be split into lines.
+    if (oldText.indexOf('\n') == oldText.lastIndexOf('\n')) {
+      return List.of(wholeChange);
     }
-    int[] oldLines = lineStarts(old);
-    int[] newLines = lineStarts(whole.text);
+    int[] oldLineStarts = lineStarts(oldText);
+    int[] newLineStarts = lineStarts(wholeChange.text);
     List<Splice> splices = new ArrayList<>();
-    for (var edit : changedLines(old, whole.text)) {
-      int start = oldLines[edit.getBeginA()];
+    for (var edit : changedLines(oldText, wholeChange.text)) {
+      int start = oldLineStarts[edit.getBeginA()];
       splices.add(
           trimmed(
               file,
-              whole.start() + start,
-              old.substring(start, oldLines[edit.getEndA()]),
-              whole.text.substring(newLines[edit.getBeginB()], newLines[edit.getEndB()])));
+              wholeChange.start() + start,
+              oldText.substring(start, oldLineStarts[edit.getEndA()]),
+              wholeChange.text.substring(
+                  newLineStarts[edit.getBeginB()], newLineStarts[edit.getEndB()])));
     }
     return splices;
   }
 
-  private static Splice trimmed(String file, int offset, String old, String now) {
-    int shorter = Math.min(old.length(), now.length());
-    int head = commonHead(old, now, shorter);
-    int tail = commonTail(old, now, shorter - head);
+  private static Splice trimmed(String file, int offset, String oldText, String newText) {
+    int shorter = Math.min(oldText.length(), newText.length());
+    int head = commonHead(oldText, newText, shorter);
+    int tail = commonTail(oldText, newText, shorter - head);
     return new Splice(
-        new Span(file, offset + head, offset + old.length() - tail),
-        now.substring(head, now.length() - tail));
+        new Span(file, offset + head, offset + oldText.length() - tail),
+        newText.substring(head, newText.length() - tail));
   }
 
   /** Compares blocks of halving size, which is much quicker than single characters. */
-  private static int commonHead(String old, String now, int limit) {
+  private static int commonHead(String oldText, String newText, int limit) {
     int head = 0;
     for (int block = 4096; block > 0; block /= 2) {
-      while (head + block <= limit && isSame(old, head, now, head, block)) {
+      while (head + block <= limit && isSame(oldText, head, newText, head, block)) {
         head += block;
       }
     }
     return head;
   }
 
-  private static int commonTail(String old, String now, int limit) {
+  private static int commonTail(String oldText, String newText, int limit) {
     int tail = 0;
     for (int block = 4096; block > 0; block /= 2) {
       while (tail + block <= limit
-          && isSame(old, old.length() - tail - block, now, now.length() - tail - block, block)) {
+          && isSame(
+              oldText,
+              oldText.length() - tail - block,
+              newText,
+              newText.length() - tail - block,
+              block)) {
         tail += block;
       }
     }
     return tail;
   }
 
-  private static boolean isSame(String old, int oldStart, String now, int nowStart, int length) {
-    return old.substring(oldStart, oldStart + length)
-        .equals(now.substring(nowStart, nowStart + length));
+  private static boolean isSame(
+      String oldText, int oldStart, String newText, int newStart, int length) {
+    return oldText
+        .substring(oldStart, oldStart + length)
+        .equals(newText.substring(newStart, newStart + length));
   }
 
   /** Where each line starts, followed by the end of the text. */
   static int[] lineStarts(String text) {
+    // One more line than line breaks, and one entry for the end of the text.
     int[] starts = new int[(int) text.chars().filter(c -> c == '\n').count() + 2];
     Arrays.fill(starts, 1, starts.length, text.length());
     int line = 1;
@@ -99,8 +110,8 @@ record Splice(Span range, String text) {
     return starts;
   }
 
-  static EditList changedLines(String old, String now) {
-    return new HistogramDiff().diff(RawTextComparator.DEFAULT, raw(old), raw(now));
+  static EditList changedLines(String oldText, String newText) {
+    return new HistogramDiff().diff(RawTextComparator.DEFAULT, raw(oldText), raw(newText));
   }
 
   private static RawText raw(String text) {
@@ -136,14 +147,15 @@ record Splice(Span range, String text) {
     if (end() < other.start() || other.end() < start()) {
       return true;
     }
-    Matcher own = ENTRY.matcher(text);
-    Matcher others = ENTRY.matcher(other.text);
+    Matcher entry = ENTRY.matcher(text);
+    Matcher otherEntry = ENTRY.matcher(other.text);
+    // Both must be insertions with the same indentation and different keys.
     return start() == end()
         && other.start() == other.end()
-        && own.lookingAt()
-        && others.lookingAt()
-        && !own.group(1).isEmpty()
-        && own.group(1).equals(others.group(1))
-        && !own.group(2).equals(others.group(2));
+        && entry.lookingAt()
+        && otherEntry.lookingAt()
+        && !entry.group(1).isEmpty()
+        && entry.group(1).equals(otherEntry.group(1))
+        && !entry.group(2).equals(otherEntry.group(2));
   }
 }

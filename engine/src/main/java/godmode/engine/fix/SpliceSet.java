@@ -24,10 +24,11 @@ final class SpliceSet {
   boolean accepts(List<Splice> splices) {
     for (Splice splice : splices) {
       for (List<Splice> earlier :
-          in(splice.file()).headMap(splice.end(), true).descendingMap().values()) {
+          splicesByStart(splice.file()).headMap(splice.end(), true).descendingMap().values()) {
         if (!earlier.stream().allMatch(splice::isCompatibleWith)) {
           return false;
         }
+        // Accepted splices do not overlap, so those that start even earlier cannot reach this one.
         if (earlier.get(0).start() < splice.start()) {
           break;
         }
@@ -45,7 +46,7 @@ final class SpliceSet {
     }
   }
 
-  private NavigableMap<Integer, List<Splice>> in(String file) {
+  private NavigableMap<Integer, List<Splice>> splicesByStart(String file) {
     return byFile.getOrDefault(file, Collections.emptyNavigableMap());
   }
 
@@ -55,7 +56,7 @@ final class SpliceSet {
   }
 
   private List<Splice> inOrder(String file) {
-    return in(file).values().stream().flatMap(List::stream).toList();
+    return splicesByStart(file).values().stream().flatMap(List::stream).toList();
   }
 
   /** The new texts, by path. */
@@ -65,24 +66,25 @@ final class SpliceSet {
     return texts;
   }
 
-  String applyTo(String file, String old) {
-    StringBuilder text = new StringBuilder(old.length() + 256);
+  String applyTo(String file, String oldText) {
+    StringBuilder text = new StringBuilder(oldText.length() + 256);
     int copied = 0;
     for (Splice splice : inOrder(file)) {
-      text.append(old.substring(copied, splice.start())).append(splice.text());
+      text.append(oldText.substring(copied, splice.start())).append(splice.text());
       copied = splice.end();
     }
-    return text.append(old.substring(copied)).toString();
+    return text.append(oldText.substring(copied)).toString();
   }
 
   /**
-   * Moves a splice of the texts with all of these applied to the texts with only some applied.
+   * Converts the offsets of a later splice, from the text with all splices of this set applied to
+   * the text with only the kept ones applied.
    *
-   * @return empty if it touches the new text of one of the others
+   * @return empty if it touches the new text of a splice that is not kept
    */
   Optional<Splice> withOnly(List<Splice> kept, Splice later) {
     int growth = 0;
-    int ofOthers = 0;
+    int droppedGrowth = 0;
     for (Splice applied : inOrder(later.file())) {
       int start = applied.start() + growth;
       if (start > later.end()) {
@@ -93,10 +95,10 @@ final class SpliceSet {
         if (start + applied.text().length() >= later.start()) {
           return Optional.empty();
         }
-        ofOthers += applied.growth();
+        droppedGrowth += applied.growth();
       }
     }
-    return Optional.of(later.moved(-ofOthers));
+    return Optional.of(later.moved(-droppedGrowth));
   }
 
   /** The splices that give files these texts. */

@@ -28,17 +28,19 @@ final class StructuralEdits {
     if (attribute.equals(Attributes.PERSISTENT)) {
       return VolumeEdits.add(target, snapshot);
     } else if (attribute.equals(Attributes.HOST_PATH)) {
-      return each(target, it -> ClaimEdits.replaceHostPath(snapshot, it.at()));
+      return editEachSite(target, it -> ClaimEdits.replaceHostPath(snapshot, it.at()));
     } else if (attribute.equals(Attributes.PROXY_RETRIES)) {
-      return each(target, it -> RouteEdits.retryOnlyUnsent(it.at()));
+      return editEachSite(target, it -> RouteEdits.retryOnlyUnsent(it.at()));
     } else if (attribute.equals(Attributes.ADVERTISED_ADDRESS)) {
-      return each(target, ComposeEdits::advertiseService);
+      return editEachSite(target, ComposeEdits::advertiseService);
     } else if (attribute.equals(Attributes.SENTINELS) && isInCompose(target, snapshot)) {
-      return each(target, it -> ComposeEdits.thirdService(it.at()));
+      return editEachSite(target, it -> ComposeEdits.thirdService(it.at()));
     } else if (target.value().isEmpty()) {
-      return each(
+      // An empty value asks for the setting to be removed.
+      return editEachSite(
           target,
-          it -> new Addition(it.at(), text -> SettingRemover.remove(text, it.at(), key(it))));
+          site ->
+              new Addition(site.at(), text -> SettingRemover.remove(text, site.at(), key(site))));
     } else if (attribute.equals(Attributes.MISPLACED_VOLUME)) {
       VolumeEdits.requireOwnDirectory(target.value());
       return target.sites().stream()
@@ -52,6 +54,7 @@ final class StructuralEdits {
         && RiskTasks.isRisk(finding)
         && target.sites().isEmpty()
         && target.sites(Attributes.MIN_AVAILABLE).isEmpty()) {
+      // The workload has no PodDisruptionBudget whose value could change.
       return WorkloadEdits.firstBudget(target, snapshot);
     } else if (attribute.equals(Attributes.MEMBERS)) {
       requireJoiningMembers(target, finding, snapshot);
@@ -59,7 +62,7 @@ final class StructuralEdits {
     return WorkloadEdits.of(target, snapshot);
   }
 
-  private static List<Addition> each(Target target, Function<Site, Addition> edit) {
+  private static List<Addition> editEachSite(Target target, Function<Site, Addition> edit) {
     Map<SourceLocation, Addition> byPlace = new TreeMap<>();
     target.sites().forEach(site -> byPlace.computeIfAbsent(site.at(), at -> edit.apply(site)));
     return List.copyOf(byPlace.values());
@@ -81,9 +84,10 @@ final class StructuralEdits {
   /** A chart, an operator or a provider lets a new member join. One more replica alone does not. */
   private static void requireJoiningMembers(
       Target target, Finding finding, EditedSnapshot snapshot) {
-    boolean setsSize =
+    boolean updatesPeers =
         finding.remedy().changes().stream().anyMatch(it -> it.attribute().equals(Attributes.PEERS));
-    if (!setsSize
+    // A single member has nobody to join, and a fix that updates the peers makes it join.
+    if (!updatesPeers
         && !target.value().equals("1")
         && target.sites().stream().anyMatch(it -> VolumeEdits.isWorkload(snapshot, it.at()))) {
       throw new EditRefused("a new member needs its own configuration to join the others");

@@ -32,7 +32,10 @@ final class SyntaxCheck {
       JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
   /**
-   * Both functions get the name of a file and its text. A key that is written twice is an error.
+   * A file format. Both functions get the name of a file and its text.
+   *
+   * @param applies whether the file has this format
+   * @param errors counts its errors, among them keys that are written twice
    */
   private record Format(
       String name, BiPredicate<String, String> applies, ToIntBiFunction<String, String> errors) {}
@@ -61,10 +64,10 @@ final class SyntaxCheck {
     return FORMATS.stream()
         .filter(it -> it.applies().test(file, before))
         .filter(
-            it -> {
-              int errors = it.errors().applyAsInt(file, after);
+            format -> {
+              int errors = format.errors().applyAsInt(file, after);
               return errors > 0
-                  && (before.isEmpty() || errors > it.errors().applyAsInt(file, before));
+                  && (before.isEmpty() || errors > format.errors().applyAsInt(file, before));
             })
         .findFirst()
         .map(it -> file + " would not be valid " + it.name() + " after the edit");
@@ -114,6 +117,7 @@ final class SyntaxCheck {
   /** Spring separates the documents of a properties file with a comment. */
   private static int propertyErrors(String text) {
     int errors = 0;
+    // Drops the "export" of .env files, and splits at the line "#---" or "!---".
     for (String document : text.replaceAll("(?m)^export +", "").split("(?m)^[#!]---\\s*$", -1)) {
       RepeatCountingProperties properties = new RepeatCountingProperties();
       try {

@@ -23,18 +23,22 @@ record Target(Fix.Change change, List<RuleSubject> owners) {
   /** A place that gives an attribute a value. */
   record Site(SourceLocation at, String key, String value, InferenceLevel inference) {}
 
-  /** The owner is who has the value from the places of the change, or else the subject. */
+  /**
+   * Finds the owner of a change: the subject whose value comes from the change's places. If there
+   * are several or none, the finding's subject is preferred, and then its component.
+   */
   static Target of(Fix.Change change, Finding finding, ReviewIndex review) {
-    List<RuleSubject> having = review.having(change.attribute(), change.places(), finding);
-    String id =
-        having.isEmpty() || having.stream().anyMatch(it -> it.id().equals(finding.subject()))
+    List<RuleSubject> candidates = review.having(change.attribute(), change.places(), finding);
+    String ownerId =
+        candidates.isEmpty()
+                || candidates.stream().anyMatch(it -> it.id().equals(finding.subject()))
             ? finding.subject()
-            : having.stream()
+            : candidates.stream()
                 .filter(it -> it.id().equals(finding.component()))
                 .findFirst()
-                .orElse(having.get(0))
+                .orElse(candidates.get(0))
                 .id();
-    return new Target(change, review.subjects(id, finding));
+    return new Target(change, review.subjects(ownerId, finding));
   }
 
   Attribute<?> attribute() {

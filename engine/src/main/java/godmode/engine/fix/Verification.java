@@ -22,23 +22,26 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
-/** Compares the reviews before and after an edit. A problem is a clause that says what is wrong. */
+/**
+ * Compares the reviews before and after an edit. A <em>problem</em> is a clause that says what is
+ * wrong with the edit, and its <em>scope</em> is the set of components that it may change.
+ */
 final class Verification {
   private final ReviewIndex before;
   private final ReviewIndex after;
-  private final ChangedSubjects changed;
-  private final Map<String, List<Change>> changes = new HashMap<>();
-  private final Map<String, List<Transition>> transitions = new HashMap<>();
+  private final ChangedSubjects changedSubjects;
+  private final Map<String, List<Change>> changesByComponent = new HashMap<>();
+  private final Map<String, List<Transition>> transitionsByComponent = new HashMap<>();
 
   Verification(ReviewIndex before, ReviewIndex after) {
     this.before = before;
     this.after = after;
-    this.changed = new ChangedSubjects(before.review(), after.review());
+    this.changedSubjects = new ChangedSubjects(before.review(), after.review());
     FailureModel.compare(before.review().designs(), after.review().designs())
-        .forEach(it -> ReviewIndex.add(changes, it.component(), it));
+        .forEach(it -> ReviewIndex.add(changesByComponent, it.component(), it));
     Transitions.between(revision(before), revision(after))
         .found()
-        .forEach(it -> ReviewIndex.add(transitions, it.component(), it));
+        .forEach(it -> ReviewIndex.add(transitionsByComponent, it.component(), it));
   }
 
   private static Revision revision(ReviewIndex index) {
@@ -49,7 +52,7 @@ final class Verification {
   List<Transition> transitions(Set<String> scope) {
     return scope.stream()
         .sorted()
-        .flatMap(it -> transitions.getOrDefault(it, List.of()).stream())
+        .flatMap(it -> transitionsByComponent.getOrDefault(it, List.of()).stream())
         .toList();
   }
 
@@ -67,8 +70,8 @@ final class Verification {
     return scope.stream().sorted().flatMap(it -> review.findingsOf(it).stream());
   }
 
-  private boolean isAdded(Finding now) {
-    return !now.environments().stream().allMatch(it -> wasFound(now, it));
+  private boolean isAdded(Finding finding) {
+    return !finding.environments().stream().allMatch(it -> wasFound(finding, it));
   }
 
   /** The components that the fix of a finding may change. */
@@ -98,12 +101,12 @@ final class Verification {
 
   /** What went wrong beyond the components that may change. */
   Optional<String> problemOutside(Set<String> scope) {
-    Review now = after.review();
-    if (now.isDefective()
-        || now.topology().unread().size() > before.review().topology().unread().size()) {
+    Review editedReview = after.review();
+    if (editedReview.isDefective()
+        || editedReview.topology().unread().size() > before.review().topology().unread().size()) {
       return Optional.of("the edited files could not be read");
     }
-    return changed.outside(scope).stream()
+    return changedSubjects.outside(scope).stream()
         .findFirst()
         .map(Verification::isShared)
         .or(
@@ -116,7 +119,7 @@ final class Verification {
 
   /** The other components that changed at the same places as these. */
   SortedSet<String> sharingTextWith(Set<String> scope) {
-    return changed.sharingTextWith(scope);
+    return changedSubjects.sharingTextWith(scope);
   }
 
   static String isShared(String component) {
@@ -129,6 +132,7 @@ final class Verification {
       return Optional.of(
           (RiskTasks.isRisk(finding) ? "the risk" : "the finding") + " remains after the edit");
     }
+    // A finding also disappears if the edit hides its component or makes the rule undecided.
     if (!scope.stream().allMatch(it -> before.exists(it) == after.exists(it))
         || (after.isUndecided(finding) && !before.isUndecided(finding))
         || !hasValues(finding)) {
@@ -136,18 +140,20 @@ final class Verification {
     }
     List<Change> effects = effects(scope);
     // A volume trades nothing, unless a store that this one depends on still lacks its own.
-    boolean mounts =
+    boolean addsVolume =
         finding.remedy().changes().stream()
             .anyMatch(it -> it.attribute().equals(Attributes.PERSISTENT));
-    boolean gains =
-        !mounts && effects.stream().anyMatch(it -> it.direction() == ChangeDirection.BETTER);
+    boolean improvesSomething =
+        !addsVolume && effects.stream().anyMatch(it -> it.direction() == ChangeDirection.BETTER);
     return added(scope).stream()
         .findFirst()
         .map(Verification::causes)
         .or(
             () ->
                 effects.stream()
-                    .filter(it -> it.isFinding() && (it.losesData() || !gains))
+                    // A worse outcome is acceptable in exchange for a better one, unless it loses
+                    // data.
+                    .filter(it -> it.isFinding() && (it.losesData() || !improvesSomething))
                     .findFirst()
                     .map(it -> "it would be worse: " + it.message()));
   }
@@ -155,12 +161,12 @@ final class Verification {
   /** A setting that is written twice can keep its old value although the finding is gone. */
   private boolean hasValues(Finding finding) {
     for (var change : finding.remedy().changes()) {
-      List<String> owners =
+      List<String> ownerIds =
           Target.of(change, finding, before).owners().stream().map(RuleSubject::id).toList();
-      boolean comparable =
+      boolean isComparable =
           change.attribute().isSetting() || change.attribute().type() == Integer.class;
-      if (comparable
-          && owners.stream()
+      if (isComparable
+          && ownerIds.stream()
               .distinct()
               .flatMap(id -> after.subjects(id, finding).stream())
               .flatMap(it -> Target.sites(it.fact(change.attribute())))
@@ -175,19 +181,20 @@ final class Verification {
     return "it would cause " + finding.rule() + " on " + finding.subject();
   }
 
-  private boolean wasFound(Finding now, Environment environment) {
+  private boolean wasFound(Finding finding, Environment environment) {
     return before
-        .findingsLike(now)
+        .findingsLike(finding)
         .anyMatch(
             old ->
-                old.environments().contains(environment) && old.severity().atLeast(now.severity()));
+                old.environments().contains(environment)
+                    && old.severity().atLeast(finding.severity()));
   }
 
   /** What changes for these components, including trades, which are neutral. */
   List<Change> effects(Set<String> scope) {
     return scope.stream()
         .sorted()
-        .flatMap(it -> changes.getOrDefault(it, List.of()).stream())
+        .flatMap(it -> changesByComponent.getOrDefault(it, List.of()).stream())
         .toList();
   }
 
