@@ -25,23 +25,33 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
-/** Finds the components of a design that would run a protocol, and their parameters. */
+/**
+ * Finds the component of a design that would run a simulated protocol, such as the cluster for
+ * {@code raft} or the calling service for {@code saga}, and reads the simulation parameters from
+ * it.
+ */
 public final class SimulationTargetFinder {
   private final Review review;
   private final String protocol;
-  private final Optional<String> on;
-  private final boolean isCounted;
+  private final Optional<String> requestedName;
+  private final boolean hasExplicitNodeCount;
 
   /**
-   * @param on a cluster, a service or a lock, by name; empty for the only one that fits
-   * @param isCounted whether the user specified the number of nodes
+   * Creates a finder for one protocol.
+   *
+   * @param requestedName the cluster, service or lock that {@code --on} names; empty to use the
+   *     only one that fits
+   * @param hasExplicitNodeCount whether the user specified the number of nodes
    */
   public SimulationTargetFinder(
-      Review review, String protocol, Optional<String> on, boolean isCounted) {
+      Review review,
+      String protocol,
+      Optional<String> requestedName,
+      boolean hasExplicitNodeCount) {
     this.review = review;
     this.protocol = protocol;
-    this.on = on;
-    this.isCounted = isCounted;
+    this.requestedName = requestedName;
+    this.hasExplicitNodeCount = hasExplicitNodeCount;
   }
 
   /**
@@ -50,41 +60,54 @@ public final class SimulationTargetFinder {
    * @throws UserError if no component or several match
    */
   public DesignParameters read() {
-    Map<String, DesignParameters> all = new LinkedHashMap<>();
+    Map<String, DesignParameters> candidatesByName = new LinkedHashMap<>();
     for (Design design : review.designs()) {
-      for (DesignParameters one : candidates(design)) {
-        all.merge(one.of(), one, (a, b) -> a.nodes().isPresent() ? a : b);
+      for (DesignParameters candidate : candidates(design)) {
+        // A component can occur in several deployments; the first that knows its number of nodes
+        // wins.
+        candidatesByName.merge(
+            candidate.of(),
+            candidate,
+            (earlier, later) -> earlier.nodes().isPresent() ? earlier : later);
       }
     }
-    Map<String, DesignParameters> found = new LinkedHashMap<>(all);
-    found.values().removeIf(one -> !on.map(one.of()::equals).orElse(one.nodes().orElse(1) > 1));
-    if (found.isEmpty() && isCounted && on.isEmpty()) {
-      found.putAll(all);
+    Map<String, DesignParameters> matching = new LinkedHashMap<>(candidatesByName);
+    // Without --on, only a component with several nodes is worth simulating.
+    matching
+        .values()
+        .removeIf(
+            candidate ->
+                !requestedName.map(candidate.of()::equals).orElse(candidate.nodes().orElse(1) > 1));
+    // With --nodes, a component whose size is unknown or one can be simulated too.
+    if (matching.isEmpty() && hasExplicitNodeCount && requestedName.isEmpty()) {
+      matching.putAll(candidatesByName);
     }
-    if (found.size() > 1) {
+    if (matching.size() > 1) {
       throw new UserError(
           "several components could run "
               + protocol
               + "; select one with --on: "
-              + listed(found.keySet()));
+              + listed(matching.keySet()));
     }
-    DesignParameters one =
-        found.values().stream().findFirst().orElseThrow(() -> nobody(all.keySet()));
-    if (one.nodes().isEmpty() && !isCounted) {
+    DesignParameters target =
+        matching.values().stream()
+            .findFirst()
+            .orElseThrow(() -> noTargetError(candidatesByName.keySet()));
+    if (target.nodes().isEmpty() && !hasExplicitNodeCount) {
       throw new UserError(
           "how many "
-              + nodes()
+              + nodeNoun()
               + " '"
-              + one.of()
+              + target.of()
               + "' has is not known in "
               + review.system()
               + "; set it with --nodes"
-              + remedy());
+              + designRecordHint());
     }
-    return one.checked();
+    return target.checked();
   }
 
-  private String nodes() {
+  private String nodeNoun() {
     return switch (protocol) {
       case "2pc" -> "databases";
       case "saga" -> "services to call";
@@ -93,102 +116,119 @@ public final class SimulationTargetFinder {
     };
   }
 
-  private String remedy() {
+  private String designRecordHint() {
     return List.of("2pc", "saga", "lock").contains(protocol)
         ? ""
         : ", or declare consensus.members in the design record";
   }
 
-  private UserError nobody(Set<String> others) {
-    String who =
+  private UserError noTargetError(Set<String> candidateNames) {
+    String noCandidateMessage =
         switch (protocol) {
           case "2pc" -> "no service of %s uses several databases";
           case "saga" -> "no service of %s calls several others";
           case "lock" -> "no lock of %s has an owner with several instances";
           default -> "no cluster of %s has a known number of members";
         };
-    String what =
-        on.map(name -> ValidationMessages.quote(name) + " is not among those in " + review.system())
-            .orElse(who.formatted(review.system()));
-    String rest = others.isEmpty() ? "" : "; use one of " + listed(others);
+    String problem =
+        requestedName
+            .map(
+                name ->
+                    ValidationMessages.quote(name) + " is not among those in " + review.system())
+            .orElse(noCandidateMessage.formatted(review.system()));
+    String suggestion = candidateNames.isEmpty() ? "" : "; use one of " + listed(candidateNames);
     return new UserError(
-        what
-            + rest
-            + (isCounted ? "; remove --design" : "; set the number with --nodes" + remedy()));
+        problem
+            + suggestion
+            + (hasExplicitNodeCount
+                ? "; remove --design"
+                : "; set the number with --nodes" + designRecordHint()));
   }
 
   private static String listed(Set<String> names) {
     List<String> sorted = new ArrayList<>(new TreeSet<>(names));
-    int most = 12;
-    return String.join(", ", sorted.subList(0, Math.min(most, sorted.size())))
-        + (sorted.size() > most ? " and " + (sorted.size() - most) + " more" : "");
+    int maxListed = 12;
+    return String.join(", ", sorted.subList(0, Math.min(maxListed, sorted.size())))
+        + (sorted.size() > maxListed ? " and " + (sorted.size() - maxListed) + " more" : "");
   }
 
   private List<DesignParameters> candidates(Design design) {
     return switch (protocol) {
-      case "2pc" -> parties(design, ConnectionKind.DATA, this::isDatabase);
-      case "saga" -> parties(design, ConnectionKind.CALL, SimulationTargetFinder::isService);
+      case "2pc" -> transactionParties(design, ConnectionKind.DATA, this::isDatabase);
+      case "saga" ->
+          transactionParties(design, ConnectionKind.CALL, SimulationTargetFinder::isService);
       case "lock" -> locks(design);
-      default -> design.clusters().stream().map(cluster -> members(cluster, design)).toList();
+      default ->
+          design.clusters().stream().map(cluster -> clusterParameters(cluster, design)).toList();
     };
   }
 
   private boolean isDatabase(Design design, String id) {
-    return design.cluster(id).filter(one -> one.type() == ComponentType.DATABASE).isPresent();
+    return design
+        .cluster(id)
+        .filter(cluster -> cluster.type() == ComponentType.DATABASE)
+        .isPresent();
   }
 
   private static boolean isService(Design design, String id) {
     return design.service(id).isPresent();
   }
 
-  /** Each service with those that it writes to or calls, as coordinator and participants. */
-  private List<DesignParameters> parties(
-      Design design, ConnectionKind kind, BiPredicate<Design, String> fits) {
-    List<DesignParameters> all = new ArrayList<>();
+  /**
+   * Returns each service as a coordinator, with the databases or services that it uses as
+   * participants.
+   */
+  private List<DesignParameters> transactionParties(
+      Design design, ConnectionKind kind, BiPredicate<Design, String> isParticipant) {
+    List<DesignParameters> candidates = new ArrayList<>();
     for (Service service : design.services()) {
-      Set<String> names = new LinkedHashSet<>(List.of(service.id()));
+      Set<String> partyNames = new LinkedHashSet<>(List.of(service.id()));
       for (DependencyLink link : design.links()) {
         if (link.source().equals(service.id())
             && link.kind() == kind
-            && fits.test(design, link.target())) {
-          names.add(link.target());
+            && isParticipant.test(design, link.target())) {
+          partyNames.add(link.target());
         }
       }
-      boolean several = names.size() > 2;
-      if (several || on.isPresent()) {
-        List<String> nodes = names.size() > 1 ? List.copyOf(names) : List.of();
-        all.add(
+      // The set includes the coordinator itself.
+      boolean hasSeveralParticipants = partyNames.size() > 2;
+      if (hasSeveralParticipants || requestedName.isPresent()) {
+        List<String> nodes = partyNames.size() > 1 ? List.copyOf(partyNames) : List.of();
+        candidates.add(
             new DesignParameters(
                 service.id(), nodes, Map.of(), Optional.empty(), Optional.empty()));
       }
     }
-    return all;
+    return candidates;
   }
 
   private List<DesignParameters> locks(Design design) {
-    List<DesignParameters> all = new ArrayList<>();
+    List<DesignParameters> candidates = new ArrayList<>();
     for (MutualExclusionGuard guard : design.guards()) {
       if (guard.kind() != MutualExclusionKind.LOCK) {
         continue;
       }
-      List<String> names = new ArrayList<>();
-      copies(design, guard.owner())
-          .filter(copies -> copies > 0)
+      List<String> nodeNames = new ArrayList<>();
+      // The lock protocol runs on a lock service, a protected store, and one node for each holder.
+      instanceCount(design, guard.owner())
+          .filter(instanceCount -> instanceCount > 0)
           .ifPresent(
-              copies -> {
-                names.add("lock");
-                names.add("store");
-                names.addAll(numbered(guard.owner(), copies));
+              instanceCount -> {
+                nodeNames.add("lock");
+                nodeNames.add("store");
+                nodeNames.addAll(numbered(guard.owner(), instanceCount));
               });
-      Map<String, String> with = new LinkedHashMap<>();
-      known(guard, Attributes.LEASE_TIME).ifPresent(lease -> with.put("lease", millis(lease)));
-      all.add(new DesignParameters(guard.id(), names, with, Optional.empty(), Optional.empty()));
+      Map<String, String> settings = new LinkedHashMap<>();
+      known(guard, Attributes.LEASE_TIME).ifPresent(lease -> settings.put("lease", millis(lease)));
+      candidates.add(
+          new DesignParameters(
+              guard.id(), nodeNames, settings, Optional.empty(), Optional.empty()));
     }
-    return all;
+    return candidates;
   }
 
-  private static Optional<Integer> copies(Design design, String service) {
-    return design.service(service).flatMap(one -> known(one, Attributes.MEMBERS));
+  private static Optional<Integer> instanceCount(Design design, String service) {
+    return design.service(service).flatMap(owner -> known(owner, Attributes.MEMBERS));
   }
 
   private static List<String> numbered(String name, int count) {
@@ -199,9 +239,10 @@ public final class SimulationTargetFinder {
     return names;
   }
 
-  private DesignParameters members(Cluster cluster, Design design) {
+  private DesignParameters clusterParameters(Cluster cluster, Design design) {
     Optional<Integer> members =
         known(cluster, Attributes.VOTERS).or(() -> known(cluster, Attributes.MEMBERS));
+    // A quorum is formed among the replicas of one item, not among all members.
     Optional<Integer> count =
         protocol.equals("quorum")
             ? known(cluster, Attributes.REPLICATION_FACTOR).or(() -> members)

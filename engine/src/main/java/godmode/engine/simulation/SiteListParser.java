@@ -15,56 +15,64 @@ final class SiteListParser {
   private SiteListParser() {}
 
   /** Sites and how many servers are at each, in the order they were written. */
-  static Map<String, Integer> read(String text, int most) {
+  static Map<String, Integer> read(String text, int maxServersPerSite) {
     Map<String, Integer> sites = new LinkedHashMap<>();
-    for (String one : text.split(",", -1)) {
-      int equals = one.indexOf('=');
-      String name = equals < 0 ? one.strip() : one.substring(0, equals).strip();
+    for (String entry : text.split(",", -1)) {
+      int equalsIndex = entry.indexOf('=');
+      String name = equalsIndex < 0 ? entry.strip() : entry.substring(0, equalsIndex).strip();
+      // A site name has up to 40 letters, digits and separators, such as "eu-west-1".
       if (!name.matches("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,39}") || sites.containsKey(name)) {
         throw new UserError(
             "--sites is '"
                 + text
                 + "'; list each site once with its number of servers: eu=2,us=2,ap=1");
       }
-      String count = equals < 0 ? "1" : one.substring(equals + 1).strip();
-      sites.put(name, QuantityParser.number("--sites " + name, count, 1, most));
+      String count = equalsIndex < 0 ? "1" : entry.substring(equalsIndex + 1).strip();
+      sites.put(name, QuantityParser.number("--sites " + name, count, 1, maxServersPerSite));
     }
     return sites;
   }
 
   /**
-   * Servers at sites.
+   * Places servers at sites, and looks up the latency between each pair of sites.
    *
-   * @param names of the servers; empty for those of the sites: {@code eu-1}, {@code eu-2}
-   * @param near how long a message takes within a site that the matrix does not tell
+   * @param sites the number of servers at each site
+   * @param names the names of the servers; if empty, they are named after their sites, as in {@code
+   *     eu-1}
+   * @param defaultLocalLatency the latency within a site for which the matrix has no value
    */
   static ServerPlacement place(
-      Map<String, Integer> sites, List<String> names, RoundTripTimes roundTrips, Latency near) {
-    List<String> all = List.copyOf(sites.keySet());
-    List<List<Latency>> rows = new ArrayList<>();
-    for (String from : all) {
+      Map<String, Integer> sites,
+      List<String> names,
+      RoundTripTimes roundTrips,
+      Latency defaultLocalLatency) {
+    List<String> siteNames = List.copyOf(sites.keySet());
+    List<List<Latency>> latencyRows = new ArrayList<>();
+    for (String from : siteNames) {
       List<Latency> row = new ArrayList<>();
-      for (String to : all) {
+      for (String to : siteNames) {
         row.add(
             roundTrips
                 .between(from, to)
-                .or(() -> from.equals(to) ? Optional.of(near) : Optional.empty())
-                .orElseThrow(() -> unknown(roundTrips, from, to)));
+                .or(() -> from.equals(to) ? Optional.of(defaultLocalLatency) : Optional.empty())
+                .orElseThrow(() -> missingRoundTripError(roundTrips, from, to)));
       }
-      rows.add(row);
+      latencyRows.add(row);
     }
     List<String> servers = new ArrayList<>();
-    List<Integer> siteOf = new ArrayList<>();
-    for (int site = 0; site < all.size(); site++) {
-      for (int server = 1; server <= sites.getOrDefault(all.get(site), 0); server++) {
-        servers.add(all.get(site) + "-" + server);
-        siteOf.add(site);
+    List<Integer> siteIndexOfServer = new ArrayList<>();
+    for (int site = 0; site < siteNames.size(); site++) {
+      for (int server = 1; server <= sites.getOrDefault(siteNames.get(site), 0); server++) {
+        servers.add(siteNames.get(site) + "-" + server);
+        siteIndexOfServer.add(site);
       }
     }
-    return new ServerPlacement(names.isEmpty() ? servers : names, siteOf, new Sites(all, rows));
+    return new ServerPlacement(
+        names.isEmpty() ? servers : names, siteIndexOfServer, new Sites(siteNames, latencyRows));
   }
 
-  private static UserError unknown(RoundTripTimes roundTrips, String from, String to) {
+  private static UserError missingRoundTripError(
+      RoundTripTimes roundTrips, String from, String to) {
     return new UserError(
         "--sites: "
             + roundTrips.about()
