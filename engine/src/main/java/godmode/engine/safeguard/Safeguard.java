@@ -7,13 +7,19 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * What protects a workload whatever it runs, with the keys that charts and operators use for it.
+ * A kind of setting that protects a Kubernetes workload, whatever software it runs. Each constant
+ * has a topic for reports, a pattern for the keys that charts and operators use for it, and a
+ * pattern for the topics of the failure model that it affects.
  */
 enum Safeguard {
+
+  /** Keeps pods on different nodes or zones. Node, session and pod affinity do not do that. */
   SPREAD(
       "spread",
       "(?!node|session|podAffinity)\\w*affinity\\w*|\\w*topologySpread\\w*",
       ".*spread|node.*|zone.*"),
+
+  /** A disruption budget, which limits how many pods a node drain evicts. */
   BUDGET("drain", "(enable|create)?(pdb|(pod)?DisruptionBudget)(Spec)?", ".*drain.*|maintenance.*"),
   VOLUME(
       "storage",
@@ -22,20 +28,22 @@ enum Safeguard {
       ".*storage|.*-loss|volatile-members"),
   UPDATE("update", "(update|deployment)?strategy(Type)?|rollingUpdate", "update.*|maintenance.*"),
   REPLICAS("members", "replicas|replicaCount", "members?|tolerated|copies|voters"),
+
+  /** Lets pods find each other before they are ready. */
   DISCOVERY("unready-addresses", "publishNotReadyAddresses", "unready-addresses"),
   SHUTDOWN("shutdown", "terminationGracePeriod(Seconds)?", "shutdown");
 
   /** The seconds that Kubernetes gives a pod to stop, unless the pod asks for others. */
-  private static final int DEFAULT_GRACE = 30;
+  private static final int DEFAULT_GRACE_SECONDS = 30;
 
   private final String topic;
-  private final Pattern keys;
-  private final Pattern modelTopics;
+  private final Pattern keyPattern;
+  private final Pattern modelTopicPattern;
 
-  Safeguard(String topic, String keys, String modelTopics) {
+  Safeguard(String topic, String keyPattern, String modelTopicPattern) {
     this.topic = topic;
-    this.keys = Pattern.compile(keys, Pattern.CASE_INSENSITIVE);
-    this.modelTopics = Pattern.compile(modelTopics);
+    this.keyPattern = Pattern.compile(keyPattern, Pattern.CASE_INSENSITIVE);
+    this.modelTopicPattern = Pattern.compile(modelTopicPattern);
   }
 
   String topic() {
@@ -43,15 +51,15 @@ enum Safeguard {
   }
 
   boolean hasKey(String key) {
-    return keys.matcher(key).matches();
+    return keyPattern.matcher(key).matches();
   }
 
   /** Whether a change of the failure model with that topic can follow from it. */
   boolean causes(String modelTopic) {
-    return modelTopics.matcher(modelTopic).matches();
+    return modelTopicPattern.matcher(modelTopic).matches();
   }
 
-  /** The facts in which the failure model has it. */
+  /** Returns the attributes that represent it in the failure model. */
   List<Attribute<?>> attributes() {
     return switch (this) {
       case SPREAD -> List.of(Attributes.NODE_SPREAD, Attributes.ZONE_SPREAD);
@@ -64,6 +72,10 @@ enum Safeguard {
     };
   }
 
+  /**
+   * Rates the safeguard and its parts; {@code isValues} says whether the settings are a chart's
+   * values.
+   */
   Map<String, Level> levels(List<Setting> settings, boolean isValues) {
     return switch (this) {
       case SPREAD -> Levels.spread(settings);
@@ -79,7 +91,7 @@ enum Safeguard {
   int rankIfUnset(Document document) {
     return switch (this) {
       case REPLICAS -> 1;
-      case SHUTDOWN -> DEFAULT_GRACE;
+      case SHUTDOWN -> DEFAULT_GRACE_SECONDS;
       // Values that only tune a volume did not switch it on.
       case VOLUME -> document.isValues() ? Level.OFFERED : Level.OFF;
       case SPREAD, BUDGET, UPDATE, DISCOVERY -> Level.OFF;

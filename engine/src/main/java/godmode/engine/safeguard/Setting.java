@@ -15,6 +15,7 @@ record Setting(List<String> path, String value, int line) {
   /** The value of a setting that a template or a variable fills in. */
   static final String COMPUTED = "{{}}";
 
+  /** Matches {@code 3} or {@code 25%}; the limit on digits keeps it within an {@code int}. */
   private static final Pattern NUMBER = Pattern.compile("\\d{1,6}%?");
 
   Setting {

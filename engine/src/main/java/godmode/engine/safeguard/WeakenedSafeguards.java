@@ -25,13 +25,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The safeguards that a change takes from workloads with data or peers, where the failure model
- * shows no difference: in a branch of a template that is not rendered, in the values of an unknown
- * chart, or in the resource of an unknown operator. What follows from such a loss is unknown, so it
- * is never a finding.
+ * Finds the safeguards, such as disruption budgets and volumes, that a change removes or weakens
+ * for workloads with data or peers, where the failure model shows no difference. That happens in a
+ * branch of a template that is not rendered, in the values of an unknown chart, or in the resource
+ * of an unknown operator. The consequences are unknown, so such a loss is reported as a change and
+ * never as a finding.
  */
 public final class WeakenedSafeguards {
-  private static final Pattern STATE =
+
+  /**
+   * Matches text that suggests stored data or stable members, such as {@code storageClass} or
+   * {@code clusterIP: None}.
+   */
+  private static final Pattern SIGN_OF_STATE =
       Pattern.compile(
           "(?i)statefulset|volumeclaim|existingclaim|persistence|storageclass|clusterip: *\"?none");
 
@@ -40,14 +46,20 @@ public final class WeakenedSafeguards {
       Pattern.compile(
           "peers\\b|-join\\b|memberlist|gossip|jgroups|seed.?(nodes|hosts)|\\braft|headless");
 
+  /** Matches the access mode of a volume that several pods use at once. */
   private static final Pattern SHARED_VOLUME = Pattern.compile("readwritemany");
+
+  /** Matches a mention of an autoscaler, such as {@code hpa}. */
   private static final Pattern AUTOSCALED = Pattern.compile("autoscal|\\bhpa\\b|keda");
 
   /** Custom resources with such a kind have members that know each other. */
-  private static final Pattern WITH_PEERS = Pattern.compile(".*(cluster|controlplane)");
+  private static final Pattern KIND_WITH_PEERS = Pattern.compile(".*(cluster|controlplane)");
 
-  private static final Pattern ONLY_PODS =
+  /** Matches the kinds that run only interchangeable pods. */
+  private static final Pattern STATELESS_KIND =
       Pattern.compile("deployment(config)?|rollout|replicaset|replicationcontroller");
+
+  /** Matches the kinds that have no replicas for a node drain to move. */
   private static final Pattern NEVER_DRAINED = Pattern.compile("(cron)?job|daemonset|pod");
 
   /**
@@ -60,49 +72,53 @@ public final class WeakenedSafeguards {
   private final Side before;
   private final Side after;
   private final ModelledWorkloads model;
-  private final List<Change> modelled;
-  private final Map<String, Boolean> stateByFolder = new HashMap<>();
-  private final IdentityHashMap<Document, Boolean> commonVolumes = new IdentityHashMap<>();
+  private final List<Change> modelledChanges;
+  private final Map<String, Boolean> hasStateByFolder = new HashMap<>();
+  private final IdentityHashMap<Document, Boolean> hasCommonVolumeByDocument =
+      new IdentityHashMap<>();
 
-  private WeakenedSafeguards(Side before, Side after, Set<String> changed, List<Change> modelled) {
+  private WeakenedSafeguards(
+      Side before, Side after, Set<String> changedPaths, List<Change> modelledChanges) {
     this.before = before;
     this.after = after;
-    this.model = new ModelledWorkloads(before.designs, after.designs, changed);
-    this.modelled = modelled;
+    this.model = new ModelledWorkloads(before.designs, after.designs, changedPaths);
+    this.modelledChanges = modelledChanges;
   }
 
   /**
    * Compares the changed files.
    *
-   * @param modelled what the failure model found, which is not repeated
+   * @param modelledChanges what the failure model found, which is not repeated
    * @param isSelected whether changes in an environment are wanted
    * @param locate turns places of the new and of the old revision into places of the new one
    */
   public static List<Change> between(
       Side before,
       Side after,
-      Set<String> changed,
-      List<Change> modelled,
+      Set<String> changedPaths,
+      List<Change> modelledChanges,
       Predicate<Environment> isSelected,
       BinaryOperator<List<SourceLocation>> locate) {
-    List<Document> old = new ArrayList<>();
-    List<Document> current = new ArrayList<>();
-    for (String path : changed) {
-      Optional<List<Document>> was = Document.in(before.files, path);
-      Optional<List<Document>> now = Document.in(after.files, path);
-      if (was.isPresent() && now.isPresent()) {
-        old.addAll(was.get());
-        current.addAll(now.get());
+    List<Document> oldDocuments = new ArrayList<>();
+    List<Document> newDocuments = new ArrayList<>();
+    for (String path : changedPaths) {
+      Optional<List<Document>> documentsBefore = Document.in(before.files, path);
+      Optional<List<Document>> documentsAfter = Document.in(after.files, path);
+      // If either version cannot be read, its safeguards would wrongly count as lost or gained.
+      if (documentsBefore.isPresent() && documentsAfter.isPresent()) {
+        oldDocuments.addAll(documentsBefore.get());
+        newDocuments.addAll(documentsAfter.get());
       }
     }
-    List<Loss> losses = WrittenLosses.between(old, current);
+    List<Loss> losses = WrittenLosses.between(oldDocuments, newDocuments);
     if (losses.isEmpty()) {
       return List.of();
     }
-    WeakenedSafeguards judge = new WeakenedSafeguards(before, after, changed, modelled);
+    WeakenedSafeguards judge = new WeakenedSafeguards(before, after, changedPaths, modelledChanges);
     Map<List<Object>, Change> changes = new LinkedHashMap<>();
     for (Loss loss : losses) {
       List<Workload> workloads = judge.model.of(loss.before());
+      // A loss is reported once, for the first of the selected environments.
       Optional<Environment> environment =
           (workloads.isEmpty()
                   ? Stream.of(Environment.DEFAULT)
@@ -121,9 +137,10 @@ public final class WeakenedSafeguards {
         changes.merge(
             List.of(change.component(), change.environment(), change.topic()),
             change,
-            (one, other) ->
-                one.withEvidence(
-                    Stream.concat(one.evidence().stream(), other.evidence().stream()).toList()));
+            (earlier, later) ->
+                earlier.withEvidence(
+                    Stream.concat(earlier.evidence().stream(), later.evidence().stream())
+                        .toList()));
       }
     }
     return List.copyOf(changes.values());
@@ -140,10 +157,10 @@ public final class WeakenedSafeguards {
         loss.safeguard().topic(),
         name + " " + loss.clause(),
         places,
-        false,
-        false,
-        false,
-        false);
+        /* losesData= */ false,
+        /* losesTolerance= */ false,
+        /* isTrade= */ false,
+        /* isUndecided= */ false);
   }
 
   /** Whether the failure model reports it, or knows that the protection stays. */
@@ -157,9 +174,11 @@ public final class WeakenedSafeguards {
         && withState.stream().allMatch(it -> it.keeps(loss.safeguard()))) {
       return true;
     }
-    String scope =
+    String templatesFolder =
         loss.document().chart().map(it -> RepositoryPath.join(it, "templates/")).orElse("");
-    return modelled.stream()
+    // Without a known workload, a change is the same if it points at this file or its chart's
+    // templates.
+    return modelledChanges.stream()
         .filter(it -> loss.safeguard().causes(it.topic()) && !it.isUndecided())
         .anyMatch(
             change ->
@@ -169,16 +188,21 @@ public final class WeakenedSafeguards {
                         .anyMatch(
                             file ->
                                 file.equals(loss.document().file())
-                                    || (!scope.isEmpty() && file.startsWith(scope)))
+                                    || (!templatesFolder.isEmpty()
+                                        && file.startsWith(templatesFolder)))
                     : workloads.stream().anyMatch(it -> it.id().equals(change.component())));
   }
 
+  /**
+   * Whether the loss can harm the workload. For example, spreading means nothing to a single pod.
+   */
   private boolean matters(Loss loss, List<Workload> workloads) {
     Document document = loss.document();
-    Optional<PodGroup> now = loss.after();
+    Optional<PodGroup> groupAfter = loss.after();
+    // Pods that no longer run need no safeguard. A chart's own "enabled: false" is only a default.
     boolean isGone =
-        now.filter(it -> it.replicas().equals(Optional.of(0))).isPresent()
-            || (!document.isShipped() && now.filter(PodGroup::isSwitchedOff).isPresent())
+        groupAfter.filter(it -> it.replicas().equals(Optional.of(0))).isPresent()
+            || (!document.isShipped() && groupAfter.filter(PodGroup::isSwitchedOff).isPresent())
             || (document.chart().isPresent() && !hasChart(document.chart().get()))
             || (!workloads.isEmpty() && workloads.stream().allMatch(it -> it.after().isEmpty()));
     if (isGone || NEVER_DRAINED.matcher(document.kind()).matches()) {
@@ -190,20 +214,26 @@ public final class WeakenedSafeguards {
         hasState
             || (workloads.isEmpty() && isOpaque(document))
             || loss.before().mentions(DISCOVERY);
+    // What a chart ships serves any number of replicas, whatever its default is.
     boolean runsOnce =
         !document.isShipped()
-            && (now.flatMap(PodGroup::replicas).equals(Optional.of(1))
+            && (groupAfter.flatMap(PodGroup::replicas).equals(Optional.of(1))
                 || (!document.isValues()
                     && !workloads.isEmpty()
                     && workloads.stream().allMatch(Workload::runsOnce)));
     return switch (loss.safeguard()) {
       case SPREAD -> mayHavePeers && !runsOnce;
       case BUDGET -> mayHavePeers && !runsOnce && !blockedDrains(loss, workloads);
+      // A cache can be rebuilt, so it needs no volume.
       case VOLUME -> workloads.isEmpty() || !workloads.stream().allMatch(Workload::isCache);
+      // Without Recreate, two pods may use one volume. A looser limit only stops more members at
+      // once.
       case UPDATE ->
           loss.isWhole()
               ? (hasState || hasCommonVolume(loss)) && mayOverlap(loss)
               : hasState && !runsOnce;
+      // The failure model reports the counts that it knows. Without state, only the last peer
+      // matters.
       case REPLICAS ->
           workloads.stream().noneMatch(Workload::isCounted)
               && (hasState ? isScaledDown(loss) : mayHavePeers && runsOnce && !document.isValues());
@@ -225,8 +255,9 @@ public final class WeakenedSafeguards {
 
   /** Whether a chart or an operator from elsewhere decides which pods it runs. */
   private static boolean isOpaque(Document document) {
-    return !ONLY_PODS.matcher(document.kind()).matches()
+    return !STATELESS_KIND.matcher(document.kind()).matches()
         && !document.isBudget()
+        // A chart's template without a kind is a helper for the chart's own pods.
         && !(document.isShipped() && document.kind().isEmpty() && document.isTemplate());
   }
 
@@ -235,17 +266,17 @@ public final class WeakenedSafeguards {
     if (workloads.stream().anyMatch(Workload::hasState)
         || loss.before().has(Safeguard.VOLUME)
         || document.kind().equals("statefulset")
-        || WITH_PEERS.matcher(document.kind()).matches()) {
+        || KIND_WITH_PEERS.matcher(document.kind()).matches()) {
       return true;
     }
-    if (!workloads.isEmpty() || ONLY_PODS.matcher(document.kind()).matches()) {
+    if (!workloads.isEmpty() || STATELESS_KIND.matcher(document.kind()).matches()) {
       return false;
     }
     if (document.isBudget() || document.isShipped()) {
       String folder = document.chart().orElse(RepositoryPath.folder(document.file()));
-      return stateByFolder.computeIfAbsent(folder, this::showsState);
+      return hasStateByFolder.computeIfAbsent(folder, this::showsState);
     }
-    return loss.before().mentions(STATE) || hasCommonVolume(loss);
+    return loss.before().mentions(SIGN_OF_STATE) || hasCommonVolume(loss);
   }
 
   /** A budget or a helper does not say which pods it is for, so its neighbors decide. */
@@ -255,27 +286,29 @@ public final class WeakenedSafeguards {
         .filter(it -> FileTypes.isYaml(it.path()))
         .map(SourceFile::text)
         .flatMap(Optional::stream)
-        .anyMatch(text -> STATE.matcher(text).find());
+        .anyMatch(text -> SIGN_OF_STATE.matcher(text).find());
   }
 
   /** Relaxing a budget that let no pod be evicted, or scaling it with the pods, is no loss. */
   private static boolean blockedDrains(Loss loss, List<Workload> workloads) {
     Optional<Integer> replicas = loss.before().replicas();
-    Level minimum = loss.before().parts(Safeguard.BUDGET).get("minavailable");
+    Level minAvailable = loss.before().parts(Safeguard.BUDGET).get("minavailable");
     boolean isResized =
         !loss.after().flatMap(PodGroup::replicas).equals(replicas)
             || workloads.stream().anyMatch(Workload::isResized);
     return (!loss.isWhole() && isResized)
-        || (minimum != null
+        || (minAvailable != null
             && replicas
-                .filter(count -> minimum.rank() >= count)
+                .filter(count -> minAvailable.rank() >= count)
+                // A chart's default of one replica does not show that the budget blocks real
+                // deployments.
                 .filter(count -> count > 1 || !loss.document().isShipped())
                 .isPresent());
   }
 
   /** Charts with several controllers list the volumes of all at the top. */
   private boolean hasCommonVolume(Loss loss) {
-    return commonVolumes.computeIfAbsent(
+    return hasCommonVolumeByDocument.computeIfAbsent(
         loss.document(),
         document ->
             PodGroup.in(document).values().stream()
@@ -288,9 +321,10 @@ public final class WeakenedSafeguards {
         .map(PodGroup::document)
         .filter(it -> !it.kind().equals("statefulset"))
         .filter(
-            it ->
-                it.isShipped()
-                    || it.settings().stream().noneMatch(one -> one.mentions(SHARED_VOLUME)))
+            document ->
+                document.isShipped()
+                    || document.settings().stream()
+                        .noneMatch(setting -> setting.mentions(SHARED_VOLUME)))
         .isPresent();
   }
 }

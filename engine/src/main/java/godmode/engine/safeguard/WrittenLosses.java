@@ -11,9 +11,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Finds the safeguards that documents lose, unless they may only have moved to another one. */
+/**
+ * Compares the YAML documents of two revisions, and finds the safeguards, such as disruption
+ * budgets and volumes, that they lose. A safeguard that may only have moved to another document is
+ * left out.
+ */
 final class WrittenLosses {
-  /** What must be equal for two documents to be the same, from the strongest evidence on. */
+
+  /** The keys by which a document is paired with its other revision, the most reliable first. */
   private static final List<Function<Document, List<?>>> IDENTITIES =
       List.of(
           it -> List.of(it.file(), it.kind(), it.name()),
@@ -26,33 +31,38 @@ final class WrittenLosses {
   private final List<Loss> losses = new ArrayList<>();
 
   /** The charts in which each safeguard was added or strengthened; the root stands for no chart. */
-  private final Map<Safeguard, Set<String>> gains = new EnumMap<>(Safeguard.class);
+  private final Map<Safeguard, Set<String>> scopesWithGain = new EnumMap<>(Safeguard.class);
 
   private WrittenLosses() {}
 
   static List<Loss> between(List<Document> before, List<Document> after) {
-    WrittenLosses found = new WrittenLosses();
+    WrittenLosses finder = new WrittenLosses();
     List<Document> removed = before;
     List<Document> added = after;
     for (Function<Document, List<?>> identity : IDENTITIES) {
-      Map<List<?>, List<Document>> old = by(identity, removed);
-      Map<List<?>, List<Document>> current = by(identity, added);
-      old.forEach((key, those) -> found.pair(those, current.getOrDefault(key, List.of())));
-      removed = old.values().stream().flatMap(List::stream).toList();
-      added = current.values().stream().flatMap(List::stream).toList();
+      Map<List<?>, List<Document>> oldByIdentity = groupBy(identity, removed);
+      Map<List<?>, List<Document>> newByIdentity = groupBy(identity, added);
+      oldByIdentity.forEach(
+          (key, oldDocuments) ->
+              finder.pair(oldDocuments, newByIdentity.getOrDefault(key, List.of())));
+      // pair() has emptied the lists that it matched, so only unpaired documents remain.
+      removed = oldByIdentity.values().stream().flatMap(List::stream).toList();
+      added = newByIdentity.values().stream().flatMap(List::stream).toList();
     }
-    found.removedBudgets(removed);
-    if (!found.losses.isEmpty()) {
-      added.forEach(it -> found.compare(Map.of(), PodGroup.in(it)));
+    finder.addRemovedBudgets(removed);
+    // New documents matter only as places to which a lost safeguard may have moved.
+    if (!finder.losses.isEmpty()) {
+      added.forEach(it -> finder.compare(Map.of(), PodGroup.in(it)));
     }
-    return found.losses.stream().filter(it -> !found.mayHaveMoved(it)).toList();
+    return finder.losses.stream().filter(it -> !finder.mayHaveMoved(it)).toList();
   }
 
   private static boolean isWorkload(Document document) {
+    // The kind "{{}}" is one that a template computes.
     return document.kind().matches("statefulset|deployment|deploymentconfig|\\{\\{}}");
   }
 
-  private static Map<List<?>, List<Document>> by(
+  private static Map<List<?>, List<Document>> groupBy(
       Function<Document, List<?>> identity, List<Document> documents) {
     Map<List<?>, List<Document>> groups = new LinkedHashMap<>();
     documents.forEach(
@@ -74,66 +84,73 @@ final class WrittenLosses {
     after.clear();
   }
 
-  /** A budget that goes with its workload is no loss. */
-  private void removedBudgets(List<Document> removed) {
-    Set<Optional<String>> withoutWorkload = new HashSet<>();
+  /** Counts removed disruption budgets as losses, except where their workload was removed too. */
+  private void addRemovedBudgets(List<Document> removed) {
+    Set<Optional<String>> chartsWithRemovedWorkload = new HashSet<>();
     for (Document document : removed) {
-      boolean mayRun =
-          document.isValues() || document.settings().stream().anyMatch(WrittenLosses::isOfPods);
-      if (mayRun && !document.isBudget()) {
-        withoutWorkload.add(document.chart());
+      boolean mayDefinePods =
+          document.isValues() || document.settings().stream().anyMatch(WrittenLosses::isSignOfPods);
+      if (mayDefinePods && !document.isBudget()) {
+        chartsWithRemovedWorkload.add(document.chart());
       }
     }
     removed.stream()
-        .filter(it -> it.isBudget() && !withoutWorkload.contains(it.chart()))
+        .filter(it -> it.isBudget() && !chartsWithRemovedWorkload.contains(it.chart()))
         .forEach(it -> compare(PodGroup.in(it), Map.of()));
   }
 
-  private static boolean isOfPods(Setting setting) {
+  private static boolean isSignOfPods(Setting setting) {
     return setting.key().matches("image|replicas|instances|size");
   }
 
   private void compare(Map<List<String>, PodGroup> before, Map<List<String>, PodGroup> after) {
     for (PodGroup group : before.values()) {
-      Optional<PodGroup> now = Optional.ofNullable(after.get(group.keys()));
-      if (now.isPresent() || (!group.levels().isEmpty() && group.isOnlySafeguards())) {
-        group.levels().keySet().forEach(safeguard -> losses(safeguard, group, now));
+      Optional<PodGroup> groupAfter = Optional.ofNullable(after.get(group.keys()));
+      // A group that vanished is a removed workload, unless it consisted of safeguards alone.
+      if (groupAfter.isPresent() || (!group.levels().isEmpty() && group.isOnlySafeguards())) {
+        group.levels().keySet().forEach(safeguard -> addLoss(safeguard, group, groupAfter));
       }
     }
     for (PodGroup group : after.values()) {
-      Optional<PodGroup> then = Optional.ofNullable(before.get(group.keys()));
+      Optional<PodGroup> groupBefore = Optional.ofNullable(before.get(group.keys()));
       for (Safeguard safeguard : group.levels().keySet()) {
-        Optional<Level> was = then.flatMap(it -> it.level(safeguard));
+        Optional<Level> levelBefore = groupBefore.flatMap(it -> it.level(safeguard));
         boolean isGain =
             group
                 .level(safeguard)
                 .filter(it -> it.rank() != Level.OFF)
-                .filter(it -> was.isEmpty() || it.rank() > was.get().rank())
+                .filter(it -> levelBefore.isEmpty() || it.rank() > levelBefore.get().rank())
                 .isPresent();
         if (isGain) {
-          gains.computeIfAbsent(safeguard, k -> new HashSet<>()).add(scope(group.document()));
+          scopesWithGain
+              .computeIfAbsent(safeguard, k -> new HashSet<>())
+              .add(scope(group.document()));
         }
       }
     }
   }
 
-  /** The loss of the whole, else those of the parts that both revisions have. */
-  private void losses(Safeguard safeguard, PodGroup before, Optional<PodGroup> after) {
-    Map<String, Level> current = after.map(it -> it.parts(safeguard)).orElse(Map.of());
+  /**
+   * Adds the loss of the whole safeguard, or else that of its first weakened part that both
+   * revisions have.
+   */
+  private void addLoss(Safeguard safeguard, PodGroup before, Optional<PodGroup> after) {
+    Map<String, Level> partsAfter = after.map(it -> it.parts(safeguard)).orElse(Map.of());
+    // The whole has the empty name, so it sorts first.
     for (Map.Entry<String, Level> part : new TreeMap<>(before.parts(safeguard)).entrySet()) {
-      Level was = part.getValue();
-      Optional<Level> now = Optional.ofNullable(current.get(part.getKey()));
+      Level levelBefore = part.getValue();
+      Optional<Level> levelAfter = Optional.ofNullable(partsAfter.get(part.getKey()));
       boolean isWhole = part.getKey().equals(Levels.WHOLE);
-      int unset = isWhole ? safeguard.rankIfUnset(before.document()) : Level.UNCLEAR;
-      int rank = now.map(Level::rank).orElse(unset);
+      int rankIfUnset = isWhole ? safeguard.rankIfUnset(before.document()) : Level.UNCLEAR;
+      int rank = levelAfter.map(Level::rank).orElse(rankIfUnset);
       // Values that stop naming a claim and give a size instead still ask for a volume.
       boolean isOnlyTuned =
           safeguard == Safeguard.VOLUME
-              && now.isPresent()
+              && levelAfter.isPresent()
               && rank > Level.OFF
-              && !was.setting().dotted().matches("\\w+\\.enabled");
-      if (rank != Level.UNCLEAR && rank < was.rank() && !isOnlyTuned) {
-        losses.add(new Loss(safeguard, part.getKey(), before, after, was, now));
+              && !levelBefore.setting().dotted().matches("\\w+\\.enabled");
+      if (rank != Level.UNCLEAR && rank < levelBefore.rank() && !isOnlyTuned) {
+        losses.add(new Loss(safeguard, part.getKey(), before, after, levelBefore, levelAfter));
         return;
       }
     }
@@ -144,10 +161,11 @@ final class WrittenLosses {
     boolean isExplicit =
         !loss.document().isTemplate()
             && loss.now().filter(it -> !it.setting().value().isEmpty()).isPresent();
-    String own = scope(loss.document());
+    String lossScope = scope(loss.document());
     return !isExplicit
-        && gains.getOrDefault(loss.safeguard(), Set.of()).stream()
-            .anyMatch(other -> other.startsWith(own) || own.startsWith(other));
+        && scopesWithGain.getOrDefault(loss.safeguard(), Set.of()).stream()
+            .anyMatch(
+                gainScope -> gainScope.startsWith(lossScope) || lossScope.startsWith(gainScope));
   }
 
   /** A safeguard can move between a chart and whatever surrounds it, but not to a sibling. */

@@ -29,7 +29,7 @@ public final class AcceptanceApplyingReviewer {
   private final RepositorySnapshot snapshot;
   private final FindingPolicy policy;
   private final EnvironmentSelector selector;
-  private boolean expired;
+  private boolean hasExpiredAcceptance;
 
   private AcceptanceApplyingReviewer(
       Engine engine,
@@ -58,7 +58,7 @@ public final class AcceptanceApplyingReviewer {
       String inRepository,
       RepositorySnapshot snapshot)
       throws IOException {
-    AcceptanceApplyingReviewer reviewing =
+    AcceptanceApplyingReviewer reviewer =
         new AcceptanceApplyingReviewer(
             engine,
             request,
@@ -66,13 +66,14 @@ public final class AcceptanceApplyingReviewer {
             policy(engine, request, folder, config, inRepository),
             new EnvironmentSelector(
                 request.environment(), request.clusterMode(), config.production()));
-    reviewing.expired = folder.accepted().stream().anyMatch(it -> !it.isValidOn(request.today()));
-    return reviewing;
+    reviewer.hasExpiredAcceptance =
+        folder.accepted().stream().anyMatch(it -> !it.isValidOn(request.today()));
+    return reviewer;
   }
 
   /** Whether something was accepted until a day that has passed. */
   boolean hasExpired() {
-    return expired;
+    return hasExpiredAcceptance;
   }
 
   private static FindingPolicy policy(
@@ -82,26 +83,30 @@ public final class AcceptanceApplyingReviewer {
       Config config,
       String inRepository)
       throws IOException {
-    List<Acceptance> counting =
+    List<Acceptance> validAcceptances =
         folder.accepted().stream()
             .map(engine.rules()::current)
             .map(acceptance -> acceptance.below(inRepository))
             .filter(acceptance -> acceptance.isValidOn(request.today()))
             .toList();
     return new FindingPolicy(
-        counting,
+        validAcceptances,
         engine.rules().current(config.severities(), Config.FILE),
+        // Informational findings must be reported if they can fail the run.
         request.remarks() || config.failOn().filter(Severity.INFO.word()::equals).isPresent());
   }
 
-  /** Reviews, and again where the files themselves accept what was found in them. */
+  /** Reviews the system. It reviews a second time if comments in the files accept some findings. */
   Review of(Analysis analysis, String system, DeclaredValues values) {
-    Review first = noting(review(analysis, system, values, policy, List.of()));
-    InlineAcceptances inline = InlineAcceptances.of(snapshot, first.findings(), engine.rules());
+    Review firstReview =
+        withMissedAcceptanceNotices(review(analysis, system, values, policy, List.of()));
+    InlineAcceptances inline =
+        InlineAcceptances.of(snapshot, firstReview.findings(), engine.rules());
     if (inline.acceptances().isEmpty() && inline.notices().isEmpty()) {
-      return first;
+      return firstReview;
     }
-    return noting(review(analysis, system, values, with(inline), inline.notices()));
+    return withMissedAcceptanceNotices(
+        review(analysis, system, values, with(inline), inline.notices()));
   }
 
   /** The severity that the configuration allows a finding of this rule. */
@@ -115,12 +120,14 @@ public final class AcceptanceApplyingReviewer {
    *
    * @param covers whether accepting the first finding also accepts the second
    */
-  public Review adding(Review review, List<Finding> further, BiPredicate<Finding, Finding> covers) {
-    FindingPolicy accepting = with(InlineAcceptances.of(snapshot, further, engine.rules()));
+  public Review adding(
+      Review review, List<Finding> extraFindings, BiPredicate<Finding, Finding> covers) {
+    FindingPolicy policyWithInline =
+        with(InlineAcceptances.of(snapshot, extraFindings, engine.rules()));
     List<Finding> findings = new ArrayList<>();
     List<AcceptedFinding> accepted = new ArrayList<>();
-    for (Finding finding : further) {
-      accepting
+    for (Finding finding : extraFindings) {
+      policyWithInline
           .acceptanceOf(finding)
           .or(
               () ->
@@ -135,41 +142,41 @@ public final class AcceptanceApplyingReviewer {
   }
 
   private FindingPolicy with(InlineAcceptances inline) {
-    List<Acceptance> all = new ArrayList<>(policy.accepted());
+    List<Acceptance> acceptances = new ArrayList<>(policy.accepted());
     for (Acceptance acceptance : inline.acceptances()) {
       if (acceptance.isValidOn(request.today())) {
-        all.add(acceptance);
+        acceptances.add(acceptance);
       } else {
-        expired = true;
+        hasExpiredAcceptance = true;
       }
     }
-    return policy.withAcceptances(all);
+    return policy.withAcceptances(acceptances);
   }
 
-  /** Says which acceptances miss a finding only because it points at another file. */
-  private Review noting(Review found) {
-    List<RunNotice> missed = new ArrayList<>();
+  /** Adds a notice for each acceptance that misses a finding only because it names another file. */
+  private Review withMissedAcceptanceNotices(Review review) {
+    List<RunNotice> notices = new ArrayList<>();
     for (Acceptance acceptance : policy.accepted()) {
-      boolean counts =
-          found.accepted().stream().anyMatch(accepted -> accepted.acceptance().equals(acceptance));
-      found.findings().stream()
-          .filter(finding -> !counts && acceptance.misses(finding))
+      boolean isUsed =
+          review.accepted().stream().anyMatch(accepted -> accepted.acceptance().equals(acceptance));
+      review.findings().stream()
+          .filter(finding -> !isUsed && acceptance.misses(finding))
           .findFirst()
-          .map(finding -> missed(acceptance, finding))
-          .ifPresent(missed::add);
+          .map(finding -> missedAcceptanceNotice(acceptance, finding))
+          .ifPresent(notices::add);
     }
-    return missed.isEmpty()
-        ? found
-        : found.withModelChecks(found.findings(), found.modelChecks(), missed);
+    return notices.isEmpty()
+        ? review
+        : review.withModelChecks(review.findings(), review.modelChecks(), notices);
   }
 
-  private static RunNotice missed(Acceptance acceptance, Finding finding) {
+  private static RunNotice missedAcceptanceNotice(Acceptance acceptance, Finding finding) {
     String places =
         finding.places().stream()
             .map(SourceLocation::file)
             .distinct()
             .collect(Collectors.joining(", "));
-    String points = places.isEmpty() ? "no file; leave the path out" : places;
+    String findingFiles = places.isEmpty() ? "no file; leave the path out" : places;
     String text =
         acceptance.at()
             + ": '"
@@ -179,7 +186,7 @@ public final class AcceptanceApplyingReviewer {
             + " of "
             + finding.subject()
             + " points at "
-            + points;
+            + findingFiles;
     return new RunNotice(text, false);
   }
 
@@ -187,8 +194,9 @@ public final class AcceptanceApplyingReviewer {
       Analysis analysis,
       String system,
       DeclaredValues values,
-      FindingPolicy counting,
-      List<RunNotice> further) {
-    return engine.review(analysis.withNotices(further), system, values, counting, selector);
+      FindingPolicy findingPolicy,
+      List<RunNotice> extraNotices) {
+    return engine.review(
+        analysis.withNotices(extraNotices), system, values, findingPolicy, selector);
   }
 }

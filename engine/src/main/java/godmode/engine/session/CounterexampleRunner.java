@@ -34,12 +34,12 @@ final class CounterexampleRunner {
   private final CounterexampleFinder finder;
   private final Review review;
   private final List<RunNotice> notices = new ArrayList<>();
-  private int left;
+  private int remainingStates;
 
   private CounterexampleRunner(CounterexampleFinder finder, Review review, int statesMax) {
     this.finder = finder;
     this.review = review;
-    this.left = statesMax;
+    this.remainingStates = statesMax;
   }
 
   /** The review with the results of the model checks. */
@@ -48,28 +48,28 @@ final class CounterexampleRunner {
   }
 
   static Review shown(Review review, CounterexampleFinder finder, int statesMax) {
-    CounterexampleRunner models = new CounterexampleRunner(finder, review, statesMax);
-    List<Finding> findings = review.findings().stream().map(models::shown).toList();
-    return review.withModelChecks(findings, models.tried(), models.notices);
+    CounterexampleRunner runner = new CounterexampleRunner(finder, review, statesMax);
+    List<Finding> findings = review.findings().stream().map(runner::withCounterexample).toList();
+    return review.withModelChecks(findings, runner.passedChecks(), runner.notices);
   }
 
-  private Finding shown(Finding finding) {
-    if (left <= 0 || !finder.rules().contains(finding.rule())) {
+  private Finding withCounterexample(Finding finding) {
+    if (remainingStates <= 0 || !finder.rules().contains(finding.rule())) {
       return finding;
     }
     CounterexampleSearchResult result =
         finder.find(finding, design(finding.environments().get(0)), budget());
-    return spent(result) instanceof CounterexampleSearchResult.Found found
+    return chargeBudget(result) instanceof CounterexampleSearchResult.Found found
         ? finding.withCounterexample(found.counterexample())
         : finding;
   }
 
   private Budget budget() {
-    return Budget.ofStates(Math.min(left, STATES_EACH_MAX));
+    return Budget.ofStates(Math.min(remainingStates, STATES_EACH_MAX));
   }
 
-  private CounterexampleSearchResult spent(CounterexampleSearchResult result) {
-    left -=
+  private CounterexampleSearchResult chargeBudget(CounterexampleSearchResult result) {
+    remainingStates -=
         result.<Integer>match(
             found -> found.counterexample().states(),
             CounterexampleSearchResult.Exhausted::states,
@@ -97,20 +97,20 @@ final class CounterexampleRunner {
       boolean complete,
       List<String> reached) {}
 
-  private List<PassedModelCheck> tried() {
+  private List<PassedModelCheck> passedChecks() {
     Map<Row, TreeSet<Environment>> rows = new LinkedHashMap<>();
     for (RuleResult result : review.ruleResults()) {
-      if (result.outcome() instanceof RuleOutcome.Holds && left > 0) {
+      if (result.outcome() instanceof RuleOutcome.Holds && remainingStates > 0) {
         row(result)
             .ifPresent(
                 row ->
                     rows.computeIfAbsent(row, unused -> new TreeSet<>()).add(result.environment()));
       }
     }
-    List<PassedModelCheck> tried = new ArrayList<>();
+    List<PassedModelCheck> checks = new ArrayList<>();
     rows.forEach(
         (row, environments) ->
-            tried.add(
+            checks.add(
                 new PassedModelCheck(
                     row.rule(),
                     row.item(),
@@ -122,28 +122,35 @@ final class CounterexampleRunner {
                     row.states(),
                     row.complete(),
                     row.reached())));
-    return tried;
+    return checks;
   }
 
   private Optional<Row> row(RuleResult result) {
     if (!finder.rules().contains(result.rule())) {
       return Optional.empty();
     }
-    CounterexampleSearchResult end =
-        spent(finder.find(result.rule(), result.subject(), design(result.environment()), budget()));
-    return end.match(
-        found -> contradicted(result),
+    CounterexampleSearchResult searchResult =
+        chargeBudget(
+            finder.find(result.rule(), result.subject(), design(result.environment()), budget()));
+    return searchResult.match(
+        found -> reportDisagreement(result),
         // A claim is only shown where something happened that could have broken it.
-        all ->
-            all.reached().isEmpty()
+        exhausted ->
+            exhausted.reached().isEmpty()
                 ? Optional.empty()
-                : Optional.of(row(result, all.claim(), all.bounds(), all.states(), all.reached())),
-        unfinished -> Optional.of(spent(result, unfinished)),
+                : Optional.of(
+                    row(
+                        result,
+                        exhausted.claim(),
+                        exhausted.bounds(),
+                        exhausted.states(),
+                        exhausted.reached())),
+        unfinished -> Optional.of(unfinishedRow(result, unfinished)),
         none -> Optional.empty());
   }
 
   /** Rule and model are independent, so a disagreement must be reported. */
-  private Optional<Row> contradicted(RuleResult result) {
+  private Optional<Row> reportDisagreement(RuleResult result) {
     notices.add(
         new RunNotice(
             result.rule()
@@ -172,7 +179,8 @@ final class CounterexampleRunner {
         reached);
   }
 
-  private static Row spent(RuleResult result, CounterexampleSearchResult.BudgetSpent unfinished) {
+  private static Row unfinishedRow(
+      RuleResult result, CounterexampleSearchResult.BudgetSpent unfinished) {
     return new Row(
         result.rule(),
         result.item(),

@@ -17,39 +17,41 @@ final class FallbackAnswers {
   private FallbackAnswers() {}
 
   /** The safe values for those of the paths that are asked now. */
-  static Map<String, String> of(Review review, Map<String, String> notKnown) {
-    Map<String, String> safe = new LinkedHashMap<>();
+  static Map<String, String> of(Review review, Map<String, String> unknownAnswers) {
+    Map<String, String> safeValuesByPath = new LinkedHashMap<>();
     for (Question question : Questionnaire.open(review, path -> false)) {
-      for (String path : notKnown.keySet()) {
+      for (String path : unknownAnswers.keySet()) {
         question
             .field(path)
             .map(QuestionField::safe)
             .filter(text -> !text.isEmpty())
-            .ifPresent(text -> safe.put(path, text));
+            .ifPresent(text -> safeValuesByPath.put(path, text));
       }
     }
-    return safe;
+    return safeValuesByPath;
   }
 
   /**
-   * Notices for the paths without an assumption. Declared values were already known.
+   * Returns notices for the unknown answers for which nothing was assumed. A path that is declared
+   * anyway needs none.
    *
-   * @throws UserError where a question has no safe value
+   * @param unknownAnswers where each was given, by its path in the design record
+   * @throws UserError if a required question has no safe value
    */
-  static List<RunNotice> rest(Review review, Map<String, String> notKnown) {
+  static List<RunNotice> rest(Review review, Map<String, String> unknownAnswers) {
     List<RunNotice> notices = new ArrayList<>();
-    List<Question> open = Questionnaire.open(review, path -> false);
-    notKnown.forEach(
-        (path, given) -> {
+    List<Question> openQuestions = Questionnaire.open(review, path -> false);
+    unknownAnswers.forEach(
+        (path, origin) -> {
           Optional<QuestionField> field =
-              open.stream().flatMap(q -> q.field(path).stream()).findFirst();
+              openQuestions.stream().flatMap(q -> q.field(path).stream()).findFirst();
           if (field.filter(QuestionField::isNeeded).isPresent()) {
             throw new UserError(
-                given + " has no safe value to assume; write an answer, or leave it out");
+                origin + " has no safe value to assume; write an answer, or leave it out");
           }
           if (field.isEmpty() && !review.declared().has(path)) {
             notices.add(
-                new RunNotice(given + " is not asked here, so nothing was assumed for it", false));
+                new RunNotice(origin + " is not asked here, so nothing was assumed for it", false));
           }
         });
     return notices;

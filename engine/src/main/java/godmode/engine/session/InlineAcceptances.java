@@ -28,13 +28,23 @@ import java.util.regex.Pattern;
  * @param notices about malformed acceptance comments
  */
 record InlineAcceptances(List<Acceptance> acceptances, List<RunNotice> notices) {
+
+  /** Matches a comment that starts with {@code godmode:accept}; group 1 is the rest of the line. */
   private static final Pattern MARK =
       Pattern.compile("(?:#|//|/\\*|\\*|<!--|!)\\s*godmode:accept\\b(.*)$");
-  private static final Pattern FORM =
+
+  /**
+   * Matches {@code RULE until 2027-01-31 because REASON}. The groups are the rule, the optional
+   * date and the reason, without the end of a block comment.
+   */
+  private static final Pattern ARGUMENTS =
       Pattern.compile(
           "\\s+([a-z0-9-]+)(?:\\s+until\\s+(\\S+))?\\s+because\\s+(\\S.*?)\\s*(?:\\*/|-->)?\\s*");
+
+  /** Matches a blank line, or one that holds only a comment. */
   private static final Pattern COMMENT_OR_BLANK =
       Pattern.compile("\\s*(?:(?:#|//|/\\*|\\*|<!--|!).*)?");
+
   private static final String EXAMPLE = "write '# godmode:accept RULE because …'";
 
   /** Reads the acceptances in the files that findings point at. */
@@ -65,11 +75,11 @@ record InlineAcceptances(List<Acceptance> acceptances, List<RunNotice> notices) 
       Matcher mark = MARK.matcher(lines.get(i));
       if (mark.find()) {
         SourceLocation at = new SourceLocation(file, i + 1, mark.start() + 1);
-        Matcher form = FORM.matcher(mark.group(1));
-        if (form.matches()) {
-          boolean alone = lines.get(i).substring(0, mark.start()).isBlank();
-          int line = alone ? next(lines, i) : i + 1;
-          accept(form, at, line, rules, acceptances, notices);
+        Matcher arguments = ARGUMENTS.matcher(mark.group(1));
+        if (arguments.matches()) {
+          boolean isOnOwnLine = lines.get(i).substring(0, mark.start()).isBlank();
+          int acceptedLine = isOnOwnLine ? nextContentLine(lines, i) : i + 1;
+          accept(arguments, at, acceptedLine, rules, acceptances, notices);
         } else {
           notices.add(new RunNotice(at + ": this accepts nothing; " + EXAMPLE, false));
         }
@@ -78,23 +88,24 @@ record InlineAcceptances(List<Acceptance> acceptances, List<RunNotice> notices) 
   }
 
   private static void accept(
-      Matcher form,
+      Matcher arguments,
       SourceLocation at,
-      int line,
+      int acceptedLine,
       RuleNameResolver rules,
       List<Acceptance> acceptances,
       List<RunNotice> notices) {
-    Optional<Rule> rule = rules.find(form.group(1));
+    Optional<Rule> rule = rules.find(arguments.group(1));
     if (rule.isEmpty()) {
-      notices.add(new RunNotice(at + ": " + rules.unknown(form.group(1)), false));
+      notices.add(new RunNotice(at + ": " + rules.unknown(arguments.group(1)), false));
       return;
     }
     Optional<LocalDate> until;
     try {
-      until = Optional.ofNullable(form.group(2)).map(LocalDate::parse);
+      until = Optional.ofNullable(arguments.group(2)).map(LocalDate::parse);
     } catch (DateTimeException noDay) {
       notices.add(
-          new RunNotice(at + ": '" + form.group(2) + "' is no day; write it as 2027-01-31", false));
+          new RunNotice(
+              at + ": '" + arguments.group(2) + "' is no day; write it as 2027-01-31", false));
       return;
     }
     acceptances.add(
@@ -103,20 +114,23 @@ record InlineAcceptances(List<Acceptance> acceptances, List<RunNotice> notices) 
             Optional.empty(),
             Optional.empty(),
             Optional.of(at.file()),
-            Optional.of(line),
-            form.group(3),
+            Optional.of(acceptedLine),
+            arguments.group(3),
             "",
             until,
             at));
   }
 
-  /** The number of the next line with content. */
-  private static int next(List<String> lines, int comment) {
-    for (int i = comment + 1; i < lines.size(); i++) {
+  /**
+   * Returns the 1-based number of the next line with content, or that of the comment if none
+   * follows.
+   */
+  private static int nextContentLine(List<String> lines, int commentIndex) {
+    for (int i = commentIndex + 1; i < lines.size(); i++) {
       if (!COMMENT_OR_BLANK.matcher(lines.get(i)).matches()) {
         return i + 1;
       }
     }
-    return comment + 1;
+    return commentIndex + 1;
   }
 }

@@ -32,19 +32,20 @@ record NonInteractiveAnswers(
    *
    * @throws UserError that says what cannot be used, and what to write instead
    */
-  static NonInteractiveAnswers of(Optional<Path> file, Map<String, String> given)
+  static NonInteractiveAnswers of(Optional<Path> file, Map<String, String> commandLineValues)
       throws IOException {
     DeclaredValues fromFile = DeclaredValues.NONE;
     Map<String, String> notKnown = new LinkedHashMap<>();
     if (file.isPresent()) {
-      DesignRecord.ReadResult reading = reading(file.get());
+      DesignRecord.ReadResult reading = readAnswersFile(file.get());
       fromFile = reading.declarations();
-      for (Map.Entry<String, SourceLocation> unsure : reading.notKnown().entrySet()) {
-        notKnown.put(unsure.getKey(), unsure.getValue() + ": " + unsure.getKey());
+      for (Map.Entry<String, SourceLocation> unknownAnswer : reading.notKnown().entrySet()) {
+        notKnown.put(
+            unknownAnswer.getKey(), unknownAnswer.getValue() + ": " + unknownAnswer.getKey());
       }
     }
     Map<String, String> settings = new LinkedHashMap<>();
-    given.forEach(
+    commandLineValues.forEach(
         (path, text) -> {
           if (Reply.isNotKnown(text) && DesignRecordSchema.isField(path)) {
             notKnown.put(path, "--set " + path + "=" + text);
@@ -53,11 +54,11 @@ record NonInteractiveAnswers(
             settings.put(path, text);
           }
         });
-    notKnown.forEach(NonInteractiveAnswers::refuseGate);
+    notKnown.forEach(NonInteractiveAnswers::refuseUnknownCap);
     return new NonInteractiveAnswers(fromFile, settings, notKnown);
   }
 
-  private static DesignRecord.ReadResult reading(Path file) throws IOException {
+  private static DesignRecord.ReadResult readAnswersFile(Path file) throws IOException {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new UserError(
           "the answers file "
@@ -77,16 +78,20 @@ record NonInteractiveAnswers(
             });
   }
 
-  /** CAP has no safe default, so a person must decide it before anything is designed. */
-  private static void refuseGate(String path, String given) {
+  /**
+   * Refuses "unknown" for the CAP decisions {@code data.NAME.reads} and {@code
+   * data.NAME.partition}. They have no safe default, so a person must decide them before anything
+   * is designed.
+   */
+  private static void refuseUnknownCap(String path, String origin) {
     List<String> names = DesignRecordKey.split(path);
-    boolean gate =
+    boolean isCapDecision =
         names.size() == 3
             && names.get(0).equals("data")
             && (names.get(2).equals("reads") || names.get(2).equals("partition"));
-    if (gate) {
+    if (isCapDecision) {
       throw new UserError(
-          given
+          origin
               + " cannot be left to a safe value: CAP is what everything else rests on. "
               + (names.get(2).equals("reads")
                   ? "Write latest, any, or 'stale-at-most 5s'"

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * writes nothing; {@link SessionFiles} does.
  */
 public final class Session {
+
+  /** Matches the names that are safe in a file name, such as {@code shop-v2}. */
   private static final String SYSTEM_NAME = "[A-Za-z0-9][A-Za-z0-9._-]*";
 
   private final Engine engine;
@@ -39,9 +41,9 @@ public final class Session {
   private final SessionInput input;
   private final Analysis analysis;
   private final String system;
-  private final AcceptanceApplyingReviewer reviewing;
+  private final AcceptanceApplyingReviewer reviewer;
   private final SessionAnswers answers;
-  private @Nullable Searched searched;
+  private @Nullable Searched lastSearch;
 
   /** A review, and the same with its counterexamples. */
   private record Searched(Review plain, Review withCounterexamples) {}
@@ -61,36 +63,44 @@ public final class Session {
     this.input = input;
     SessionRequest request = input.request();
     DotGodmodeFolder folder = input.folder();
-    boolean piped = request.standardInput().isPresent();
-    Analysis seen = engine.analyze(input.files(), input.config(), folder(folder.root()), cache);
+    boolean isPiped = request.standardInput().isPresent();
+    Analysis detected = engine.analyze(input.files(), input.config(), folder(folder.root()), cache);
     NonInteractiveAnswers supplied =
         NonInteractiveAnswers.of(request.answers(), request.settings());
-    Optional<String> asked = request.system().or(() -> supplied.fromFile().text("system.name"));
+    Optional<String> requestedName =
+        request.system().or(() -> supplied.fromFile().text("system.name"));
     this.system =
-        named(
-            piped
-                ? asked.orElse(seen.suggestedName())
-                : folder.system(asked, seen.suggestedName()));
+        requireValidName(
+            isPiped
+                ? requestedName.orElse(detected.suggestedName())
+                : folder.system(requestedName, detected.suggestedName()));
+    // The design record of the current directory does not describe piped input.
     DesignRecord.ReadResult record =
-        piped ? DotGodmodeFolder.reading("", "", DesignRecord.Kind.PART) : folder.recorded(system);
-    Analysis found =
-        seen.topology().isEmpty()
+        isPiped
+            ? DotGodmodeFolder.reading("", "", DesignRecord.Kind.PART)
+            : folder.recorded(system);
+    // If the files show no system, the declared values describe a planned one.
+    Analysis systemAnalysis =
+        detected.topology().isEmpty()
             ? engine.planned(
-                seen, system, record.declarations().overriddenBy(SessionAnswers.supplied(supplied)))
-            : seen;
+                detected,
+                system,
+                record.declarations().overriddenBy(SessionAnswers.supplied(supplied)))
+            : detected;
+    // A review of single files may simply not include the production environment.
     this.analysis =
-        found
+        systemAnalysis
             .withNotices(folder.upgrade(system, record))
             .withNotices(
                 SnapshotFactory.isWholeDirectories(request.roots())
-                    ? unknownProduction(found)
+                    ? unknownProductionNotices(systemAnalysis)
                     : List.of());
-    this.reviewing = input.reviewer(engine, request, input.files());
+    this.reviewer = input.reviewer(engine, request, input.files());
     this.answers = new SessionAnswers(supplied, record.declarations(), this::reviewed);
   }
 
   private Review reviewed(DeclaredValues declared, List<RunNotice> remarks) {
-    return reviewing.of(analysis.withNotices(remarks), system, declared);
+    return reviewer.of(analysis.withNotices(remarks), system, declared);
   }
 
   static String folder(Path root) {
@@ -99,20 +109,22 @@ public final class Session {
   }
 
   /** A misspelled name would silently leave production under weaker checks. */
-  private List<RunNotice> unknownProduction(Analysis found) {
+  private List<RunNotice> unknownProductionNotices(Analysis systemAnalysis) {
     return input.config().production().stream()
         .filter(
-            it ->
-                !it.equals(Environment.DEFAULT)
-                    && found.topology().deployments().stream().noneMatch(one -> one.isKnownAs(it)))
+            environment ->
+                !environment.equals(Environment.DEFAULT)
+                    && systemAnalysis.topology().deployments().stream()
+                        .noneMatch(deployment -> deployment.isKnownAs(environment)))
         .map(
-            it ->
+            environment ->
                 new RunNotice(
-                    Config.FILE + ": production: no environment '" + it + "' was found", false))
+                    Config.FILE + ": production: no environment '" + environment + "' was found",
+                    false))
         .toList();
   }
 
-  private static String named(String system) {
+  private static String requireValidName(String system) {
     if (!system.matches(SYSTEM_NAME)) {
       throw new UserError(
           "'" + system + "' cannot name a file; use letters, digits, dots, dashes and underscores");
@@ -127,12 +139,12 @@ public final class Session {
 
   /** The review with counterexamples, if they were asked for. The search runs once. */
   public Review withCounterexamples() {
-    Searched known = searched;
-    if (known == null || !known.plain().equals(review())) {
-      known = new Searched(review(), withCounterexamples(review()));
-      searched = known;
+    Searched search = lastSearch;
+    if (search == null || !search.plain().equals(review())) {
+      search = new Searched(review(), withCounterexamples(review()));
+      lastSearch = search;
     }
-    return known.withCounterexamples();
+    return search.withCounterexamples();
   }
 
   private Review withCounterexamples(Review plain) {
@@ -210,7 +222,7 @@ public final class Session {
   }
 
   public AcceptanceApplyingReviewer reviewer() {
-    return reviewing;
+    return reviewer;
   }
 
   /** What was found. */
@@ -289,15 +301,16 @@ public final class Session {
   }
 
   /**
-   * The review that documents are made of. What was accepted until a day that has passed stands
-   * there as accepted until then: documents change with the repository, not with the calendar.
+   * Returns the review from which documents are written. Expired acceptances still count in it, so
+   * that documents change with the repository and not with the calendar.
    *
-   * @param today the same with what counts today
+   * @param today the review with only the acceptances that are valid today
    */
   public Review documented(DeclaredValues written, Review today) throws IOException {
-    if (!reviewing.hasExpired()) {
+    if (!reviewer.hasExpired()) {
       return today;
     }
+    // No acceptance has expired on the earliest date.
     SessionRequest undated = input.request().on(LocalDate.MIN);
     return withCounterexamples(
         input

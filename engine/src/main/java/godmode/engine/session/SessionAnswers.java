@@ -27,30 +27,36 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What is declared and answered in a session, and the review that follows from it. */
+/**
+ * Holds the values that are declared and answered in a session, and the review that follows from
+ * them. Each value has a path in the design record, such as {@code data.orders.reads}.
+ */
 public final class SessionAnswers {
-  private static final String STORES = "data.*.stores";
+  private static final String STORES_PATH = "data.*.stores";
   private static final DesignRecordWriter.Note ASSUMED =
       new DesignRecordWriter.Note(Provenance.ASSUMED.word(), "", "", "");
 
-  private final NonInteractiveAnswers answers;
+  private final NonInteractiveAnswers suppliedAnswers;
   private final BiFunction<DeclaredValues, List<RunNotice>, Review> reviewer;
   private final List<RunNotice> remarks = new ArrayList<>();
   private final Map<String, String> answered = new LinkedHashMap<>();
   private final Map<String, DesignRecordWriter.Note> notes = new LinkedHashMap<>();
+
+  /** The design record with the supplied answers, to which a withdrawn answer falls back. */
   private final DeclaredValues beforeQuestions;
+
   private DeclaredValues declared;
   private Review review;
 
   /** Reviews the design record together with the supplied answers. */
   SessionAnswers(
-      NonInteractiveAnswers answers,
+      NonInteractiveAnswers suppliedAnswers,
       DeclaredValues record,
       BiFunction<DeclaredValues, List<RunNotice>, Review> reviewer) {
-    this.answers = answers;
+    this.suppliedAnswers = suppliedAnswers;
     this.reviewer = reviewer;
-    answered.putAll(answers.settings());
-    DeclaredValues values = supplied(answers);
+    answered.putAll(suppliedAnswers.settings());
+    DeclaredValues values = supplied(suppliedAnswers);
     this.declared = record.overriddenBy(values).overriddenBy(stores(record, values));
     this.beforeQuestions = declared;
     this.review = reviewed(declared);
@@ -58,10 +64,10 @@ public final class SessionAnswers {
   }
 
   /** What the answers file and the options declare. */
-  static DeclaredValues supplied(NonInteractiveAnswers answers) {
-    Map<String, DeclaredValues.Declared> given = new LinkedHashMap<>();
-    answers.settings().forEach((path, text) -> given.putAll(expanded(path, text)));
-    return answers.fromFile().overriddenBy(DeclaredValues.of(given));
+  static DeclaredValues supplied(NonInteractiveAnswers suppliedAnswers) {
+    Map<String, DeclaredValues.Declared> valuesByPath = new LinkedHashMap<>();
+    suppliedAnswers.settings().forEach((path, text) -> valuesByPath.putAll(expanded(path, text)));
+    return suppliedAnswers.fromFile().overriddenBy(DeclaredValues.of(valuesByPath));
   }
 
   /** Adds the answers that the supplied ones imply, and safe values for those marked as unknown. */
@@ -69,38 +75,43 @@ public final class SessionAnswers {
     if (lacksCovers()) {
       confirmFunctions();
     }
-    Map<String, String> further = new LinkedHashMap<>();
-    values.all().forEach((path, value) -> further.putAll(ImpliedAnswers.of(path, value.text())));
-    further.keySet().removeIf(path -> declared.text(path).isPresent());
-    if (!further.isEmpty()) {
-      answer(further, Map.of());
+    Map<String, String> impliedAnswers = new LinkedHashMap<>();
+    values
+        .all()
+        .forEach((path, value) -> impliedAnswers.putAll(ImpliedAnswers.of(path, value.text())));
+    impliedAnswers.keySet().removeIf(path -> declared.text(path).isPresent());
+    if (!impliedAnswers.isEmpty()) {
+      answer(impliedAnswers, Map.of());
     }
-    assume();
-    Map<String, String> drafts =
+    assumeSafeValues();
+    Map<String, String> draftDetails =
         Questionnaire.accepted(
             review, path -> values.text(path).isPresent() && record.text(path).isEmpty());
-    if (!drafts.isEmpty()) {
-      answer(drafts, Map.of());
+    if (!draftDetails.isEmpty()) {
+      answer(draftDetails, Map.of());
     }
   }
 
-  private void assume() {
-    if (answers.notKnown().isEmpty() || review.open().stream().anyMatch(OpenDecision::isGate)) {
+  private void assumeSafeValues() {
+    // Nothing is assumed while a CAP decision is open, because the other questions depend on it.
+    if (suppliedAnswers.notKnown().isEmpty()
+        || review.open().stream().anyMatch(OpenDecision::isGate)) {
       return;
     }
-    boolean more = true;
-    while (more) {
-      Map<String, String> safe = FallbackAnswers.of(review, answers.notKnown());
-      Map<String, DesignRecordWriter.Note> how = new LinkedHashMap<>();
-      safe.keySet().forEach(path -> how.put(path, ASSUMED));
-      if (!safe.isEmpty()) {
-        answer(safe, how);
+    boolean mayHaveNewQuestions = true;
+    // An assumed value can open further questions that were also answered as unknown.
+    while (mayHaveNewQuestions) {
+      Map<String, String> safeValues = FallbackAnswers.of(review, suppliedAnswers.notKnown());
+      Map<String, DesignRecordWriter.Note> assumedNotes = new LinkedHashMap<>();
+      safeValues.keySet().forEach(path -> assumedNotes.put(path, ASSUMED));
+      if (!safeValues.isEmpty()) {
+        answer(safeValues, assumedNotes);
       }
-      more = !safe.isEmpty();
+      mayHaveNewQuestions = !safeValues.isEmpty();
     }
-    List<RunNotice> rest = FallbackAnswers.rest(review, answers.notKnown());
-    if (!rest.isEmpty()) {
-      remarks.addAll(rest);
+    List<RunNotice> notices = FallbackAnswers.rest(review, suppliedAnswers.notKnown());
+    if (!notices.isEmpty()) {
+      remarks.addAll(notices);
       review = reviewed(declared);
     }
   }
@@ -116,13 +127,13 @@ public final class SessionAnswers {
   }
 
   private static Map<String, DeclaredValues.Declared> expanded(String path, String text) {
-    Map<String, DeclaredValues.Declared> given = new LinkedHashMap<>();
+    Map<String, DeclaredValues.Declared> valuesByField = new LinkedHashMap<>();
     DesignRecordSchema.expand(path, text)
         .forEach(
             (field, value) ->
-                given.put(
+                valuesByField.put(
                     field, new DeclaredValues.Declared(value, new FactOrigin.Answered(path))));
-    return given;
+    return valuesByField;
   }
 
   /** A snapshot of the answers, so that the user can go back. */
@@ -147,20 +158,22 @@ public final class SessionAnswers {
   }
 
   /**
-   * Takes checked answers and reviews again.
+   * Records answers that were checked already, and reviews again.
    *
-   * @param given by their paths
-   * @param how how each of them came about; what is not in it is said on the way
+   * @param valuesByPath the answers
+   * @param notesByPath how each answer came about; an answer may have no note
    */
-  public void answer(Map<String, String> given, Map<String, DesignRecordWriter.Note> how) {
+  public void answer(
+      Map<String, String> valuesByPath, Map<String, DesignRecordWriter.Note> notesByPath) {
     Map<String, DeclaredValues.Declared> scalars = new LinkedHashMap<>();
-    given.forEach(
+    valuesByPath.forEach(
         (path, text) -> {
           scalars.putAll(answer(path, text));
           dataClass(path).ifPresent(data -> scalars.putAll(stores(data, storesOf(data), declared)));
         });
-    notes.putAll(how);
+    notes.putAll(notesByPath);
     declared = declared.overriddenBy(DeclaredValues.of(scalars));
+    // If confirmFunctions() records something, it has reviewed already.
     if (!lacksCovers() || !confirmFunctions()) {
       review = reviewed(declared);
     }
@@ -173,7 +186,7 @@ public final class SessionAnswers {
         .map(name -> DesignRecordKey.of("functions.*.", name))
         .anyMatch(
             prefix ->
-                Stream.of(answered, answers.fromFile().all())
+                Stream.of(answered, suppliedAnswers.fromFile().all())
                     .flatMap(it -> it.keySet().stream())
                     .anyMatch(path -> path.startsWith(prefix)));
   }
@@ -200,28 +213,30 @@ public final class SessionAnswers {
    * Takes back the answers that a person gave at these paths. What the record says there counts
    * again.
    */
-  public void withdraw(Predicate<String> paths) {
-    List<String> taken = answered.keySet().stream().filter(paths).toList();
-    if (taken.isEmpty()) {
+  public void withdraw(Predicate<String> isWithdrawn) {
+    List<String> withdrawnPaths = answered.keySet().stream().filter(isWithdrawn).toList();
+    if (withdrawnPaths.isEmpty()) {
       return;
     }
     Predicate<String> isBelow =
-        known ->
-            taken.stream().anyMatch(path -> known.equals(path) || known.startsWith(path + "."));
-    Map<String, DeclaredValues.Declared> rest = new LinkedHashMap<>(declared.all());
-    rest.keySet().removeIf(isBelow);
+        declaredPath ->
+            withdrawnPaths.stream()
+                .anyMatch(path -> declaredPath.equals(path) || declaredPath.startsWith(path + "."));
+    Map<String, DeclaredValues.Declared> remainingValues = new LinkedHashMap<>(declared.all());
+    remainingValues.keySet().removeIf(isBelow);
     beforeQuestions
         .all()
         .forEach(
             (path, value) -> {
               if (isBelow.test(path)) {
-                rest.put(path, value);
+                remainingValues.put(path, value);
               }
             });
-    taken.forEach(answered::remove);
-    taken.forEach(notes::remove);
-    answers.settings().forEach(answered::putIfAbsent);
-    declared = DeclaredValues.of(rest);
+    withdrawnPaths.forEach(answered::remove);
+    withdrawnPaths.forEach(notes::remove);
+    // A withdrawn answer may have hidden a value from the command line.
+    suppliedAnswers.settings().forEach(answered::putIfAbsent);
+    declared = DeclaredValues.of(remainingValues);
     review = reviewed(declared);
   }
 
@@ -234,11 +249,13 @@ public final class SessionAnswers {
   }
 
   /** Keeps answers of a screen that is not finished, without a review. */
-  public void remember(Map<String, String> given, Map<String, DesignRecordWriter.Note> how) {
-    answered.putAll(given);
-    notes.putAll(how);
+  public void remember(
+      Map<String, String> valuesByPath, Map<String, DesignRecordWriter.Note> notesByPath) {
+    answered.putAll(valuesByPath);
+    notes.putAll(notesByPath);
   }
 
+  /** Returns the data class of a path, such as {@code orders} for {@code data.orders.reads}. */
   private static Optional<String> dataClass(String path) {
     List<String> names = DesignRecordKey.split(path);
     return names.size() > 1 && names.get(0).equals("data")
@@ -253,11 +270,11 @@ public final class SessionAnswers {
 
   /** Adds a proposed data class to the record, with its stores. */
   private Map<String, DeclaredValues.Declared> stores(
-      String dataClass, List<String> holders, DeclaredValues values) {
-    String path = DesignRecordKey.of(STORES, dataClass);
+      String dataClass, List<String> storeIds, DeclaredValues values) {
+    String path = DesignRecordKey.of(STORES_PATH, dataClass);
     List<String> stores = new ArrayList<>(values.list(path));
-    holders.stream()
-        .filter(store -> !stores.contains(store) && isListed(path, store))
+    storeIds.stream()
+        .filter(store -> !stores.contains(store) && isListable(path, store))
         .forEach(stores::add);
     return stores.isEmpty() || stores.equals(values.list(path))
         ? Map.of()
@@ -265,25 +282,31 @@ public final class SessionAnswers {
   }
 
   /** Whether a list of the record can hold a name: no control characters, and no comma. */
-  private static boolean isListed(String path, String name) {
+  private static boolean isListable(String path, String name) {
     return !name.contains(",") && DesignRecordSchema.check(path, name).isEmpty();
   }
 
-  /** Does the same for data classes that options or the answers file give without stores. */
+  /**
+   * Returns the stores of the data classes that options or the answers file declare without any.
+   */
   private DeclaredValues stores(DeclaredValues record, DeclaredValues values) {
-    List<String> without =
+    List<String> classesWithoutStores =
         values.keys("data").stream()
             .filter(
                 name ->
-                    record.overriddenBy(values).list(DesignRecordKey.of(STORES, name)).isEmpty())
+                    record
+                        .overriddenBy(values)
+                        .list(DesignRecordKey.of(STORES_PATH, name))
+                        .isEmpty())
             .toList();
     DeclaredValues stores = DeclaredValues.NONE;
-    if (!without.isEmpty()) {
-      Review before = reviewed(record.overriddenBy(values));
-      DecisionContext context = new DecisionContext(before.designs(), before.declared());
-      for (String name : without) {
-        List<String> holders = context.storesOf(name).stream().map(store -> store.id()).toList();
-        stores = stores.overriddenBy(DeclaredValues.of(stores(name, holders, stores)));
+    if (!classesWithoutStores.isEmpty()) {
+      Review preliminaryReview = reviewed(record.overriddenBy(values));
+      DecisionContext context =
+          new DecisionContext(preliminaryReview.designs(), preliminaryReview.declared());
+      for (String name : classesWithoutStores) {
+        List<String> storeIds = context.storesOf(name).stream().map(store -> store.id()).toList();
+        stores = stores.overriddenBy(DeclaredValues.of(stores(name, storeIds, stores)));
       }
     }
     return stores;
@@ -291,7 +314,7 @@ public final class SessionAnswers {
 
   /** What the answers file says. */
   public DeclaredValues fromFile() {
-    return answers.fromFile();
+    return suppliedAnswers.fromFile();
   }
 
   /** What a person said in this session, by its path in the record. */

@@ -43,18 +43,20 @@ public record SessionInput(
   }
 
   /** The same with other files, and the same downloads. */
-  public SessionInput with(RepositorySnapshot others) {
+  public SessionInput with(RepositorySnapshot otherFiles) {
     return new SessionInput(
         request,
         folder,
         inRepository,
         config,
-        new SnapshotWithDownloads(others, files.downloads()));
+        new SnapshotWithDownloads(otherFiles, files.downloads()));
   }
 
   /** A reviewer with the project's acceptances and those in the comments of these files. */
   AcceptanceApplyingReviewer reviewer(
-      Engine engine, SessionRequest options, RepositorySnapshot commented) throws IOException {
-    return AcceptanceApplyingReviewer.of(engine, options, folder, config, inRepository, commented);
+      Engine engine, SessionRequest options, RepositorySnapshot filesWithComments)
+      throws IOException {
+    return AcceptanceApplyingReviewer.of(
+        engine, options, folder, config, inRepository, filesWithComments);
   }
 }

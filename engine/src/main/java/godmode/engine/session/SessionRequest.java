@@ -96,16 +96,16 @@ public record SessionRequest(
   }
 
   /** A copy for one environment, or for all. */
-  public SessionRequest in(Optional<Environment> only) {
-    return copy(copy -> copy.environment = only);
+  public SessionRequest in(Optional<Environment> selectedEnvironment) {
+    return copy(copy -> copy.environment = selectedEnvironment);
   }
 
   SessionRequest on(LocalDate day) {
     return copy(copy -> copy.today = day);
   }
 
-  public SessionRequest at(List<Path> others) {
-    return copy(copy -> copy.roots = others);
+  public SessionRequest at(List<Path> otherRoots) {
+    return copy(copy -> copy.roots = otherRoots);
   }
 
   /** A copy with piped input and values files. */
@@ -118,18 +118,18 @@ public record SessionRequest(
   }
 
   /** A copy with or without counterexamples. */
-  public SessionRequest showing(boolean wanted) {
-    return copy(copy -> copy.counterexamples = wanted);
+  public SessionRequest showing(boolean isWanted) {
+    return copy(copy -> copy.counterexamples = isWanted);
   }
 
   /** A copy with or without informational findings. */
-  public SessionRequest withRemarks(boolean wanted) {
-    return copy(copy -> copy.remarks = wanted);
+  public SessionRequest withRemarks(boolean isWanted) {
+    return copy(copy -> copy.remarks = isWanted);
   }
 
   /** A copy with or without the cluster mode of charts. */
-  public SessionRequest withClusterMode(boolean wanted) {
-    return copy(copy -> copy.clusterMode = wanted);
+  public SessionRequest withClusterMode(boolean isWanted) {
+    return copy(copy -> copy.clusterMode = isWanted);
   }
 
   private SessionRequest copy(Consumer<Copy> edit) {

@@ -31,9 +31,9 @@ public final class SnapshotFactory {
    */
   public static SnapshotWithDownloads of(
       List<Path> paths, Optional<byte[]> standardInput, List<Path> valuesFiles) throws IOException {
-    for (Path values : valuesFiles) {
-      if (Files.isDirectory(values) || !Files.isReadable(values)) {
-        throw new UserError("cannot read --values " + values + "; name a Helm values file");
+    for (Path valuesFile : valuesFiles) {
+      if (Files.isDirectory(valuesFile) || !Files.isReadable(valuesFile)) {
+        throw new UserError("cannot read --values " + valuesFile + "; name a Helm values file");
       }
     }
     List<Path> onDisk = paths.stream().filter(path -> !isStandardInput(path)).toList();
@@ -68,6 +68,7 @@ public final class SnapshotFactory {
       }
       if (Files.isDirectory(path)) {
         directories.add(path.toRealPath());
+        // A pipe is neither, and has no directory of its own.
       } else if (Files.isRegularFile(path)) {
         parent = commonParent(parent, InputSnapshot.directoryOf(path));
       }

@@ -25,8 +25,9 @@ public final class AgentSkillFile {
       throw new UserError(root + " is no directory; name that of a repository");
     }
     this.root = root.toRealPath();
-    boolean claude = Files.isDirectory(this.root.resolve(".claude"));
-    this.path = (claude ? ".claude/" : ".agents/") + FILE;
+    boolean hasClaudeFolder = Files.isDirectory(this.root.resolve(".claude"));
+    // Claude Code reads skills from its own folder; other agents share .agents.
+    this.path = (hasClaudeFolder ? ".claude/" : ".agents/") + FILE;
   }
 
   /** Where it is, relative to the root. */

@@ -10,13 +10,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The texts of the CI jobs that {@code init} writes. Names from the repository stay text in them,
- * whether YAML, a shell or GitHub's expressions read them.
+ * Fills the templates of the CI jobs that {@code init} writes. Names from the repository are
+ * quoted, so that neither YAML, a shell nor GitHub's expressions interpret them.
  *
  * @param directory the reviewed directory, relative to the root of the repository
  */
 record CiTemplates(PinnedRelease release, String directory) {
+
+  /** Matches a placeholder such as {@code @STAGE@}; group 1 is its name. */
   private static final Pattern PLACEHOLDER = Pattern.compile("@([A-Z]+)@");
+
+  /** Matches a path that a shell needs no quotes for, such as {@code deploy/k8s}. */
   private static final Pattern PLAIN_PATH = Pattern.compile("[\\w./-]+");
 
   /** The workflow, which also runs on pushes to these branches. */
@@ -34,6 +38,7 @@ record CiTemplates(PinnedRelease release, String directory) {
             release.action().orElse("./.git/godmode"),
             "BRANCHES",
             branches.stream()
+                // GitHub's branch filters give + and ! a special meaning.
                 .map(branch -> yamlScalar(branch.replaceAll("[+!]", "\\\\$0")))
                 .collect(Collectors.joining(", ")),
             "PATH",
@@ -70,7 +75,7 @@ record CiTemplates(PinnedRelease release, String directory) {
 
   /** Fills all placeholders in one pass, so that a value is never taken for one. */
   private String filled(String template, Map<String, String> values) throws IOException {
-    Map<String, String> ofRelease =
+    Map<String, String> releaseValues =
         Map.of("ADDRESS", release.address(), "REVISION", release.yamlRevision());
     return PLACEHOLDER
         .matcher(text(template))
@@ -78,7 +83,7 @@ record CiTemplates(PinnedRelease release, String directory) {
             name ->
                 Matcher.quoteReplacement(
                     values.getOrDefault(
-                        name.group(1), ofRelease.getOrDefault(name.group(1), name.group()))));
+                        name.group(1), releaseValues.getOrDefault(name.group(1), name.group()))));
   }
 
   static String shellWord(String path) {
@@ -86,6 +91,7 @@ record CiTemplates(PinnedRelease release, String directory) {
   }
 
   static String yamlScalar(String text) {
+    // YAML reads words such as "no" and "on" as booleans, so they need quotes.
     boolean isWord =
         text.matches("[A-Za-z][\\w-]*") && !text.matches("(?i)y|n|yes|no|on|off|true|false|null");
     return isWord ? text : "'" + text.replace("'", "''") + "'";
