@@ -32,7 +32,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 
-/** Turns dangerous transitions into findings, which can be listed, explained and accepted. */
+/**
+ * Turns dangerous transitions into findings. A transition is what applying a change does to the
+ * running system, such as deleting a volume. This class is registered as a rule only so that its
+ * findings can be listed, explained and accepted; it judges no single design.
+ */
 @AutoService(RuleProvider.class)
 @RuleMetadata(
     title = "change is dangerous to apply to a running system",
@@ -72,8 +76,8 @@ public final class DangerousChange implements RuleProvider, Rule.OfDesign, DataD
   /** One finding for each dangerous transition, with all environments in which it occurs. */
   static List<Finding> findings(Transitions transitions, Severity severity) {
     return transitions.grouped().stream()
-        .filter(alike -> alike.get(0).effect().isDangerous())
-        .map(alike -> finding(alike, severity))
+        .filter(transitionGroup -> transitionGroup.get(0).effect().isDangerous())
+        .map(transitionGroup -> finding(transitionGroup, severity))
         .toList();
   }
 
@@ -83,9 +87,9 @@ public final class DangerousChange implements RuleProvider, Rule.OfDesign, DataD
    */
   static BiPredicate<Finding, Finding> followsFrom(Transitions transitions) {
     Set<String> emptyStartFingerprints = new HashSet<>();
-    for (List<Transition> alike : transitions.grouped()) {
-      if (alike.get(0).effect() == Effect.STARTS_EMPTY) {
-        emptyStartFingerprints.add(fingerprint(alike.get(0)));
+    for (List<Transition> transitionGroup : transitions.grouped()) {
+      if (transitionGroup.get(0).effect() == Effect.STARTS_EMPTY) {
+        emptyStartFingerprints.add(fingerprint(transitionGroup.get(0)));
       }
     }
     return (regression, danger) ->
@@ -99,10 +103,11 @@ public final class DangerousChange implements RuleProvider, Rule.OfDesign, DataD
     return finding.places().stream().findFirst().map(SourceLocation::toString);
   }
 
-  private static Finding finding(List<Transition> alike, Severity severity) {
-    Transition first = alike.get(0);
+  /** Builds one finding from the same transition in several environments. */
+  private static Finding finding(List<Transition> transitionGroup, Severity severity) {
+    Transition first = transitionGroup.get(0);
     List<Environment> environments =
-        alike.stream().map(Transition::environment).distinct().sorted().toList();
+        transitionGroup.stream().map(Transition::environment).distinct().sorted().toList();
     return new Finding(
         Transitions.RULE,
         ChecklistItem.REPLICATION_TOPOLOGY,
@@ -116,10 +121,12 @@ public final class DangerousChange implements RuleProvider, Rule.OfDesign, DataD
             ? Fix.needsDecision("Revert this change, or accept it if it is intended.")
             : Fix.needsSteps("Revert this change, or make it in steps.", first.steps()),
         environments,
-        alike.stream()
+        transitionGroup.stream()
             .flatMap(transition -> transition.evidence().stream())
             .distinct()
-            .map(at -> new FactOrigin.Detected(at, "transition-analysis", InferenceLevel.STATED))
+            .map(
+                location ->
+                    new FactOrigin.Detected(location, "transition-analysis", InferenceLevel.STATED))
             .map(origin -> new SupportingFact(first.topic(), origin))
             .toList(),
         fingerprint(first),
@@ -136,6 +143,7 @@ public final class DangerousChange implements RuleProvider, Rule.OfDesign, DataD
             transition.environment().name(),
             transition.effect().word(),
             transition.topic());
+    // A name-based UUID is an MD5 hash, of which the first 64 bits are enough.
     UUID hash = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8));
     return HexFormat.of().toHexDigits(hash.getMostSignificantBits());
   }

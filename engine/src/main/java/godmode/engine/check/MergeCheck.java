@@ -25,7 +25,10 @@ import java.util.stream.Stream;
 /**
  * A review as a check before a merge: what changed, and which findings are new, shown and blocking.
  *
- * @param review with the findings about the changes
+ * @param review the review, including the findings about the changes
+ * @param gate decides which findings fail the check
+ * @param changes how the outcomes of faults differ from the earlier revision, if one was given
+ * @param transitions what applying the change or the Terraform plan does to the running system
  */
 public record MergeCheck(
     Review review,
@@ -79,9 +82,10 @@ public record MergeCheck(
     FindingVisibility visibility =
         new FindingVisibility(
             enabledRules(session),
+            // Whoever fails the check on less than errors needs to see those findings, too.
             failOn.filter(level -> level != Severity.ERROR).isPresent(),
             revision.map(RevisionComparison::touched).orElse(Set.of()));
-    Set<String> hidden =
+    Set<String> hiddenFingerprints =
         review.findings().stream()
             .filter(finding -> !options.preview && !visibility.shows(finding))
             .map(Finding::fingerprint)
@@ -94,25 +98,29 @@ public record MergeCheck(
     DevelopmentEnvironments development =
         new DevelopmentEnvironments(session.analysis(), session.config());
     List<Finding> dangers = dangers(session, transitions);
-    List<Finding> ofChange =
+    List<Finding> findingsAboutChange =
         Stream.concat(
                 changes.stream().flatMap(it -> regressions(session, it).stream()), dangers.stream())
             .toList();
-    Review compared = revision.map(it -> review.withNotices(it.notices())).orElse(review);
-    Review whole =
-        ofChange.isEmpty()
-            ? compared
+    Review reviewWithNotices = revision.map(it -> review.withNotices(it.notices())).orElse(review);
+    Review completeReview =
+        findingsAboutChange.isEmpty()
+            ? reviewWithNotices
             : session
                 .reviewer()
                 .adding(
-                    compared,
-                    ofChange.stream().map(development::graded).toList(),
+                    reviewWithNotices,
+                    findingsAboutChange.stream().map(development::graded).toList(),
                     DangerousChange.followsFrom(transitions));
     return new MergeCheck(
-        whole,
+        completeReview,
         new MergeGate(
-            failOn, previous, hidden, advisory(session.config(), review, dangers, development)),
-        changes.map(it -> it.withNotes(development.notes(unaccepted(ofChange, whole)))),
+            failOn,
+            previous,
+            hiddenFingerprints,
+            advisoryFingerprints(session.config(), review, dangers, development)),
+        changes.map(
+            it -> it.withNotes(development.notes(unaccepted(findingsAboutChange, completeReview)))),
         transitions);
   }
 
@@ -122,8 +130,11 @@ public record MergeCheck(
         transitions, session.reviewer().capped(Transitions.RULE, configured));
   }
 
-  /** An upgrade of godmode must turn no pipeline red, so the configuration has to ask for it. */
-  private static Set<String> advisory(
+  /**
+   * Returns the fingerprints of the findings that never fail the check. An upgrade of godmode must
+   * not break a pipeline, so these kinds of findings block only if the configuration opts in.
+   */
+  private static Set<String> advisoryFingerprints(
       Config config, Review review, List<Finding> dangers, DevelopmentEnvironments development) {
     Stream<Finding> unenforced =
         review.findings().stream().filter(it -> !config.enforced().containsAll(OptInSource.of(it)));
@@ -147,9 +158,10 @@ public record MergeCheck(
   }
 
   private static List<Finding> unaccepted(List<Finding> findings, Review review) {
-    Set<String> open =
+    // The review lists only the findings that nobody has accepted.
+    Set<String> openFingerprints =
         review.findings().stream().map(Finding::fingerprint).collect(Collectors.toSet());
-    return findings.stream().filter(it -> open.contains(it.fingerprint())).toList();
+    return findings.stream().filter(it -> openFingerprints.contains(it.fingerprint())).toList();
   }
 
   /** The current names of the rules that the configuration mentions. */

@@ -23,9 +23,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The input that a change touches and that cannot be read, so that the comparison is incomplete.
+ * The input that a change touches and that cannot be read, so that the comparison of two revisions
+ * is incomplete.
  *
- * @param inputs the first one of each file
+ * @param inputs the first unread input of each file
  * @param hidesStores whether the current revision has unread input that the earlier one could read
  */
 record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
@@ -33,26 +34,26 @@ record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
   private static final Pattern IMPLICIT_INPUT =
       Pattern.compile(".*\\.(tf|tofu|tfvars|hcl)(\\.json)?|values.*\\.ya?ml|\\.env");
 
-  private static final Pattern NO_PATH = Pattern.compile("[^\\w./$-]+");
+  private static final Pattern NON_PATH_CHARACTERS = Pattern.compile("[^\\w./$-]+");
 
   /** What can stand before a path: {@code $values/}, or the slash after an interpolation. */
-  private static final Pattern ROOT = Pattern.compile("^(\\$\\w*)?/");
+  private static final Pattern PATH_PREFIX = Pattern.compile("^(\\$\\w*)?/");
 
   /**
-   * Finds them.
+   * Finds the unread input that a change touches.
    *
    * @param changed the paths of the files that were added, edited or deleted
    */
   static UnreadChanges of(
       Set<String> changed, Topology before, Topology after, RepositorySnapshot snapshot) {
-    Set<List<String>> earlier =
+    Set<List<String>> previouslyUnread =
         unread(before).map(UnreadChanges::withoutLine).collect(Collectors.toSet());
     TouchedFiles touched = new TouchedFiles(changed, snapshot);
     Map<String, UnreadInput> byFile = new LinkedHashMap<>();
     boolean hidesStores = false;
     for (UnreadInput input : unread(after).toList()) {
       String file = input.at().file();
-      boolean isNew = !earlier.contains(withoutLine(input));
+      boolean isNew = !previouslyUnread.contains(withoutLine(input));
       hidesStores |= isNew;
       if (isNew || touched.contains(file)) {
         byFile.putIfAbsent(file, input);
@@ -89,9 +90,9 @@ record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
             store ->
                 whySizeIsUnknown(store).stream()
                     .flatMap(
-                        why ->
+                        reason ->
                             store.detectionSites().stream()
-                                .map(site -> new UnreadInput(site.at(), why))));
+                                .map(site -> new UnreadInput(site.at(), reason))));
   }
 
   private static Optional<String> whySizeIsUnknown(Component store) {
@@ -103,6 +104,7 @@ record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
     return Optional.empty();
   }
 
+  /** Identifies an unread input across revisions, in which its line may have moved. */
   private static List<String> withoutLine(UnreadInput input) {
     return List.of(input.at().file(), input.step());
   }
@@ -112,7 +114,7 @@ record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
     private final Set<String> changed;
     private final Set<String> foldersOfImplicitInput;
     private final RepositorySnapshot snapshot;
-    private final Map<String, Boolean> known = new HashMap<>();
+    private final Map<String, Boolean> namesChangedFileByPath = new HashMap<>();
 
     TouchedFiles(Set<String> changed, RepositorySnapshot snapshot) {
       this.changed = changed;
@@ -127,25 +129,26 @@ record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
     boolean contains(String path) {
       return changed.contains(path)
           || foldersOfImplicitInput.contains(RepositoryPath.folder(path))
-          || known.computeIfAbsent(path, this::namesChangedFile);
+          || namesChangedFileByPath.computeIfAbsent(path, this::namesChangedFile);
     }
 
     /** A path is relative to the file or, as in Argo CD, to the root of the repository. */
     private boolean namesChangedFile(String path) {
       String text = snapshot.file(path).flatMap(SourceFile::text).orElse("");
-      return NO_PATH
+      return NON_PATH_CHARACTERS
           .splitAsStream(text)
+          // Only a word with a dot can be a file name with an extension.
           .filter(word -> word.contains("."))
-          .map(word -> ROOT.matcher(word).replaceFirst(""))
+          .map(word -> PATH_PREFIX.matcher(word).replaceFirst(""))
           .flatMap(
               word ->
                   Stream.of(RepositoryPath.folder(path), "")
-                      .flatMap(from -> RepositoryPath.resolve(from, word).stream()))
+                      .flatMap(baseFolder -> RepositoryPath.resolve(baseFolder, word).stream()))
           .anyMatch(changed::contains);
     }
   }
 
-  /** A store or a client that is missing may only have become unreadable. */
+  /** Marks a change as undecided if a missing store or client may only have become unreadable. */
   Change qualify(Change change) {
     if (!hidesStores) {
       return change;

@@ -17,19 +17,20 @@ public final class DownloadedEvidence {
 
   /** The same evidence, with places in the repository only. */
   public static List<Evidence> inRepository(List<Evidence> evidence, Downloads downloads) {
+    // Without a locked download, no evidence can lie in a downloaded file.
     if (!(downloads instanceof LockedDownloads locked) || locked.lock().digests().isEmpty()) {
       return evidence;
     }
     return evidence.stream()
-        .filter(seen -> !(isAboutFile(seen.claim()) && isInDownload(seen)))
+        .filter(item -> !(isAboutFile(item.claim()) && isInDownload(item)))
         .map(
-            seen ->
+            item ->
                 new Evidence(
-                    moved(seen),
-                    MountedPath.inRepository(seen.at()),
-                    seen.detector(),
-                    seen.directness(),
-                    seen.source()))
+                    withRepositoryLocations(item),
+                    MountedPath.inRepository(item.at()),
+                    item.detector(),
+                    item.directness(),
+                    item.source()))
         .toList();
   }
 
@@ -42,31 +43,34 @@ public final class DownloadedEvidence {
     return claim instanceof Claim.ChartOfOthers || claim instanceof Claim.PublishedTemplate;
   }
 
-  private static Claim moved(Evidence evidence) {
+  private static Claim withRepositoryLocations(Evidence evidence) {
     Claim claim = evidence.claim();
-    if (claim instanceof Claim.AttributeSeen it) {
-      return new Claim.AttributeSeen(it.component(), moved(it.said()));
+    if (claim instanceof Claim.AttributeSeen attributeSeen) {
+      return new Claim.AttributeSeen(attributeSeen.component(), moved(attributeSeen.said()));
     }
     if (claim instanceof Claim.ConnectionSeen connection) {
       return moved(connection);
     }
-    if (claim instanceof Claim.PossibleConnection it) {
-      return new Claim.PossibleConnection(moved(it.connection()));
+    if (claim instanceof Claim.PossibleConnection possible) {
+      return new Claim.PossibleConnection(moved(possible.connection()));
     }
-    if (claim instanceof Claim.ChannelSeen it) {
-      return new Claim.ChannelSeen(it.broker(), it.channel(), moved(it.properties()));
+    if (claim instanceof Claim.ChannelSeen channelSeen) {
+      return new Claim.ChannelSeen(
+          channelSeen.broker(), channelSeen.channel(), moved(channelSeen.properties()));
     }
-    if (claim instanceof Claim.GuardSeen it) {
-      return new Claim.GuardSeen(it.guard(), it.kind(), it.owner(), moved(it.properties()));
+    if (claim instanceof Claim.GuardSeen guardSeen) {
+      return new Claim.GuardSeen(
+          guardSeen.guard(), guardSeen.kind(), guardSeen.owner(), moved(guardSeen.properties()));
     }
-    Optional<MountedPath> path = MountedPath.of(evidence.at().file());
-    if (claim instanceof Claim.Unreadable it && path.isPresent()) {
-      String place = path.get().inside() + ":" + evidence.at().line();
+    Optional<MountedPath> pathInDownload = MountedPath.of(evidence.at().file());
+    // The location moves to the repository, so the message has to name the unreadable file.
+    if (claim instanceof Claim.Unreadable unreadable && pathInDownload.isPresent()) {
+      String place = pathInDownload.get().inside() + ":" + evidence.at().line();
       return new Claim.Unreadable(
-          "downloaded " + place + ": " + it.why(),
-          it.isDetail(),
+          "downloaded " + place + ": " + unreadable.why(),
+          unreadable.isDetail(),
           /* isAdvisory= */ false,
-          it.isLeftOut());
+          unreadable.isLeftOut());
     }
     return claim;
   }
@@ -84,8 +88,12 @@ public final class DownloadedEvidence {
     return values.stream().<ObservedValue<?>>map(DownloadedEvidence::moved).toList();
   }
 
-  private static <T> ObservedValue<T> moved(ObservedValue<T> it) {
+  private static <T> ObservedValue<T> moved(ObservedValue<T> observed) {
     return new ObservedValue<>(
-        it.attribute(), it.value(), MountedPath.inRepository(it.at()), it.directness(), it.key());
+        observed.attribute(),
+        observed.value(),
+        MountedPath.inRepository(observed.at()),
+        observed.directness(),
+        observed.key());
   }
 }

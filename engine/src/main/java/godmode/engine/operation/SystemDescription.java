@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.Optional;
 
-/** What is known of a system that need not exist yet; everything may be left out. */
+/** The parameters of a request that describe a planned or existing system. All are optional. */
 @JsonClassDescription("What is known of a system that need not exist yet.")
 public record SystemDescription(
     @JsonPropertyDescription(
@@ -46,7 +46,8 @@ public record SystemDescription(
         Optional<Isolation> isolation,
     @JsonPropertyDescription("Whether the boundaries between services are known.")
         Optional<Boundaries> boundaries) {
-  /** Nothing is known. */
+
+  /** The description in which every parameter is left out. */
   static final SystemDescription NOTHING =
       RequestJson.read(java.util.Map.of(), SystemDescription.class);
 
@@ -65,7 +66,8 @@ public record SystemDescription(
     /** Users see their own writes. */
     @JsonProperty("session")
     SESSION,
-    /** At most so old. */
+
+    /** Data no older than a fixed limit. */
     @JsonProperty("bounded-staleness")
     BOUNDED_STALENESS,
     /** Any earlier state. */
@@ -101,7 +103,8 @@ public record SystemDescription(
     /** A number that grows and shrinks. */
     @JsonProperty("up-down-counter")
     UP_DOWN_COUNTER,
-    /** Members without order. */
+
+    /** Elements without order. */
     @JsonProperty("set")
     SET,
     /** One value. */
@@ -110,7 +113,8 @@ public record SystemDescription(
     /** Fields with values. */
     @JsonProperty("object")
     OBJECT,
-    /** Text or a list that several edit. */
+
+    /** Text or a list that several users edit. */
     @JsonProperty("text")
     TEXT
   }
@@ -125,9 +129,10 @@ public record SystemDescription(
     LARGE
   }
 
-  /** How new values of a key come. */
+  /** How the new values of a shard key are distributed. */
   public enum KeyOrder {
-    /** Anywhere. */
+
+    /** Evenly over all possible values. */
     @JsonProperty("random")
     RANDOM,
     /** Each is larger than those before. */
@@ -166,14 +171,15 @@ public record SystemDescription(
     UNCLEAR
   }
 
-  SystemDescription running(String wanted) {
+  /** Returns this description with another algorithm. */
+  SystemDescription running(String newAlgorithm) {
     return new SystemDescription(
         path,
         db,
         consistency,
         availability,
         partition,
-        Optional.of(wanted),
+        Optional.of(newAlgorithm),
         nodes,
         zones,
         regions,

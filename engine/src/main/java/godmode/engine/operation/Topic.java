@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import godmode.core.report.ReviewSection;
 import java.util.List;
 
-/** What a request is about. The flags of {@code godmode distributed} are other names of them. */
+/** The subject of a request. Each flag of {@code godmode distributed} is an alias of a topic. */
 public enum Topic {
   /** CAP and PACELC. */
   @JsonProperty("cap")
@@ -23,11 +23,13 @@ public enum Topic {
   /** Data types that merge by themselves. */
   @JsonProperty("crdts")
   CRDTS(ReviewSection.CONSISTENCY),
-  /** One at a time. */
+
+  /** Distributed locks. */
   @JsonAlias("lock")
   @JsonProperty("locks")
   LOCKS(ReviewSection.LOCK),
-  /** Data over several servers. */
+
+  /** Splitting data over several servers. */
   @JsonAlias("shard")
   @JsonProperty("sharding")
   SHARDING(ReviewSection.SHARD),
@@ -47,18 +49,18 @@ public enum Topic {
   MICROSERVICES(ReviewSection.VALIDATE);
 
   @SuppressWarnings("ImmutableEnumChecker") // made by List.of
-  private final List<ReviewSection> parts;
+  private final List<ReviewSection> sections;
 
-  Topic(ReviewSection... parts) {
-    this.parts = List.of(parts);
+  Topic(ReviewSection... sections) {
+    this.sections = List.of(sections);
   }
 
-  /** The parts of a design that it is about. */
+  /** Returns the sections of a review that cover this topic. */
   List<ReviewSection> parts() {
-    return parts;
+    return sections;
   }
 
-  /** As requests name it. */
+  /** Returns the name of this topic in requests, such as {@code leader-election}. */
   public String word() {
     return RequestJson.word(this);
   }

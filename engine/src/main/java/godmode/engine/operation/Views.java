@@ -16,12 +16,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Reads the records of responses from the review document of {@code --format json}, so that a field
- * has the same value in both. A field of that document reaches a response once its record has it.
+ * Builds the records of API responses by parsing the review document of {@code --format json}, so
+ * that a field has the same value in both. To pass a field of that document on, add it to the
+ * response's record.
  */
 final class Views {
   private Views() {}
 
+  /** Writes a JSON document. */
   private interface Document {
     String write() throws IOException;
   }
@@ -44,35 +46,40 @@ final class Views {
 
   /** The released layouts of the response and of the document differ in these four points. */
   private static void toResponseLayout(ObjectNode document) {
+    // The response always has these lists, even if they are empty.
     List.of("changes", "transitions", "notJudged", "newRisks", "impactChanges")
         .forEach(document::withArrayProperty);
+    // The response calls the choices of an open decision "allowed".
     for (JsonNode decision : document.path("open")) {
       ObjectNode fields = (ObjectNode) decision;
       fields.set("allowed", fields.withArrayProperty("choices"));
     }
+    // The response has notices as plain strings, including those about truncated lists.
     List<String> notices = document.path("notices").findValuesAsText("text");
-    ArrayNode texts = document.putArray("notices");
-    notices.forEach(texts::add);
-    document.path("truncated").findValuesAsText("note").forEach(texts::add);
+    ArrayNode noticeTexts = document.putArray("notices");
+    notices.forEach(noticeTexts::add);
+    document.path("truncated").findValuesAsText("note").forEach(noticeTexts::add);
+    // The response lists new findings first.
     List<JsonNode> newFirst = new ArrayList<>();
     document.path("findings").forEach(newFirst::add);
     newFirst.sort(Comparator.comparing(finding -> !finding.path("status").asText().equals("new")));
     document.putArray("findings").addAll(newFirst);
   }
 
-  static List<Finding> findings(Collection<godmode.core.review.Finding> all) {
-    JsonNode document = parse(() -> ReviewJson.ofFindings(List.copyOf(all)));
+  static List<Finding> findings(Collection<godmode.core.review.Finding> reviewFindings) {
+    JsonNode document = parse(() -> ReviewJson.ofFindings(List.copyOf(reviewFindings)));
     return List.of(read(document.path("findings"), Finding[].class));
   }
 
-  static List<Recommendation> recommendations(List<godmode.interview.advice.Recommendation> all) {
-    JsonNode document = parse(() -> ReviewJson.ofRecommendations(all));
+  static List<Recommendation> recommendations(
+      List<godmode.interview.advice.Recommendation> advice) {
+    JsonNode document = parse(() -> ReviewJson.ofRecommendations(advice));
     return List.of(read(document.path("recommendations"), Recommendation[].class));
   }
 
-  /** What a path of the design record takes. */
+  /** Returns the values that a path of the design record allows. */
   static List<String> legal(String path) {
-    return DesignRecordSchema.choices(path).stream().map(one -> one.value()).toList();
+    return DesignRecordSchema.choices(path).stream().map(choice -> choice.value()).toList();
   }
 
   private static ObjectNode parse(Document document) {

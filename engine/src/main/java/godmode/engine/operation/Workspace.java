@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Where the repositories of requests are.
+ * The directory that holds the repositories that requests may name, and the access to it.
  *
- * @param root relative paths begin here
+ * @param root the base of relative paths
  * @param confined whether nothing outside the root may be read, not even through symbolic links
  * @param writable whether a request may write a design record
  */
@@ -31,33 +31,35 @@ public record Workspace(Path root, boolean confined, boolean writable) {
   }
 
   /**
-   * The directory that a request names.
+   * Resolves the directory that a request names.
    *
-   * @param field which says it
-   * @throws Refused if it is none, or leads out of the root
+   * @param field the field of the request that holds the path, for messages
+   * @throws Refused if the path is not a directory, or leads out of the root
    */
   Path directory(String field, Optional<String> path) {
-    Path named;
+    Path directory;
     try {
-      named = root.resolve(path.orElse("")).normalize();
+      directory = root.resolve(path.orElse("")).normalize();
     } catch (InvalidPathException impossible) {
       throw Refused.of(Code.INVALID_VALUE, field, field + " is not a valid path");
     }
-    if (confined && !named.startsWith(root)) {
+    // This check comes first, so that no response reveals what exists outside the root.
+    if (confined && !directory.startsWith(root)) {
       throw outside(field);
     }
-    if (!Files.isDirectory(named)) {
+    if (!Files.isDirectory(directory)) {
       throw Refused.of(
           Code.NOT_FOUND, field, field + " names no directory; use one relative to the root");
     }
     try {
-      if (confined && !named.toRealPath().startsWith(root)) {
+      // A symbolic link inside the root may still lead out of it.
+      if (confined && !directory.toRealPath().startsWith(root)) {
         throw outside(field);
       }
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
-    return named;
+    return directory;
   }
 
   private static Refused outside(String field) {

@@ -27,9 +27,16 @@ public final class ChangedLines {
   private final RepositorySnapshot after;
   private final Map<String, List<Edit>> editsByFile = new HashMap<>();
 
-  /** Changed lines of the new revision. A deletion counts for the line above it. */
+  /**
+   * A range of changed lines of the new revision. A deletion counts for the line above it.
+   *
+   * @param first the first line, counted from 1
+   * @param last the last line, inclusive
+   */
   private record Hunk(String file, int first, int last, boolean deletion) {
     static Hunk of(String file, Edit edit) {
+      // In JGit, side A is the old text and side B the new one. Lines count from 0, and the end is
+      // exclusive.
       boolean deletion = edit.getLengthB() == 0;
       int first = deletion ? Math.max(1, edit.getBeginB()) : edit.getBeginB() + 1;
       return new Hunk(file, first, Math.max(first, edit.getEndB()), deletion);
@@ -39,7 +46,10 @@ public final class ChangedLines {
       return first <= line && line <= last;
     }
 
-    /** The settings of a resource follow its name, so lines above it count as further away. */
+    /**
+     * Returns how far this hunk is from a line. The settings of a resource follow its name, so a
+     * hunk above the line counts as three times as far away.
+     */
     int distance(int line) {
       return contains(line) ? 0 : line < first ? first - line : 3 * (line - last);
     }
@@ -53,29 +63,32 @@ public final class ChangedLines {
   /** The files that were added, edited or deleted, sorted. Edits of pictures do not count. */
   public SortedSet<String> files() {
     SortedSet<String> changed = new TreeSet<>();
-    Map<String, SourceFile> old = new HashMap<>();
-    before.files().forEach(file -> old.put(file.path(), file));
+    Map<String, SourceFile> unmatchedOldFiles = new HashMap<>();
+    before.files().forEach(file -> unmatchedOldFiles.put(file.path(), file));
     for (SourceFile file : after.files()) {
-      SourceFile was = old.remove(file.path());
-      if (was == null
-          || !(was.equals(file) || FileTypes.isBinary(file.path()) || haveSameBytes(was, file))) {
+      SourceFile oldFile = unmatchedOldFiles.remove(file.path());
+      if (oldFile == null
+          || !(oldFile.equals(file)
+              || FileTypes.isBinary(file.path())
+              || haveSameBytes(oldFile, file))) {
         changed.add(file.path());
       }
     }
-    changed.addAll(old.keySet());
+    changed.addAll(unmatchedOldFiles.keySet());
     return changed;
   }
 
-  private static boolean haveSameBytes(SourceFile one, SourceFile other) {
-    return one.size() == other.size()
-        && Arrays.equals(one.bytes().orElse(null), other.bytes().orElse(null));
+  private static boolean haveSameBytes(SourceFile oldFile, SourceFile newFile) {
+    return oldFile.size() == newFile.size()
+        && Arrays.equals(oldFile.bytes().orElse(null), newFile.bytes().orElse(null));
   }
 
   /** Whether this line was added or edited, or a line next to it was deleted. */
   public boolean touches(SourceLocation place) {
     return hunks(place.file()).stream()
         .anyMatch(
-            it -> it.contains(place.line()) || (it.deletion && it.contains(place.line() - 1)));
+            hunk ->
+                hunk.contains(place.line()) || (hunk.deletion && hunk.contains(place.line() - 1)));
   }
 
   /**
@@ -86,17 +99,17 @@ public final class ChangedLines {
    */
   public List<SourceLocation> changedFirst(
       List<SourceLocation> evidence, Collection<SourceLocation> related) {
-    Optional<SourceLocation> changed =
+    Optional<SourceLocation> changedPlace =
         evidence.stream()
             .filter(
-                at ->
-                    hunks(at.file()).stream()
-                        .anyMatch(it -> !it.deletion && it.contains(at.line())))
+                place ->
+                    hunks(place.file()).stream()
+                        .anyMatch(it -> !it.deletion && it.contains(place.line())))
             .findFirst()
             .or(() -> nearest(evidence))
             .or(() -> nearest(related))
             .or(() -> evidence.stream().findFirst().flatMap(this::inNearestFile));
-    return Stream.concat(changed.stream(), evidence.stream()).distinct().toList();
+    return Stream.concat(changedPlace.stream(), evidence.stream()).distinct().toList();
   }
 
   /**
@@ -108,25 +121,28 @@ public final class ChangedLines {
     Map<String, SourceLocation> byLine = new LinkedHashMap<>();
     Stream.concat(current.stream(), old.stream().map(this::inNewRevision))
         .forEach(at -> byLine.putIfAbsent(at.toString(), at));
-    List<SourceLocation> all = List.copyOf(byLine.values());
-    SourceLocation first = all.get(0);
+    List<SourceLocation> places = List.copyOf(byLine.values());
+    SourceLocation first = places.get(0);
     return touches(first) || after.file(first.file()).isEmpty()
-        ? all
-        : changedFirst(all, List.of());
+        ? places
+        : changedFirst(places, List.of());
   }
 
-  private SourceLocation inNewRevision(SourceLocation old) {
+  /**
+   * Maps a line of the old revision to the new one; a changed line maps to the start of its hunk.
+   */
+  private SourceLocation inNewRevision(SourceLocation oldPlace) {
     int shift = 0;
-    for (Edit edit : edits(old.file())) {
-      if (old.line() <= edit.getBeginA()) {
+    for (Edit edit : edits(oldPlace.file())) {
+      if (oldPlace.line() <= edit.getBeginA()) {
         break;
       }
-      if (old.line() <= edit.getEndA()) {
-        return new SourceLocation(old.file(), Hunk.of(old.file(), edit).first, 1);
+      if (oldPlace.line() <= edit.getEndA()) {
+        return new SourceLocation(oldPlace.file(), Hunk.of(oldPlace.file(), edit).first, 1);
       }
       shift = edit.getEndB() - edit.getEndA();
     }
-    return new SourceLocation(old.file(), old.line() + shift, old.column());
+    return new SourceLocation(oldPlace.file(), oldPlace.line() + shift, oldPlace.column());
   }
 
   private Optional<SourceLocation> nearest(Collection<SourceLocation> places) {
@@ -138,7 +154,10 @@ public final class ChangedLines {
         .map(it -> new SourceLocation(it.hunk.file, it.hunk.first, 1));
   }
 
-  /** The first change in the YAML file that shares the longest path, such as a chart's values. */
+  /**
+   * Returns the first change in the YAML, tfvars or env file that shares the most folders with a
+   * place, such as a chart's values.
+   */
   private Optional<SourceLocation> inNearestFile(SourceLocation place) {
     return Stream.concat(after.valuesFiles().stream(), after.files().stream().map(SourceFile::path))
         .filter(path -> path.matches("(?i).*\\.(ya?ml|tfvars|env)"))
@@ -148,14 +167,14 @@ public final class ChangedLines {
         .map(path -> new SourceLocation(path, hunks(path).get(0).first, 1));
   }
 
-  private static int sharedFolders(String one, String other) {
-    int shared = 0;
+  private static int sharedFolders(String path, String otherPath) {
+    int sharedCount = 0;
     for (int i = 0;
-        i < Math.min(one.length(), other.length()) && one.charAt(i) == other.charAt(i);
+        i < Math.min(path.length(), otherPath.length()) && path.charAt(i) == otherPath.charAt(i);
         i++) {
-      shared += one.charAt(i) == '/' ? 1 : 0;
+      sharedCount += path.charAt(i) == '/' ? 1 : 0;
     }
-    return shared;
+    return sharedCount;
   }
 
   private List<Hunk> hunks(String file) {
@@ -170,11 +189,13 @@ public final class ChangedLines {
     if (before.file(file).equals(after.file(file))) {
       return List.of();
     }
-    RawText now = text(after, file);
-    if (now.size() == 0) {
+    RawText newText = text(after, file);
+    // A deleted or empty file has no line that a hunk could point at.
+    if (newText.size() == 0) {
       return List.of();
     }
-    return new HistogramDiff().diff(RawTextComparator.WS_IGNORE_TRAILING, text(before, file), now);
+    return new HistogramDiff()
+        .diff(RawTextComparator.WS_IGNORE_TRAILING, text(before, file), newText);
   }
 
   private static RawText text(RepositorySnapshot snapshot, String file) {

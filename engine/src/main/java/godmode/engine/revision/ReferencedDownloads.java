@@ -32,7 +32,7 @@ public final class ReferencedDownloads implements AutoCloseable {
   private final Revision workTree;
   private final Optional<Revision> earlier;
   private final Optional<RevisionCheckout> checkout;
-  private final ParseCache parsed = new ParseCache();
+  private final ParseCache parseCache = new ParseCache();
 
   private record Revision(Path root, SnapshotWithDownloads files, Config config) {
     static Revision of(SessionRequest request) throws IOException {
@@ -90,7 +90,7 @@ public final class ReferencedDownloads implements AutoCloseable {
     return references(workTree, lock, cache);
   }
 
-  /** The same for the earlier revision; none without one. */
+  /** Like {@link #inWorkTree}, for the earlier revision; empty if there is none. */
   public Map<Item, SourceLocation> inEarlierRevision(LockFile lock, DownloadCache cache) {
     return earlier.map(revision -> references(revision, lock, cache)).orElse(Map.of());
   }
@@ -100,9 +100,11 @@ public final class ReferencedDownloads implements AutoCloseable {
     LockedDownloads downloads = new LockedDownloads(lock, cache);
     RepositorySnapshot snapshot =
         new SnapshotWithDownloads(revision.files().repository(), downloads);
-    parsed.startReview();
+    parseCache.startReview();
     ParsedRepository repository =
-        ParsedRepository.of(new IgnoreFilteredSnapshot(snapshot, revision.config(), parsed));
+        ParsedRepository.of(new IgnoreFilteredSnapshot(snapshot, revision.config(), parseCache));
+    // Reading manifests and Terraform stacks looks up each chart and module, which downloads
+    // records.
     repository.of(KubernetesObjects.class);
     repository.of(Stack.class);
     return downloads.references();

@@ -50,39 +50,44 @@ public final class RevisionCheckout implements AutoCloseable {
   /** Larger files would not be read anyway, in bytes. */
   static final long FILE_BYTES_MAX = 5L * 1024 * 1024;
 
-  /** Folders of an installed module's package that no call leads to. */
-  private static final Set<String> NO_MODULES =
+  /** Folders in the package of an installed Terraform module that hold no module that is called. */
+  private static final Set<String> FOLDERS_WITHOUT_MODULES =
       Set.of(".git", ".github", "docs", "examples", "test", "tests");
 
-  private final String name;
-  private final Path folder;
+  private final String revisionName;
+  private final Path temporaryFolder;
   private final List<Path> roots = new ArrayList<>();
   private final List<Path> valuesFiles = new ArrayList<>();
-  private final Set<Path> folders = new HashSet<>();
-  private final Map<Path, String> links = new LinkedHashMap<>();
+  private final Set<Path> createdFolders = new HashSet<>();
+  private final Map<Path, String> linkTargetsByPath = new LinkedHashMap<>();
   private final Optional<RepositorySnapshot> workTree;
 
   /** The paths that were not copied, because the work tree has them; empty if all were copied. */
-  private Optional<NavigableSet<String>> unchanged = Optional.empty();
+  private Optional<NavigableSet<String>> unchangedPaths = Optional.empty();
 
-  private RevisionCheckout(String name, Path folder, Optional<RepositorySnapshot> workTree) {
+  private RevisionCheckout(
+      String revisionName, Path folder, Optional<RepositorySnapshot> workTree) {
     this.workTree = workTree;
-    this.name = name;
-    this.folder = folder;
+    this.revisionName = revisionName;
+    this.temporaryFolder = folder;
   }
 
   /**
    * Copies the input of a request.
    *
-   * @param name a branch, a tag, a commit, or an expression such as {@code HEAD~3}
+   * @param revisionName a branch, a tag, a commit, or an expression such as {@code HEAD~3}
    * @throws UserError if the input is in no repository, or the revision does not exist
    */
-  public static RevisionCheckout of(SessionRequest request, String name) throws IOException {
-    return of(request, name, Optional.empty());
+  public static RevisionCheckout of(SessionRequest request, String revisionName)
+      throws IOException {
+    return of(request, revisionName, Optional.empty());
   }
 
-  /** The same, but of one directory it copies only what differs; see {@link #complete}. */
-  public static RevisionCheckout ofDifferences(SessionInput current, String name)
+  /**
+   * Like {@link #of(SessionRequest, String)}, but if the input is a single directory, copies only
+   * the files that differ from the work tree. {@link #complete} adds the others.
+   */
+  public static RevisionCheckout ofDifferences(SessionInput current, String revisionName)
       throws IOException {
     SessionRequest request = current.request();
     boolean isOneDirectory =
@@ -91,30 +96,30 @@ public final class RevisionCheckout implements AutoCloseable {
             && request.valuesFiles().isEmpty();
     return of(
         request,
-        name,
+        revisionName,
         isOneDirectory ? Optional.of(current.files().repository()) : Optional.empty());
   }
 
   private static RevisionCheckout of(
-      SessionRequest request, String name, Optional<RepositorySnapshot> workTree)
+      SessionRequest request, String revisionName, Optional<RepositorySnapshot> workTree)
       throws IOException {
     GitConfigIsolation.useNone();
     RevisionCheckout revision =
-        new RevisionCheckout(name, Files.createTempDirectory("godmode-since-"), workTree);
+        new RevisionCheckout(revisionName, Files.createTempDirectory("godmode-since-"), workTree);
     try {
       for (Path root : request.roots()) {
         revision.addRoot(root);
       }
-      for (Path values : request.valuesFiles()) {
-        revision.addValues(values);
+      for (Path valuesFile : request.valuesFiles()) {
+        revision.addValues(valuesFile);
       }
-      revision.link();
+      revision.createLinks();
       return revision;
     } catch (InvalidPathException unmappable) {
       revision.close();
       throw new UserError(
           "--since "
-              + name
+              + revisionName
               + ": the locale cannot encode the file name "
               + unmappable.getInput()
               + "; set LC_ALL to a UTF-8 locale, such as C.UTF-8");
@@ -131,7 +136,7 @@ public final class RevisionCheckout implements AutoCloseable {
 
   /** The whole revision, given what was read from the copies. */
   public SessionInput complete(SessionInput copies) {
-    return unchanged
+    return unchangedPaths
         .map(
             paths ->
                 copies.with(
@@ -152,13 +157,14 @@ public final class RevisionCheckout implements AutoCloseable {
     if (!copy(root.toRealPath(), target)) {
       throw new UserError(
           "--since "
-              + name
+              + revisionName
               + ": "
               + root.toRealPath()
               + " is not in a Git repository; use --baseline instead");
     }
-    if (Files.isDirectory(root) && unchanged.isEmpty()) {
-      for (Path copied : List.copyOf(folders)) {
+    // A partial copy needs no installed modules, because it uses those of the work tree.
+    if (Files.isDirectory(root) && unchangedPaths.isEmpty()) {
+      for (Path copied : List.copyOf(createdFolders)) {
         if (copied.startsWith(target)) {
           Path installed =
               root.toRealPath().resolve(target.relativize(copied)).resolve(InstalledModules.FOLDER);
@@ -172,6 +178,7 @@ public final class RevisionCheckout implements AutoCloseable {
    * Git lacks Terraform's installed modules, and without them the revisions would always differ.
    */
   private static void copyInstalled(Path installed, Path target) throws IOException {
+    // Symbolic links are not followed, and modules that the revision itself has are kept.
     if (!Files.isDirectory(installed)
         || !installed.toRealPath().equals(installed)
         || Files.exists(target)) {
@@ -183,7 +190,8 @@ public final class RevisionCheckout implements AutoCloseable {
           @Override
           public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
               throws IOException {
-            if (NO_MODULES.contains(directory.getFileName().toString())
+            // A direct child is named after a module call, which may well be called "test".
+            if (FOLDERS_WITHOUT_MODULES.contains(directory.getFileName().toString())
                 && !installed.equals(directory.getParent())) {
               return FileVisitResult.SKIP_SUBTREE;
             }
@@ -210,26 +218,27 @@ public final class RevisionCheckout implements AutoCloseable {
   }
 
   /** A values file that the revision does not have, such as a generated one, stays as it is. */
-  private void addValues(Path values) throws IOException {
-    Path target = mirror(values);
+  private void addValues(Path valuesFile) throws IOException {
+    Path target = mirror(valuesFile);
     valuesFiles.add(target);
-    copy(values.toRealPath(), target);
+    copy(valuesFile.toRealPath(), target);
     if (!Files.exists(target)) {
-      Files.copy(values, target);
+      Files.copy(valuesFile, target);
     }
   }
 
+  /** Returns the place of a path in the temporary folder, and creates its parent folders. */
   private Path mirror(Path path) throws IOException {
     if (SnapshotFactory.isStandardInput(path)
         || !(Files.isDirectory(path) || Files.isRegularFile(path))) {
       throw new UserError("--since cannot compare piped input; name a file or a directory");
     }
-    Path real =
+    Path realPath =
         Files.isDirectory(path)
             ? path.toRealPath()
             : InputSnapshot.directoryOf(path).resolve(path.getFileName());
-    Path target = folder.resolve("root");
-    for (Path part : real) {
+    Path target = temporaryFolder.resolve("root");
+    for (Path part : realPath) {
       target = target.resolve(part);
     }
     Files.createDirectories(target.getParent());
@@ -237,26 +246,29 @@ public final class RevisionCheckout implements AutoCloseable {
   }
 
   /** Copies a directory or a file; false if it is in no repository. */
-  private boolean copy(Path real, Path target) throws IOException {
-    FileRepositoryBuilder builder = new FileRepositoryBuilder().findGitDir(real.toFile());
+  private boolean copy(Path realPath, Path target) throws IOException {
+    FileRepositoryBuilder builder = new FileRepositoryBuilder().findGitDir(realPath.toFile());
     if (builder.getGitDir() == null) {
       return false;
     }
     try (Repository repository = builder.setMustExist(true).build()) {
       if (repository.isBare()) {
-        throw new UserError("--since " + name + ": " + real + " is in a bare repository");
+        throw new UserError(
+            "--since " + revisionName + ": " + realPath + " is in a bare repository");
       }
-      Path top = repository.getWorkTree().toPath().toRealPath();
-      String below = top.relativize(real).toString().replace('\\', '/');
-      List<Entry> entries = entries(repository, commit(repository), below, Files.isDirectory(real));
+      Path gitRoot = repository.getWorkTree().toPath().toRealPath();
+      String pathInRepository = gitRoot.relativize(realPath).toString().replace('\\', '/');
+      List<Entry> entries =
+          entries(repository, commit(repository), pathInRepository, Files.isDirectory(realPath));
       if (workTree.isPresent()) {
-        unchanged = WorkTreeComparison.unchanged(entries, repository, real, workTree.get());
+        unchangedPaths =
+            WorkTreeComparison.unchanged(entries, repository, realPath, workTree.get());
         // The configuration, the design record and the lock file are read from the copy.
-        unchanged.ifPresent(
+        unchangedPaths.ifPresent(
             paths -> paths.removeIf(it -> it.startsWith(DotGodmodeFolder.FOLDER + "/")));
       }
       for (Entry entry : entries) {
-        if (unchanged.isEmpty() || !unchanged.get().contains(entry.path())) {
+        if (unchangedPaths.isEmpty() || !unchangedPaths.get().contains(entry.path())) {
           write(repository, entry, target);
         }
       }
@@ -264,60 +276,69 @@ public final class RevisionCheckout implements AutoCloseable {
     } catch (MissingObjectException absent) {
       throw new UserError(
           "--since "
-              + name
+              + revisionName
               + ": the repository is incomplete; fetch it without --filter and --depth");
     }
   }
 
   private ObjectId commit(Repository repository) throws IOException {
     try {
-      ObjectId commit = repository.resolve(name + "^{commit}");
+      ObjectId commit = repository.resolve(revisionName + "^{commit}");
       if (commit != null) {
         return commit;
       }
     } catch (AmbiguousObjectException several) {
       throw new UserError(
-          "--since " + name + " matches several commits; use more digits of its ID");
+          "--since " + revisionName + " matches several commits; use more digits of its ID");
     } catch (RevisionSyntaxException
         | IncorrectObjectTypeException
         | MissingObjectException unknown) {
-      throw unknown(repository);
+      throw commitNotFound(repository);
     }
-    throw unknown(repository);
+    throw commitNotFound(repository);
   }
 
-  private UserError unknown(Repository repository) throws IOException {
-    String start = "--since " + name + ": commit not found; ";
+  private UserError commitNotFound(Repository repository) throws IOException {
+    String messagePrefix = "--since " + revisionName + ": commit not found; ";
     if (Files.exists(repository.getCommonDirectory().toPath().resolve("shallow"))) {
       return new UserError(
-          start
+          messagePrefix
               + "it is a shallow clone: fetch the history (fetch-depth: 0, or git fetch"
               + " --unshallow)");
     }
-    boolean remote =
-        name.matches("[\\w./-]+") && repository.resolve("refs/remotes/origin/" + name) != null;
+    boolean existsOnOrigin =
+        revisionName.matches("[\\w./-]+")
+            && repository.resolve("refs/remotes/origin/" + revisionName) != null;
     return new UserError(
-        start + (remote ? "did you mean origin/" + name + "?" : "use a branch, a tag or a commit"));
+        messagePrefix
+            + (existsOnOrigin
+                ? "did you mean origin/" + revisionName + "?"
+                : "use a branch, a tag or a commit"));
   }
 
   /** The files and links of a commit below a path; one entry without a path for a single file. */
   private static List<Entry> entries(
-      Repository repository, ObjectId commit, String below, boolean directory) throws IOException {
+      Repository repository, ObjectId commit, String pathInRepository, boolean isDirectory)
+      throws IOException {
     List<Entry> entries = new ArrayList<>();
     try (RevWalk commits = new RevWalk(repository);
         TreeWalk files = new TreeWalk(repository)) {
       files.addTree(commits.parseTree(commit));
       files.setRecursive(true);
-      if (!below.isEmpty()) {
-        files.setFilter(PathFilter.create(below));
+      if (!pathInRepository.isEmpty()) {
+        files.setFilter(PathFilter.create(pathInRepository));
       }
       while (files.next()) {
         String path = files.getPathString();
-        if (path.equals(below) == directory || files.getFileMode(0).equals(FileMode.GITLINK)) {
+        if (path.equals(pathInRepository) == isDirectory
+            || files.getFileMode(0).equals(FileMode.GITLINK)) {
           continue; // a file has become a directory or the reverse, or it is a submodule
         }
-        String relative = directory ? path.substring(below.isEmpty() ? 0 : below.length() + 1) : "";
-        if (!directory || isPlain(relative)) {
+        String relative =
+            isDirectory
+                ? path.substring(pathInRepository.isEmpty() ? 0 : pathInRepository.length() + 1)
+                : "";
+        if (!isDirectory || staysInDirectory(relative)) {
           entries.add(new Entry(relative, files.getFileMode(0), files.getObjectId(0)));
         }
       }
@@ -332,10 +353,10 @@ public final class RevisionCheckout implements AutoCloseable {
     }
     ObjectLoader blob = repository.open(entry.id());
     if (entry.isLink()) {
-      links.put(place, new String(blob.getBytes(), StandardCharsets.UTF_8));
+      linkTargetsByPath.put(place, new String(blob.getBytes(), StandardCharsets.UTF_8));
       return;
     }
-    if (folders.add(place.getParent())) {
+    if (createdFolders.add(place.getParent())) {
       Files.createDirectories(place.getParent());
     }
     if (blob.getSize() <= FILE_BYTES_MAX) {
@@ -349,8 +370,8 @@ public final class RevisionCheckout implements AutoCloseable {
   }
 
   /** Links come last, so that no file is written through one. */
-  private void link() throws IOException {
-    for (Map.Entry<Path, String> link : links.entrySet()) {
+  private void createLinks() throws IOException {
+    for (Map.Entry<Path, String> link : linkTargetsByPath.entrySet()) {
       Files.createDirectories(link.getKey().getParent());
       if (!Files.exists(link.getKey())) {
         Files.createSymbolicLink(link.getKey(), Path.of(link.getValue()));
@@ -359,7 +380,7 @@ public final class RevisionCheckout implements AutoCloseable {
   }
 
   /** Whether a path of the tree stays below its directory. */
-  private static boolean isPlain(String relative) {
+  private static boolean staysInDirectory(String relative) {
     for (String part : relative.split("/", -1)) {
       if (part.isEmpty() || part.equals(".") || part.equals("..") || part.indexOf('\0') >= 0) {
         return false;
@@ -371,12 +392,13 @@ public final class RevisionCheckout implements AutoCloseable {
   /** Removes the temporary folder. */
   @Override
   public void close() throws IOException {
-    List<Path> all;
-    try (Stream<Path> walk = Files.walk(folder)) {
-      all = new ArrayList<>(walk.toList());
+    List<Path> paths;
+    try (Stream<Path> walk = Files.walk(temporaryFolder)) {
+      paths = new ArrayList<>(walk.toList());
     }
-    for (int i = all.size() - 1; i >= 0; i--) {
-      Files.deleteIfExists(all.get(i));
+    // In reverse order, each folder is empty by the time it is deleted.
+    for (int i = paths.size() - 1; i >= 0; i--) {
+      Files.deleteIfExists(paths.get(i));
     }
   }
 }

@@ -39,9 +39,10 @@ public final class RevisionOverlay implements RepositorySnapshot {
         || RepositoryPath.ancestors(path).stream().anyMatch(unchanged::contains);
   }
 
+  /** Whether a folder has an unchanged file. Paths with the same prefix are adjacent in the set. */
   private boolean holdsUnchanged(String folder) {
-    String first = unchanged.ceiling(folder + "/");
-    return first != null && first.startsWith(folder + "/");
+    String nextPath = unchanged.ceiling(folder + "/");
+    return nextPath != null && nextPath.startsWith(folder + "/");
   }
 
   @Override

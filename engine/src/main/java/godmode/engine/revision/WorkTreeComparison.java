@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class WorkTreeComparison {
   private final Path root;
   private final Repository repository;
-  private final Map<String, SourceFile> listed = new HashMap<>();
+  private final Map<String, SourceFile> workTreeFilesByPath = new HashMap<>();
   private final NavigableSet<String> unchanged = new TreeSet<>();
   private final Set<String> differing = new HashSet<>();
   private final Set<String> links = new HashSet<>();
@@ -44,7 +44,7 @@ final class WorkTreeComparison {
   private WorkTreeComparison(Path root, RepositorySnapshot workTree, Repository repository) {
     this.root = root;
     this.repository = repository;
-    workTree.files().forEach(file -> listed.put(file.path(), file));
+    workTree.files().forEach(file -> workTreeFilesByPath.put(file.path(), file));
     try {
       this.sha1 = MessageDigest.getInstance("SHA-1");
     } catch (NoSuchAlgorithmException impossible) {
@@ -84,19 +84,21 @@ final class WorkTreeComparison {
           && isReachedWithoutLinks(link.getParent())
           && hasId(Files.readSymbolicLink(link).toString().getBytes(StandardCharsets.UTF_8), entry);
     }
-    SourceFile file = listed.get(entry.path());
+    SourceFile file = workTreeFilesByPath.get(entry.path());
     if (file == null) {
       // A file that exists and is not listed lies in a folder that no review reads.
       Path onDisk = root.resolve(entry.path());
       return Files.isRegularFile(onDisk, LinkOption.NOFOLLOW_LINKS)
           && isReachedWithoutLinks(onDisk.getParent());
     }
+    // The work tree reaches this file through a link, whereas the revision has a regular file.
     if (!file.realPath().equals(file.path())) {
       return false;
     }
     if (FileTypes.isBinary(entry.path())) {
       return true; // No review reads it, and pictures are often most of a repository's bytes.
     }
+    // A file above the limit is skipped unread, so it only matters that both versions are above it.
     if (file.size() > RevisionCheckout.FILE_BYTES_MAX) {
       return repository.open(entry.id()).getSize() > RevisionCheckout.FILE_BYTES_MAX;
     }
@@ -118,26 +120,28 @@ final class WorkTreeComparison {
     if (links.isEmpty()) {
       return false;
     }
-    Set<String> affected = new HashSet<>();
-    differing.forEach(path -> affected.addAll(RepositoryPath.ancestors(path)));
-    listed.keySet().stream()
+    Set<String> affectedPaths = new HashSet<>();
+    differing.forEach(path -> affectedPaths.addAll(RepositoryPath.ancestors(path)));
+    workTreeFilesByPath.keySet().stream()
         .filter(path -> RepositoryPath.ancestors(path).stream().noneMatch(unchanged::contains))
-        .forEach(added -> affected.addAll(RepositoryPath.ancestors(added)));
-    return links.stream().anyMatch(link -> leadsTo(link, affected));
+        .forEach(added -> affectedPaths.addAll(RepositoryPath.ancestors(added)));
+    return links.stream().anyMatch(link -> leadsTo(link, affectedPaths));
   }
 
-  private boolean leadsTo(String link, Set<String> affected) {
+  /** Whether a link leads, or may lead, to a file or folder that differs between the revisions. */
+  private boolean leadsTo(String link, Set<String> affectedPaths) {
     Path onDisk = root.resolve(link);
     try {
-      String written = Files.readSymbolicLink(onDisk).toString();
-      Optional<String> target = RepositoryPath.resolve(RepositoryPath.folder(link), written);
+      String linkText = Files.readSymbolicLink(onDisk).toString();
+      Optional<String> target = RepositoryPath.resolve(RepositoryPath.folder(link), linkText);
       if (target.isEmpty()) {
         // It leaves the directory, or names it by an absolute path, which the copy does not have.
         return Files.exists(onDisk) && onDisk.toRealPath().startsWith(root);
       }
       boolean isDirect =
           !Files.exists(onDisk) || onDisk.toRealPath().equals(root.resolve(target.get()));
-      return affected.contains(target.get()) || (!isDirect && !affected.isEmpty());
+      // A link that passes through further links may reach any difference.
+      return affectedPaths.contains(target.get()) || (!isDirect && !affectedPaths.isEmpty());
     } catch (IOException unreadable) {
       return true;
     }

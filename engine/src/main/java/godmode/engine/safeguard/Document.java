@@ -34,13 +34,19 @@ record Document(
   private static final Pattern VALUES_PATH = Pattern.compile("(?i)values|helm|override");
 
   /** Keys whose value is often YAML in a string. */
-  private static final Pattern EMBEDDED =
+  private static final Pattern EMBEDDED_YAML_KEY =
       Pattern.compile("values(Content|\\.ya?ml)?|patch|affinity|topologySpreadConstraints");
 
-  private static final Set<String> RELEASES =
+  /**
+   * The kinds of Flux, k3s, Argo CD and Kubernetes objects that can carry the values of a chart.
+   */
+  private static final Set<String> KINDS_WITH_VALUES =
       Set.of("helmrelease", "helmchart", "application", "applicationset", "configmap");
 
-  /** The documents of a file; none if it is of another sort. Empty if it is damaged. */
+  /**
+   * Reads the documents of a file. The list is empty if the file is neither YAML nor a template,
+   * and the result is empty if the file cannot be parsed.
+   */
   static Optional<List<Document>> in(RepositorySnapshot snapshot, String path) {
     Optional<SourceFile> file = snapshot.file(path).filter(DeployablePathFilter::isDeployed);
     if (file.isEmpty()
@@ -56,13 +62,18 @@ record Document(
             ? file.get().text().map(text -> TemplateOutline.of(text, 1))
             : parsed(file.get());
     return documents.map(
-        all ->
-            all.stream()
+        settingsByDocument ->
+            settingsByDocument.stream()
                 .map(settings -> of(path, chart, isTemplate, settings))
                 .filter(
-                    it ->
-                        !it.kind.isEmpty() || chart.isPresent() || VALUES_PATH.matcher(path).find())
+                    document ->
+                        !document.kind.isEmpty()
+                            || chart.isPresent()
+                            || VALUES_PATH.matcher(path).find())
+                // A CRD has the keys of safeguards only as a schema.
                 .filter(it -> !it.kind.equals("customresourcedefinition"))
+                // The body of a templated ConfigMap or Secret is application data, and describes no
+                // pods.
                 .filter(it -> !(isTemplate && it.kind.matches("configmap|secret")))
                 .toList());
   }
@@ -83,9 +94,9 @@ record Document(
 
   /** A template may choose between kinds. */
   private static String kind(List<Setting> settings) {
-    boolean isChosen =
+    boolean hasSeveralKinds =
         settings.stream().filter(it -> it.path().equals(List.of("kind"))).count() > 1;
-    return isChosen ? Setting.COMPUTED : valueAt(settings, "kind");
+    return hasSeveralKinds ? Setting.COMPUTED : valueAt(settings, "kind");
   }
 
   private static String valueAt(List<Setting> settings, String... path) {
@@ -97,6 +108,7 @@ record Document(
         .orElse("");
   }
 
+  /** Returns the folder of the innermost chart that contains a folder. */
   private static Optional<String> chartOf(RepositorySnapshot snapshot, String folder) {
     return Stream.concat(Stream.of(folder, ""), RepositoryPath.ancestors(folder).stream())
         .filter(it -> snapshot.file(RepositoryPath.join(it, "Chart.yaml")).isPresent())
@@ -121,35 +133,42 @@ record Document(
     return Optional.of(documents);
   }
 
-  private static void flatten(ConfigNode node, List<String> path, int line, List<Setting> out) {
+  /**
+   * Adds a setting for each leaf below a node. A list item gets the key {@code [name]}, or else
+   * {@code [index]}.
+   */
+  private static void flatten(
+      ConfigNode node, List<String> path, int line, List<Setting> settings) {
     for (ConfigNode.Entry entry : node.entries()) {
-      flatten(entry.value(), with(path, List.of(entry.key())), entry.keyPlace().line(), out);
+      flatten(entry.value(), concat(path, List.of(entry.key())), entry.keyPlace().line(), settings);
     }
     for (int i = 0; i < node.items().size(); i++) {
       ConfigNode item = node.items().get(i);
       String key = "[" + item.text("name").orElse(String.valueOf(i)) + "]";
-      flatten(item, with(path, List.of(key)), item.place().line(), out);
+      flatten(item, concat(path, List.of(key)), item.place().line(), settings);
     }
     if (!node.entries().isEmpty() || !node.items().isEmpty()) {
       return;
     }
     String text = node.isUnresolved() ? Setting.COMPUTED : node.text().orElse("");
-    if (text.contains(":\n") && EMBEDDED.matcher(path.get(path.size() - 1)).matches()) {
+    // A colon at the end of a line suggests that the string holds a YAML mapping.
+    if (text.contains(":\n") && EMBEDDED_YAML_KEY.matcher(path.get(path.size() - 1)).matches()) {
       TemplateOutline.of(text, node.textPlace().line()).stream()
           .flatMap(List::stream)
-          .forEach(it -> out.add(new Setting(with(path, it.path()), it.value(), it.line())));
+          .forEach(it -> settings.add(new Setting(concat(path, it.path()), it.value(), it.line())));
     } else {
-      out.add(new Setting(path, node.flag().map(String::valueOf).orElse(text), line));
+      settings.add(new Setting(path, node.flag().map(String::valueOf).orElse(text), line));
     }
   }
 
-  private static List<String> with(List<String> path, List<String> more) {
-    return Stream.concat(path.stream(), more.stream()).toList();
+  private static List<String> concat(List<String> path, List<String> moreKeys) {
+    return Stream.concat(path.stream(), moreKeys.stream()).toList();
   }
 
   /** Whether it gives values to a chart, whose defaults apply to what it leaves out. */
   boolean isValues() {
-    return RELEASES.contains(kind) || (kind.isEmpty() && !(isTemplate && chart.isPresent()));
+    return KINDS_WITH_VALUES.contains(kind)
+        || (kind.isEmpty() && !(isTemplate && chart.isPresent()));
   }
 
   /** Whether it is part of what a chart ships, and so serves any number of replicas. */

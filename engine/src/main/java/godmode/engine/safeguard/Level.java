@@ -1,10 +1,10 @@
 package godmode.engine.safeguard;
 
 /**
- * How strong a safeguard is.
+ * How strong a safeguard is, such as anti-affinity or a disruption budget.
  *
- * @param rank more is safer; one of the constants, or a number that the file gives
- * @param setting the one that decides, with its path from the key of the safeguard on
+ * @param rank higher is safer; one of the constants, or a number that the file gives
+ * @param setting the setting that decides the rank; its path starts at the key of the safeguard
  */
 record Level(int rank, Setting setting) {
   /** Neither a protection nor the lack of one, such as a budget that blocks every drain. */
@@ -15,6 +15,9 @@ record Level(int rank, Setting setting) {
   /** A template leaves it to the values, or values tune it and leave the switch to the chart. */
   static final int OFFERED = 1;
 
+  /** The safeguard is in effect, or for scheduling, preferred. */
   static final int ON = 2;
+
+  /** The scheduler must satisfy the constraint. */
   static final int REQUIRED = 3;
 }

@@ -20,8 +20,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Rates the settings of one safeguard of one group of pods. Each method returns the level of the
- * {@link #WHOLE}, and those of parts that can be weakened on their own.
+ * Rates the settings of one safeguard of one group of pods, such as its anti-affinity or its
+ * volumes. Each method returns levels by part: {@link #WHOLE} for the safeguard itself, and other
+ * keys for the parts that can be weakened on their own. Charts name their values freely, so the
+ * patterns are heuristics; they match keys and values in lower case.
  */
 final class Levels {
   static final String WHOLE = "";
@@ -30,13 +32,22 @@ final class Levels {
   /** How many of the two means to spread pods are in use: anti-affinity and spread constraints. */
   static final String MEANS = "means";
 
+  /** Matches node and pod affinity, such as {@code affinity.nodeaffinity}, which spread no pods. */
   private static final Pattern OTHER_AFFINITY =
       Pattern.compile("(^|\\.)((node|pod)affinity(preset)?)(\\.|$)");
+
+  /** Matches the switch of a whole safeguard, such as {@code pdb.create} or {@code enablepdb}. */
   private static final Pattern SWITCH =
       Pattern.compile("[^.]+\\.(enabled?|create)|(.*\\.)?(enable|create)[a-z]+");
+
   private static final Pattern CLAIM = Pattern.compile("claim|pvc");
+
+  /** Matches keys that describe a claim, such as {@code persistence.size}. */
   private static final Pattern SIZING = Pattern.compile("size|storageclass|accessmode|\\.storage$");
-  private static final Pattern OUTSIDE = Pattern.compile("hostpath|nfs|csi|disk|blockstore|custom");
+
+  /** Matches volume types whose durability depends on something outside the file. */
+  private static final Pattern EXTERNAL_VOLUME =
+      Pattern.compile("hostpath|nfs|csi|disk|blockstore|custom");
 
   /** Keys below {@code persistence} that describe its one volume, and name none. */
   private static final Pattern NO_VOLUME_NAME =
@@ -48,27 +59,32 @@ final class Levels {
 
   private Levels() {}
 
-  static Map<String, Level> spread(List<Setting> written) {
+  static Map<String, Level> spread(List<Setting> allSettings) {
     List<Setting> settings =
-        written.stream().filter(it -> !OTHER_AFFINITY.matcher(it.dotted()).find()).toList();
-    List<Level> means =
+        allSettings.stream().filter(it -> !OTHER_AFFINITY.matcher(it.dotted()).find()).toList();
+    List<Level> levelsOfMeans =
         settings.stream()
             .collect(Collectors.partitioningBy(it -> it.dotted().matches("[^.]*topologyspread.*")))
             .values()
             .stream()
-            .flatMap(its -> switchedOff(its).or(() -> strongest(its, Levels::spreadRank)).stream())
+            .flatMap(
+                settingsOfMeans ->
+                    switchedOff(settingsOfMeans)
+                        .or(() -> strongest(settingsOfMeans, Levels::spreadRank))
+                        .stream())
             .toList();
-    Optional<Level> whole = means.stream().max(Comparator.comparingInt(Level::rank));
-    Map<String, Level> levels = new LinkedHashMap<>(whole(whole));
-    if (whole.isEmpty() || whole.get().rank() == OFF) {
+    Optional<Level> overallLevel = levelsOfMeans.stream().max(Comparator.comparingInt(Level::rank));
+    Map<String, Level> levels = new LinkedHashMap<>(asWhole(overallLevel));
+    if (overallLevel.isEmpty() || overallLevel.get().rank() == OFF) {
       return levels;
     }
-    int inUse = (int) means.stream().filter(it -> it.rank() > OFF).count();
-    levels.put(MEANS, new Level(inUse, means.get(means.size() - 1).setting()));
-    List<Setting> keys = settings.stream().filter(it -> it.key().endsWith("topologykey")).toList();
-    first(keys, it -> it.value().contains("zone"), ON)
-        .or(() -> first(keys, Setting::isComputed, UNCLEAR))
-        .or(() -> first(keys, it -> true, OFF))
+    int meansInUse = (int) levelsOfMeans.stream().filter(it -> it.rank() > OFF).count();
+    levels.put(MEANS, new Level(meansInUse, levelsOfMeans.get(levelsOfMeans.size() - 1).setting()));
+    List<Setting> topologyKeys =
+        settings.stream().filter(it -> it.key().endsWith("topologykey")).toList();
+    first(topologyKeys, it -> it.value().contains("zone"), ON)
+        .or(() -> first(topologyKeys, Setting::isComputed, UNCLEAR))
+        .or(() -> first(topologyKeys, it -> true, OFF))
         .ifPresent(it -> levels.put(ZONES, it));
     return levels;
   }
@@ -79,6 +95,8 @@ final class Levels {
     if (value.matches("|false|none")) {
       return OFF;
     }
+    // Charts spell a hard constraint in many ways. A computed whenUnsatisfiable may be
+    // DoNotSchedule.
     if (path.contains("requiredduring")
         || value.matches("hard|required.*|donotschedule")
         || (path.startsWith("hard") && value.equals("true"))
@@ -97,15 +115,16 @@ final class Levels {
   }
 
   static Map<String, Level> budget(List<Setting> settings) {
-    Optional<Level> off = switchedOff(settings);
-    if (off.isPresent()) {
-      return Map.of(WHOLE, off.get());
+    Optional<Level> disabled = switchedOff(settings);
+    if (disabled.isPresent()) {
+      return Map.of(WHOLE, disabled.get());
     }
     Map<String, Level> levels = new LinkedHashMap<>();
     strongest(settings, it -> it.value().matches("|false") ? OFF : ON)
         .ifPresent(it -> levels.put(WHOLE, it));
     for (Setting limit : settings) {
       boolean isMaximum = limit.key().equals("maxunavailable");
+      // A budget that allows no eviction blocks every drain, which is no clear protection.
       if (limit.value().matches(isMaximum ? "0%?" : "100%")) {
         return Map.of(WHOLE, new Level(UNCLEAR, limit));
       }
@@ -119,14 +138,15 @@ final class Levels {
   static Map<String, Level> update(List<Setting> settings, boolean isValues) {
     Map<String, Level> levels = new LinkedHashMap<>();
     // In an object, updateStrategy belongs to a StatefulSet, whose pods never overlap.
-    int computed = isValues ? UNCLEAR : OFFERED;
+    int rankIfComputed = isValues ? UNCLEAR : OFFERED;
     strongest(
             settings.stream()
                 .filter(it -> it.value().matches("recreate|rollingupdate") || it.isComputed())
+                // Keys below rollingUpdate tune the strategy, and do not choose it.
                 .filter(it -> !it.dotted().contains("rollingupdate"))
                 .filter(it -> isValues || !it.isComputed() || it.dotted().startsWith("strategy"))
                 .toList(),
-            it -> it.isComputed() ? computed : it.value().equals("recreate") ? ON : OFF)
+            it -> it.isComputed() ? rankIfComputed : it.value().equals("recreate") ? ON : OFF)
         .ifPresent(it -> levels.put(WHOLE, it));
     // Stopping none and stopping one are both one at a time.
     settings.stream()
@@ -135,7 +155,12 @@ final class Levels {
     return levels;
   }
 
-  /** A count and a percentage cannot be compared, so they are different parts. */
+  /**
+   * Adds the level of a numeric limit. A count and a percentage cannot be compared, so they are
+   * different parts.
+   *
+   * @param sign 1 if a higher number is safer, -1 if a lower one is
+   */
   private static void putLimit(Map<String, Level> levels, Setting limit, int sign) {
     String part = limit.key() + (limit.isPercentage() ? "%" : "");
     limit.number().ifPresent(number -> levels.put(part, new Level(sign * number, limit)));
@@ -147,84 +172,109 @@ final class Levels {
         it -> byVolume.computeIfAbsent(volumeName(it), k -> new ArrayList<>()).add(it));
     byVolume.keySet().removeIf(name -> DISPOSABLE.matcher(name).find());
     Map<String, Level> levels = new LinkedHashMap<>();
-    byVolume.forEach((name, its) -> oneVolume(its, isValues).ifPresent(it -> levels.put(name, it)));
-    Optional<Level> best = levels.values().stream().max(Comparator.comparingInt(Level::rank));
+    byVolume.forEach(
+        (name, volumeSettings) ->
+            volumeLevel(volumeSettings, isValues).ifPresent(it -> levels.put(name, it)));
+    Optional<Level> strongestLevel =
+        levels.values().stream().max(Comparator.comparingInt(Level::rank));
     Optional<Level> unclear = levels.values().stream().filter(it -> it.rank() == UNCLEAR).findAny();
-    Optional<Level> off =
+    // The prefix covers both "persistence" and "persistentVolume".
+    Optional<Level> disabled =
         switchedOff(settings.stream().filter(it -> it.dotted().startsWith("persisten")).toList());
-    Optional<Level> whole =
-        off.or(() -> best.filter(it -> it.rank() > OFF)).or(() -> unclear).or(() -> best);
-    Map<String, Level> all = new HashMap<>(off.isPresent() ? Map.of() : levels);
-    whole.ifPresent(it -> all.put(WHOLE, it));
-    return all;
+    Optional<Level> overallLevel =
+        disabled
+            .or(() -> strongestLevel.filter(it -> it.rank() > OFF))
+            .or(() -> unclear)
+            .or(() -> strongestLevel);
+    Map<String, Level> levelsByPart = new HashMap<>(disabled.isPresent() ? Map.of() : levels);
+    overallLevel.ifPresent(it -> levelsByPart.put(WHOLE, it));
+    return levelsByPart;
   }
 
   /** The name in {@code volumes[data]} or {@code persistence.data}, else the safeguard's key. */
   private static String volumeName(Setting setting) {
     List<String> path = setting.path();
-    String second = path.size() > 2 ? path.get(1).toLowerCase(Locale.ROOT) : "";
-    return second.isEmpty() || NO_VOLUME_NAME.matcher(second).matches()
+    // The second key names a volume only if further keys follow it.
+    String secondKey = path.size() > 2 ? path.get(1).toLowerCase(Locale.ROOT) : "";
+    return secondKey.isEmpty() || NO_VOLUME_NAME.matcher(secondKey).matches()
         ? path.get(0)
-        : path.get(0) + "." + second;
+        : path.get(0) + "." + secondKey;
   }
 
-  private static Optional<Level> oneVolume(List<Setting> settings, boolean isValues) {
-    List<Setting> set = settings.stream().filter(it -> !it.value().isEmpty()).toList();
+  /**
+   * Rates one volume by the first sign that applies: switched off or ephemeral, a claim, the size
+   * of a claim, external storage, and last an emptyDir, which templates often have as a fallback.
+   */
+  private static Optional<Level> volumeLevel(List<Setting> settings, boolean isValues) {
+    List<Setting> nonEmptySettings = settings.stream().filter(it -> !it.value().isEmpty()).toList();
+    // Switches look like "persistence", "persistence.enabled" or "persistence.data.enabled".
     Predicate<Setting> isSwitch =
         it -> it.path().size() == 1 || (it.path().size() <= 3 && it.key().equals("enabled"));
     Predicate<Setting> isType = it -> it.key().equals("type");
     return first(
-            set,
-            it ->
-                (isSwitch.test(it)
-                        && it.value().equals("false")
-                        && !it.dotted().contains("emptydir"))
-                    || (isType.test(it) && it.value().matches("emptydir|ephemeral|memory"))
-                    || it.dotted().contains(".ephemeral."),
+            nonEmptySettings,
+            setting ->
+                (isSwitch.test(setting)
+                        && setting.value().equals("false")
+                        && !setting.dotted().contains("emptydir"))
+                    || (isType.test(setting)
+                        && setting.value().matches("emptydir|ephemeral|memory"))
+                    || setting.dotted().contains(".ephemeral."),
             OFF)
-        .or(() -> first(set, it -> isType.test(it) && it.value().matches("configmap|secret"), OFF))
         .or(
             () ->
                 first(
-                    set,
-                    it ->
-                        CLAIM.matcher(isType.test(it) ? it.value() : it.dotted()).find()
-                            || (isSwitch.test(it)
-                                && it.value().equals("true")
-                                && it.dotted().matches("(persisten|datastorage).*")),
+                    nonEmptySettings,
+                    it -> isType.test(it) && it.value().matches("configmap|secret"),
+                    OFF))
+        .or(
+            () ->
+                first(
+                    nonEmptySettings,
+                    setting ->
+                        CLAIM
+                                .matcher(isType.test(setting) ? setting.value() : setting.dotted())
+                                .find()
+                            || (isSwitch.test(setting)
+                                && setting.value().equals("true")
+                                && setting.dotted().matches("(persisten|datastorage).*")),
                     ON))
-        .or(() -> first(set, Levels::isSized, isValues ? OFFERED : ON))
+        .or(() -> first(nonEmptySettings, Levels::isSized, isValues ? OFFERED : ON))
         .or(
             () ->
                 first(
-                    set,
-                    it ->
-                        OUTSIDE.matcher(isType.test(it) ? it.value() : it.dotted()).find()
-                            || (it.isComputed() && isSwitch.test(it) && isValues),
+                    nonEmptySettings,
+                    setting ->
+                        EXTERNAL_VOLUME
+                                .matcher(isType.test(setting) ? setting.value() : setting.dotted())
+                                .find()
+                            || (setting.isComputed() && isSwitch.test(setting) && isValues),
                     UNCLEAR))
         .or(() -> first(settings, it -> it.dotted().contains("emptydir"), OFF));
   }
 
+  /** Whether a setting describes a claim. The sizeLimit of an emptyDir does not. */
   private static boolean isSized(Setting setting) {
     return SIZING.matcher(setting.dotted()).find() && !setting.dotted().contains("emptydir");
   }
 
   static Map<String, Level> flag(List<Setting> settings) {
-    return whole(strongest(settings, it -> it.value().matches("|false") ? OFF : ON));
+    return asWhole(strongest(settings, it -> it.value().matches("|false") ? OFF : ON));
   }
 
   /** A number of which more is safer. */
   static Map<String, Level> number(List<Setting> settings) {
-    return whole(
+    return asWhole(
         strongest(
             settings.stream().filter(it -> it.path().size() == 1).toList(),
             it -> it.number().orElse(UNCLEAR)));
   }
 
-  private static Map<String, Level> whole(Optional<Level> level) {
+  private static Map<String, Level> asWhole(Optional<Level> level) {
     return level.map(it -> Map.of(WHOLE, it)).orElse(Map.of());
   }
 
+  /** Returns the level OFF if there are switches and all of them are false. */
   private static Optional<Level> switchedOff(List<Setting> settings) {
     List<Setting> switches =
         settings.stream().filter(it -> SWITCH.matcher(it.dotted()).matches()).toList();

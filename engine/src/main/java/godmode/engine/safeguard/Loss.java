@@ -7,8 +7,10 @@ import java.util.Optional;
 /**
  * A safeguard of a group of pods, or a part of one, that a change weakens.
  *
- * @param after empty if the group had nothing but safeguards, and went with them
- * @param now empty if the safeguard is no longer written
+ * @param part {@link Levels#WHOLE}, or the key of the weakened part, such as {@link Levels#ZONES}
+ * @param after empty if the group had nothing but safeguards, and was removed with them
+ * @param was the level before the change
+ * @param now the level after the change; empty if the safeguard is no longer written
  */
 record Loss(
     Safeguard safeguard,
@@ -17,8 +19,8 @@ record Loss(
     Optional<PodGroup> after,
     Level was,
     Optional<Level> now) {
-  private static final String REQUEST = "no longer asks";
-  private static final String OFFER = "can no longer be told";
+  private static final String LOST_REQUEST_PHRASE = "no longer asks";
+  private static final String LOST_OPTION_PHRASE = "can no longer be told";
 
   boolean isWhole() {
     return part.equals(Levels.WHOLE);
@@ -30,11 +32,15 @@ record Loss(
 
   /** What follows the name of the workload in a sentence. */
   String clause() {
-    String old = was.setting().value();
-    Optional<String> current = now.map(it -> it.setting().value());
-    String asks = was.rank() == Level.OFFERED && document().isTemplate() ? OFFER : REQUEST;
+    String oldValue = was.setting().value();
+    Optional<String> newValue = now.map(it -> it.setting().value());
+    // A template that left the safeguard to its values loses an option, rather than the safeguard.
+    String verbPhrase =
+        was.rank() == Level.OFFERED && document().isTemplate()
+            ? LOST_OPTION_PHRASE
+            : LOST_REQUEST_PHRASE;
     return switch (safeguard) {
-      case SPREAD -> spread(asks);
+      case SPREAD -> spread(verbPhrase);
       case BUDGET ->
           isWhole()
               ? "no longer asks for a disruption budget" + cause()
@@ -44,48 +50,62 @@ record Loss(
               + cause();
       case UPDATE ->
           isWhole()
-              ? asks + " to stop the old pod before it starts the new one" + cause()
+              ? verbPhrase + " to stop the old pod before it starts the new one" + cause()
               : "stops more of its pods at once in an update" + limits();
       case REPLICAS ->
-          current
+          newValue
               .map(
-                  it ->
-                      "has " + it + (it.equals("1") ? " replica" : " replicas") + "; it had " + old)
-              .orElse("no longer asks for " + old + " replicas" + cause());
+                  count ->
+                      "has "
+                          + count
+                          + (count.equals("1") ? " replica" : " replicas")
+                          + "; it had "
+                          + oldValue)
+              .orElse("no longer asks for " + oldValue + " replicas" + cause());
       case DISCOVERY -> "hides its pods from each other until they are ready" + cause();
       case SHUTDOWN ->
-          current
-              .map(it -> "is killed " + it + " s after it is asked to stop; it had " + old + " s")
-              .orElse("no longer asks for " + old + " s to stop" + cause());
+          newValue
+              .map(
+                  seconds ->
+                      "is killed "
+                          + seconds
+                          + " s after it is asked to stop; it had "
+                          + oldValue
+                          + " s")
+              .orElse("no longer asks for " + oldValue + " s to stop" + cause());
     };
   }
 
-  private String spread(String asks) {
+  private String spread(String verbPhrase) {
     if (part.equals(Levels.ZONES)) {
       return "no longer asks to spread its pods over zones";
     }
     if (part.equals(Levels.MEANS)) {
       return "no longer has both an anti-affinity and a spread constraint to keep its pods apart";
     }
+    // The level is weaker than before and still ON, so it was REQUIRED.
     return now.filter(it -> it.rank() == Level.ON).isPresent()
         ? "only prefers to keep its pods apart; that was required"
-        : asks + " to keep its pods apart" + cause();
+        : verbPhrase + " to keep its pods apart" + cause();
   }
 
   private String limits() {
     List<String> path = was.setting().path();
-    String current = now.map(it -> it.setting().value()).orElse("");
-    return " (" + path.get(path.size() - 1) + " " + was.setting().value() + " → " + current + ")";
+    String newValue = now.map(it -> it.setting().value()).orElse("");
+    return " (" + path.get(path.size() - 1) + " " + was.setting().value() + " → " + newValue + ")";
   }
 
-  /** Names keys only, because a value may be a secret. */
+  /** Says which key was changed or removed. It names no value, because a value may be a secret. */
   private String cause() {
     String key = was.setting().path().get(0);
     if (now.filter(it -> it.setting().path().get(0).equals(key)).isPresent()) {
       return " (" + key + " was changed)";
     }
-    boolean fallsBack = now.isEmpty() && document().isValues() && !document().isShipped();
-    return " (" + key + " was removed" + (fallsBack ? ", so the chart's default applies)" : ")");
+    boolean usesChartDefault = now.isEmpty() && document().isValues() && !document().isShipped();
+    return " ("
+        + key
+        + " was removed"
+        + (usesChartDefault ? ", so the chart's default applies)" : ")");
   }
 
   SourceLocation formerPlace() {

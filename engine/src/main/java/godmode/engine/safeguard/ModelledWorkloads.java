@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What the designs of both revisions know about the workloads that a part of a file describes. */
+/**
+ * Finds the workloads in the designs of both revisions that a group of lines in a Kubernetes file
+ * describes, so that a change to those lines can be checked against what the designs know.
+ */
 final class ModelledWorkloads {
   /** A workload before the change, and after it if it still exists. */
   record Workload(Environment environment, RuleSubject before, Optional<RuleSubject> after) {
@@ -35,6 +38,8 @@ final class ModelledWorkloads {
       return before instanceof Cluster
           || (before instanceof Service service
               && service.technology().filter(Technology::stateful).isPresent())
+          // These attributes come from a volume, or from the ordered start and peer discovery of a
+          // StatefulSet.
           || Stream.<Attribute<?>>of(
                   Attributes.STORAGE,
                   Attributes.SHARED_CLAIM,
@@ -47,7 +52,9 @@ final class ModelledWorkloads {
       return before.fact(Attributes.CACHE_ONLY).value().orElse(false);
     }
 
+    /** Whether it is known to have at most one instance after the change. */
     boolean runsOnce() {
+      // An unknown number counts as several.
       return after.flatMap(it -> it.fact(Attributes.MEMBERS).value()).orElse(2) <= 1;
     }
 
@@ -63,7 +70,7 @@ final class ModelledWorkloads {
     }
 
     boolean isCompared(Attribute<?> attribute) {
-      return !OF_EVERY_POD.contains(attribute) || FailureModel.holdsState(before);
+      return !COMPARED_ONLY_FOR_STORES.contains(attribute) || FailureModel.holdsState(before);
     }
 
     /** Whether it is protected as before, by a default or by another file. */
@@ -71,12 +78,12 @@ final class ModelledWorkloads {
       if (after.isEmpty()) {
         return false;
       }
-      RuleSubject now = after.get();
+      RuleSubject current = after.get();
       List<Attribute<?>> attributes =
           safeguard.attributes().stream().filter(this::isCompared).toList();
       return attributes.stream()
-              .allMatch(it -> before.fact(it).value().equals(now.fact(it).value()))
-          && attributes.stream().anyMatch(it -> protects(now.fact(it)));
+              .allMatch(it -> before.fact(it).value().equals(current.fact(it).value()))
+          && attributes.stream().anyMatch(it -> protects(current.fact(it)));
     }
 
     private boolean protects(Fact<?> fact) {
@@ -91,12 +98,13 @@ final class ModelledWorkloads {
         // Without a budget, the limit of a drain is the number of members.
         return value != null && !fact.value().equals(before.fact(Attributes.MEMBERS).value());
       }
+      // Overlapping updates and a flag that is false are the unprotected values.
       return value != null && value != UpdateOrder.OVERLAP && !value.equals(false);
     }
   }
 
   /** These are known of any pods, but the failure model compares them only for stores. */
-  private static final Set<Attribute<?>> OF_EVERY_POD =
+  private static final Set<Attribute<?>> COMPARED_ONLY_FOR_STORES =
       Set.of(
           Attributes.NODE_SPREAD,
           Attributes.ZONE_SPREAD,
@@ -107,36 +115,45 @@ final class ModelledWorkloads {
           Attributes.FEWEST_MEMBERS,
           Attributes.DRAINED_OF_FEWEST);
 
+  /**
+   * A line that gives a fact about a workload.
+   *
+   * @param workload its index in the list of all workloads
+   */
   private record Sighting(int line, int workload) {}
 
   private final List<Workload> workloads = new ArrayList<>();
-  private final Map<String, List<Sighting>> byFile = new HashMap<>();
+  private final Map<String, List<Sighting>> sightingsByFile = new HashMap<>();
 
   /** Indexes the facts that lie in these files. */
   ModelledWorkloads(List<Design> before, List<Design> after, Set<String> files) {
-    Map<List<Object>, RuleSubject> current = new HashMap<>();
+    Map<List<Object>, RuleSubject> afterByEnvironmentAndId = new HashMap<>();
     for (Design design : after) {
-      subjects(design).forEach(it -> current.put(List.of(design.environment(), it.id()), it));
+      subjects(design)
+          .forEach(it -> afterByEnvironmentAndId.put(List.of(design.environment(), it.id()), it));
     }
     for (Design design : before) {
       for (RuleSubject subject : subjects(design).toList()) {
-        RuleSubject now = current.get(List.of(design.environment(), subject.id()));
-        Workload workload = new Workload(design.environment(), subject, Optional.ofNullable(now));
+        RuleSubject subjectAfter =
+            afterByEnvironmentAndId.get(List.of(design.environment(), subject.id()));
+        Workload workload =
+            new Workload(design.environment(), subject, Optional.ofNullable(subjectAfter));
         workloads.add(workload);
 
         subject.facts().all().stream()
             .filter(fact -> workload.isCompared(fact.attribute()))
             .flatMap(fact -> fact.origins().stream())
             .flatMap(origin -> origin.place().stream())
-            .flatMap(at -> Stream.of(at, at.cited()))
+            .flatMap(place -> Stream.of(place, place.cited()))
             .filter(at -> files.contains(at.file()))
             .forEach(this::addSighting);
       }
     }
   }
 
+  /** Records a line for the workload that was added last. */
   private void addSighting(SourceLocation at) {
-    byFile
+    sightingsByFile
         .computeIfAbsent(at.file(), file -> new ArrayList<>())
         .add(new Sighting(at.line(), workloads.size() - 1));
   }
@@ -149,7 +166,8 @@ final class ModelledWorkloads {
   List<Workload> of(PodGroup group) {
     IntSummaryStatistics lines =
         group.settings().stream().mapToInt(Setting::line).summaryStatistics();
-    return byFile.getOrDefault(group.document().file(), List.of()).stream()
+    return sightingsByFile.getOrDefault(group.document().file(), List.of()).stream()
+        // The key that opens the group stands on the line above its first setting.
         .filter(it -> lines.getMin() - 1 <= it.line && it.line <= lines.getMax())
         .map(Sighting::workload)
         .distinct()
