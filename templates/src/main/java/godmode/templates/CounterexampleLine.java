@@ -20,28 +20,28 @@ public record CounterexampleLine(int number, List<Step> steps) {
 
   /** The steps of a counterexample, merging those that repeat the previous step on another node. */
   public static List<CounterexampleLine> of(Counterexample counterexample) {
-    List<CounterexampleLine> beats = new ArrayList<>();
-    List<Step> alike = new ArrayList<>();
+    List<CounterexampleLine> lines = new ArrayList<>();
+    List<Step> repeatedSteps = new ArrayList<>();
     for (Step step : counterexample.steps()) {
-      if (!alike.isEmpty() && !repeats(step, alike.get(0))) {
-        beats.add(new CounterexampleLine(after(beats), alike));
-        alike.clear();
+      if (!repeatedSteps.isEmpty() && !repeats(step, repeatedSteps.get(0))) {
+        lines.add(new CounterexampleLine(nextStepNumber(lines), repeatedSteps));
+        repeatedSteps.clear();
       }
-      alike.add(step);
+      repeatedSteps.add(step);
     }
-    beats.add(new CounterexampleLine(after(beats), alike));
-    return List.copyOf(beats);
+    lines.add(new CounterexampleLine(nextStepNumber(lines), repeatedSteps));
+    return List.copyOf(lines);
   }
 
-  private static int after(List<CounterexampleLine> beats) {
-    return 1 + beats.stream().mapToInt(line -> line.steps.size()).sum();
+  private static int nextStepNumber(List<CounterexampleLine> lines) {
+    return 1 + lines.stream().mapToInt(line -> line.steps.size()).sum();
   }
 
-  private static boolean repeats(Step step, Step before) {
-    return step.action().equals(before.action())
-        && step.target().equals(before.target())
-        && step.isFault() == before.isFault()
-        && !step.actor().equals(before.actor());
+  private static boolean repeats(Step step, Step previous) {
+    return step.action().equals(previous.action())
+        && step.target().equals(previous.target())
+        && step.isFault() == previous.isFault()
+        && !step.actor().equals(previous.actor());
   }
 
   /** The first of its steps, which stands for all. */
@@ -51,13 +51,13 @@ public record CounterexampleLine(int number, List<Step> steps) {
 
   /** As a sentence: {@code db-1 stores v1; so do db-2, db-3}. */
   public String sentence() {
-    List<String> others = steps.stream().skip(1).map(Step::actor).toList();
-    if (others.isEmpty()) {
+    List<String> otherActors = steps.stream().skip(1).map(Step::actor).toList();
+    if (otherActors.isEmpty()) {
       return first().sentence();
     }
     return first().sentence()
-        + (others.size() == 1 ? "; so does " : "; so do ")
-        + String.join(", ", others);
+        + (otherActors.size() == 1 ? "; so does " : "; so do ")
+        + String.join(", ", otherActors);
   }
 
   /**
@@ -65,13 +65,14 @@ public record CounterexampleLine(int number, List<Step> steps) {
    * is none.
    */
   public String change() {
-    Map<String, String> last = new LinkedHashMap<>();
+    Map<String, String> lastChangeByVariable = new LinkedHashMap<>();
     for (Step step : steps) {
       if (!step.change().isEmpty()) {
-        last.put(step.change().split("[=:]", 2)[0], step.change());
+        // A change starts with the name of what changed, followed by "=" or ":".
+        lastChangeByVariable.put(step.change().split("[=:]", 2)[0], step.change());
       }
     }
-    return String.join(", ", last.values());
+    return String.join(", ", lastChangeByVariable.values());
   }
 
   /** Whether it is an injected fault and not a step of the system. */

@@ -45,7 +45,7 @@ public record DataClass(
     List<Cluster> holders =
         review.designs().stream()
             .map(design -> stores.stream().flatMap(id -> design.cluster(id).stream()).toList())
-            .filter(found -> !found.isEmpty())
+            .filter(clusters -> !clusters.isEmpty())
             .findFirst()
             .orElse(List.of());
     Facts facts = holders.isEmpty() ? declaredFacts(name, declared) : holders.get(0).facts();
@@ -63,7 +63,8 @@ public record DataClass(
         List.of(Attributes.READS, Attributes.PARTITION, Attributes.ELSE, Attributes.CONFLICTS)) {
       declared
           .at(DesignRecordKey.of(attribute.record(), name))
-          .ifPresent(given -> add(facts, attribute, given.text(), given.origin()));
+          .ifPresent(
+              declaredValue -> add(facts, attribute, declaredValue.text(), declaredValue.origin()));
     }
     return facts.facts();
   }

@@ -39,9 +39,9 @@ public record FactRow(String subject, String text, Optional<SourceLocation> at, 
   }
 
   private static Optional<FactRow> of(String subject, Facts facts, Attribute<?> attribute) {
-    boolean given =
+    boolean hasFact =
         facts.all().stream().anyMatch(f -> f.attribute().name().equals(attribute.name()));
-    return given ? Optional.of(of(subject, facts.get(attribute))) : Optional.empty();
+    return hasFact ? Optional.of(of(subject, facts.get(attribute))) : Optional.empty();
   }
 
   /** One fact. */
@@ -64,11 +64,11 @@ public record FactRow(String subject, String text, Optional<SourceLocation> at, 
 
   private static String sides(Fact.Disputed<?> disputed) {
     return disputed.sides().stream()
-        .map(side -> ValueFormat.text(side.known()) + at(side.reasons()))
+        .map(side -> ValueFormat.text(side.known()) + locationSuffix(side.reasons()))
         .collect(Collectors.joining(", "));
   }
 
-  private static String at(List<FactOrigin> reasons) {
+  private static String locationSuffix(List<FactOrigin> reasons) {
     return reasons.stream()
         .flatMap(origin -> origin.place().stream())
         .findFirst()

@@ -52,6 +52,7 @@ public record FindingGroup(List<Finding> findings) {
   public static List<FindingGroup> byComponent(List<Finding> findings) {
     Map<Object, List<Finding>> groups = new LinkedHashMap<>();
     for (Finding finding : findings) {
+      // A finding without a component gets a number as its key, which no other finding shares.
       Object key = finding.component().isEmpty() ? groups.size() : finding.component();
       groups.computeIfAbsent(key, unused -> new ArrayList<>()).add(finding);
     }
@@ -75,10 +76,11 @@ public record FindingGroup(List<Finding> findings) {
 
   /** Whether the remedies differ only in the name of the subject and in what is quoted. */
   public boolean hasOneFix() {
-    return findings.stream().map(FindingGroup::shape).distinct().count() == 1;
+    return findings.stream().map(FindingGroup::fixWithoutNames).distinct().count() == 1;
   }
 
-  private static String shape(Finding finding) {
+  private static String fixWithoutNames(Finding finding) {
+    // Empties quoted names such as 'orders'; NUL stands for the subject, as no text contains it.
     return finding.fix().replaceAll("'[^']*'", "''").replace(finding.subject(), "\u0000");
   }
 }

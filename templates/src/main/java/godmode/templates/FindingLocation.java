@@ -18,12 +18,12 @@ public final class FindingLocation {
   public static SourceLocation of(Finding finding, Review review) {
     return finding.places().stream()
         .findFirst()
-        .or(() -> record(review))
-        .or(() -> sighting(review))
+        .or(() -> startOfDesignRecord(review))
+        .or(() -> startOfFirstComponentFile(review))
         .orElseGet(() -> SourceLocation.startOf(".godmode/" + review.system() + ".design.yaml"));
   }
 
-  private static Optional<SourceLocation> record(Review review) {
+  private static Optional<SourceLocation> startOfDesignRecord(Review review) {
     return review.declared().all().values().stream()
         .map(DeclaredValues.Declared::origin)
         .flatMap(origin -> origin.place().stream())
@@ -31,7 +31,7 @@ public final class FindingLocation {
         .findFirst();
   }
 
-  private static Optional<SourceLocation> sighting(Review review) {
+  private static Optional<SourceLocation> startOfFirstComponentFile(Review review) {
     return review.topology().components().stream()
         .flatMap(component -> component.detectionSites().stream())
         .map(DetectionSite::at)

@@ -19,50 +19,53 @@ import org.jspecify.annotations.Nullable;
  * instantiate objects.
  */
 public final class FreemarkerTemplateLoader {
-  private final Class<?> beside;
+  private final Class<?> templateOwner;
   private final OutputFormat format;
-  private @Nullable Configuration templates;
+  private @Nullable Configuration configuration;
 
   /**
-   * @param beside the class whose package holds the templates
+   * Creates a loader for the templates of one package.
+   *
+   * @param templateOwner the class whose package holds the templates
    * @param format how text is escaped where a template does not say otherwise
    */
-  public FreemarkerTemplateLoader(Class<?> beside, OutputFormat format) {
-    this.beside = beside;
+  public FreemarkerTemplateLoader(Class<?> templateOwner, OutputFormat format) {
+    this.templateOwner = templateOwner;
     this.format = format;
   }
 
   /** Created on first use, because many runs render no template. */
-  private synchronized Configuration templates() {
-    if (templates == null) {
-      templates = configured();
+  private synchronized Configuration configuration() {
+    if (configuration == null) {
+      configuration = newConfiguration();
     }
-    return templates;
+    return configuration;
   }
 
-  private Configuration configured() {
-    Configuration templates = new Configuration(Configuration.VERSION_2_3_34);
-    templates.setTemplateLoader(new ClassTemplateLoader(beside, ""));
-    templates.setObjectWrapper(new DefaultObjectWrapper(Configuration.VERSION_2_3_34));
-    templates.setDefaultEncoding(StandardCharsets.UTF_8.name());
-    templates.setLocale(Locale.ROOT);
-    templates.setNumberFormat("c");
-    templates.setBooleanFormat("c");
-    templates.setOutputFormat(format);
-    templates.setAutoEscapingPolicy(Configuration.ENABLE_IF_SUPPORTED_AUTO_ESCAPING_POLICY);
-    templates.setNewBuiltinClassResolver(TemplateClassResolver.ALLOWS_NOTHING_RESOLVER);
-    templates.setAPIBuiltinEnabled(false);
-    templates.setTemplateExceptionHandler(TemplateExceptionHandler.RETHROW_HANDLER);
-    templates.setLogTemplateExceptions(false);
-    templates.setLocalizedLookup(false);
-    return templates;
+  private Configuration newConfiguration() {
+    Configuration settings = new Configuration(Configuration.VERSION_2_3_34);
+    settings.setTemplateLoader(new ClassTemplateLoader(templateOwner, ""));
+    settings.setObjectWrapper(new DefaultObjectWrapper(Configuration.VERSION_2_3_34));
+    settings.setDefaultEncoding(StandardCharsets.UTF_8.name());
+    settings.setLocale(Locale.ROOT);
+    // "c" is the computer format: numbers without grouping, and "true" or "false".
+    settings.setNumberFormat("c");
+    settings.setBooleanFormat("c");
+    settings.setOutputFormat(format);
+    settings.setAutoEscapingPolicy(Configuration.ENABLE_IF_SUPPORTED_AUTO_ESCAPING_POLICY);
+    settings.setNewBuiltinClassResolver(TemplateClassResolver.ALLOWS_NOTHING_RESOLVER);
+    settings.setAPIBuiltinEnabled(false);
+    settings.setTemplateExceptionHandler(TemplateExceptionHandler.RETHROW_HANDLER);
+    settings.setLogTemplateExceptions(false);
+    settings.setLocalizedLookup(false);
+    return settings;
   }
 
   /** The text of a template that reads these facts as {@code it}. */
   public String render(String name, Object facts) {
     StringWriter out = new StringWriter();
     try {
-      templates().getTemplate(name).process(Map.of("it", facts), out);
+      configuration().getTemplate(name).process(Map.of("it", facts), out);
     } catch (IOException | TemplateException defect) {
       throw new IllegalStateException("template " + name + " cannot be filled", defect);
     }

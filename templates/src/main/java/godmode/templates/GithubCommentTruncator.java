@@ -10,8 +10,8 @@ public final class GithubCommentTruncator {
   /** Room for what follows the cut. */
   private static final int RESERVE = 500;
 
-  private static final String OPEN = "<details>";
-  private static final String CLOSED = "</details>";
+  private static final String DETAILS_START = "<details>";
+  private static final String DETAILS_END = "</details>";
   private static final String FENCE = "```";
 
   private GithubCommentTruncator() {}
@@ -22,15 +22,16 @@ public final class GithubCommentTruncator {
       return text;
     }
     StringBuilder kept = new StringBuilder();
-    Deque<String> open = new ArrayDeque<>();
+    Deque<String> pendingClosers = new ArrayDeque<>();
     for (String line : text.split("\n", -1)) {
       if (kept.length() + line.length() + 1 > CHARACTERS_MAX - RESERVE) {
         break;
       }
       kept.append(line).append('\n');
-      follow(line, open);
+      trackOpenBlocks(line, pendingClosers);
     }
-    open.forEach(end -> kept.append(end).append('\n'));
+    // An open code fence or <details> would swallow the note.
+    pendingClosers.forEach(closer -> kept.append(closer).append('\n'));
     return kept
         + "\n"
         + "**The rest is cut: GitHub accepts 65,536 characters in a comment.** The log of the job,"
@@ -38,19 +39,19 @@ public final class GithubCommentTruncator {
   }
 
   /** Tracks the constructs that are still open after a line, innermost first. */
-  private static void follow(String line, Deque<String> open) {
+  private static void trackOpenBlocks(String line, Deque<String> pendingClosers) {
     if (line.startsWith(FENCE)) {
-      if (FENCE.equals(open.peek())) {
-        open.pop();
+      if (FENCE.equals(pendingClosers.peek())) {
+        pendingClosers.pop();
       } else {
-        open.push(FENCE);
+        pendingClosers.push(FENCE);
       }
     }
-    if (line.contains(OPEN)) {
-      open.push(CLOSED);
+    if (line.contains(DETAILS_START)) {
+      pendingClosers.push(DETAILS_END);
     }
-    if (line.contains(CLOSED) && CLOSED.equals(open.peek())) {
-      open.pop();
+    if (line.contains(DETAILS_END) && DETAILS_END.equals(pendingClosers.peek())) {
+      pendingClosers.pop();
     }
   }
 }

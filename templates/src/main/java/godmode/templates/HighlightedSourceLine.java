@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
  */
 public record HighlightedSourceLine(List<String> cells, int from, int to) {
 
-  /** A new object, as Java and JavaScript write it. */
-  private static final Pattern NEW = Pattern.compile("new\\s+[\\p{L}_@]");
+  /** Matches the start of {@code new Order(...)}, as Java and JavaScript write it. */
+  private static final Pattern CONSTRUCTOR_CALL = Pattern.compile("new\\s+[\\p{L}_@]");
 
   /** In characters. A longer line is machine-generated. */
   private static final int LINE_MAX = 4_000;
@@ -30,7 +30,7 @@ public record HighlightedSourceLine(List<String> cells, int from, int to) {
     cells = List.copyOf(cells);
   }
 
-  /** The frame of a place; nothing where the file cannot be shown. */
+  /** The line of a location, highlighted from its column; empty if the line cannot be shown. */
   public static Optional<HighlightedSourceLine> of(SourceLocation at, SourceLines sources) {
     List<String> lines = sources.of(at.file());
     return at.line() <= lines.size() && isShown(lines.get(at.line() - 1))
@@ -49,7 +49,7 @@ public record HighlightedSourceLine(List<String> cells, int from, int to) {
       return at.column();
     }
     int from = line.offsetByCodePoints(0, at.column() - 1);
-    int end = token(line, from, line.stripTrailing().length());
+    int end = tokenEnd(line, from, line.stripTrailing().length());
     return line.codePointCount(0, Math.max(from, end)) + 1;
   }
 
@@ -65,78 +65,82 @@ public record HighlightedSourceLine(List<String> cells, int from, int to) {
     }
     int end = line.stripTrailing().length();
     int column = Math.min(at.column() - 1, line.codePointCount(0, line.length()));
-    int point = Math.max(start, line.offsetByCodePoints(0, column));
-    if (start >= end || point >= end) {
-      point = start;
+    int highlightStart = Math.max(start, line.offsetByCodePoints(0, column));
+    // A column beyond the end of the line highlights the first word instead.
+    if (start >= end || highlightStart >= end) {
+      highlightStart = start;
     }
-    int pointEnd = token(line, point, end);
-    BitSet hidden = secrets.hidden(at.line() - 1, point);
+    int highlightEnd = tokenEnd(line, highlightStart, end);
+    BitSet hidden = secrets.hidden(at.line() - 1, highlightStart);
     List<String> cells = new ArrayList<>();
-    int from = 0;
-    int to = 0;
+    int fromCell = 0;
+    int toCell = 0;
     int next;
     for (int i = start; i < end; i = next) {
       next = i + Character.charCount(line.codePointAt(i));
-      if (i == point) {
-        from = cells.size();
+      if (i == highlightStart) {
+        fromCell = cells.size();
       }
       if (!hidden.get(i)) {
-        String c = line.substring(i, next);
-        cells.add(c.equals("\t") ? "  " : UntrustedTextEscaper.line(c));
+        String character = line.substring(i, next);
+        cells.add(character.equals("\t") ? "  " : UntrustedTextEscaper.line(character));
       } else if (i == start || !hidden.get(i - 1)) {
+        // One mask stands for a whole secret, which also hides its length.
         cells.add(Secrets.MASK);
       }
-      if (i == point && hidden.get(i)) {
-        from = cells.size() - 1;
+      // A highlight that starts inside a secret begins at its mask.
+      if (i == highlightStart && hidden.get(i)) {
+        fromCell = cells.size() - 1;
       }
-      if (i < pointEnd) {
-        to = cells.size();
+      if (i < highlightEnd) {
+        toCell = cells.size();
       }
     }
     return cells.isEmpty()
         ? Optional.empty()
-        : Optional.of(new HighlightedSourceLine(cells, from, to));
+        : Optional.of(new HighlightedSourceLine(cells, fromCell, toCell));
   }
 
   /** The end of the word, quoted string, bracket or constructor call that starts there. */
-  private static int token(String line, int from, int end) {
+  private static int tokenEnd(String line, int from, int end) {
     char first = line.charAt(from);
-    if (NEW.matcher(line).region(from, end).lookingAt()) {
-      return creation(line, from, end);
+    if (CONSTRUCTOR_CALL.matcher(line).region(from, end).lookingAt()) {
+      return constructorCallEnd(line, from, end);
     }
     if (first == '"' || first == '\'') {
-      int close = line.indexOf(first, from + 1);
-      return close < 0 || close >= end ? end : close + 1;
+      int closingQuote = line.indexOf(first, from + 1);
+      return closingQuote < 0 || closingQuote >= end ? end : closingQuote + 1;
     }
     int depth = 0;
-    int at = from;
-    for (; at < end; at++) {
-      char c = line.charAt(at);
+    int index = from;
+    for (; index < end; index++) {
+      char c = line.charAt(index);
       if (c == '{' || c == '[') {
         depth++;
       } else if (c == '}' || c == ']') {
         depth--;
       }
-      boolean ends = Character.isWhitespace(c) || ",;()\"'<>".indexOf(c) >= 0;
-      if (depth < 0 || (depth == 0 && ends && at > from)) {
+      boolean isDelimiter = Character.isWhitespace(c) || ",;()\"'<>".indexOf(c) >= 0;
+      if (depth < 0 || (depth == 0 && isDelimiter && index > from)) {
         break;
       }
     }
-    boolean isKey = at - 1 > from && line.charAt(at - 1) == ':';
-    return isKey ? at - 1 : at;
+    // The colon after a YAML key is not part of the token.
+    boolean isKey = index - 1 > from && line.charAt(index - 1) == ':';
+    return isKey ? index - 1 : index;
   }
 
   /** Where {@code new Order(1, items())} ends; an anonymous class is marked up to its brace. */
-  private static int creation(String line, int from, int end) {
+  private static int constructorCallEnd(String line, int from, int end) {
     int depth = 0;
-    for (int at = from; at < end; at++) {
-      char c = line.charAt(at);
+    for (int index = from; index < end; index++) {
+      char c = line.charAt(index);
       depth += "([<".indexOf(c) >= 0 ? 1 : ")]>".indexOf(c) >= 0 ? -1 : 0;
       if (depth < 0 || (depth == 0 && (c == ';' || c == ',' || c == '{'))) {
-        return line.substring(0, at).stripTrailing().length();
+        return line.substring(0, index).stripTrailing().length();
       }
       if (depth == 0 && (c == ')' || c == ']')) {
-        return at + 1;
+        return index + 1;
       }
     }
     return end;

@@ -35,17 +35,17 @@ public final class PlannedStoreSettings {
       store
           .fact(Attributes.REPLICATION_FACTOR)
           .value()
-          .ifPresent(n -> settings.add("default.replication.factor=" + n));
+          .ifPresent(factor -> settings.add("default.replication.factor=" + factor));
       store
           .fact(Attributes.MIN_INSYNC_REPLICAS)
           .value()
-          .ifPresent(n -> settings.add("min.insync.replicas=" + n + " and acks=all"));
+          .ifPresent(minimum -> settings.add("min.insync.replicas=" + minimum + " and acks=all"));
     } else {
       store
           .detected()
           .get(Attributes.REPLICATION_FACTOR)
           .value()
-          .ifPresent(n -> settings.add(n + " copies of each item"));
+          .ifPresent(factor -> settings.add(factor + " copies of each item"));
     }
     store
         .declared()

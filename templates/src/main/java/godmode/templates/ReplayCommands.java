@@ -21,27 +21,29 @@ public final class ReplayCommands {
   /**
    * The command that reruns a model.
    *
-   * @param with the values that override the design
-   * @param set what was decided on the command line
+   * @param overrides the values that override the design
+   * @param decisions what was decided on the command line
    */
   public static String command(
-      ModelCheckRun simulation, Map<String, String> with, Map<String, String> set) {
+      ModelCheckRun simulation, Map<String, String> overrides, Map<String, String> decisions) {
     return search(simulation.rule(), simulation.subject(), simulation.environment())
-        + options(" --with ", with)
-        + options(" --set ", set);
+        + options(" --with ", overrides)
+        + options(" --set ", decisions);
   }
 
   private static String options(String option, Map<String, String> values) {
     return values.entrySet().stream()
-        .map(entry -> option + word(entry.getKey() + "=" + entry.getValue()))
+        .map(entry -> option + shellWord(entry.getKey() + "=" + entry.getValue()))
         .collect(Collectors.joining());
   }
 
-  private static String search(String rule, String subject, Environment in) {
+  private static String search(String rule, String subject, Environment environment) {
     return "godmode simulate "
         + rule
-        + (subject.isEmpty() ? "" : " --on " + word(subject))
-        + (in.equals(Environment.DEFAULT) ? "" : " --env " + word(in.name()));
+        + (subject.isEmpty() ? "" : " --on " + shellWord(subject))
+        + (environment.equals(Environment.DEFAULT)
+            ? ""
+            : " --env " + shellWord(environment.name()));
   }
 
   /** The command that replays the same execution. */
@@ -50,7 +52,8 @@ public final class ReplayCommands {
   }
 
   /** Quotes a text as one shell word. */
-  private static String word(String text) {
+  private static String shellWord(String text) {
+    // Words such as "orders-db" or "replicas=3" hold nothing that a shell interprets.
     return text.matches("[\\w./:@=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 }

@@ -39,7 +39,7 @@ public record RequirementRow(
 
   /** The rows of a review, the worst first. */
   public static List<RequirementRow> of(Review review) {
-    Map<Key, List<Requirement>> alike = new LinkedHashMap<>();
+    Map<Key, List<Requirement>> requirementsByKey = new LinkedHashMap<>();
     for (Requirement requirement : Requirements.of(review)) {
       Key key =
           new Key(
@@ -48,35 +48,39 @@ public record RequirementRow(
               DecisionOrigin.of(review.declared(), requirement.path()),
               have(requirement, review.designs().size() > 1),
               change(requirement));
-      alike.computeIfAbsent(key, unused -> new ArrayList<>()).add(requirement);
+      requirementsByKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(requirement);
     }
-    return alike.entrySet().stream().map(it -> row(it.getKey(), it.getValue())).toList();
+    return requirementsByKey.entrySet().stream()
+        .map(it -> row(it.getKey(), it.getValue()))
+        .toList();
   }
 
-  private static RequirementRow row(Key key, List<Requirement> all) {
-    List<String> subjects = all.stream().map(Requirement::subject).distinct().toList();
-    boolean several = subjects.size() > 1;
+  private static RequirementRow row(Key key, List<Requirement> requirements) {
+    List<String> subjects = requirements.stream().map(Requirement::subject).distinct().toList();
+    boolean hasSeveralSubjects = subjects.size() > 1;
     return new RequirementRow(
-        all.get(0),
+        requirements.get(0),
         subjects,
-        SharedPhrases.some(all.stream().map(Requirement::label).distinct().toList(), NAMES_SHOWN)
-            + (several ? " must each " : " must ")
+        SharedPhrases.some(
+                requirements.stream().map(Requirement::label).distinct().toList(), NAMES_SHOWN)
+            + (hasSeveralSubjects ? " must each " : " must ")
             + key.need(),
         key.source(),
         key.have(),
         key.change(),
-        all.stream()
-            .flatMap(requirement -> requirement.evidence().stream().limit(several ? 1 : 2))
+        requirements.stream()
+            .flatMap(
+                requirement -> requirement.evidence().stream().limit(hasSeveralSubjects ? 1 : 2))
             .distinct()
             .toList());
   }
 
   private static String have(Requirement requirement, boolean severalEnvironments) {
-    boolean isNamed =
+    boolean namesEnvironment =
         severalEnvironments
             && requirement.kind() != Requirement.Kind.DUPLICATES
             && !requirement.environment().equals(Environment.DEFAULT);
-    return (isNamed ? "In " + requirement.environment() + ": " : "") + requirement.have();
+    return (namesEnvironment ? "In " + requirement.environment() + ": " : "") + requirement.have();
   }
 
   private static String change(Requirement requirement) {
@@ -94,6 +98,7 @@ public record RequirementRow(
         .filter(row -> row.first().status().isGap() && row.subjects().contains(finding.subject()))
         .anyMatch(
             row ->
+                // The finding states the same need, or points to the same place.
                 finding.what().endsWith(row.first().need())
                     || finding.places().stream().limit(1).anyMatch(row.evidence()::contains));
   }

@@ -66,18 +66,19 @@ public record ReviewHeadline(
     Design design = review.design();
     List<DataClass> data = DataClass.of(review);
     SystemConsistency consistency = SystemConsistency.of(review.designs(), review.declared());
-    Optional<SystemTradeOff> ofFunctions = SystemTradeOff.of(review);
+    Optional<SystemTradeOff> functionTradeOff = SystemTradeOff.of(review);
     String sharding = decided(design.fact(Attributes.SHARDING_STRATEGY));
     return new ReviewHeadline(
         review.system(),
         review.declared().text("system.topology").orElse(NOT_DECIDED),
         nodes(design),
-        ofFunctions
-            .map(it -> said(it, it.cap()))
-            .orElseGet(() -> of(consistency, consistency.cap())),
-        ofFunctions
-            .map(it -> said(it, it.pacelc()))
-            .orElseGet(() -> of(consistency, consistency.pacelc())),
+        // What the users' functions do takes precedence over the decisions about classes of data.
+        functionTradeOff
+            .map(it -> tradeOffLabel(it, it.cap()))
+            .orElseGet(() -> consistencyLabel(consistency, consistency.cap())),
+        functionTradeOff
+            .map(it -> tradeOffLabel(it, it.pacelc()))
+            .orElseGet(() -> consistencyLabel(consistency, consistency.pacelc())),
         consistency(
             consistency, ConsistencyRequirement.of(review).map(ConsistencyRequirement::level)),
         design.operations().size(),
@@ -98,7 +99,7 @@ public record ReviewHeadline(
     return consistency.contradictions().isEmpty() ? level.orElse(NOT_DECIDED) : CONTRADICTION;
   }
 
-  private static String said(SystemTradeOff tradeOff, Optional<String> word) {
+  private static String tradeOffLabel(SystemTradeOff tradeOff, Optional<String> word) {
     return word.orElse(tradeOff.usesNetwork() ? UNKNOWN : NONE);
   }
 
@@ -120,8 +121,8 @@ public record ReviewHeadline(
         .map(n -> cluster.id() + " " + n);
   }
 
-  /** What the model says; nothing where no data has replicas, and open while one is undecided. */
-  private static String of(SystemConsistency consistency, Optional<String> word) {
+  /** The CAP or PACELC class; "-" if no data has replicas, and "not decided" if it is open. */
+  private static String consistencyLabel(SystemConsistency consistency, Optional<String> word) {
     if (!consistency.contradictions().isEmpty()) {
       return CONTRADICTION;
     }
@@ -129,22 +130,23 @@ public record ReviewHeadline(
   }
 
   private static String quorum(Review review, Design design) {
-    Optional<Integer> declared =
+    Optional<Integer> declaredMembers =
         review
             .declared()
             .text("consensus.members")
+            // Accepts 1 to 9999, so that parsing cannot fail.
             .filter(text -> text.matches("[1-9]\\d{0,3}"))
             .map(Integer::valueOf);
-    if (declared.isPresent()) {
-      return Majority.of(declared.get()) + " of " + declared.get();
+    if (declaredMembers.isPresent()) {
+      return Majority.of(declaredMembers.get()) + " of " + declaredMembers.get();
     }
     Map<String, String> quorums = new LinkedHashMap<>();
     for (Cluster cluster : design.clusters()) {
       Replication replication = FailureModel.of(design, cluster).replication();
       Optional<Integer> voters = replication.voters().value().filter(n -> n > 1);
-      Optional<Integer> needed = replication.votesNeeded().value();
-      if (voters.isPresent() && needed.isPresent()) {
-        quorums.put(cluster.id(), needed.get() + " of " + voters.get());
+      Optional<Integer> votesNeeded = replication.votesNeeded().value();
+      if (voters.isPresent() && votesNeeded.isPresent()) {
+        quorums.put(cluster.id(), votesNeeded.get() + " of " + voters.get());
       }
     }
     return quorums.isEmpty()
@@ -164,11 +166,12 @@ public record ReviewHeadline(
     if (!strategies.isEmpty()) {
       return String.join(", ", strategies);
     }
-    boolean allSettled =
+    // Data with one copy, or that refuses writes in a partition (CP), has no conflicting writes.
+    boolean cannotConflict =
         !data.isEmpty()
             && data.stream()
                 .allMatch(d -> d.isSingleCopy() || d.cap().filter("CP"::equals).isPresent());
-    return allSettled ? NONE : NOT_DECIDED;
+    return cannotConflict ? NONE : NOT_DECIDED;
   }
 
   private static String leader(Design design) {
@@ -199,6 +202,7 @@ public record ReviewHeadline(
     return tokens.stream().allMatch(token -> token.value().isPresent()) ? "yes" : NOT_DECIDED;
   }
 
+  /** A lock that only avoids duplicate work can tolerate a stale holder, so it needs no token. */
   private static boolean needsFencing(MutualExclusionGuard guard) {
     return guard.kind() == MutualExclusionKind.LEADER
         || guard

@@ -17,9 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Selects the facts of a design that a part depends on. */
+/** Selects the facts of a design that one section of the review, such as consensus, depends on. */
 final class SectionFacts {
-  private static final List<Attribute<?>> GUARD =
+  private static final List<Attribute<?>> GUARD_ATTRIBUTES =
       List.of(
           Attributes.MECHANISM,
           Attributes.PURPOSE,
@@ -38,20 +38,20 @@ final class SectionFacts {
   static List<FactRow> of(ReviewSection section, Review review, Design design) {
     SectionFacts facts = new SectionFacts(review, design);
     switch (section) {
-      case CAP -> facts.cap();
-      case CONSENSUS -> facts.consensus();
-      case LOCK -> facts.guards(List.of(MutualExclusionKind.LOCK));
-      case SHARD -> facts.sharding();
-      case CONSISTENCY -> facts.consistency();
+      case CAP -> facts.addCapFacts();
+      case CONSENSUS -> facts.addConsensusFacts();
+      case LOCK -> facts.addGuardFacts(List.of(MutualExclusionKind.LOCK));
+      case SHARD -> facts.addShardingFacts();
+      case CONSISTENCY -> facts.addConsistencyFacts();
       case LEADER ->
-          facts.guards(List.of(MutualExclusionKind.LEADER, MutualExclusionKind.SCHEDULE));
-      case PARTITION -> facts.partition();
+          facts.addGuardFacts(List.of(MutualExclusionKind.LEADER, MutualExclusionKind.SCHEDULE));
+      case PARTITION -> facts.addPartitionFacts();
       case TOPOLOGY, FAILURES, VALIDATE -> {}
     }
     return facts.rows;
   }
 
-  private void cap() {
+  private void addCapFacts() {
     for (DataClass data : DataClass.of(review)) {
       String subject = "data " + data.name();
       if (!data.stores().isEmpty()) {
@@ -64,11 +64,11 @@ final class SectionFacts {
               List.of(Attributes.READS, Attributes.PARTITION, Attributes.ELSE)));
       data.pacelc().ifPresent(c -> rows.add(FactRow.derived(subject, "PACELC " + c.word())));
     }
-    clusters(Attributes.MEMBERS, Attributes.REPLICATION_FACTOR);
-    all(design.operations(), Attributes.CONSISTENCY);
+    addForClusters(Attributes.MEMBERS, Attributes.REPLICATION_FACTOR);
+    addForEach(design.operations(), Attributes.CONSISTENCY);
   }
 
-  private void consensus() {
+  private void addConsensusFacts() {
     add(design, Attributes.CONSENSUS_PROTOCOL, Attributes.CONSENSUS_BECAUSE);
     for (Cluster cluster : design.clusters()) {
       add(
@@ -79,33 +79,33 @@ final class SectionFacts {
           Attributes.SENTINELS,
           Attributes.SENTINEL_QUORUM,
           Attributes.UNCLEAN_LEADER_ELECTION);
-      quorum(cluster);
+      addQuorum(cluster);
     }
   }
 
-  private void quorum(Cluster cluster) {
+  private void addQuorum(Cluster cluster) {
     Replication replication = FailureModel.of(design, cluster).replication();
     Optional<Integer> voters = replication.voters().value().filter(n -> n > 0);
-    Optional<Integer> needed = replication.votesNeeded().value();
-    if (voters.isEmpty() || needed.isEmpty()) {
+    Optional<Integer> votesNeeded = replication.votesNeeded().value();
+    if (voters.isEmpty() || votesNeeded.isEmpty()) {
       return;
     }
-    String noun = needed.get() == Majority.of(voters.get()) ? "majority " : "quorum ";
-    String tolerated = ValueFormat.count(Math.max(0, voters.get() - needed.get()), "failure");
+    String noun = votesNeeded.get() == Majority.of(voters.get()) ? "majority " : "quorum ";
+    String tolerated = ValueFormat.count(Math.max(0, voters.get() - votesNeeded.get()), "failure");
     rows.add(
         FactRow.derived(
             cluster.id(),
-            noun + needed.get() + " of " + voters.get() + ", tolerates " + tolerated));
+            noun + votesNeeded.get() + " of " + voters.get() + ", tolerates " + tolerated));
   }
 
-  private void sharding() {
+  private void addShardingFacts() {
     add(design, Attributes.SHARDING_STRATEGY, Attributes.SHARDING_KEY);
-    all(design.channels(), Attributes.PARTITIONS);
-    clusters(Attributes.MEMBERS);
+    addForEach(design.channels(), Attributes.PARTITIONS);
+    addForClusters(Attributes.MEMBERS);
   }
 
-  private void consistency() {
-    all(design.operations(), Attributes.CONSISTENCY);
+  private void addConsistencyFacts() {
+    addForEach(design.operations(), Attributes.CONSISTENCY);
     for (DataClass data : DataClass.of(review)) {
       rows.addAll(
           FactRow.of(
@@ -113,7 +113,7 @@ final class SectionFacts {
               data.facts(),
               List.of(Attributes.READS, Attributes.PARTITION, Attributes.CONFLICTS)));
     }
-    clusters(
+    addForClusters(
         Attributes.REPLICATION_STYLE,
         Attributes.REPLICATION_MODE,
         Attributes.REPLICATION_FACTOR,
@@ -122,7 +122,7 @@ final class SectionFacts {
         Attributes.WRITE_QUORUM);
   }
 
-  private void partition() {
+  private void addPartitionFacts() {
     add(
         design,
         Attributes.PARTITION_DETECTION,
@@ -138,37 +138,40 @@ final class SectionFacts {
           Attributes.MIN_INSYNC_REPLICAS,
           Attributes.FAILOVER,
           Attributes.UNCLEAN_LEADER_ELECTION);
-      quorum(cluster);
+      addQuorum(cluster);
     }
   }
 
-  private void guards(List<MutualExclusionKind> kinds) {
+  private void addGuardFacts(List<MutualExclusionKind> kinds) {
     for (MutualExclusionGuard guard : design.guards()) {
       if (kinds.contains(guard.kind())) {
-        sightings(guard);
-        rows.addAll(FactRow.of(guard, GUARD));
+        addDetectionSite(guard);
+        rows.addAll(FactRow.of(guard, GUARD_ATTRIBUTES));
       }
     }
   }
 
-  private void sightings(MutualExclusionGuard guard) {
+  private void addDetectionSite(MutualExclusionGuard guard) {
     Topology topology = review.topology();
     topology.guards().stream()
         .filter(site -> site.name().equals(guard.id()) && site.kind() == guard.kind())
         .flatMap(site -> site.detectionSites().stream())
         .findFirst()
         .ifPresent(
-            seen ->
+            detection ->
                 rows.add(
                     FactRow.seen(
-                        guard.id(), "taken by " + guard.component(), seen.at(), seen.detector())));
+                        guard.id(),
+                        "taken by " + guard.component(),
+                        detection.at(),
+                        detection.detector())));
   }
 
-  private void clusters(Attribute<?>... attributes) {
-    all(design.clusters(), attributes);
+  private void addForClusters(Attribute<?>... attributes) {
+    addForEach(design.clusters(), attributes);
   }
 
-  private void all(List<? extends RuleSubject> subjects, Attribute<?>... attributes) {
+  private void addForEach(List<? extends RuleSubject> subjects, Attribute<?>... attributes) {
     subjects.forEach(subject -> add(subject, attributes));
   }
 

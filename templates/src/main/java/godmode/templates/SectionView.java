@@ -44,30 +44,32 @@ public record SectionView(
         facts(section, review),
         review.checklist().stream().filter(row -> section.items().contains(row.item())).toList(),
         review.findings().stream().filter(f -> section.items().contains(f.item())).toList(),
-        review.open().stream().filter(decision -> waits(section, decision)).toList());
+        review.open().stream().filter(decision -> belongsTo(section, decision)).toList());
   }
 
   private static List<Row> facts(ReviewSection section, Review review) {
-    Map<FactRow, List<Environment>> byFact = new LinkedHashMap<>();
+    Map<FactRow, List<Environment>> environmentsByFact = new LinkedHashMap<>();
     for (Design design : review.designs()) {
       for (FactRow row : SectionFacts.of(section, review, design)) {
-        List<Environment> holds = byFact.computeIfAbsent(row, fact -> new ArrayList<>());
-        if (!holds.contains(design.environment())) {
-          holds.add(design.environment());
+        List<Environment> factEnvironments =
+            environmentsByFact.computeIfAbsent(row, fact -> new ArrayList<>());
+        if (!factEnvironments.contains(design.environment())) {
+          factEnvironments.add(design.environment());
         }
       }
     }
     List<Row> rows = new ArrayList<>();
-    byFact.forEach((fact, environments) -> rows.add(new Row(fact, environments)));
+    environmentsByFact.forEach((fact, environments) -> rows.add(new Row(fact, environments)));
     return rows;
   }
 
-  private static boolean waits(ReviewSection section, OpenDecision decision) {
-    boolean ofLock = decision.path().startsWith("locks.");
-    boolean ofLeader =
+  private static boolean belongsTo(ReviewSection section, OpenDecision decision) {
+    boolean isAboutLock = decision.path().startsWith("locks.");
+    boolean isAboutLeader =
         decision.path().startsWith("leaders.") || decision.path().startsWith("schedules.");
+    // Locks and leaders share checklist items, so the decision's path tells the sections apart.
     return decision.items().stream().anyMatch(section.items()::contains)
-        && !(section == ReviewSection.LOCK && ofLeader)
-        && !(section == ReviewSection.LEADER && ofLock);
+        && !(section == ReviewSection.LOCK && isAboutLeader)
+        && !(section == ReviewSection.LEADER && isAboutLock);
   }
 }

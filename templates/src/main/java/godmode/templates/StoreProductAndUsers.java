@@ -19,7 +19,9 @@ import java.util.stream.Stream;
 
 /** What a store is and who uses it, as far as the files or a correction of the map say so. */
 public final class StoreProductAndUsers {
-  private static final Pattern TESTS = Pattern.compile("(?i)(^|[-_.])(e2e|tests?)($|[-_.])");
+
+  /** Matches component names such as {@code e2e} and {@code api-tests}, but not {@code contest}. */
+  private static final Pattern TEST_NAME = Pattern.compile("(?i)(^|[-_.])(e2e|tests?)($|[-_.])");
 
   private final Topology topology;
   private final ReviewedStore store;
@@ -68,14 +70,14 @@ public final class StoreProductAndUsers {
                     .min(CitedLocationChooser.FIRST));
   }
 
-  /** Who has its address or uses it in code. */
+  /** The components that have the store's address or use it in code. */
   public List<String> users() {
-    return store.users().stream().filter(id -> works(id) && !onlyStartsAfter(id)).toList();
+    return store.users().stream().filter(id -> servesUsers(id) && !onlyStartsAfter(id)).toList();
   }
 
-  /** Who is only known to start after it. */
+  /** The components that are only known to start after the store. */
   public List<String> dependents() {
-    return store.users().stream().filter(id -> works(id) && onlyStartsAfter(id)).toList();
+    return store.users().stream().filter(id -> servesUsers(id) && onlyStartsAfter(id)).toList();
   }
 
   /** Whether only a correction of the map makes a component its user. */
@@ -93,13 +95,19 @@ public final class StoreProductAndUsers {
   /** Where the files of a user refer to its product, as a client library does. */
   public Optional<SourceLocation> reference(String user) {
     return connections(user)
+        // A dependency without a protocol is only a start order, such as depends_on.
         .filter(it -> it.kind() != ConnectionKind.DEPENDENCY || !it.protocol().isEmpty())
         .flatMap(
             it ->
                 it.detectionSites().stream()
                     .map(DetectionSite::at)
                     .filter(at -> !it.addresses().contains(at)))
-        .filter(at -> definition().filter(own -> own.file().equals(at.file())).isEmpty())
+        // The file that defines the store is no evidence of what the user's own files need.
+        .filter(
+            at ->
+                definition()
+                    .filter(storeLocation -> storeLocation.file().equals(at.file()))
+                    .isEmpty())
         .min(CitedLocationChooser.FIRST);
   }
 
@@ -115,8 +123,8 @@ public final class StoreProductAndUsers {
   }
 
   /** Tests and dashboards do no work for users. */
-  private boolean works(String id) {
-    return !TESTS.matcher(id).find()
+  private boolean servesUsers(String id) {
+    return !TEST_NAME.matcher(id).find()
         && topology.component(id).filter(it -> !it.type().observes()).isPresent();
   }
 }

@@ -16,30 +16,36 @@ public final class SuggestedEdit {
   public static List<String> lines(Patch patch, SourceLines sources) {
     List<String> diff = new ArrayList<>();
     for (Edit edit : patch.edits()) {
-      List<String> file = sources.of(edit.start().file());
-      int first = edit.start().line() - 1;
-      int last = edit.end().line() - 1;
-      boolean wholeLines =
+      List<String> fileLines = sources.of(edit.start().file());
+      int firstLine = edit.start().line() - 1;
+      int lastLine = edit.end().line() - 1;
+      boolean replacesWholeLines =
           edit.start().column() == 1
               && edit.end().column() == 1
               && (edit.text().isEmpty() || edit.text().endsWith("\n"));
-      int end = wholeLines ? last : last + 1;
-      if (file.isEmpty() || end > file.size()) {
+      // An edit of whole lines ends at the start of the next line, which stays unchanged.
+      int endLine = replacesWholeLines ? lastLine : lastLine + 1;
+      if (fileLines.isEmpty() || endLine > fileLines.size()) {
         return List.of();
       }
       diff.add("@@ " + edit.start() + " @@");
-      for (int i = first; i < end; i++) {
+      for (int i = firstLine; i < endLine; i++) {
+        // The column -1 means that no finding points into the line.
         if (!sources.secrets(edit.start().file()).hidden(i, -1).isEmpty()) {
           return List.of();
         }
-        diff.add("-" + file.get(i));
+        diff.add("-" + fileLines.get(i));
       }
       String added =
-          wholeLines
+          replacesWholeLines
               ? edit.text()
-              : file.get(first).substring(0, offset(file.get(first), edit.start().column()))
+              : fileLines
+                      .get(firstLine)
+                      .substring(0, offset(fileLines.get(firstLine), edit.start().column()))
                   + edit.text()
-                  + file.get(last).substring(offset(file.get(last), edit.end().column()));
+                  + fileLines
+                      .get(lastLine)
+                      .substring(offset(fileLines.get(lastLine), edit.end().column()));
       added.lines().forEach(line -> diff.add("+" + line));
     }
     return diff.size() > LINES_MAX

@@ -79,34 +79,37 @@ public record TopologyGraph(List<Box> boxes, List<Arrow> arrows, boolean isLarge
   }
 
   public static TopologyGraph of(Topology topology) {
-    boolean large = topology.components().size() > LARGE;
-    List<Connection> drawn =
+    boolean isLarge = topology.components().size() > LARGE;
+    List<Connection> drawableConnections =
         topology.connections().stream()
             .filter(c -> topology.component(c.source()).isPresent())
             .filter(c -> topology.component(c.target()).isPresent())
             .filter(c -> !c.source().equals(c.target()))
             .toList();
-    Map<String, String> owners = large ? owners(topology, drawn) : Map.of();
-    return new TopologyGraph(boxes(topology, owners), arrows(drawn, owners, large), large);
+    Map<String, String> owners = isLarge ? owners(topology, drawableConnections) : Map.of();
+    return new TopologyGraph(
+        boxes(topology, owners), arrows(drawableConnections, owners, isLarge), isLarge);
   }
 
-  /** The only user of each store that has just one; a user is in no box itself. */
+  /**
+   * The owner of each store with exactly one user. A store that calls something needs its own box.
+   */
   private static Map<String, String> owners(Topology topology, List<Connection> connections) {
-    Map<String, Set<String>> users = new LinkedHashMap<>();
+    Map<String, Set<String>> usersByTarget = new LinkedHashMap<>();
     Set<String> callers = new HashSet<>();
     for (Connection connection : connections) {
       callers.add(connection.source());
       if (!BACKGROUND.contains(connection.kind())) {
-        users
+        usersByTarget
             .computeIfAbsent(connection.target(), unused -> new LinkedHashSet<>())
             .add(connection.source());
       }
     }
     Map<String, String> owners = new LinkedHashMap<>();
     for (Component component : topology.components()) {
-      Set<String> of = users.getOrDefault(component.id(), Set.of());
-      if (component.type().keepsState() && of.size() == 1 && !callers.contains(component.id())) {
-        owners.put(component.id(), of.iterator().next());
+      Set<String> users = usersByTarget.getOrDefault(component.id(), Set.of());
+      if (component.type().keepsState() && users.size() == 1 && !callers.contains(component.id())) {
+        owners.put(component.id(), users.iterator().next());
       }
     }
     return owners;
@@ -126,24 +129,30 @@ public record TopologyGraph(List<Box> boxes, List<Arrow> arrows, boolean isLarge
   }
 
   private static List<Arrow> arrows(
-      List<Connection> connections, Map<String, String> owners, boolean large) {
-    Map<List<Object>, List<Connection>> byPair = new LinkedHashMap<>();
+      List<Connection> connections, Map<String, String> owners, boolean isLarge) {
+    // The key holds the source box, the target box, and whether the arrow is in the background.
+    Map<List<Object>, List<Connection>> connectionsByArrow = new LinkedHashMap<>();
     for (Connection connection : connections) {
       String target = connection.target();
+      // A store inside the box of its owner needs no arrow from it.
       if (!connection.source().equals(owners.get(target))) {
-        String to = owners.getOrDefault(target, target);
-        boolean background = large && BACKGROUND.contains(connection.kind());
-        byPair
-            .computeIfAbsent(List.of(connection.source(), to, background), k -> new ArrayList<>())
+        String targetBox = owners.getOrDefault(target, target);
+        boolean isBackground = isLarge && BACKGROUND.contains(connection.kind());
+        connectionsByArrow
+            .computeIfAbsent(
+                List.of(connection.source(), targetBox, isBackground), k -> new ArrayList<>())
             .add(connection);
       }
     }
     List<Arrow> arrows = new ArrayList<>();
-    byPair.forEach(
-        (pair, same) ->
+    connectionsByArrow.forEach(
+        (key, arrowConnections) ->
             arrows.add(
                 new Arrow(
-                    same.get(0).source(), String.valueOf(pair.get(1)), same, pair.contains(true))));
+                    arrowConnections.get(0).source(),
+                    String.valueOf(key.get(1)),
+                    arrowConnections,
+                    key.contains(true))));
     return arrows;
   }
 }

@@ -47,8 +47,11 @@ public final class UntrustedTextEscaper {
         case '<' -> out.append("&lt;");
         case '>' -> out.append("&gt;");
         case '\\', '`', '*', '[', ']', '|', '~', '$' -> out.append('\\').append(c);
+        // Markdown does not start emphasis inside a word, as in min_insync_replicas.
         case '_' -> out.append(isInsideWord(line, i) ? "_" : "\\_");
+        // These start a heading or a list, or underline a heading, only at the start of a line.
         case '#', '+', '-', '=' -> out.append(i == 0 ? "\\" : "").append(c);
+        // Keeps a URL from becoming a link.
         case ':' -> out.append(line.startsWith("://", i) ? "&#58;" : ":");
         default -> out.append(c);
       }
@@ -77,6 +80,7 @@ public final class UntrustedTextEscaper {
         .codePoints()
         .forEach(
             c -> {
+              // Characters beyond ASCII have no meaning in Mermaid.
               if (c > 0x7e
                   || isAsciiLetterOrDigit((char) c)
                   || " -._/,()+=".indexOf((char) c) >= 0) {
@@ -94,15 +98,15 @@ public final class UntrustedTextEscaper {
    */
   public static String tsv(String text) {
     String value = line(text.replace("\\", "\\\\"));
-    boolean formula = value.length() > 1 && "=+-@".indexOf(value.charAt(0)) >= 0;
-    return formula ? "'" + value : value;
+    boolean looksLikeFormula = value.length() > 1 && "=+-@".indexOf(value.charAt(0)) >= 0;
+    return looksLikeFormula ? "'" + value : value;
   }
 
-  private static boolean isInsideWord(String line, int at) {
-    return at > 0
-        && at + 1 < line.length()
-        && Character.isLetterOrDigit(line.charAt(at - 1))
-        && Character.isLetterOrDigit(line.charAt(at + 1));
+  private static boolean isInsideWord(String line, int index) {
+    return index > 0
+        && index + 1 < line.length()
+        && Character.isLetterOrDigit(line.charAt(index - 1))
+        && Character.isLetterOrDigit(line.charAt(index + 1));
   }
 
   private static boolean isAsciiLetterOrDigit(char c) {

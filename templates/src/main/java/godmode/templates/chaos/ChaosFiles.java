@@ -32,11 +32,11 @@ public final class ChaosFiles {
           experiment.fault().name().toLowerCase(Locale.ROOT).replace('_', '-')
               + "-"
               + ShellQuoting.slug(experiment.target().id());
-      String unique = slug;
-      for (int n = 2; experiments.containsKey(unique); n++) {
-        unique = slug + "-" + n;
+      String uniqueSlug = slug;
+      for (int n = 2; experiments.containsKey(uniqueSlug); n++) {
+        uniqueSlug = slug + "-" + n;
       }
-      experiments.put(unique, experiment);
+      experiments.put(uniqueSlug, experiment);
     }
   }
 
@@ -46,7 +46,7 @@ public final class ChaosFiles {
   /** An experiment by the name that the script has for it. */
   public record Named(String slug, Experiment experiment) {}
 
-  /** The experiments, what teaches most first. */
+  /** The experiments, the most instructive first. */
   public static List<Named> experiments(Review review) {
     List<Named> named = new ArrayList<>();
     new ChaosFiles(review)
@@ -56,11 +56,11 @@ public final class ChaosFiles {
 
   /** The script and its manifests; nothing where there is nothing to try. */
   public static List<File> of(Review review, String name) {
-    ChaosFiles from = new ChaosFiles(review);
+    ChaosFiles chaosFiles = new ChaosFiles(review);
     List<File> files = new ArrayList<>();
-    if (!from.experiments.isEmpty()) {
-      files.add(new File("-chaos.sh", from.script(name)));
-      from.experiments.forEach(
+    if (!chaosFiles.experiments.isEmpty()) {
+      files.add(new File("-chaos.sh", chaosFiles.script(name)));
+      chaosFiles.experiments.forEach(
           (slug, experiment) -> {
             if (experiment.target().platform() == Experiment.Platform.KUBERNETES) {
               files.add(
@@ -72,11 +72,12 @@ public final class ChaosFiles {
   }
 
   private String script(String name) {
-    StringBuilder out = new StringBuilder(head("chaos-head.sh"));
-    out.append("\nlist() {\n");
+    StringBuilder script = new StringBuilder(head("chaos-head.sh"));
+    script.append("\nlist() {\n");
     experiments.forEach(
         (slug, experiment) ->
-            out.append("  printf '%s\\n' ")
+            script
+                .append("  printf '%s\\n' ")
                 .append(
                     ShellQuoting.word(
                         slug
@@ -84,35 +85,38 @@ public final class ChaosFiles {
                             + experiment.name()
                             + experiment.warning().map(text -> ". " + text).orElse("")))
                 .append('\n'));
-    out.append("}\n\ncase \"${1:-}\" in\n");
+    script.append("}\n\ncase \"${1:-}\" in\n");
     experiments.forEach(
         (slug, experiment) -> {
-          out.append("  ").append(slug).append(")\n");
-          out.append("    ")
+          script.append("  ").append(slug).append(")\n");
+          script
+              .append("    ")
               .append(ShellQuoting.comment("must hold: " + experiment.mustHold()))
               .append('\n');
           experiment
               .warning()
               .ifPresent(
                   text ->
-                      out.append("    [ \"${DESTROY_DATA:-}\" = yes ] || { printf '%s\\n' ")
+                      script
+                          .append("    [ \"${DESTROY_DATA:-}\" = yes ] || { printf '%s\\n' ")
                           .append(ShellQuoting.word(text + " Set DESTROY_DATA=yes to run it."))
                           .append(" >&2; exit 2; }\n"));
-          lines(slug, experiment, name)
-              .forEach(line -> out.append("    ").append(line).append('\n'));
-          out.append("    ;;\n");
+          commandLines(slug, experiment, name)
+              .forEach(line -> script.append("    ").append(line).append('\n'));
+          script.append("    ;;\n");
         });
-    return out.append("  '') list ;;\n")
+    return script
+        .append("  '') list ;;\n")
         .append("  *)\n    list >&2\n    exit 2\n    ;;\nesac\n")
         .toString();
   }
 
-  private List<String> lines(String slug, Experiment experiment, String name) {
+  private List<String> commandLines(String slug, Experiment experiment, String name) {
     if (experiment.command().isEmpty()) {
       return List.of("fail " + ShellQuoting.word(experiment.lackOfCommand()));
     }
     return switch (experiment.target().platform()) {
-      case COMPOSE -> List.of(inCompose(experiment));
+      case COMPOSE -> List.of(composeCommand(experiment));
       case KUBERNETES ->
           List.of(
               "mesh "
@@ -127,19 +131,20 @@ public final class ChaosFiles {
   }
 
   /** The script cuts a member off from the others, or from everything if none is known. */
-  private String inCompose(Experiment experiment) {
+  private String composeCommand(Experiment experiment) {
     List<String> members = experiment.target().members().stream().map(ShellQuoting::word).toList();
-    String first = experiment.seconds() + " " + members.get(0);
-    String all = experiment.seconds() + " " + String.join(" ", members);
+    String firstMemberArguments = experiment.seconds() + " " + members.get(0);
+    String allMembersArguments = experiment.seconds() + " " + String.join(" ", members);
+    // These commands are functions that chaos-head.sh defines.
     return switch (experiment.fault()) {
-      case PARTITION -> "cut_off both " + all;
-      case ONE_WAY -> "cut_off out " + all;
-      case KILL -> "stop " + first;
+      case PARTITION -> "cut_off both " + allMembersArguments;
+      case ONE_WAY -> "cut_off out " + allMembersArguments;
+      case KILL -> "stop " + firstMemberArguments;
       case DELAY ->
           proxy()
               .map(proxy -> "toxic " + experiment.seconds() + " " + ShellQuoting.word(proxy))
-              .orElse("delay " + first);
-      case PAUSE -> "hold " + first;
+              .orElse("delay " + firstMemberArguments);
+      case PAUSE -> "hold " + firstMemberArguments;
       case SKEW, FAILOVER, RESTART, UNREACHABLE ->
           throw new IllegalArgumentException("Compose cannot cause " + experiment.fault());
     };

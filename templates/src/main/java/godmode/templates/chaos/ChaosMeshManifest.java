@@ -11,27 +11,27 @@ final class ChaosMeshManifest {
   private ChaosMeshManifest() {}
 
   static String of(String slug, Experiment experiment) {
-    StringBuilder out = new StringBuilder();
-    out.append(ShellQuoting.comment(experiment.name())).append('\n');
-    out.append(ShellQuoting.comment("must hold: " + experiment.mustHold())).append('\n');
-    out.append("apiVersion: chaos-mesh.org/v1alpha1\n");
-    out.append("kind: ").append(kind(experiment)).append('\n');
-    out.append("metadata:\n  name: ").append(slug).append('\n');
-    out.append("  namespace: \"@NAMESPACE@\"\n");
-    out.append("spec:\n  mode: one\n");
-    out.append("  duration: ").append(experiment.seconds()).append("s\n");
-    selector(out, "  ");
+    StringBuilder manifest = new StringBuilder();
+    manifest.append(ShellQuoting.comment(experiment.name())).append('\n');
+    manifest.append(ShellQuoting.comment("must hold: " + experiment.mustHold())).append('\n');
+    manifest.append("apiVersion: chaos-mesh.org/v1alpha1\n");
+    manifest.append("kind: ").append(kind(experiment)).append('\n');
+    manifest.append("metadata:\n  name: ").append(slug).append('\n');
+    manifest.append("  namespace: \"@NAMESPACE@\"\n");
+    manifest.append("spec:\n  mode: one\n");
+    manifest.append("  duration: ").append(experiment.seconds()).append("s\n");
+    appendSelector(manifest, "  ");
     switch (experiment.fault()) {
-      case PARTITION -> target(out.append("  action: partition\n  direction: both\n"));
-      case ONE_WAY -> target(out.append("  action: partition\n  direction: to\n"));
+      case PARTITION -> appendTarget(manifest.append("  action: partition\n  direction: both\n"));
+      case ONE_WAY -> appendTarget(manifest.append("  action: partition\n  direction: to\n"));
       case DELAY ->
-          out.append("  action: delay\n  delay:\n    latency: 500ms\n    jitter: 200ms\n");
-      case KILL -> out.append("  action: pod-kill\n  gracePeriod: 0\n");
-      case PAUSE -> out.append("  action: pod-failure\n");
-      case SKEW -> out.append("  timeOffset: 30s\n");
+          manifest.append("  action: delay\n  delay:\n    latency: 500ms\n    jitter: 200ms\n");
+      case KILL -> manifest.append("  action: pod-kill\n  gracePeriod: 0\n");
+      case PAUSE -> manifest.append("  action: pod-failure\n");
+      case SKEW -> manifest.append("  timeOffset: 30s\n");
       case FAILOVER, RESTART, UNREACHABLE -> throw notInKubernetes(experiment);
     }
-    return out.toString();
+    return manifest.toString();
   }
 
   private static String kind(Experiment experiment) {
@@ -47,15 +47,15 @@ final class ChaosMeshManifest {
     return new IllegalArgumentException("only a cloud provider can cause " + experiment.fault());
   }
 
-  private static void selector(StringBuilder out, String indent) {
-    out.append(indent).append("selector:\n");
-    out.append(indent).append("  namespaces: [\"@NAMESPACE@\"]\n");
-    out.append(indent).append("  labelSelectors: \"@LABELS@\"\n");
+  private static void appendSelector(StringBuilder manifest, String indent) {
+    manifest.append(indent).append("selector:\n");
+    manifest.append(indent).append("  namespaces: [\"@NAMESPACE@\"]\n");
+    manifest.append(indent).append("  labelSelectors: \"@LABELS@\"\n");
   }
 
-  /** The members that the one is cut off from: all of them, and itself, which is not affected. */
-  private static void target(StringBuilder out) {
-    out.append("  target:\n    mode: all\n");
-    selector(out, "    ");
+  /** Cuts the chosen pod off from all members. It is among them, but still reaches itself. */
+  private static void appendTarget(StringBuilder manifest) {
+    manifest.append("  target:\n    mode: all\n");
+    appendSelector(manifest, "    ");
   }
 }

@@ -21,10 +21,9 @@ public final class HealthCheckScript {
   }
 
   /**
-   * What is asked inside a container of a technology. The commands are ours; no name of a
-   * repository is in them.
+   * A command that is run inside a container of a technology. It holds no text of the repository.
    *
-   * @param how {@code shows} or {@code silent}
+   * @param how the function of {@code check-head.sh} that runs it: {@code shows} or {@code silent}
    */
   private record Probe(String technology, String how, String title, String command) {}
 
@@ -34,46 +33,47 @@ public final class HealthCheckScript {
   }
 
   private String text() {
-    StringBuilder out = new StringBuilder(ChaosFiles.head("check-head.sh"));
-    out.append('\n');
-    List<String> asked = new ArrayList<>();
+    StringBuilder script = new StringBuilder(ChaosFiles.head("check-head.sh"));
+    script.append('\n');
+    List<String> probeCalls = new ArrayList<>();
     List<Probe> probes = probes();
     for (Component component : topology.components()) {
       if (component.type() == ComponentType.USER) {
         continue;
       }
-      String where = where(component);
-      if (where.isEmpty()) {
-        out.append(
+      String platform = platformOf(component);
+      if (platform.isEmpty()) {
+        script
+            .append(
                 ShellQuoting.comment(
                     component.id() + ": neither Compose nor Kubernetes is known to run it"))
             .append('\n');
         continue;
       }
-      for (String part : parts(component, where)) {
-        out.append(where).append("_runs ").append(ShellQuoting.word(part)).append('\n');
+      for (String part : parts(component, platform)) {
+        script.append(platform).append("_runs ").append(ShellQuoting.word(part)).append('\n');
       }
-      String first = ShellQuoting.word(parts(component, where).get(0));
+      String firstPart = ShellQuoting.word(parts(component, platform).get(0));
       probes.stream()
           .filter(probe -> component.runs(probe.technology()))
           .forEach(
               probe ->
-                  asked.add(
+                  probeCalls.add(
                       String.join(
                           " ",
                           probe.how(),
-                          where,
-                          first,
+                          platform,
+                          firstPart,
                           ShellQuoting.word(probe.title()),
                           probe.command())));
     }
-    out.append('\n');
-    asked.forEach(line -> out.append(line).append('\n'));
-    return out.append("\nexit \"$bad\"\n").toString();
+    script.append('\n');
+    probeCalls.forEach(line -> script.append(line).append('\n'));
+    return script.append("\nexit \"$bad\"\n").toString();
   }
 
   /** {@code kube} or {@code compose}, by the files that deploy it; empty for other platforms. */
-  private static String where(Component component) {
+  private static String platformOf(Component component) {
     List<SourceFileKind> platforms =
         component.platforms().values().stream().flatMap(List::stream).distinct().toList();
     if (platforms.contains(SourceFileKind.CLUSTER)) {
@@ -82,8 +82,9 @@ public final class HealthCheckScript {
     return platforms.contains(SourceFileKind.COMPOSE) ? "compose" : "";
   }
 
-  private static List<String> parts(Component component, String where) {
-    return component.members().isEmpty() || where.equals("kube")
+  /** The names to check: Compose has a service for each member, Kubernetes one workload for all. */
+  private static List<String> parts(Component component, String platform) {
+    return component.members().isEmpty() || platform.equals("kube")
         ? List.of(component.id())
         : component.members();
   }
@@ -91,6 +92,7 @@ public final class HealthCheckScript {
   private static List<Probe> probes() {
     return ChaosFiles.head("probes.txt")
         .lines()
+        // A line reads "technology | how | title | command", and the command may hold pipes itself.
         .map(line -> Arrays.stream(line.split("\\|", 4)).map(String::strip).toList())
         .map(cells -> new Probe(cells.get(0), cells.get(1), cells.get(2), cells.get(3)))
         .toList();

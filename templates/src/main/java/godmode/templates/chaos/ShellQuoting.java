@@ -3,7 +3,7 @@ package godmode.templates.chaos;
 import godmode.templates.UntrustedTextEscaper;
 import java.util.Locale;
 
-/** Names of a repository inside scripts and manifests that people run. */
+/** Quotes names from a repository for the scripts and manifests that people run. */
 final class ShellQuoting {
   private ShellQuoting() {}
 
@@ -22,9 +22,11 @@ final class ShellQuoting {
 
   /** Part of a file name, and a word without quotes: small letters, digits and hyphens. */
   static String slug(String name) {
-    String plain =
+    String hyphenated =
         name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-+|-+$", "");
-    String cut = plain.length() > 40 ? plain.substring(0, 40).replaceAll("-+$", "") : plain;
-    return cut.isEmpty() ? "target" : cut;
+    // The slug becomes part of a Kubernetes name, whose length is limited.
+    String shortened =
+        hyphenated.length() > 40 ? hyphenated.substring(0, 40).replaceAll("-+$", "") : hyphenated;
+    return shortened.isEmpty() ? "target" : shortened;
   }
 }

@@ -26,10 +26,11 @@ import java.util.stream.Collectors;
 public final class ContainerView {
   private static final int ARROWS_MAX = 40;
 
+  /** A neighboring part lists up to this many components by name; more are only counted. */
   private static final int NAMED_MAX = 2;
 
   /** The types that only monitor or administer other components. */
-  private static final Set<ComponentType> ASIDE =
+  private static final Set<ComponentType> AUXILIARY_TYPES =
       EnumSet.of(
           ComponentType.TRACING,
           ComponentType.METRICS,
@@ -38,22 +39,22 @@ public final class ContainerView {
           ComponentType.ADMIN);
 
   /** The prefix of a part's key, which no component name has. */
-  private static final String PART = "\u0000part ";
+  private static final String PART_KEY_PREFIX = "\u0000part ";
 
   private final Topology topology;
   private final TopologyGraph graph;
   private final List<GraphPartitioner.Part> parts;
-  private final Map<String, Integer> partOf = new LinkedHashMap<>();
+  private final Map<String, Integer> partIndexById = new LinkedHashMap<>();
 
   private ContainerView(Topology topology) {
     this.topology = topology;
     this.graph = drawn(TopologyGraph.of(topology));
-    boolean fits =
+    boolean fitsOneDiagram =
         graph.boxes().size() <= TopologyGraph.LARGE && graph.arrows().size() <= ARROWS_MAX;
-    this.parts = fits ? List.of() : GraphPartitioner.of(graph);
+    this.parts = fitsOneDiagram ? List.of() : GraphPartitioner.of(graph);
     for (int i = 0; i < parts.size(); i++) {
-      int at = i;
-      parts.get(i).ids().forEach(id -> partOf.put(id, at));
+      int partIndex = i;
+      parts.get(i).ids().forEach(id -> partIndexById.put(id, partIndex));
     }
   }
 
@@ -62,35 +63,40 @@ public final class ContainerView {
    * only the components that take part in its work and, if these are too many, only the connected
    * ones. Start order is drawn only if nothing better is known about one of its ends.
    */
-  private static TopologyGraph drawn(TopologyGraph all) {
-    Set<String> aside =
-        all.boxes().stream()
-            .filter(box -> all.isLarge() && ASIDE.contains(box.component().type()))
+  private static TopologyGraph drawn(TopologyGraph fullGraph) {
+    Set<String> auxiliaryIds =
+        fullGraph.boxes().stream()
+            .filter(box -> fullGraph.isLarge() && AUXILIARY_TYPES.contains(box.component().type()))
             .map(Box::id)
             .collect(Collectors.toSet());
-    List<Arrow> near =
-        all.arrows().stream()
+    List<Arrow> foregroundArrows =
+        fullGraph.arrows().stream()
             .filter(arrow -> !arrow.background())
-            .filter(arrow -> !aside.contains(arrow.source()) && !aside.contains(arrow.target()))
-            .toList();
-    Set<String> known = ends(near.stream().filter(ContainerView::isWork).toList());
-    List<Arrow> arrows =
-        near.stream()
             .filter(
                 arrow ->
-                    !all.isLarge()
-                        || !isStartOrder(arrow)
-                        || !known.contains(arrow.source())
-                        || !known.contains(arrow.target()))
-            .map(ContainerView::flowing)
+                    !auxiliaryIds.contains(arrow.source())
+                        && !auxiliaryIds.contains(arrow.target()))
             .toList();
-    Set<String> ends = ends(arrows);
-    List<Box> boxes = all.boxes().stream().filter(box -> !aside.contains(box.id())).toList();
-    boolean roomy = boxes.size() <= TopologyGraph.LARGE;
+    Set<String> idsWithWork =
+        ends(foregroundArrows.stream().filter(ContainerView::isWork).toList());
+    List<Arrow> arrows =
+        foregroundArrows.stream()
+            .filter(
+                arrow ->
+                    !fullGraph.isLarge()
+                        || !isStartOrder(arrow)
+                        || !idsWithWork.contains(arrow.source())
+                        || !idsWithWork.contains(arrow.target()))
+            .map(ContainerView::inMessageDirection)
+            .toList();
+    Set<String> connectedIds = ends(arrows);
+    List<Box> boxes =
+        fullGraph.boxes().stream().filter(box -> !auxiliaryIds.contains(box.id())).toList();
+    boolean hasRoomForAll = boxes.size() <= TopologyGraph.LARGE;
     return new TopologyGraph(
-        boxes.stream().filter(box -> roomy || ends.contains(box.id())).toList(),
+        boxes.stream().filter(box -> hasRoomForAll || connectedIds.contains(box.id())).toList(),
         arrows,
-        all.isLarge());
+        fullGraph.isLarge());
   }
 
   private static Set<String> ends(List<Arrow> arrows) {
@@ -109,7 +115,7 @@ public final class ContainerView {
     return arrow.connections().stream().allMatch(c -> c.kind() == ConnectionKind.DEPENDENCY);
   }
 
-  private static Arrow flowing(Arrow arrow) {
+  private static Arrow inMessageDirection(Arrow arrow) {
     return arrow.connections().stream().allMatch(c -> c.kind() == ConnectionKind.CONSUME)
         ? new Arrow(
             /* source= */ arrow.target(), /* target= */ arrow.source(), arrow.connections(), false)
@@ -124,11 +130,13 @@ public final class ContainerView {
   public record Diagram(String title, String diagram) {
     /** Whether there is something to see. */
     public boolean hasNodes() {
+      // Flowchart numbers its nodes n1, n2 and so on.
       return diagram.contains("  n1");
     }
 
     /** Whether it has arrows that nobody waits for. */
     public boolean isAsynchronous() {
+      // Mermaid's dotted arrow.
       return diagram.contains(" -.->");
     }
   }
@@ -173,10 +181,10 @@ public final class ContainerView {
   }
 
   /** Where an arrow ends in the picture of the parts: a part, a user, or nowhere. */
-  private String place(String id) {
-    Integer part = partOf.get(id);
+  private String overviewKey(String id) {
+    Integer part = partIndexById.get(id);
     if (part != null) {
-      return PART + part;
+      return PART_KEY_PREFIX + part;
     }
     return isUser(id) ? id : "";
   }
@@ -194,21 +202,22 @@ public final class ContainerView {
     for (int i = 0; i < parts.size(); i++) {
       GraphPartitioner.Part part = parts.get(i);
       chart.node(
-          PART + i,
+          PART_KEY_PREFIX + i,
           part.ids().size() == 1 ? shape(part.centre()) : NodeShape.BOX,
           List.of(
               part.title(),
               part.ids().size() == 1 ? "" : ValueFormat.count(part.ids().size(), "component")));
     }
-    Map<List<String>, Set<Arrow>> between = new LinkedHashMap<>();
+    Map<List<String>, Set<Arrow>> arrowsByEnds = new LinkedHashMap<>();
     for (Arrow arrow : graph.arrows()) {
-      String from = place(arrow.source());
-      String to = place(arrow.target());
+      String from = overviewKey(arrow.source());
+      String to = overviewKey(arrow.target());
       if (!from.isEmpty() && !to.isEmpty() && !from.equals(to)) {
-        between.computeIfAbsent(List.of(from, to), k -> new LinkedHashSet<>()).add(arrow);
+        arrowsByEnds.computeIfAbsent(List.of(from, to), k -> new LinkedHashSet<>()).add(arrow);
       }
     }
-    between.forEach((ends, same) -> chart.edge(ends.get(0), ends.get(1), line(same), count(same)));
+    arrowsByEnds.forEach(
+        (ends, arrows) -> chart.edge(ends.get(0), ends.get(1), line(arrows), count(arrows)));
     chart.colour();
     return new Diagram("", chart.toString());
   }
@@ -217,12 +226,12 @@ public final class ContainerView {
     return topology.component(id).map(c -> NodeShape.of(c.type())).orElse(NodeShape.BOX);
   }
 
-  private static Line line(Set<Arrow> same) {
-    return same.stream().allMatch(Arrow::isAsynchronous) ? Line.GOES_ON : Line.WAITS;
+  private static Line line(Set<Arrow> arrows) {
+    return arrows.stream().allMatch(Arrow::isAsynchronous) ? Line.GOES_ON : Line.WAITS;
   }
 
-  private static String count(Set<Arrow> same) {
-    return same.size() == 1 ? "" : String.valueOf(same.size());
+  private static String count(Set<Arrow> arrows) {
+    return arrows.size() == 1 ? "" : String.valueOf(arrows.size());
   }
 
   /** One part in full, plus the components of other parts that it connects to, grouped by part. */
@@ -234,27 +243,28 @@ public final class ContainerView {
         .filter(box -> part.ids().contains(box.id()))
         .forEach(box -> node(chart, box));
     chart.close();
-    Map<String, List<String>> outside = new TreeMap<>();
+    Map<String, List<String>> neighborsByPart = new TreeMap<>();
     for (Arrow arrow : graph.arrows()) {
-      note(outside, index, arrow.source(), arrow.target());
-      note(outside, index, arrow.target(), arrow.source());
+      addNeighbor(neighborsByPart, index, arrow.source(), arrow.target());
+      addNeighbor(neighborsByPart, index, arrow.target(), arrow.source());
     }
-    outside.forEach(
-        (key, names) -> chart.node(key, NodeShape.ROUND, List.of(title(key), which(names))));
-    Map<List<String>, Set<Arrow>> drawn = new LinkedHashMap<>();
+    neighborsByPart.forEach(
+        (key, names) -> chart.node(key, NodeShape.ROUND, List.of(title(key), namesOrCount(names))));
+    Map<List<String>, Set<Arrow>> arrowsByEnds = new LinkedHashMap<>();
     for (Arrow arrow : graph.arrows()) {
-      String from = end(index, arrow.source());
-      String to = end(index, arrow.target());
+      String from = nodeKey(index, arrow.source());
+      String to = nodeKey(index, arrow.target());
       if (chart.has(from) && chart.has(to) && touches(part, arrow)) {
-        drawn.computeIfAbsent(List.of(from, to), k -> new LinkedHashSet<>()).add(arrow);
+        arrowsByEnds.computeIfAbsent(List.of(from, to), k -> new LinkedHashSet<>()).add(arrow);
       }
     }
-    drawn.forEach((ends, same) -> chart.edge(ends.get(0), ends.get(1), line(same), count(same)));
+    arrowsByEnds.forEach(
+        (ends, arrows) -> chart.edge(ends.get(0), ends.get(1), line(arrows), count(arrows)));
     chart.colour();
     return new Diagram(part.title(), chart.toString());
   }
 
-  private static String which(List<String> names) {
+  private static String namesOrCount(List<String> names) {
     return names.size() <= NAMED_MAX
         ? String.join(", ", names)
         : ValueFormat.count(names.size(), "component");
@@ -264,25 +274,26 @@ public final class ContainerView {
     return part.ids().contains(arrow.source()) || part.ids().contains(arrow.target());
   }
 
-  private String end(int index, String id) {
-    return parts.get(index).ids().contains(id) ? id : place(id);
+  private String nodeKey(int index, String id) {
+    return parts.get(index).ids().contains(id) ? id : overviewKey(id);
   }
 
-  private void note(Map<String, List<String>> outside, int index, String inside, String other) {
-    String key = end(index, other);
-    if (parts.get(index).ids().contains(inside)
-        && !parts.get(index).ids().contains(other)
+  private void addNeighbor(
+      Map<String, List<String>> neighborsByPart, int index, String ownId, String otherId) {
+    String key = nodeKey(index, otherId);
+    if (parts.get(index).ids().contains(ownId)
+        && !parts.get(index).ids().contains(otherId)
         && !key.isEmpty()) {
-      List<String> names = outside.computeIfAbsent(key, k -> new ArrayList<>());
-      if (!names.contains(other)) {
-        names.add(other);
+      List<String> names = neighborsByPart.computeIfAbsent(key, k -> new ArrayList<>());
+      if (!names.contains(otherId)) {
+        names.add(otherId);
       }
     }
   }
 
   private String title(String key) {
-    return key.startsWith(PART)
-        ? parts.get(Integer.parseInt(key.substring(PART.length()))).title()
+    return key.startsWith(PART_KEY_PREFIX)
+        ? parts.get(Integer.parseInt(key.substring(PART_KEY_PREFIX.length()))).title()
         : "";
   }
 }

@@ -17,7 +17,7 @@ final class DiagramLabels {
   private static final int NAMES_MAX = 3;
 
   /** What an arrow means when nothing is written beside it. */
-  private static final Set<ConnectionKind> PLAIN =
+  private static final Set<ConnectionKind> UNLABELED_KINDS =
       EnumSet.of(ConnectionKind.CALL, ConnectionKind.ROUTE, ConnectionKind.USER);
 
   private DiagramLabels() {}
@@ -31,6 +31,7 @@ final class DiagramLabels {
     }
     String technology =
         component
+            // A technology that only repeats the name or the kind adds nothing.
             .technology()
             .filter(id -> !id.equals(kind) && !id.equals(component.id()))
             .orElse("");
@@ -45,8 +46,8 @@ final class DiagramLabels {
 
   /** How many run, where that is more than one. */
   static String times(Component component) {
-    Optional<Integer> n = component.replicas().value().filter(count -> count > 1);
-    return n.map(count -> ", ×" + count).orElse("");
+    Optional<Integer> replicaCount = component.replicas().value().filter(count -> count > 1);
+    return replicaCount.map(count -> ", ×" + count).orElse("");
   }
 
   private static String topics(Component component, Topology topology) {
@@ -61,16 +62,16 @@ final class DiagramLabels {
 
   /** The first few names and how many more there are. */
   static String names(List<String> names) {
-    int more = names.size() - NAMES_MAX;
-    return more > 0
-        ? String.join(", ", names.subList(0, NAMES_MAX)) + " and " + more + " more"
+    int omittedCount = names.size() - NAMES_MAX;
+    return omittedCount > 0
+        ? String.join(", ", names.subList(0, NAMES_MAX)) + " and " + omittedCount + " more"
         : String.join(", ", names);
   }
 
   /** What flows along an arrow: the protocols, else the kinds. */
   static String flow(List<Connection> connections) {
     return connections.stream()
-        .filter(c -> !c.protocol().isEmpty() || !PLAIN.contains(c.kind()))
+        .filter(c -> !c.protocol().isEmpty() || !UNLABELED_KINDS.contains(c.kind()))
         .map(c -> c.protocol().isEmpty() ? word(c.kind()) : c.protocol())
         .distinct()
         .collect(Collectors.joining(", "));
