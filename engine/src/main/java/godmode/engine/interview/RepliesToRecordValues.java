@@ -46,7 +46,7 @@ public final class RepliesToRecordValues {
       Question question,
       String path,
       FieldValue value,
-      Map<String, String> given,
+      Map<String, String> recordValues,
       Map<String, Note> notes) {
     QuestionField field = question.field(path).orElseThrow();
     Optional<Recommendation> advice = question.advice(field);
@@ -68,7 +68,7 @@ public final class RepliesToRecordValues {
                         .filter(v -> overridesProposal(v, value)))
             .orElse("");
     for (String recordPath : field.paths()) {
-      given.put(recordPath, value.text());
+      recordValues.put(recordPath, value.text());
       // A reason is not a decision and gets no note, except the reason for consensus.
       if (!recordPath.endsWith(".because") || recordPath.startsWith("consensus.")) {
         notes.put(
@@ -78,13 +78,13 @@ public final class RepliesToRecordValues {
       ImpliedAnswers.of(recordPath, value.text())
           .forEach(
               (impliedPath, text) -> {
-                given.put(impliedPath, text);
+                recordValues.put(impliedPath, text);
                 notes.put(impliedPath, IMPLIED);
               });
     }
     if (advice.isPresent() && !value.because().isEmpty()) {
       // The reason is stored beside the choice: "x.chosen" becomes "x.because".
-      given.put(path.replaceFirst("chosen$", "because"), value.because());
+      recordValues.put(path.replaceFirst("chosen$", "because"), value.because());
     }
   }
 

@@ -16,9 +16,18 @@ final class GitlabPipeline {
   /** One of the stages that GitLab defines if the pipeline lists none. */
   static final String DEFAULT_STAGE = "test";
 
-  private static final Pattern CHECKING =
+  /**
+   * Matches the name of a stage in which a check belongs, such as {@code lint} or {@code
+   * static-analysis}.
+   */
+  private static final Pattern CHECKING_STAGE =
       Pattern.compile("(?i).*(test|lint|check|verif|valid|quality|analy).*");
 
+  /**
+   * Matches a rule that selects merge requests: {@code $CI_PIPELINE_SOURCE ==
+   * "merge_request_event"}, or a variable such as {@code $CI_MERGE_REQUEST_IID} unless it is
+   * compared with null.
+   */
   private static final Pattern FOR_MERGE_REQUESTS =
       Pattern.compile(
           "=[=~]\\s*[\"'/]\\W?merge_request|\\$CI_MERGE_REQUEST_\\w+\\b(?!\\s*==\\s*null)");
@@ -41,28 +50,29 @@ final class GitlabPipeline {
   private static final int EXTENDS_MAX = 11;
 
   private final ConfigNode root;
-  private final boolean parsed;
+  private final boolean isParsed;
 
   GitlabPipeline(String text) {
     // A header document with 'spec:' may precede the pipeline.
     List<ConfigNode> documents = YamlReader.read(SourceLocation.startOf(FILE), text).roots();
-    this.parsed = !documents.isEmpty();
+    this.isParsed = !documents.isEmpty();
     this.root =
-        parsed
+        isParsed
             ? documents.get(documents.size() - 1)
             : ConfigNode.mapping(SourceLocation.startOf(FILE), List.of());
   }
 
   /** A stage that the pipeline is known to have; GitLab rejects a job in any other. */
   Optional<String> stage() {
-    if (parsed && root.at("stages").isEmpty() && !hasIncludes()) {
+    // An included file could replace GitLab's default stages.
+    if (isParsed && root.at("stages").isEmpty() && !hasIncludes()) {
       return Optional.of(DEFAULT_STAGE);
     }
     // A pipeline whose only job is in .pre or .post does not run.
     List<String> stages = stages().filter(stage -> !stage.startsWith(".")).toList();
     return Stream.of(
             stages.stream().filter(DEFAULT_STAGE::equals),
-            stages.stream().filter(CHECKING.asMatchPredicate()),
+            stages.stream().filter(CHECKING_STAGE.asMatchPredicate()),
             stages.stream())
         .flatMap(candidates -> candidates)
         .findFirst();
@@ -75,6 +85,7 @@ final class GitlabPipeline {
         .orElseGet(
             () ->
                 root.entries().stream()
+                    // A key that starts with a dot is a hidden template, not a job.
                     .filter(job -> !job.key().startsWith(".") && !KEYWORDS.contains(job.key()))
                     .flatMap(job -> job.value().text("stage").stream()));
   }
@@ -92,9 +103,12 @@ final class GitlabPipeline {
     }
     List<ConfigNode> jobs =
         root.entries().stream()
+            // A key that starts with a dot is a hidden template, not a job.
             .filter(job -> !job.key().startsWith(".") && !KEYWORDS.contains(job.key()))
             .map(ConfigNode.Entry::value)
             .toList();
+    // GitLab's own template switches to merge request pipelines. Without it, every job needs rules,
+    // because a job without them would stay in the branch pipeline.
     return root.at("include").stream()
             .flatMap(GitlabPipeline::scalars)
             .anyMatch(it -> it.startsWith("Workflows/MergeRequest-Pipelines"))
@@ -122,15 +136,16 @@ final class GitlabPipeline {
 
   /** A key of a job, or of the nearest job that it extends. */
   private Optional<ConfigNode> inherited(ConfigNode job, String key) {
-    List<ConfigNode> level = List.of(job);
+    List<ConfigNode> jobsAtDepth = List.of(job);
     for (int depth = 0; depth <= EXTENDS_MAX; depth++) {
       Optional<ConfigNode> value =
-          level.stream().flatMap(it -> it.at(key).stream()).reduce((earlier, later) -> later);
+          // Of several extended jobs, the last one wins.
+          jobsAtDepth.stream().flatMap(it -> it.at(key).stream()).reduce((earlier, later) -> later);
       if (value.isPresent()) {
         return value;
       }
-      level =
-          level.stream()
+      jobsAtDepth =
+          jobsAtDepth.stream()
               .flatMap(it -> it.at("extends").stream())
               .flatMap(GitlabPipeline::scalars)
               .distinct()

@@ -14,8 +14,18 @@ import java.util.regex.Pattern;
 public record PinnedRelease(String address, String revision) {
   private static final String GITHUB = "https://github.com/";
   private static final Pattern OWNER_AND_NAME = Pattern.compile("[A-Za-z0-9-]+/[\\w.-]+");
+
+  /**
+   * Matches a URL such as {@code ssh://git.example.com:22/team/godmode}. The groups are the scheme,
+   * the host, the port and the path. The host needs a dot, and credentials do not match.
+   */
   private static final Pattern URL =
       Pattern.compile("(https?|ssh|git)://([\\w-]+(?:\\.[\\w-]+)+)(:\\d+)?((?:/[\\w.~-]+)+)/?");
+
+  /**
+   * Matches {@code acme/godmode@v1.2}. Group 1 is the repository, and group 2 the optional
+   * revision.
+   */
   private static final Pattern WITH_REVISION = Pattern.compile("([^@]+)(?:@(\\w[\\w./-]*))?");
 
   /**
@@ -26,8 +36,8 @@ public record PinnedRelease(String address, String revision) {
    * @throws UserError if the value has another form
    */
   public static PinnedRelease of(String text, Optional<String> ownRevision) {
-    Matcher parts = WITH_REVISION.matcher(text);
-    Optional<String> address = parts.matches() ? address(parts.group(1)) : Optional.empty();
+    Matcher matcher = WITH_REVISION.matcher(text);
+    Optional<String> address = matcher.matches() ? address(matcher.group(1)) : Optional.empty();
     if (address.isEmpty()) {
       // The value is not repeated, because it may contain a password.
       throw new UserError(
@@ -36,7 +46,7 @@ public record PinnedRelease(String address, String revision) {
     }
     return new PinnedRelease(
         address.get(),
-        Optional.ofNullable(parts.group(2))
+        Optional.ofNullable(matcher.group(2))
             .or(() -> ownRevision)
             .orElseThrow(
                 () ->
@@ -47,6 +57,7 @@ public record PinnedRelease(String address, String revision) {
   /** A commit of a Git remote; empty if other machines cannot reach the remote by that URL. */
   public static Optional<PinnedRelease> at(String remote, String commit) {
     return httpAddress(remote)
+        // A full commit ID has 40 digits with SHA-1, and 64 with SHA-256.
         .filter(address -> commit.matches("[0-9a-f]{40,64}"))
         .map(address -> new PinnedRelease(address, commit));
   }
@@ -59,13 +70,16 @@ public record PinnedRelease(String address, String revision) {
   /** CI jobs have no SSH key, so other protocols become HTTPS. */
   private static Optional<String> httpAddress(String remote) {
     Matcher url = URL.matcher(remote);
+    // A CI job cannot reach a loopback address, and ".." would lead to another repository.
     if (!url.matches() || url.group(2).startsWith("127.") || url.group(4).contains("/../")) {
       return Optional.empty();
     }
+    // The port of an SSH or Git URL is dropped, because it is not that of HTTPS.
     String address =
         url.group(1).startsWith("http")
             ? remote.replaceFirst("/$", "")
             : "https://" + url.group(2) + url.group(4);
+    // GitHub names an action without ".git".
     return Optional.of(address.startsWith(GITHUB) ? address.replaceFirst("\\.git$", "") : address);
   }
 

@@ -5,57 +5,72 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The hook as lines of somebody's {@code .pre-commit-config.yaml}, indented as that file is. */
+/**
+ * Writes the lines that add godmode's hook to a {@code .pre-commit-config.yaml}, indented like the
+ * entries that the file already has.
+ */
 final class PreCommitHook {
-  private static final Pattern PRESENT =
+
+  /** Matches a line with {@code id: godmode} that is not a comment, also inside braces. */
+  private static final Pattern GODMODE_HOOK =
       Pattern.compile("(?m)^(?!\\s*#).*\\bid:\\s*[\"']?godmode[\"']?\\s*(?:[,}#].*)?$");
-  private static final Pattern REPOSITORY = Pattern.compile("(?m)^( *)-( +)repo:");
-  private static final Pattern KEY = Pattern.compile("(?m)^( *)hooks:");
-  private static final Pattern HOOK = Pattern.compile("(?m)^( *)-( +)id:");
-  private static final Pattern LIST = Pattern.compile("(?m)^repos:\\s*(?:#.*)?$");
+
+  /** Matches {@code - repo:}. Group 1 is the indentation, and group 2 the gap after the dash. */
+  private static final Pattern REPO_LINE = Pattern.compile("(?m)^( *)-( +)repo:");
+
+  /** Matches {@code hooks:}. Group 1 is the indentation. */
+  private static final Pattern HOOKS_LINE = Pattern.compile("(?m)^( *)hooks:");
+
+  /** Matches {@code - id:}. Group 1 is the indentation, and group 2 the gap after the dash. */
+  private static final Pattern HOOK_ID_LINE = Pattern.compile("(?m)^( *)-( +)id:");
+
+  /** Matches {@code repos:} with at most a comment behind it, so not {@code repos: []}. */
+  private static final Pattern REPOS_LINE = Pattern.compile("(?m)^repos:\\s*(?:#.*)?$");
 
   private PreCommitHook() {}
 
   /** Whether a configuration runs it already. */
   static boolean isIn(String configuration) {
-    return PRESENT.matcher(configuration).find();
+    return GODMODE_HOOK.matcher(configuration).find();
   }
 
   /** Whether a configuration has a list to which the lines can be added. */
   static boolean hasList(String configuration) {
-    return LIST.matcher(configuration).find();
+    return REPOS_LINE.matcher(configuration).find();
   }
 
   /**
-   * The lines.
+   * The lines to add below {@code repos:}.
    *
-   * @param directory to review, from the root of the repository; empty for all of it
+   * @param directory the directory to review, relative to the repository's root; empty for all of
+   *     it
    */
-  static List<String> lines(String configuration, PinnedRelease from, String directory) {
-    Matcher repository = REPOSITORY.matcher(configuration);
-    boolean isFirst = !repository.find();
-    String indent = isFirst ? "  " : repository.group(1);
-    String gap = isFirst ? " " : repository.group(2);
-    String key = indent + " " + gap;
-    Matcher hooks = KEY.matcher(configuration);
-    Matcher hook = HOOK.matcher(configuration);
-    boolean isAlone = !hooks.find() || !hook.find(hooks.end());
-    int deeper = isAlone ? 2 : Math.max(0, hook.group(1).length() - hooks.group(1).length());
-    String hookGap = isAlone ? gap : hook.group(2);
-    String item = key + " ".repeat(deeper);
+  static List<String> lines(String configuration, PinnedRelease release, String directory) {
+    Matcher repository = REPO_LINE.matcher(configuration);
+    boolean hasNoRepository = !repository.find();
+    String indent = hasNoRepository ? "  " : repository.group(1);
+    String gap = hasNoRepository ? " " : repository.group(2);
+    String keyIndent = indent + " " + gap;
+    Matcher hooks = HOOKS_LINE.matcher(configuration);
+    Matcher hook = HOOK_ID_LINE.matcher(configuration);
+    boolean hasNoHook = !hooks.find() || !hook.find(hooks.end());
+    int extraHookIndent =
+        hasNoHook ? 2 : Math.max(0, hook.group(1).length() - hooks.group(1).length());
+    String hookGap = hasNoHook ? gap : hook.group(2);
+    String hookIndent = keyIndent + " ".repeat(extraHookIndent);
     List<String> lines = new ArrayList<>();
-    lines.add(indent + "-" + gap + "repo: " + from.address());
-    lines.add(key + "rev: " + from.yamlRevision());
-    lines.add(key + "hooks:");
-    lines.add(item + "-" + hookGap + "id: godmode");
+    lines.add(indent + "-" + gap + "repo: " + release.address());
+    lines.add(keyIndent + "rev: " + release.yamlRevision());
+    lines.add(keyIndent + "hooks:");
+    lines.add(hookIndent + "-" + hookGap + "id: godmode");
     if (!directory.isEmpty()) {
-      lines.add(item + " " + hookGap + "args: [" + word(directory) + "]");
+      lines.add(hookIndent + " " + hookGap + "args: [" + yamlListItem(directory) + "]");
     }
     return lines;
   }
 
-  /** A word of YAML within brackets. */
-  private static String word(String text) {
+  /** The text as an item of a YAML list in brackets, quoted unless it is a plain path. */
+  private static String yamlListItem(String text) {
     return text.matches("[A-Za-z./][\\w./-]*") ? text : "'" + text.replace("'", "''") + "'";
   }
 }

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 /** Adds the configuration, a baseline and a CI job to a repository. Existing files are kept. */
 public final class RepositoryInitializer {
   private static final String WORKFLOWS = ".github/workflows";
-  private static final String GITHUB = WORKFLOWS + "/godmode.yml";
-  private static final String GITLAB = GitlabPipeline.FILE;
+  private static final String GITHUB_WORKFLOW = WORKFLOWS + "/godmode.yml";
+  private static final String GITLAB_PIPELINE = GitlabPipeline.FILE;
   private static final String GITLAB_JOB = ".gitlab/godmode.gitlab-ci.yml";
   private static final String PRE_COMMIT = ".pre-commit-config.yaml";
 
@@ -44,7 +44,7 @@ public final class RepositoryInitializer {
   private static final int CONTENT_MAX = 1 << 20;
 
   /** The files of CI systems for which there is no template. */
-  private static final List<String> OTHERS =
+  private static final List<String> OTHER_CI_FILES =
       List.of(
           ".circleci/config.yml",
           ".drone.yml",
@@ -56,10 +56,16 @@ public final class RepositoryInitializer {
 
   private final Session session;
   private final Optional<PinnedRelease> release;
-  private final Path top;
-  private final String below;
+  private final Path repositoryRoot;
+
+  /**
+   * The reviewed directory relative to the repository's root, with a final slash; empty for the
+   * root itself.
+   */
+  private final String reviewedPrefix;
+
   private final List<Step> steps = new ArrayList<>();
-  private final Map<Path, String> files = new LinkedHashMap<>();
+  private final Map<Path, String> textsToWrite = new LinkedHashMap<>();
 
   /** Makes the text of a CI file. */
   private interface Template {
@@ -98,83 +104,88 @@ public final class RepositoryInitializer {
     this.release = release;
     Path root = session.root();
     Optional<GitWorkTree> tree = GitWorkTree.around(root);
-    this.top = tree.map(GitWorkTree::top).orElse(root);
-    this.below = tree.map(found -> found.below(root)).orElse("");
+    this.repositoryRoot = tree.map(GitWorkTree::top).orElse(root);
+    this.reviewedPrefix = tree.map(workTree -> workTree.below(root)).orElse("");
     plan();
   }
 
   private void plan() throws IOException {
-    boolean configured = session.baseline().isPresent();
-    boolean fresh = isFree(below + Config.FILE);
-    file(below + Config.FILE, "configuration of the review", configuration());
-    String baseline = below + session.baseline().orElse(BaselineFile.FILE);
-    file(baseline, known(), BaselineFile.text(session.reviewForBaseline()));
-    if (!fresh && !configured) {
+    boolean isBaselineConfigured = session.baseline().isPresent();
+    boolean isConfigNew = isAbsent(reviewedPrefix + Config.FILE);
+    planFile(reviewedPrefix + Config.FILE, "configuration of the review", configuration());
+    String baseline = reviewedPrefix + session.baseline().orElse(BaselineFile.FILE);
+    planFile(baseline, baselineDescription(), BaselineFile.text(session.reviewForBaseline()));
+    // A new configuration names the baseline already, but an existing one is never edited.
+    if (!isConfigNew && !isBaselineConfigured) {
       steps.add(
           new Step(
               Status.MANUAL,
-              below + Config.FILE,
+              reviewedPrefix + Config.FILE,
               "add this line, so that known findings do not fail",
               List.of("baseline: " + BaselineFile.FILE)));
     }
-    if (fresh && !likelyProduction().isEmpty()) {
+    if (isConfigNew && !likelyProduction().isEmpty()) {
       List<String> lines = productionSetting(likelyProduction());
-      manual(
-          below + Config.FILE,
+      addManualStep(
+          reviewedPrefix + Config.FILE,
           "if this is production, remove the # before "
               + (lines.size() == 1 ? "this line" : "these lines")
               + ", then run 'godmode check --write-baseline'",
           lines.toArray(String[]::new));
     }
     if (exists(WORKFLOWS)) {
-      released(
-          GITHUB,
+      planCiFile(
+          GITHUB_WORKFLOW,
           "runs the check on pull requests",
           templates -> templates.github(pushedBranches()));
     }
-    if (exists(GITLAB)) {
-      gitlab();
+    if (exists(GITLAB_PIPELINE)) {
+      planGitlab();
     }
     if (exists(PRE_COMMIT)) {
-      preCommit();
+      planPreCommit();
     }
-    boolean hasCi = exists(WORKFLOWS) || exists(GITLAB);
-    for (String other : OTHERS) {
-      if (exists(other)) {
-        manual(other, "run these commands in a job", commands());
+    boolean hasCi = exists(WORKFLOWS) || exists(GITLAB_PIPELINE);
+    for (String ciFile : OTHER_CI_FILES) {
+      if (exists(ciFile)) {
+        addManualStep(ciFile, "run these commands in a job", commands());
         hasCi = true;
       }
     }
     if (!hasCi) {
-      manual("CI", "no CI file was found; run these commands in a job", commands());
+      addManualStep("CI", "no CI file was found; run these commands in a job", commands());
     }
   }
 
   private String configuration() throws IOException {
-    List<Environment> likely = likelyProduction();
+    List<Environment> candidates = likelyProduction();
     return CiTemplates.text("config.yaml")
         .replace("@ENVIRONMENTS@", String.join(",\n# ", rows(environments())))
         .replace(
             "@PRODUCTION@",
             String.join(
                 "\n# ",
-                productionSetting(likely.isEmpty() ? List.of(Environment.PRODUCTION) : likely)));
+                productionSetting(
+                    candidates.isEmpty() ? List.of(Environment.PRODUCTION) : candidates)));
   }
 
   private List<Environment> environments() {
     return session.review().designs().stream().map(Design::environment).toList();
   }
 
-  /** Those that are named like production, else the main one, if they are not yet treated so. */
+  /**
+   * The environments that are probably production but not yet treated so: those with such a name,
+   * else the main one, else all that are not a stage before production.
+   */
   private List<Environment> likelyProduction() {
     List<Environment> deployed =
         environments().stream()
             .filter(it -> !it.isBeforeProduction() && !Environment.CLUSTER_MODE.selects(it))
             .toList();
-    List<Environment> likely =
+    List<Environment> candidates =
         deployed.stream().filter(Environment::isNamedLikeProduction).toList();
-    if (likely.isEmpty()) {
-      likely =
+    if (candidates.isEmpty()) {
+      candidates =
           session
               .review()
               .mainDeployment()
@@ -183,7 +194,7 @@ public final class RepositoryInitializer {
               .map(List::of)
               .orElse(deployed.stream().map(Environment::base).distinct().toList());
     }
-    return likely.stream().filter(it -> !it.isProduction()).toList();
+    return candidates.stream().filter(it -> !it.isProduction()).toList();
   }
 
   private static List<String> productionSetting(List<Environment> environments) {
@@ -199,9 +210,9 @@ public final class RepositoryInitializer {
   private static List<String> rows(List<Environment> environments) {
     List<String> rows = new ArrayList<>();
     for (Environment environment : environments) {
-      int last = rows.size() - 1;
-      if (last >= 0 && rows.get(last).length() + name(environment).length() < ROW_WIDTH) {
-        rows.set(last, rows.get(last) + ", " + name(environment));
+      int lastRow = rows.size() - 1;
+      if (lastRow >= 0 && rows.get(lastRow).length() + name(environment).length() < ROW_WIDTH) {
+        rows.set(lastRow, rows.get(lastRow) + ", " + name(environment));
       } else {
         rows.add(name(environment));
       }
@@ -213,38 +224,40 @@ public final class RepositoryInitializer {
     return CiTemplates.yamlScalar(UntrustedTextEscaper.line(environment.name()));
   }
 
-  private void gitlab() throws IOException {
-    GitlabPipeline pipeline = new GitlabPipeline(content(GITLAB));
+  private void planGitlab() throws IOException {
+    GitlabPipeline pipeline = new GitlabPipeline(content(GITLAB_PIPELINE));
     String stage = pipeline.stage().orElse(GitlabPipeline.DEFAULT_STAGE);
-    released(
+    planCiFile(
         GITLAB_JOB,
         "a job that runs the check",
         templates -> templates.gitlab(stage, pipeline.runsForMergeRequests()));
     if (pipeline.includes(GITLAB_JOB)) {
-      steps.add(new Step(Status.KEPT, GITLAB, "already includes the job", List.of()));
+      steps.add(new Step(Status.KEPT, GITLAB_PIPELINE, "already includes the job", List.of()));
       return;
     }
-    if (release.isEmpty() && isFree(GITLAB_JOB)) {
+    if (release.isEmpty() && isAbsent(GITLAB_JOB)) {
       return; // including a missing file would invalidate the pipeline
     }
     if (pipeline.hasIncludes()) {
-      manual(GITLAB, "add the job to the existing 'include' list", "- local: " + GITLAB_JOB);
+      addManualStep(
+          GITLAB_PIPELINE, "add the job to the existing 'include' list", "- local: " + GITLAB_JOB);
     } else {
-      manual(GITLAB, "include the job", "include:", "  - local: " + GITLAB_JOB);
+      addManualStep(GITLAB_PIPELINE, "include the job", "include:", "  - local: " + GITLAB_JOB);
     }
     if (pipeline.hasIncludes() && !pipeline.runsForMergeRequests()) {
-      manual(
+      addManualStep(
           GITLAB_JOB,
           "the job runs in branch pipelines; if an included file switches to merge request"
               + " pipelines, replace its rules with these",
           CiTemplates.text("gitlab-merge-request-rules.yml")
               .lines()
+              // The template is indented by four spaces, as it stands within the job.
               .map(line -> line.substring(4))
               .toArray(String[]::new));
     }
     if (pipeline.stage().isEmpty()) {
-      manual(
-          GITLAB,
+      addManualStep(
+          GITLAB_PIPELINE,
           "check that the pipeline has the stage '"
               + stage
               + "', or change the stage in "
@@ -252,17 +265,18 @@ public final class RepositoryInitializer {
     }
   }
 
-  private void preCommit() throws IOException {
+  private void planPreCommit() throws IOException {
     String configuration = content(PRE_COMMIT);
     if (PreCommitHook.isIn(configuration)) {
       steps.add(new Step(Status.KEPT, PRE_COMMIT, "already runs the hook", List.of()));
     } else if (release.isEmpty()) {
-      unpublished(PRE_COMMIT, "has no godmode hook");
+      askForRelease(PRE_COMMIT, "has no godmode hook");
     } else {
       boolean hasList = PreCommitHook.hasList(configuration);
       List<String> lines = new ArrayList<>(hasList ? List.of() : List.of("repos:"));
-      lines.addAll(PreCommitHook.lines(configuration, release.get(), below.replaceAll("/$", "")));
-      manual(
+      lines.addAll(
+          PreCommitHook.lines(configuration, release.get(), reviewedPrefix.replaceAll("/$", "")));
+      addManualStep(
           PRE_COMMIT,
           hasList ? "add the hook below 'repos:'" : "add a list with the hook",
           lines.toArray(String[]::new));
@@ -271,7 +285,7 @@ public final class RepositoryInitializer {
 
   /** The beginning of a file, in whichever encoding it has. */
   private String content(String path) throws IOException {
-    Path file = PathContainmentCheck.resolve(top, path);
+    Path file = PathContainmentCheck.resolve(repositoryRoot, path);
     if (!Files.isRegularFile(file)) {
       return "";
     }
@@ -285,7 +299,8 @@ public final class RepositoryInitializer {
   }
 
   private static boolean isNewJob(Step step) {
-    return step.status() == Status.WRITTEN && List.of(GITHUB, GITLAB_JOB).contains(step.path());
+    return step.status() == Status.WRITTEN
+        && List.of(GITHUB_WORKFLOW, GITLAB_JOB).contains(step.path());
   }
 
   /** What a new CI job needs. */
@@ -296,16 +311,16 @@ public final class RepositoryInitializer {
   }
 
   /** What the baseline holds, by severity. */
-  private String known() throws IOException {
+  private String baselineDescription() throws IOException {
     List<Finding> findings = session.reviewForBaseline().findings();
-    String each =
+    String countsBySeverity =
         Stream.of(Severity.ERROR, Severity.WARNING, Severity.INFO)
             .filter(severity -> count(findings, severity) > 0)
             .map(severity -> ValueFormat.count(count(findings, severity), severity.word()))
             .collect(Collectors.joining(", "));
-    return each.isEmpty()
+    return countsBySeverity.isEmpty()
         ? "no current findings; new ones will fail"
-        : "the current findings, which do not fail: " + each;
+        : "the current findings, which do not fail: " + countsBySeverity;
   }
 
   private static long count(List<Finding> findings, Severity severity) {
@@ -313,7 +328,7 @@ public final class RepositoryInitializer {
   }
 
   private String[] commands() throws IOException {
-    String branch = "origin/" + DefaultBranch.of(top).orElse(DefaultBranch.USUAL.get(0));
+    String branch = "origin/" + DefaultBranch.of(repositoryRoot).orElse(DefaultBranch.USUAL.get(0));
     return new String[] {
       "base=$(git merge-base HEAD " + CiTemplates.shellWord(branch) + ")",
       "godmode distributed "
@@ -325,14 +340,17 @@ public final class RepositoryInitializer {
   /** The branches whose pushes are reviewed. */
   private List<String> pushedBranches() throws IOException {
     return Stream.concat(
-            DefaultBranch.of(top).filter(it -> !DefaultBranch.USUAL.contains(it)).stream(),
+            DefaultBranch.of(repositoryRoot)
+                .filter(it -> !DefaultBranch.USUAL.contains(it))
+                .stream(),
             DefaultBranch.USUAL.stream())
         .toList();
   }
 
   /** The reviewed directory, in a form that no command takes for an option. */
   private String directory() {
-    String path = below.isEmpty() ? "." : below.substring(0, below.length() - 1);
+    String path =
+        reviewedPrefix.isEmpty() ? "." : reviewedPrefix.substring(0, reviewedPrefix.length() - 1);
     if (path.chars().anyMatch(Character::isISOControl)) {
       throw new UserError(
           "the name of the directory has a control character, which a CI file cannot hold; rename it");
@@ -341,42 +359,46 @@ public final class RepositoryInitializer {
   }
 
   private boolean exists(String path) throws IOException {
-    return Files.exists(PathContainmentCheck.resolve(top, path));
+    return Files.exists(PathContainmentCheck.resolve(repositoryRoot, path));
   }
 
-  private boolean isFree(String path) throws IOException {
-    return !Files.exists(PathContainmentCheck.resolve(top, path), LinkOption.NOFOLLOW_LINKS);
+  private boolean isAbsent(String path) throws IOException {
+    return !Files.exists(
+        PathContainmentCheck.resolve(repositoryRoot, path), LinkOption.NOFOLLOW_LINKS);
   }
 
-  private void file(String path, String what, String text) throws IOException {
-    boolean free = isFree(path);
-    steps.add(new Step(free ? Status.WRITTEN : Status.KEPT, path, what, List.of()));
-    if (free) {
-      files.put(PathContainmentCheck.resolve(top, path), text);
+  private void planFile(String path, String description, String text) throws IOException {
+    boolean isNew = isAbsent(path);
+    steps.add(new Step(isNew ? Status.WRITTEN : Status.KEPT, path, description, List.of()));
+    if (isNew) {
+      textsToWrite.put(PathContainmentCheck.resolve(repositoryRoot, path), text);
     }
   }
 
-  private void released(String path, String what, Template template) throws IOException {
-    if (release.isPresent() || !isFree(path)) {
-      file(
+  /**
+   * Plans a file that names a release. Without a release, an existing file is still listed as kept.
+   */
+  private void planCiFile(String path, String description, Template template) throws IOException {
+    if (release.isPresent() || !isAbsent(path)) {
+      planFile(
           path,
-          what,
+          description,
           release.isPresent() ? template.fill(new CiTemplates(release.get(), directory())) : "");
     } else {
-      unpublished(path, "is not written");
+      askForRelease(path, "is not written");
     }
   }
 
-  private void unpublished(String path, String what) {
-    manual(
+  private void askForRelease(String path, String problem) {
+    addManualStep(
         path,
-        what
+        problem
             + ", because this build does not know where CI can fetch godmode; push godmode to a Git server, then name it as OWNER/NAME on github.com or by its URL",
         "godmode init " + CiTemplates.shellWord(directory()) + " --from OWNER/NAME");
   }
 
-  private void manual(String path, String what, String... lines) {
-    steps.add(new Step(Status.MANUAL, path, what, List.of(lines)));
+  private void addManualStep(String path, String instruction, String... lines) {
+    steps.add(new Step(Status.MANUAL, path, instruction, List.of(lines)));
   }
 
   /** What is done, in order. */
@@ -391,9 +413,9 @@ public final class RepositoryInitializer {
    */
   public void write() throws IOException {
     try {
-      AtomicFile.writeAll(files);
-    } catch (IOException refused) {
-      throw new UserError(String.valueOf(refused.getMessage()));
+      AtomicFile.writeAll(textsToWrite);
+    } catch (IOException e) {
+      throw new UserError(String.valueOf(e.getMessage()));
     }
   }
 }

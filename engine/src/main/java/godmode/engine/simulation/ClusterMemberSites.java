@@ -12,21 +12,24 @@ import java.util.Optional;
 /**
  * Assigns the members of a cluster to simulated sites.
  *
- * @param names of zones or regions; none where the design does not say
- * @param roundTrip the time between two of them and back; empty where they are regions with a
- *     published one
+ * @param names the zones or regions; empty if the design names none
+ * @param roundTrip the round-trip time between two sites; empty if they are regions with published
+ *     times
  */
 record ClusterMemberSites(List<String> names, Optional<String> roundTrip) {
   private static final int NAME_MAX = 40;
 
   /** The default round-trip time between the zones of one region. */
-  private static final String NEAR = "2ms";
+  private static final String ZONE_ROUND_TRIP = "2ms";
 
-  /** Of a cluster: {@code consensus.zones} by name, else as many as files spread it over. */
+  /**
+   * The sites of a cluster: those that {@code consensus.zones} names, else as many zones as the
+   * files spread it over.
+   */
   static ClusterMemberSites of(Review review, Design design, Cluster cluster) {
     List<String> names = new ArrayList<>();
     for (String zone : review.declared().list("consensus.zones")) {
-      String name = name(zone);
+      String name = siteName(zone);
       if (!name.isEmpty() && !names.contains(name)) {
         names.add(name);
       }
@@ -37,32 +40,38 @@ record ClusterMemberSites(List<String> names, Optional<String> roundTrip) {
         names.add("zone-" + zone);
       }
     }
-    Optional<String> given =
+    Optional<String> declaredRoundTrip =
         review
             .declared()
             .text("survives.round-trip")
             .flatMap(QuantityWithUnitParser::duration)
             .filter(time -> !time.isZero())
             .map(SimulationTargetFinder::millis);
-    boolean published = RoundTripTimes.areBetween(names);
+    boolean hasPublishedTimes = RoundTripTimes.areBetween(names);
     return new ClusterMemberSites(
-        names, given.or(() -> published ? Optional.empty() : Optional.of(NEAR)));
+        names,
+        declaredRoundTrip.or(
+            () -> hasPublishedTimes ? Optional.empty() : Optional.of(ZONE_ROUND_TRIP)));
   }
 
-  private static String name(String text) {
+  /** Makes a name safe for a list such as {@code a=2,b=1}: "EU West" becomes "EU-West". */
+  private static String siteName(String text) {
     String name = text.strip().replaceAll("[^\\p{L}\\p{N}._-]+", "-").replaceAll("^[._-]+", "");
     return name.length() > NAME_MAX ? name.substring(0, NAME_MAX) : name;
   }
 
-  /** Members over sites, as evenly as it goes: {@code a=2,b=2,c=1}. */
+  /**
+   * Spreads the members over the sites as evenly as possible: {@code a=2,b=2,c=1}. The result is
+   * empty for a single site or member.
+   */
   Optional<String> of(int members) {
     if (names.size() < 2 || members < 2) {
       return Optional.empty();
     }
     List<String> counts = new ArrayList<>();
     for (int site = 0; site < Math.min(names.size(), members); site++) {
-      int more = site < members % names.size() ? 1 : 0;
-      counts.add(names.get(site) + "=" + (members / names.size() + more));
+      int extraMember = site < members % names.size() ? 1 : 0;
+      counts.add(names.get(site) + "=" + (members / names.size() + extraMember));
     }
     return Optional.of(String.join(",", counts));
   }

@@ -9,43 +9,46 @@ import java.util.Optional;
 
 /** Converts a cluster's timeouts and quorums to protocol parameters. */
 final class ClusterParameters {
-  private static final int HEARTBEATS = 10;
+
+  /** The ratio to assume if only the heartbeat is known; etcd's defaults have it. */
+  private static final int HEARTBEATS_PER_ELECTION_TIMEOUT = 10;
 
   private ClusterParameters() {}
 
   /** The protocol parameters for which the design has values. */
   static Map<String, String> with(String protocol, Cluster cluster) {
-    Map<String, String> with = new LinkedHashMap<>();
+    Map<String, String> parameters = new LinkedHashMap<>();
     Optional<Duration> heartbeat = SimulationTargetFinder.known(cluster, Attributes.HEARTBEAT);
-    Optional<Duration> election =
+    Optional<Duration> electionTimeout =
         SimulationTargetFinder.known(cluster, Attributes.ELECTION_TIMEOUT)
-            .or(() -> heartbeat.map(time -> time.multipliedBy(HEARTBEATS)));
+            .or(() -> heartbeat.map(time -> time.multipliedBy(HEARTBEATS_PER_ELECTION_TIMEOUT)));
     switch (protocol) {
       case "raft" -> {
-        put(with, "heartbeat", heartbeat);
-        put(with, "election-least", election);
-        put(with, "election-most", election.map(time -> time.multipliedBy(2)));
+        put(parameters, "heartbeat", heartbeat);
+        put(parameters, "election-least", electionTimeout);
+        // Raft draws each timeout at random between the configured one and twice that.
+        put(parameters, "election-most", electionTimeout.map(time -> time.multipliedBy(2)));
       }
       case "election" -> {
-        put(with, "heartbeat", heartbeat);
-        put(with, "patience", election);
+        put(parameters, "heartbeat", heartbeat);
+        put(parameters, "patience", electionTimeout);
       }
       case "failover" -> {
-        put(with, "beat", heartbeat);
-        put(with, "patience", election);
+        put(parameters, "beat", heartbeat);
+        put(parameters, "patience", electionTimeout);
       }
       case "quorum" -> {
         SimulationTargetFinder.known(cluster, Attributes.READ_QUORUM)
-            .ifPresent(count -> with.put("read-quorum", count.toString()));
+            .ifPresent(count -> parameters.put("read-quorum", count.toString()));
         SimulationTargetFinder.known(cluster, Attributes.WRITE_QUORUM)
-            .ifPresent(count -> with.put("write-quorum", count.toString()));
+            .ifPresent(count -> parameters.put("write-quorum", count.toString()));
       }
       default -> {}
     }
-    return with;
+    return parameters;
   }
 
-  private static void put(Map<String, String> with, String name, Optional<Duration> time) {
-    time.ifPresent(found -> with.put(name, SimulationTargetFinder.millis(found)));
+  private static void put(Map<String, String> parameters, String name, Optional<Duration> time) {
+    time.ifPresent(duration -> parameters.put(name, SimulationTargetFinder.millis(duration)));
   }
 }

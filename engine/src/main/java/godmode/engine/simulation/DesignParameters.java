@@ -9,10 +9,10 @@ import java.util.Optional;
 /**
  * The simulation parameters that a design provides.
  *
- * @param of the component: {@code etcd}
- * @param names of the nodes; empty where the design does not say how many there are
- * @param with the protocol parameters, as written
- * @param sites where they are: {@code a=1,b=2}; empty where it does not say
+ * @param of the component that they describe, such as {@code etcd}
+ * @param names the names of the nodes; empty if the design does not say how many there are
+ * @param with the protocol parameters by name, as written
+ * @param sites the number of nodes at each site, such as {@code a=1,b=2}; empty if unknown
  * @param roundTrip the round-trip time between two sites
  */
 public record DesignParameters(
@@ -31,7 +31,11 @@ public record DesignParameters(
     return Optional.of(names.size()).filter(count -> count > 0);
   }
 
-  /** A copy without the node count if it is unsupported. */
+  /**
+   * Returns these parameters.
+   *
+   * @throws UserError if there are more nodes than the simulator supports
+   */
   DesignParameters checked() {
     if (names.size() > SimulationPlanBuilder.NODES_MAX) {
       throw new UserError(

@@ -21,60 +21,63 @@ public final class FaultParser {
 
   /** The fault names, each with the qualifiers that may follow a colon. */
   public static Map<String, List<String>> known() {
-    Map<String, List<String>> known = new LinkedHashMap<>();
+    Map<String, List<String>> qualifiersByFault = new LinkedHashMap<>();
     for (RandomFaultGenerator generator : RandomFaultGenerator.every()) {
-      String[] words = generator.name().split(":", 2);
-      List<String> narrow = known.computeIfAbsent(words[0], w -> new ArrayList<>());
-      if (words.length > 1) {
-        narrow.add(words[1]);
+      String[] nameAndQualifier = generator.name().split(":", 2);
+      List<String> qualifiers =
+          qualifiersByFault.computeIfAbsent(nameAndQualifier[0], unused -> new ArrayList<>());
+      if (nameAndQualifier.length > 1) {
+        qualifiers.add(nameAndQualifier[1]);
       }
     }
-    return known;
+    return qualifiersByFault;
   }
 
   /** The fault names as a list for messages. */
   public static String legal() {
-    List<String> all = new ArrayList<>();
+    List<String> descriptions = new ArrayList<>();
     known()
         .forEach(
-            (word, narrow) ->
-                all.add(narrow.isEmpty() ? word : word + "[:" + String.join("|", narrow) + "]"));
-    return String.join(", ", all);
+            (fault, qualifiers) ->
+                descriptions.add(
+                    qualifiers.isEmpty()
+                        ? fault
+                        : fault + "[:" + String.join("|", qualifiers) + "]"));
+    return String.join(", ", descriptions);
   }
 
   /**
-   * The sources of words.
+   * The generators of the named faults.
    *
-   * @param sites how many there are
-   * @throws UserError if a word names none
+   * @throws UserError if a name is unknown, or if a fault needs more sites than there are
    */
   static List<RandomFaultGenerator> sources(
-      List<String> words, ProtocolMetadata metadata, int sites) {
-    if (words.equals(List.of(NONE))) {
+      List<String> faultNames, ProtocolMetadata metadata, int siteCount) {
+    if (faultNames.equals(List.of(NONE))) {
       return List.of();
     }
     List<RandomFaultGenerator> sources = new ArrayList<>();
-    for (String word : words) {
-      if (word.equals(ALL)) {
+    for (String faultName : faultNames) {
+      if (faultName.equals(ALL)) {
         metadata.withstands().forEach(kind -> sources.add(RandomFaultGenerator.of(kind)));
         continue;
       }
       RandomFaultGenerator generator =
-          RandomFaultGenerator.named(word)
+          RandomFaultGenerator.named(faultName)
               .orElseThrow(
                   () ->
                       new UserError(
                           "--faults: unknown fault "
-                              + ValidationMessages.quote(word)
+                              + ValidationMessages.quote(faultName)
                               + "; use one of "
                               + legal()
                               + ", or all for those that "
                               + metadata.name()
                               + " tolerates; none for no faults"));
-      if (word.startsWith("site") && sites < 2) {
+      if (faultName.startsWith("site") && siteCount < 2) {
         throw new UserError(
             "--faults "
-                + word
+                + faultName
                 + ": there is only one site; set several with --sites eu=2,us=2,ap=1");
       }
       sources.add(generator);

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 
 /** Reads a user-written fault schedule: a list under {@code faults:}. */
 final class FaultScheduleFile {
-  private static final Map<String, Set<String>> KINDS =
+  private static final Map<String, Set<String>> FIELDS_BY_KIND =
       Map.of(
           "partition", Set.of("at", "for", "partition", "way"),
           "ring", Set.of("at", "for", "ring"),
@@ -28,123 +28,134 @@ final class FaultScheduleFile {
           "site", Set.of("at", "for", "site", "way"));
   private static final int DRIFT_PPM_MAX = 500_000;
 
-  private final List<String> names;
+  private final List<String> nodeNames;
   private final FaultTargets targets;
 
-  private FaultScheduleFile(List<String> names, FaultTargets targets) {
-    this.names = names;
+  private FaultScheduleFile(List<String> nodeNames, FaultTargets targets) {
+    this.nodeNames = nodeNames;
     this.targets = targets;
   }
 
   /**
-   * The schedule of a file.
+   * Parses the schedule in a file.
    *
-   * @param names of the nodes that can be struck
+   * @param nodeNames the nodes that a fault can affect
    * @throws UserError with file, line and what to write instead
    */
-  static FaultSchedule read(LocatedYamlTree tree, List<String> names, FaultTargets targets) {
-    LocatedYamlTree list = tree.fields().get("faults");
-    if (list == null || tree.fields().size() != 1) {
-      throw refused(tree, "a schedule consists of 'faults:' and a list below it");
+  static FaultSchedule read(LocatedYamlTree tree, List<String> nodeNames, FaultTargets targets) {
+    LocatedYamlTree faultList = tree.fields().get("faults");
+    if (faultList == null || tree.fields().size() != 1) {
+      throw errorAt(tree, "a schedule consists of 'faults:' and a list below it");
     }
     List<Fault> faults = new ArrayList<>();
-    for (LocatedYamlTree item : list.items()) {
-      faults.add(new FaultScheduleFile(names, targets).fault(item));
+    for (LocatedYamlTree item : faultList.items()) {
+      faults.add(new FaultScheduleFile(nodeNames, targets).fault(item));
     }
     return new FaultSchedule(faults);
   }
 
-  private static UserError refused(LocatedYamlTree at, String message) {
-    return new UserError(at.at() + ": " + message);
+  private static UserError errorAt(LocatedYamlTree element, String message) {
+    return new UserError(element.at() + ": " + message);
   }
 
   private Fault fault(LocatedYamlTree item) {
     String kind =
-        KINDS.keySet().stream()
+        FIELDS_BY_KIND.keySet().stream()
             .filter(item.fields()::containsKey)
             .findFirst()
             .orElseThrow(
                 () ->
-                    refused(
+                    errorAt(
                         item,
-                        "a fault is one of " + String.join(", ", new TreeSet<>(KINDS.keySet()))));
-    Set<String> known = KINDS.getOrDefault(kind, Set.of());
+                        "a fault is one of "
+                            + String.join(", ", new TreeSet<>(FIELDS_BY_KIND.keySet()))));
+    Set<String> allowedFields = FIELDS_BY_KIND.getOrDefault(kind, Set.of());
     for (Map.Entry<String, LocatedYamlTree> field : item.fields().entrySet()) {
-      if (!known.contains(field.getKey())) {
-        throw refused(
+      if (!allowedFields.contains(field.getKey())) {
+        throw errorAt(
             field.getValue(),
             "a "
                 + kind
                 + " has no '"
                 + field.getKey()
                 + "'; use one of "
-                + String.join(", ", new TreeSet<>(known)));
+                + String.join(", ", new TreeSet<>(allowedFields)));
       }
     }
-    long at = time(item, "at");
-    LocatedYamlTree what = field(item, kind);
+    long startTime = time(item, "at");
+    LocatedYamlTree target = field(item, kind);
     return switch (kind) {
       case "partition" ->
           new Fault.Partition(
-              at, lasts(item), nodes(what, 1), word(item, "way", Direction.values()));
-      case "ring" -> new Fault.Ring(at, lasts(item), nodes(what, 3));
+              startTime,
+              duration(item),
+              nodes(target, 1),
+              enumField(item, "way", Direction.values()));
+      case "ring" -> new Fault.Ring(startTime, duration(item), nodes(target, 3));
+      // A crash without "for" has the duration 0.
       case "crash" ->
           new Fault.Crash(
-              at,
-              item.fields().containsKey("for") ? lasts(item) : 0,
-              node(what),
-              word(item, "disk", Disk.values()));
-      case "pause" -> new Fault.Pause(at, lasts(item), node(what));
-      case "clock" -> clock(item, at, node(what));
-      case "site" -> site(item, at, what);
-      default -> clog(item, at, what);
+              startTime,
+              item.fields().containsKey("for") ? duration(item) : 0,
+              node(target),
+              enumField(item, "disk", Disk.values()));
+      case "pause" -> new Fault.Pause(startTime, duration(item), node(target));
+      case "clock" -> clock(item, startTime, node(target));
+      case "site" -> site(item, startTime, target);
+      default -> clog(item, startTime, target);
     };
   }
 
-  private Fault clock(LocatedYamlTree item, long at, int node) {
+  private Fault clock(LocatedYamlTree item, long startTime, int node) {
     long step = item.fields().containsKey("step") ? time(item, "step", true) : 0;
     int drift = 0;
-    LocatedYamlTree drifts = item.fields().get("drift");
-    if (drifts != null) {
-      if (!drifts.text().matches("-?\\d{1,6}ppm")) {
-        throw refused(drifts, "drift is '" + drifts.text() + "'; use 200ppm or -200ppm");
+    LocatedYamlTree driftField = item.fields().get("drift");
+    if (driftField != null) {
+      if (!driftField.text().matches("-?\\d{1,6}ppm")) {
+        throw errorAt(driftField, "drift is '" + driftField.text() + "'; use 200ppm or -200ppm");
       }
-      drift = Integer.parseInt(drifts.text().substring(0, drifts.text().length() - 3));
+      drift =
+          Integer.parseInt(
+              driftField.text().substring(0, driftField.text().length() - "ppm".length()));
       if (Math.abs(drift) > DRIFT_PPM_MAX) {
-        throw refused(drifts, "the clock drift must be at most " + DRIFT_PPM_MAX + "ppm");
+        throw errorAt(driftField, "the clock drift must be at most " + DRIFT_PPM_MAX + "ppm");
       }
     }
-    return new Fault.Clock(at, node, step, drift);
+    return new Fault.Clock(startTime, node, step, drift);
   }
 
-  private Fault site(LocatedYamlTree item, long at, LocatedYamlTree what) {
-    int site = targets.sites().indexOf(what.text());
+  private Fault site(LocatedYamlTree item, long startTime, LocatedYamlTree target) {
+    int site = targets.sites().indexOf(target.text());
     if (targets.sites().size() < 2 || site < 0) {
-      throw refused(
-          what,
+      throw errorAt(
+          target,
           targets.sites().size() < 2
               ? "there is only one site; set several with --sites"
               : "unknown site '"
-                  + what.text()
+                  + target.text()
                   + "'; use one of "
                   + String.join(", ", targets.sites()));
     }
     return new Fault.Site(
-        at, lasts(item), what.text(), targets.at(site), word(item, "way", Direction.values()));
+        startTime,
+        duration(item),
+        target.text(),
+        targets.at(site),
+        enumField(item, "way", Direction.values()));
   }
 
-  private Fault clog(LocatedYamlTree item, long at, LocatedYamlTree what) {
-    List<Integer> ends = nodes(what, 2);
+  private Fault clog(LocatedYamlTree item, long startTime, LocatedYamlTree target) {
+    List<Integer> ends = nodes(target, 2);
     if (ends.size() != 2) {
-      throw refused(what, "a clog needs two nodes: [from, to]");
+      throw errorAt(target, "a clog needs two nodes: [from, to]");
     }
-    return new Fault.Congestion(at, lasts(item), ends.get(0), ends.get(1));
+    return new Fault.Congestion(startTime, duration(item), ends.get(0), ends.get(1));
   }
 
   private static LocatedYamlTree field(LocatedYamlTree item, String name) {
     LocatedYamlTree field = item.fields().get(name);
     if (field == null) {
-      throw refused(item, "'" + name + "' is missing");
+      throw errorAt(item, "'" + name + "' is missing");
     }
     return field;
   }
@@ -157,27 +168,28 @@ final class FaultScheduleFile {
     LocatedYamlTree field = field(item, name);
     long time = QuantityParser.time(field.at() + ": " + name, field.text());
     if (time < 0 && !mayBeNegative) {
-      throw refused(field, name + " is negative; use 0ms or more");
+      throw errorAt(field, name + " is negative; use 0ms or more");
     }
     return time;
   }
 
-  private static long lasts(LocatedYamlTree item) {
+  private static long duration(LocatedYamlTree item) {
     LocatedYamlTree field = field(item, "for");
     return QuantityParser.positive(field.at() + ": for", field.text());
   }
 
-  private static <E extends Enum<E>> E word(LocatedYamlTree item, String name, E[] words) {
+  /** The constant that a field names; the first constant if the field is absent. */
+  private static <E extends Enum<E>> E enumField(LocatedYamlTree item, String name, E[] constants) {
     LocatedYamlTree field = item.fields().get(name);
     if (field == null) {
-      return words[0];
+      return constants[0];
     }
-    return Arrays.stream(words)
-        .filter(word -> word.name().toLowerCase(Locale.ROOT).equals(field.text()))
+    return Arrays.stream(constants)
+        .filter(constant -> constant.name().toLowerCase(Locale.ROOT).equals(field.text()))
         .findFirst()
         .orElseThrow(
             () ->
-                refused(
+                errorAt(
                     field,
                     name
                         + " is '"
@@ -185,31 +197,32 @@ final class FaultScheduleFile {
                         + "'; use "
                         + String.join(
                             ", ",
-                            Arrays.stream(words)
-                                .map(word -> word.name().toLowerCase(Locale.ROOT))
+                            Arrays.stream(constants)
+                                .map(constant -> constant.name().toLowerCase(Locale.ROOT))
                                 .toList())));
   }
 
-  private List<Integer> nodes(LocatedYamlTree what, int least) {
+  private List<Integer> nodes(LocatedYamlTree target, int minCount) {
     List<Integer> nodes = new ArrayList<>();
-    for (LocatedYamlTree one : what.isWord() ? List.of(what) : what.items()) {
-      int node = node(one);
+    for (LocatedYamlTree element : target.isWord() ? List.of(target) : target.items()) {
+      int node = node(element);
       if (nodes.contains(node)) {
-        throw refused(one, one.text() + " is listed twice");
+        throw errorAt(element, element.text() + " is listed twice");
       }
       nodes.add(node);
     }
-    if (nodes.size() < least) {
-      throw refused(what, "this fault needs at least " + least + " nodes");
+    if (nodes.size() < minCount) {
+      throw errorAt(target, "this fault needs at least " + minCount + " nodes");
     }
     return nodes;
   }
 
-  private int node(LocatedYamlTree what) {
-    int node = names.indexOf(what.text());
+  private int node(LocatedYamlTree target) {
+    int node = nodeNames.indexOf(target.text());
     if (node < 0) {
-      throw refused(
-          what, "unknown node '" + what.text() + "'; use one of " + String.join(", ", names));
+      throw errorAt(
+          target,
+          "unknown node '" + target.text() + "'; use one of " + String.join(", ", nodeNames));
     }
     return node;
   }

@@ -42,16 +42,17 @@ public final class OptionsFile {
    */
   public static OptionsFile read(Path path) throws IOException {
     LocatedYamlTree tree = SimulationRunner.tree(path);
-    LocatedYamlTree inner = tree;
+    LocatedYamlTree options = tree;
+    // The outer key may be left out; a lone "algorithm" is an option and not such a key.
     if (tree.fields().size() == 1 && !tree.fields().containsKey("algorithm")) {
-      inner = tree.fields().values().iterator().next();
+      options = tree.fields().values().iterator().next();
     }
-    if (inner.fields().isEmpty()) {
+    if (options.fields().isEmpty()) {
       throw new UserError(
           tree.at()
               + ": use a name with options below it: {consensus: {algorithm: raft, nodes: 5}}");
     }
-    return new OptionsFile(inner);
+    return new OptionsFile(options);
   }
 
   private Optional<LocatedYamlTree> field(String name) {
@@ -69,7 +70,7 @@ public final class OptionsFile {
 
   /** The number of servers, if specified. */
   public Optional<Integer> nodes() {
-    return number("nodes", 63);
+    return number("nodes", SimulationPlanBuilder.NODES_MAX);
   }
 
   /** The number of runs, if specified. */
@@ -82,12 +83,12 @@ public final class OptionsFile {
     return number("seed", Integer.MAX_VALUE).map(Integer::longValue);
   }
 
-  private Optional<Integer> number(String name, int most) {
+  private Optional<Integer> number(String name, int max) {
     return field(name)
         .map(
-            at ->
+            value ->
                 QuantityParser.number(
-                    at.at() + ": " + name, at.text(), name.equals("seed") ? 0 : 1, most));
+                    value.at() + ": " + name, value.text(), name.equals("seed") ? 0 : 1, max));
   }
 
   /** The mutant, if specified. */
@@ -97,27 +98,27 @@ public final class OptionsFile {
 
   /** Kinds of faults. */
   public List<String> faults() {
-    List<String> words = new ArrayList<>();
+    List<String> faultNames = new ArrayList<>();
     field("faults")
         .ifPresent(
-            at -> {
-              if (at.isWord()) {
-                words.addAll(List.of(at.text().split(",", -1)));
+            value -> {
+              if (value.isWord()) {
+                faultNames.addAll(List.of(value.text().split(",", -1)));
               } else {
-                at.items().forEach(item -> words.add(item.text()));
+                value.items().forEach(item -> faultNames.add(item.text()));
               }
             });
-    return words;
+    return faultNames;
   }
 
   /** Sites and how many servers are at each, as on the command line. */
   public Optional<String> sites() {
     return field("sites")
         .map(
-            at ->
-                at.isWord()
-                    ? at.text()
-                    : at.fields().entrySet().stream()
+            value ->
+                value.isWord()
+                    ? value.text()
+                    : value.fields().entrySet().stream()
                         .map(site -> site.getKey() + "=" + site.getValue().text())
                         .collect(Collectors.joining(",")));
   }
@@ -134,7 +135,7 @@ public final class OptionsFile {
 
   /** All other keys, which are protocol parameters. */
   public Map<String, String> with() {
-    Map<String, String> numbers = new LinkedHashMap<>();
+    Map<String, String> parameters = new LinkedHashMap<>();
     options
         .fields()
         .forEach(
@@ -143,9 +144,9 @@ public final class OptionsFile {
                 if (!value.isWord()) {
                   throw new UserError(value.at() + ": " + name + " is one word or number");
                 }
-                numbers.put(name, value.text());
+                parameters.put(name, value.text());
               }
             });
-    return numbers;
+    return parameters;
   }
 }

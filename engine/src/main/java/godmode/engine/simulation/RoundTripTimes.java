@@ -24,13 +24,15 @@ final class RoundTripTimes {
 
   private static final List<String> FIELDS =
       List.of("source", "also", "jitter", "round-trips", "one-way");
-  private static final int JITTER_PPM = 50_000;
+  private static final int DEFAULT_JITTER_PPM = 50_000;
   private static final int MILLION = 1_000_000;
 
   private final String name;
   private final String source;
-  private final Map<String, String> also = new LinkedHashMap<>();
-  private final Map<String, Latency> between = new LinkedHashMap<>();
+  private final Map<String, String> placesByAlias = new LinkedHashMap<>();
+
+  /** The one-way latencies, by the {@link #key} of two places. */
+  private final Map<String, Latency> latenciesByRoute = new LinkedHashMap<>();
 
   private RoundTripTimes(String name, String source) {
     this.name = name;
@@ -38,9 +40,9 @@ final class RoundTripTimes {
   }
 
   /**
-   * Those of that name.
+   * Loads a matrix of round-trip times.
    *
-   * @param name a published one, or a file
+   * @param name a published matrix, or a file
    * @param jitter how far a message may be from half of the mean round trip, in parts per million
    * @throws UserError with file, line and what to write instead
    */
@@ -69,12 +71,15 @@ final class RoundTripTimes {
   static boolean areBetween(Collection<String> places) {
     try {
       return named(PUBLISHED.get(0), Optional.empty()).places().containsAll(places);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
-  /** Of a file: {@code round-trips: {eu: {us: 90ms}}}. */
+  /**
+   * Parses a matrix such as {@code round-trips: {eu: {us: 90ms}}}. The field {@code also} gives
+   * places other names.
+   */
   static RoundTripTimes of(String name, LocatedYamlTree tree, Optional<Integer> jitter) {
     for (Map.Entry<String, LocatedYamlTree> field : tree.fields().entrySet()) {
       if (!FIELDS.contains(field.getKey())) {
@@ -89,75 +94,79 @@ final class RoundTripTimes {
     if (!tree.fields().containsKey("round-trips") && !tree.fields().containsKey("one-way")) {
       throw new UserError(tree.at() + ": use times between sites: round-trips: {eu: {us: 90ms}}");
     }
-    RoundTripTimes all =
+    RoundTripTimes times =
         new RoundTripTimes(
-            name, word(tree, "source").map(LocatedYamlTree::text).orElse(tree.at().file()));
-    int spread =
+            name, field(tree, "source").map(LocatedYamlTree::text).orElse(tree.at().file()));
+    int jitterPpm =
         jitter.orElseGet(
             () ->
-                word(tree, "jitter")
-                    .map(at -> QuantityParser.share(at.at() + ": jitter", at.text()))
-                    .orElse(JITTER_PPM));
-    fields(tree, "also").forEach((place, of) -> all.also.put(place, of.text()));
-    fields(tree, "round-trips").forEach((from, row) -> all.roundTrips(from, row, spread));
+                field(tree, "jitter")
+                    .map(value -> QuantityParser.share(value.at() + ": jitter", value.text()))
+                    .orElse(DEFAULT_JITTER_PPM));
+    fields(tree, "also").forEach((alias, place) -> times.placesByAlias.put(alias, place.text()));
+    fields(tree, "round-trips").forEach((from, row) -> times.addRoundTrips(from, row, jitterPpm));
     fields(tree, "one-way")
         .forEach(
             (from, row) ->
                 row.fields()
                     .forEach(
-                        (to, at) ->
-                            all.between.put(
+                        (to, value) ->
+                            times.latenciesByRoute.put(
                                 key(from, to),
-                                QuantityParser.latency(label(at, from, to), at.text()))));
-    return all;
+                                QuantityParser.latency(label(value, from, to), value.text()))));
+    return times;
   }
 
   /** The same round trip between any two of these places. */
   static RoundTripTimes equal(Collection<String> places, String text, Optional<Integer> jitter) {
-    RoundTripTimes all = new RoundTripTimes(text, "between any two sites");
-    Latency oneWay = half(QuantityParser.positive("--round-trip", text), jitter.orElse(JITTER_PPM));
+    RoundTripTimes times = new RoundTripTimes(text, "between any two sites");
+    Latency oneWay =
+        half(QuantityParser.positive("--round-trip", text), jitter.orElse(DEFAULT_JITTER_PPM));
     for (String from : places) {
       for (String to : places) {
         if (!from.equals(to)) {
-          all.between.put(key(from, to), oneWay);
+          times.latenciesByRoute.put(key(from, to), oneWay);
         }
       }
     }
-    return all;
+    return times;
   }
 
-  private static Optional<LocatedYamlTree> word(LocatedYamlTree tree, String name) {
+  private static Optional<LocatedYamlTree> field(LocatedYamlTree tree, String name) {
     return Optional.ofNullable(tree.fields().get(name));
   }
 
   private static Map<String, LocatedYamlTree> fields(LocatedYamlTree tree, String name) {
-    return word(tree, name).map(LocatedYamlTree::fields).orElse(Map.of());
+    return field(tree, name).map(LocatedYamlTree::fields).orElse(Map.of());
   }
 
-  private static String label(LocatedYamlTree at, String from, String to) {
-    return at.at() + ": " + from + " to " + to;
+  private static String label(LocatedYamlTree value, String from, String to) {
+    return value.at() + ": " + from + " to " + to;
   }
 
   private static String key(String from, String to) {
     return from + "\n" + to;
   }
 
-  private void roundTrips(String from, LocatedYamlTree row, int jitter) {
+  private void addRoundTrips(String from, LocatedYamlTree row, int jitter) {
     row.fields()
         .forEach(
-            (to, at) -> {
-              long mean = QuantityParser.positive(label(at, from, to), at.text());
+            (to, value) -> {
+              long mean = QuantityParser.positive(label(value, from, to), value.text());
               Latency oneWay = half(mean, jitter);
-              between.put(key(from, to), oneWay);
-              between.putIfAbsent(key(to, from), oneWay);
+              latenciesByRoute.put(key(from, to), oneWay);
+              // The way back takes as long, unless the matrix lists it too.
+              latenciesByRoute.putIfAbsent(key(to, from), oneWay);
             });
   }
 
   /** One way of a round trip. */
   static Latency half(long roundTrip, int jitterPpm) {
     long half = Math.max(1, roundTrip / 2);
-    long off = (long) (half * ((double) jitterPpm / MILLION));
-    return off == 0 ? new Latency.Constant(half) : new Latency.Uniform(half - off, half + off);
+    long deviation = (long) (half * ((double) jitterPpm / MILLION));
+    return deviation == 0
+        ? new Latency.Constant(half)
+        : new Latency.Uniform(half - deviation, half + deviation);
   }
 
   /** The name of the matrix. */
@@ -172,17 +181,17 @@ final class RoundTripTimes {
 
   /** How long it takes from one place to another, if it is known. */
   Optional<Latency> between(String from, String to) {
-    return Optional.ofNullable(between.get(key(real(from), real(to))));
+    return Optional.ofNullable(latenciesByRoute.get(key(resolveAlias(from), resolveAlias(to))));
   }
 
-  private String real(String place) {
-    return also.getOrDefault(place, place);
+  private String resolveAlias(String place) {
+    return placesByAlias.getOrDefault(place, place);
   }
 
   /** The places, with their other names. */
   Set<String> places() {
-    Set<String> places = new TreeSet<>(also.keySet());
-    between.keySet().forEach(key -> places.addAll(List.of(key.split("\n", 2))));
+    Set<String> places = new TreeSet<>(placesByAlias.keySet());
+    latenciesByRoute.keySet().forEach(key -> places.addAll(List.of(key.split("\n", 2))));
     return places;
   }
 }

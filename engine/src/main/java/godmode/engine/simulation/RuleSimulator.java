@@ -52,9 +52,10 @@ public final class RuleSimulator {
 
   /** Every model that has a name of its own, and what it is, sorted by name. */
   public static Map<String, String> named() {
-    Map<String, String> all = new LinkedHashMap<>();
-    NamedModelRegistry.onClassPath().forEach(model -> all.put(model.name(), model.about()));
-    return all;
+    Map<String, String> descriptionsByName = new LinkedHashMap<>();
+    NamedModelRegistry.onClassPath()
+        .forEach(model -> descriptionsByName.put(model.name(), model.about()));
+    return descriptionsByName;
   }
 
   /**
@@ -65,27 +66,27 @@ public final class RuleSimulator {
    * @throws UserError if the parameters or the token are invalid
    */
   public static ModelCheckRun named(
-      String name, Map<String, String> numbers, Optional<String> replay, Budget budget) {
+      String name, Map<String, String> parameters, Optional<String> replay, Budget budget) {
     NamedModel model = NamedModelRegistry.named(name).orElseThrow();
     try {
       CounterexampleSearchResult result =
           replay.isPresent()
-              ? NamedModelRegistry.replay(model, numbers, replay.get())
+              ? NamedModelRegistry.replay(model, parameters, replay.get())
                   .<CounterexampleSearchResult>map(CounterexampleSearchResult.Found::new)
-                  .orElseThrow(() -> noSchedule(replay.get(), name))
-              : NamedModelRegistry.search(model, numbers, budget);
+                  .orElseThrow(() -> invalidReplayToken(replay.get(), name))
+              : NamedModelRegistry.search(model, parameters, budget);
       return new ModelCheckRun("", name, "", Environment.DEFAULT, result);
-    } catch (IllegalArgumentException impossible) {
-      throw new UserError(name + ": " + impossible.getMessage());
+    } catch (IllegalArgumentException e) {
+      throw new UserError(name + ": " + e.getMessage());
     }
   }
 
-  private static UserError noSchedule(String token, String where) {
+  private static UserError invalidReplayToken(String token, String modelName) {
     return new UserError(
         "--replay "
             + token
             + " is not an execution of "
-            + where
+            + modelName
             + ": it was created with other values or another version; remove --replay to search"
             + " again");
   }
@@ -95,22 +96,22 @@ public final class RuleSimulator {
    *
    * @throws UserError if there is no such rule, or it has none
    */
-  public static String rule(Engine engine, String asked) {
-    List<String> modelled = engine.models().rules();
+  public static String rule(Engine engine, String requestedName) {
+    List<String> rulesWithModel = engine.models().rules();
     String name =
         engine
             .rules()
-            .find(asked)
+            .find(requestedName)
             .map(Rules::name)
             .orElseThrow(
                 () ->
                     new UserError(
                         "unknown rule or model "
-                            + ValidationMessages.quote(asked)
+                            + ValidationMessages.quote(requestedName)
                             + "; "
-                            + nearest(asked, modelled)
+                            + nearest(requestedName, rulesWithModel)
                             + "run 'godmode simulate --list' to see all"));
-    if (!modelled.contains(name)) {
+    if (!rulesWithModel.contains(name)) {
       throw new UserError(
           name
               + " has no model; run 'godmode explain "
@@ -120,11 +121,11 @@ public final class RuleSimulator {
     return name;
   }
 
-  private static String nearest(String asked, List<String> modelled) {
-    List<String> names = new ArrayList<>(modelled);
+  private static String nearest(String requestedName, List<String> rulesWithModel) {
+    List<String> names = new ArrayList<>(rulesWithModel);
     names.addAll(named().keySet());
-    return ValidationMessages.nearest(asked, names)
-        .map(near -> "did you mean " + near + "? ")
+    return ValidationMessages.nearest(requestedName, names)
+        .map(suggestion -> "did you mean " + suggestion + "? ")
         .orElse("");
   }
 
@@ -132,56 +133,70 @@ public final class RuleSimulator {
    * The model of a rule for one part of a reviewed system.
    *
    * @param rule a name of {@link #rule}
-   * @param on a component, lock, topic or other subject; empty where only one can be meant
-   * @param changed values that override the design
+   * @param subjectName a component, lock, topic or other subject; empty where only one can be meant
+   * @param overrides values that override the design
    * @throws UserError if no subject or several match, or the values are invalid
    */
   public static RuleSimulator of(
-      Engine engine, Review review, String rule, Optional<String> on, Map<String, String> changed) {
+      Engine engine,
+      Review review,
+      String rule,
+      Optional<String> subjectName,
+      Map<String, String> overrides) {
     CounterexampleFinder finder = engine.models();
-    List<RuleSimulator> fitting = new ArrayList<>();
-    List<String> refused = new ArrayList<>();
+    List<RuleSimulator> candidates = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
     for (Design design : review.designs()) {
-      for (RuleSubject found : design.subjects()) {
-        if (on.isPresent() && !on.get().equals(found.id()) && !on.get().equals(found.component())) {
+      for (RuleSubject original : design.subjects()) {
+        if (subjectName.isPresent()
+            && !subjectName.get().equals(original.id())
+            && !subjectName.get().equals(original.component())) {
           continue;
         }
-        RuleSubject subject = with(found, changed);
-        impossible(subject).ifPresent(refused::add);
+        RuleSubject subject = withOverrides(original, overrides);
+        parameterProblem(subject).ifPresent(problems::add);
         if (finder.models(rule, subject, design)) {
-          fitting.add(new RuleSimulator(finder, review, rule, design, subject));
+          candidates.add(new RuleSimulator(finder, review, rule, design, subject));
         }
       }
     }
-    if (!refused.isEmpty() && (on.isPresent() || fitting.isEmpty())) {
-      throw new UserError(refused.get(0));
+    // Without --on, an invalid subject is no error as long as another one fits.
+    if (!problems.isEmpty() && (subjectName.isPresent() || candidates.isEmpty())) {
+      throw new UserError(problems.get(0));
     }
-    return only(fitting, review, rule, on);
+    return singleCandidate(candidates, review, rule, subjectName);
   }
 
-  private static RuleSimulator only(
-      List<RuleSimulator> fitting, Review review, String rule, Optional<String> on) {
-    if (fitting.isEmpty()) {
-      boolean known =
+  private static RuleSimulator singleCandidate(
+      List<RuleSimulator> candidates, Review review, String rule, Optional<String> subjectName) {
+    if (candidates.isEmpty()) {
+      boolean subjectExists =
           review.designs().stream()
               .flatMap(design -> design.subjects().stream())
-              .anyMatch(s -> on.isEmpty() || on.get().equals(s.id()) || isOf(s, on.get()));
+              .anyMatch(
+                  s ->
+                      subjectName.isEmpty()
+                          || subjectName.get().equals(s.id())
+                          || belongsToComponent(s, subjectName.get()));
       throw new UserError(
-          known
+          subjectExists
               ? "the model of "
                   + rule
-                  + on.map(name -> " cannot be checked on " + name).orElse(" cannot be checked")
+                  + subjectName
+                      .map(name -> " cannot be checked on " + name)
+                      .orElse(" cannot be checked")
                   + ": a value is unknown, or the rule does not apply; set the value with --with"
                   + " NAME=VALUE, or run 'godmode explain "
                   + rule
                   + "'"
               : "nothing is called '"
-                  + on.orElse("")
+                  + subjectName.orElse("")
                   + "' in "
                   + review.system()
                   + "; run 'godmode distributed --topology' to see all components");
     }
-    List<String> names = fitting.stream().map(fit -> fit.subject.id()).distinct().toList();
+    List<String> names =
+        candidates.stream().map(candidate -> candidate.subject.id()).distinct().toList();
     if (names.size() > 1) {
       throw new UserError(
           "the model of "
@@ -189,19 +204,20 @@ public final class RuleSimulator {
               + " fits several components; select one with --on: "
               + names.stream().sorted().collect(Collectors.joining(", ")));
     }
-    return fitting.get(0);
+    // The same subject may fit in several environments.
+    return candidates.get(0);
   }
 
-  private static boolean isOf(RuleSubject subject, String name) {
+  private static boolean belongsToComponent(RuleSubject subject, String name) {
     return subject.component().equals(name);
   }
 
-  private static RuleSubject with(RuleSubject subject, Map<String, String> changed) {
-    if (changed.isEmpty()) {
+  private static RuleSubject withOverrides(RuleSubject subject, Map<String, String> overrides) {
+    if (overrides.isEmpty()) {
       return subject;
     }
     Facts.Collector collector = Facts.about(subject.id());
-    changed.forEach((name, text) -> given(collector, name, text));
+    overrides.forEach((name, text) -> addOverride(collector, name, text));
     Facts facts = collector.facts().over(subject.facts());
     if (subject instanceof Cluster store) {
       return new Cluster(
@@ -215,20 +231,21 @@ public final class RuleSimulator {
           store.detected(),
           facts);
     }
-    if (subject instanceof MessageChannel it) {
-      return new MessageChannel(it.id(), it.broker(), facts);
+    if (subject instanceof MessageChannel channel) {
+      return new MessageChannel(channel.id(), channel.broker(), facts);
     }
-    if (subject instanceof MutualExclusionGuard it) {
-      return new MutualExclusionGuard(it.id(), it.kind(), it.owner(), it.technology(), facts);
+    if (subject instanceof MutualExclusionGuard guard) {
+      return new MutualExclusionGuard(
+          guard.id(), guard.kind(), guard.owner(), guard.technology(), facts);
     }
-    if (subject instanceof DependencyLink it) {
+    if (subject instanceof DependencyLink link) {
       return new DependencyLink(
-          it.source(), it.target(), it.kind(), it.protocol(), facts, it.isNamed());
+          link.source(), link.target(), link.kind(), link.protocol(), facts, link.isNamed());
     }
     return subject;
   }
 
-  private static void given(Facts.Collector collector, String name, String text) {
+  private static void addOverride(Facts.Collector collector, String name, String text) {
     Attribute<?> attribute =
         Attributes.named(name)
             .orElseThrow(
@@ -284,7 +301,7 @@ public final class RuleSimulator {
   }
 
   /** Finds invalid parameters: no nodes, or a quorum larger than the number of replicas. */
-  private static Optional<String> impossible(RuleSubject subject) {
+  private static Optional<String> parameterProblem(RuleSubject subject) {
     for (Attribute<Integer> count :
         List.of(
             Attributes.MEMBERS,
@@ -305,18 +322,20 @@ public final class RuleSimulator {
                 + "; a model needs at least 1");
       }
     }
-    Optional<Integer> copies = subject.fact(Attributes.REPLICATION_FACTOR).value();
+    Optional<Integer> replicationFactor = subject.fact(Attributes.REPLICATION_FACTOR).value();
     for (Attribute<Integer> quorum : List.of(Attributes.READ_QUORUM, Attributes.WRITE_QUORUM)) {
-      Optional<Integer> asked = subject.fact(quorum).value();
-      if (copies.isPresent() && asked.isPresent() && asked.get() > copies.get()) {
+      Optional<Integer> quorumSize = subject.fact(quorum).value();
+      if (replicationFactor.isPresent()
+          && quorumSize.isPresent()
+          && quorumSize.get() > replicationFactor.get()) {
         return Optional.of(
             subject.id()
                 + " waits for "
-                + asked.get()
+                + quorumSize.get()
                 + " responses ("
                 + quorum.name()
                 + ") of "
-                + copies.get()
+                + replicationFactor.get()
                 + " replicas, which is impossible; raise replication-factor or lower "
                 + quorum.name());
       }
@@ -324,9 +343,9 @@ public final class RuleSimulator {
     return Optional.empty();
   }
 
-  /** Searches. */
+  /** Searches for a counterexample within the budget. */
   public ModelCheckRun search(Budget budget) {
-    return ended(finder.find(rule, subject, design, budget));
+    return toRun(finder.find(rule, subject, design, budget));
   }
 
   /**
@@ -337,15 +356,15 @@ public final class RuleSimulator {
   public Counterexample replay(String token) {
     return finder
         .replay(rule, subject, design, token)
-        .orElseThrow(() -> noSchedule(token, rule + " on " + subject.id()));
+        .orElseThrow(() -> invalidReplayToken(token, rule + " on " + subject.id()));
   }
 
-  private ModelCheckRun ended(CounterexampleSearchResult result) {
+  private ModelCheckRun toRun(CounterexampleSearchResult result) {
     return new ModelCheckRun(review.system(), rule, subject.id(), design.environment(), result);
   }
 
   /** The result of a replayed execution. */
-  public ModelCheckRun ofReplay(Counterexample again) {
-    return ended(new CounterexampleSearchResult.Found(again));
+  public ModelCheckRun ofReplay(Counterexample replayed) {
+    return toRun(new CounterexampleSearchResult.Found(replayed));
   }
 }

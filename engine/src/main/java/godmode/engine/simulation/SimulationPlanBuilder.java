@@ -22,7 +22,9 @@ final class SimulationPlanBuilder {
   static final int NODES_MAX = 63;
 
   private static final int CLIENTS_MAX = 100;
-  private static final List<String> OF_THE_RUN =
+
+  /** The options that every protocol has. Any other key is a parameter of the protocol. */
+  private static final List<String> RUN_OPTIONS =
       List.of(
           "clients",
           "duration",
@@ -43,36 +45,37 @@ final class SimulationPlanBuilder {
     this.request = request;
   }
 
-  /** A plan, and what to say about its network. */
+  /** A plan, with notes about its network for the report, such as {@code round-trips=aws-2022}. */
   record Read(ExperimentPlan plan, List<String> network) {}
 
   Read read() throws IOException {
+    // The single node is a placeholder until the placement below replaces it.
     ExperimentPlan plan = ExperimentPlan.of(1);
-    for (Map.Entry<String, String> number : request.with().entrySet()) {
-      plan = with(plan, number.getKey(), number.getValue());
+    for (Map.Entry<String, String> option : request.with().entrySet()) {
+      plan = applyOption(plan, option.getKey(), option.getValue());
     }
-    List<String> network = new ArrayList<>();
-    plan = plan.at(place(network));
+    List<String> networkNotes = new ArrayList<>();
+    plan = plan.at(place(networkNotes));
     FaultMix mix =
         new FaultMix(
             FaultParser.sources(request.faults(), metadata, plan.place().sites().names().size()),
             plan.faults().every(),
             plan.faults().lasts());
     plan = plan.under(mix);
-    return new Read(mutant().map(plan::lacking).orElse(plan), network);
+    return new Read(mutant().map(plan::lacking).orElse(plan), networkNotes);
   }
 
-  private Optional<String> given(String key) {
+  private Optional<String> option(String key) {
     return Optional.ofNullable(request.with().get(key));
   }
 
-  private ServerPlacement place(List<String> network) throws IOException {
+  private ServerPlacement place(List<String> networkNotes) throws IOException {
     SimulationRequest.Placement placement = request.where();
-    Latency near =
-        given("latency")
+    Latency latencyWithinSite =
+        option("latency")
             .map(text -> QuantityParser.latency("--latency", text))
             .orElse(ExperimentPlan.NEAR);
-    Optional<Integer> jitter = given("jitter").map(text -> QuantityParser.share("--jitter", text));
+    Optional<Integer> jitter = option("jitter").map(text -> QuantityParser.share("--jitter", text));
     if (placement.sites().isEmpty()) {
       if (placement.matrix().isPresent() || jitter.isPresent()) {
         throw new UserError(
@@ -80,10 +83,11 @@ final class SimulationPlanBuilder {
                 + " needs several sites; set them with --sites eu=2,us=2,ap=1");
       }
       int nodes = placement.nodes().orElse(SimulationRequest.NODES);
-      return new ServerPlacement(names(nodes), Collections.nCopies(nodes, 0), Sites.one(near));
+      return new ServerPlacement(
+          names(nodes), Collections.nCopies(nodes, 0), Sites.one(latencyWithinSite));
     }
-    Map<String, Integer> sites = SiteListParser.read(placement.sites().get(), NODES_MAX);
-    int servers = sites.values().stream().mapToInt(Integer::intValue).sum();
+    Map<String, Integer> serversBySite = SiteListParser.read(placement.sites().get(), NODES_MAX);
+    int servers = serversBySite.values().stream().mapToInt(Integer::intValue).sum();
     if (placement.nodes().filter(nodes -> nodes != servers).isPresent() || servers > NODES_MAX) {
       throw new UserError(
           "--sites "
@@ -97,9 +101,9 @@ final class SimulationPlanBuilder {
                   .orElse("")
               + (servers > NODES_MAX ? "and there can be " + NODES_MAX : ""));
     }
-    RoundTripTimes roundTrips = matrix(placement, sites, jitter);
-    network.add("round-trips=" + roundTrips.name());
-    return SiteListParser.place(sites, placement.names(), roundTrips, near);
+    RoundTripTimes roundTrips = matrix(placement, serversBySite, jitter);
+    networkNotes.add("round-trips=" + roundTrips.name());
+    return SiteListParser.place(serversBySite, placement.names(), roundTrips, latencyWithinSite);
   }
 
   private static RoundTripTimes matrix(
@@ -121,32 +125,36 @@ final class SimulationPlanBuilder {
         : request.where().names();
   }
 
-  private ExperimentPlan with(ExperimentPlan plan, String key, String text) {
-    String name = "--" + (OF_THE_RUN.contains(key) ? "" : "with ") + key;
+  private ExperimentPlan applyOption(ExperimentPlan plan, String key, String text) {
+    String optionName = "--" + (RUN_OPTIONS.contains(key) ? "" : "with ") + key;
     FaultRates rates = plan.rates();
     FaultMix faults = plan.faults();
     return switch (key) {
-      case "clients" -> plan.lasting(clients(name, text), plan.duration());
-      case "duration" -> plan.lasting(plan.clients(), QuantityParser.positive(name, text));
+      case "clients" -> plan.lasting(clients(optionName, text), plan.duration());
+      case "duration" -> plan.lasting(plan.clients(), QuantityParser.positive(optionName, text));
+      // These two are read with the placement.
       case "latency", "jitter" -> plan;
       case "loss" ->
-          plan.losing(QuantityParser.share(name, text), rates.duplication(), rates.reordering());
+          plan.losing(
+              QuantityParser.share(optionName, text), rates.duplication(), rates.reordering());
       case "duplication" ->
-          plan.losing(rates.loss(), QuantityParser.share(name, text), rates.reordering());
+          plan.losing(rates.loss(), QuantityParser.share(optionName, text), rates.reordering());
       case "reordering" ->
-          plan.losing(rates.loss(), rates.duplication(), QuantityParser.share(name, text));
+          plan.losing(rates.loss(), rates.duplication(), QuantityParser.share(optionName, text));
       case "in-order" ->
           plan.over(
               new FaultRates(
                   rates.loss(),
                   rates.duplication(),
                   rates.reordering(),
-                  QuantityParser.flag(name, text)));
+                  QuantityParser.flag(optionName, text)));
       case "fault-every" ->
-          plan.under(new FaultMix(List.of(), QuantityParser.positive(name, text), faults.lasts()));
+          plan.under(
+              new FaultMix(List.of(), QuantityParser.positive(optionName, text), faults.lasts()));
       case "fault-lasts" ->
-          plan.under(new FaultMix(List.of(), faults.every(), QuantityParser.positive(name, text)));
-      default -> plan.with(key, number(name, key, text));
+          plan.under(
+              new FaultMix(List.of(), faults.every(), QuantityParser.positive(optionName, text)));
+      default -> plan.with(key, parameterValue(optionName, key, text));
     };
   }
 
@@ -157,49 +165,49 @@ final class SimulationPlanBuilder {
     return QuantityParser.number(name, text, 1, CLIENTS_MAX);
   }
 
-  private long number(String name, String key, String text) {
-    ProtocolParameter knob =
+  private long parameterValue(String name, String key, String text) {
+    ProtocolParameter parameter =
         metadata.parameters().stream()
-            .filter(known -> known.name().equals(key))
+            .filter(candidate -> candidate.name().equals(key))
             .findFirst()
             .orElseThrow(
                 () -> {
-                  List<String> all = new ArrayList<>(OF_THE_RUN);
+                  List<String> optionNames = new ArrayList<>(RUN_OPTIONS);
                   if (!metadata.others().clients()) {
-                    all.remove("clients");
+                    optionNames.remove("clients");
                   }
-                  metadata.parameters().forEach(known -> all.add(known.name()));
+                  metadata.parameters().forEach(candidate -> optionNames.add(candidate.name()));
                   return new UserError(
                       metadata.name()
                           + " has no option "
                           + ValidationMessages.quote(key)
                           + "; use one of "
-                          + String.join(", ", all));
+                          + String.join(", ", optionNames));
                 });
-    return switch (knob.kind()) {
+    return switch (parameter.kind()) {
       case TIME -> QuantityParser.time(name, text);
       case COUNT -> QuantityParser.number(name, text, 0, 100_000_000);
       case FLAG -> QuantityParser.flag(name, text) ? 1 : 0;
       case CHOICE -> {
-        if (!knob.choices().contains(text)) {
+        if (!parameter.choices().contains(text)) {
           throw new UserError(
-              name + " is '" + text + "'; use one of " + String.join(", ", knob.choices()));
+              name + " is '" + text + "'; use one of " + String.join(", ", parameter.choices()));
         }
-        yield knob.choices().indexOf(text);
+        yield parameter.choices().indexOf(text);
       }
     };
   }
 
   private Optional<String> mutant() {
-    Optional<String> asked = request.mutant();
-    if (asked.isPresent() && !metadata.mutants().containsKey(asked.get())) {
+    Optional<String> requestedMutant = request.mutant();
+    if (requestedMutant.isPresent() && !metadata.mutants().containsKey(requestedMutant.get())) {
       throw new UserError(
           metadata.name()
               + " has no mutant "
-              + ValidationMessages.quote(asked.get())
+              + ValidationMessages.quote(requestedMutant.get())
               + "; use one of "
               + String.join(", ", metadata.mutants().keySet()));
     }
-    return asked;
+    return requestedMutant;
   }
 }

@@ -8,11 +8,11 @@ import java.util.Optional;
 /**
  * The options of a simulation.
  *
- * @param protocol {@code raft}
- * @param where the servers
- * @param seed of the first run
- * @param runs how many
- * @param faults to draw, as words
+ * @param protocol the protocol's name, such as {@code raft}
+ * @param where the servers and their sites
+ * @param seed the random seed of the first run
+ * @param runs the number of runs
+ * @param faults the names of the faults to draw at random
  * @param mutant the name of the safety mechanism to remove
  * @param with parameters by name, as written
  */
@@ -24,7 +24,8 @@ public record SimulationRequest(
     List<String> faults,
     Optional<String> mutant,
     Map<String, String> with) {
-  /** A protocol as it is. */
+
+  /** The default number of nodes. */
   public static final int NODES = 5;
 
   public SimulationRequest {
@@ -53,7 +54,7 @@ public record SimulationRequest(
       names = List.copyOf(names);
     }
 
-    /** So many at one site. */
+    /** Places this many nodes at one site. */
     public static Placement here(int nodes) {
       return new Placement(
           Optional.of(nodes),

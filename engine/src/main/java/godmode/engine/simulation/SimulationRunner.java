@@ -40,38 +40,47 @@ public final class SimulationRunner {
   /** Messages that a timeline shows. */
   private static final int MESSAGES_MAX = 60;
 
+  /** How many runs may be spent on removing faults from a failing schedule. */
   private static final int SHRINKING_RUNS_MAX = 1_000;
-  private static final int PARTS = 20;
+
+  private static final int HISTOGRAM_BUCKETS = 20;
 
   private final Experiment experiment;
   private final ExperimentPlan plan;
-  private final List<String> network;
+  private final List<String> networkNotes;
   private final SimulationRequest request;
-  private final Optional<FaultSchedule> given;
+
+  /** The faults from the user's file; empty if faults are drawn at random. */
+  private final Optional<FaultSchedule> fixedSchedule;
 
   private SimulationRunner(
       Experiment experiment,
       SimulationPlanBuilder.Read read,
       SimulationRequest request,
-      Optional<FaultSchedule> given) {
+      Optional<FaultSchedule> fixedSchedule) {
     this.experiment = experiment;
     this.plan = read.plan();
-    this.network = read.network();
+    this.networkNotes = read.network();
     this.request = request;
-    this.given = given;
+    this.fixedSchedule = fixedSchedule;
   }
 
   /** Every protocol, and what it is, sorted by name. */
   public static Map<String, String> protocols() {
-    Map<String, String> all = new LinkedHashMap<>();
+    Map<String, String> descriptionsByName = new LinkedHashMap<>();
     Experiments.onClassPath()
-        .forEach(one -> all.put(one.metadata().name(), one.metadata().about()));
-    return all;
+        .forEach(
+            experiment ->
+                descriptionsByName.put(
+                    experiment.metadata().name(), experiment.metadata().about()));
+    return descriptionsByName;
   }
 
   /** The mutants of a protocol. */
   public static Map<String, String> mutants(String protocol) {
-    return Experiments.named(protocol).map(one -> one.metadata().mutants()).orElse(Map.of());
+    return Experiments.named(protocol)
+        .map(experiment -> experiment.metadata().mutants())
+        .orElse(Map.of());
   }
 
   /**
@@ -95,16 +104,16 @@ public final class SimulationRunner {
         new SimulationPlanBuilder(experiment.metadata(), request).read();
     ProtocolRunConfiguration configuration =
         new ProtocolRunConfiguration(experiment.metadata(), read.plan());
-    Optional<FaultSchedule> given = Optional.empty();
+    Optional<FaultSchedule> fixedSchedule = Optional.empty();
     if (schedule.isPresent()) {
-      given =
+      fixedSchedule =
           Optional.of(
               FaultScheduleFile.read(
                   tree(schedule.get()), read.plan().names(), configuration.faultTargets()));
     }
-    SimulationRunner lab = new SimulationRunner(experiment, read, request, given);
-    lab.tryOnce();
-    return lab;
+    SimulationRunner runner = new SimulationRunner(experiment, read, request, fixedSchedule);
+    runner.tryOnce();
+    return runner;
   }
 
   static LocatedYamlTree tree(Path path) throws IOException {
@@ -113,25 +122,26 @@ public final class SimulationRunner {
       throw new UserError(name + " does not exist; use an existing file");
     }
     UserWrittenFile file = UserWrittenFile.read(path, name);
-    LocatedYamlTree.ReadResult reading = LocatedYamlTree.read(name, file.text());
+    LocatedYamlTree.ReadResult readResult = LocatedYamlTree.read(name, file.text());
     List<ValidationError> problems = new ArrayList<>(file.problems());
-    problems.addAll(reading.problems());
+    problems.addAll(readResult.problems());
     if (!problems.isEmpty()) {
       throw new UserError(problems.get(0).toString());
     }
-    return reading.tree().orElseThrow(() -> new UserError(name + " is empty"));
+    return readResult.tree().orElseThrow(() -> new UserError(name + " is empty"));
   }
 
   /** Validates the parameters before anything is printed. */
   private void tryOnce() {
     try {
+      // The shortest possible run is enough for the protocol to reject its parameters.
       experiment.run(
           plan.lasting(plan.clients(), 1),
           FaultSchedule.NONE,
           0,
           new EventRecorder(experiment, setup(), 0));
-    } catch (IllegalArgumentException impossible) {
-      throw new UserError(experiment.metadata().name() + ": " + impossible.getMessage());
+    } catch (IllegalArgumentException e) {
+      throw new UserError(experiment.metadata().name() + ": " + e.getMessage());
     }
   }
 
@@ -141,23 +151,23 @@ public final class SimulationRunner {
   }
 
   /** Performs the requested runs, unless the watcher stops them. */
-  public SimulationReport report(RepeatedRuns.Monitor watch) {
-    RepeatedRuns study = new RepeatedRuns(experiment, plan, given);
-    RepeatedRuns.Result result = study.run(request.seed(), request.runs(), watch);
+  public SimulationReport report(RepeatedRuns.Monitor monitor) {
+    RepeatedRuns repeatedRuns = new RepeatedRuns(experiment, plan, fixedSchedule);
+    RepeatedRuns.Result result = repeatedRuns.run(request.seed(), request.runs(), monitor);
     Optional<Failure> failure = Optional.empty();
-    RunResult shown = result.first().orElse(null);
-    FaultSchedule faults = study.schedule(request.seed());
+    RunResult firstFailedRun = result.first().orElse(null);
+    FaultSchedule faults = repeatedRuns.schedule(request.seed());
     long seed = request.seed();
-    if (shown != null) {
-      ScheduleShrinker.Result shrunk = study.shrink(shown, SHRINKING_RUNS_MAX);
-      failure = Optional.of(failure(shown, shrunk));
+    if (firstFailedRun != null) {
+      ScheduleShrinker.Result shrunk = repeatedRuns.shrink(firstFailedRun, SHRINKING_RUNS_MAX);
+      failure = Optional.of(failure(firstFailedRun, shrunk));
       faults = shrunk.schedule();
-      seed = shown.seed();
+      seed = firstFailedRun.seed();
     }
     return new SimulationReport(
         experiment.metadata().name(),
         experiment.metadata().about(),
-        numbers(),
+        parameterTexts(),
         experiment.metadata().properties(),
         plan.mutant().map(name -> experiment.metadata().mutants().getOrDefault(name, name)),
         request.seed(),
@@ -169,22 +179,22 @@ public final class SimulationRunner {
         result.measures().entrySet().stream().map(SimulationRunner::distribution).toList(),
         command(seed),
         lines(faults),
-        timeline(study, seed, faults));
+        timeline(repeatedRuns, seed, faults));
   }
 
   private ProtocolRunConfiguration setup() {
     return new ProtocolRunConfiguration(experiment.metadata(), plan);
   }
 
-  private EventTimeline timeline(RepeatedRuns study, long seed, FaultSchedule faults) {
+  private EventTimeline timeline(RepeatedRuns repeatedRuns, long seed, FaultSchedule faults) {
     EventRecorder recorder = new EventRecorder(experiment, setup(), MESSAGES_MAX);
-    RunResult run = study.run(seed, faults, recorder);
+    RunResult run = repeatedRuns.run(seed, faults, recorder);
     return recorder.timeline(run.violations());
   }
 
   private List<String> lines(FaultSchedule schedule) {
     return schedule.faults().stream()
-        .map(one -> FaultScheduleFormatter.of(one, plan.names()))
+        .map(fault -> FaultScheduleFormatter.of(fault, plan.names()))
         .toList();
   }
 
@@ -192,7 +202,7 @@ public final class SimulationRunner {
     return new Failure(
         run.seed(),
         run.violations().stream()
-            .map(one -> new Violated(one.property(), one.at(), one.what()))
+            .map(violation -> new Violated(violation.property(), violation.at(), violation.what()))
             .toList(),
         run.schedule().faults().size(),
         lines(shrunk.schedule()),
@@ -200,6 +210,7 @@ public final class SimulationRunner {
         command(run.seed()));
   }
 
+  /** The command line that repeats the run with this seed. */
   private String command(long seed) {
     SimulationRequest.Placement placement = request.where();
     StringBuilder command =
@@ -220,46 +231,47 @@ public final class SimulationRunner {
     return command.toString();
   }
 
-  private List<String> numbers() {
-    List<String> all = new ArrayList<>();
-    request.where().of().ifPresent(name -> all.add("design=" + name));
-    all.add("nodes=" + plan.nodes());
-    request.where().sites().ifPresent(sites -> all.add("sites=" + sites.replace(',', '+')));
-    all.addAll(network);
+  private List<String> parameterTexts() {
+    List<String> texts = new ArrayList<>();
+    request.where().of().ifPresent(name -> texts.add("design=" + name));
+    texts.add("nodes=" + plan.nodes());
+    request.where().sites().ifPresent(sites -> texts.add("sites=" + sites.replace(',', '+')));
+    texts.addAll(networkNotes);
     if (experiment.metadata().others().clients()) {
-      all.add("clients=" + plan.clients());
+      texts.add("clients=" + plan.clients());
     }
-    all.add("duration=" + QuantityParser.text(plan.duration()));
-    if (given.isPresent()) {
-      all.add("faults=" + given.get().faults().size() + " of an execution");
+    texts.add("duration=" + QuantityParser.text(plan.duration()));
+    if (fixedSchedule.isPresent()) {
+      texts.add("faults=" + fixedSchedule.get().faults().size() + " of an execution");
     } else if (!plan.faults().sources().isEmpty()) {
       FaultTargets targets = setup().faultTargets();
-      all.add(
+      texts.add(
           "faults="
               + plan.faults().sources().stream()
                   .filter(generator -> generator.fits(targets))
                   .map(RandomFaultGenerator::name)
                   .collect(Collectors.joining("+")));
     }
-    experiment.chosen(setup()).forEach((name, value) -> all.add(name + "=" + value));
-    request.with().forEach((name, value) -> all.add(name + "=" + value));
-    return all.stream().distinct().toList();
+    experiment.chosen(setup()).forEach((name, value) -> texts.add(name + "=" + value));
+    request.with().forEach((name, value) -> texts.add(name + "=" + value));
+    return texts.stream().distinct().toList();
   }
 
-  private static Distribution distribution(Map.Entry<Metric, MetricSample> one) {
-    MetricSample all = one.getValue();
+  private static Distribution distribution(Map.Entry<Metric, MetricSample> entry) {
+    MetricSample sample = entry.getValue();
+    // The quantiles are given in thousandths.
     return new Distribution(
-        one.getKey().name(),
-        one.getKey().unit() == Metric.Unit.NANOSECONDS,
-        all.size(),
-        all.mean(),
-        all.min(),
-        all.quantile(100),
-        all.quantile(500),
-        all.quantile(900),
-        all.quantile(990),
-        all.max(),
-        all.isSkewed(),
-        Arrays.stream(all.histogram(PARTS)).boxed().toList());
+        entry.getKey().name(),
+        entry.getKey().unit() == Metric.Unit.NANOSECONDS,
+        sample.size(),
+        sample.mean(),
+        sample.min(),
+        sample.quantile(100),
+        sample.quantile(500),
+        sample.quantile(900),
+        sample.quantile(990),
+        sample.max(),
+        sample.isSkewed(),
+        Arrays.stream(sample.histogram(HISTOGRAM_BUCKETS)).boxed().toList());
   }
 }
