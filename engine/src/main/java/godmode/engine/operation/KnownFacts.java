@@ -50,11 +50,6 @@ final class KnownFacts {
    * Returns the facts as the words that the conditions of the advice catalog test, such as {@code
    * members: even}.
    */
-
-  /**
-   * Returns the facts as the words that the conditions of the advice catalog test, such as {@code
-   * members: even}.
-   */
   Map<String, String> words() {
     Map<String, String> words = new LinkedHashMap<>();
     put(words, "db", technology());

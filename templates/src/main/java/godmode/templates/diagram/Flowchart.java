@@ -19,17 +19,17 @@ final class Flowchart {
   /** Longer labels are cut: a picture shows which one it is, and the table beside it the rest. */
   private static final int LABEL_MAX = 60;
 
-  /** Names that are too long for one line are broken after one of these. */
-  private static final int BREAK_AFTER = 24;
+  /** A long name is broken at a hyphen, which must not lie beyond this column. */
+  private static final int MAX_BREAK_COLUMN = 24;
 
-  private final StringBuilder out = new StringBuilder();
-  private final Map<String, String> ids = new LinkedHashMap<>();
-  private final List<Integer> waiting = new ArrayList<>();
-  private final List<Integer> going = new ArrayList<>();
-  private int depth;
-  private int groups;
-  private int arrows;
-  private int hidden;
+  private final StringBuilder mermaid = new StringBuilder();
+  private final Map<String, String> nodeIdsByKey = new LinkedHashMap<>();
+  private final List<Integer> synchronousArrowIndexes = new ArrayList<>();
+  private final List<Integer> asynchronousArrowIndexes = new ArrayList<>();
+  private int subgraphDepth;
+  private int subgraphCount;
+  private int arrowCount;
+  private int omittedArrowCount;
 
   /** What an arrow means. */
   enum Line {
@@ -53,17 +53,17 @@ final class Flowchart {
    * @param direction {@code LR} or {@code TB}
    */
   Flowchart(String direction) {
-    out.append("flowchart ").append(direction).append('\n');
+    mermaid.append("flowchart ").append(direction).append('\n');
   }
 
   /** Whether a node of that key was drawn. */
   boolean has(String key) {
-    return ids.containsKey(key);
+    return nodeIdsByKey.containsKey(key);
   }
 
   /** A node with its lines of text; the first is its name. */
   void node(String key, NodeShape shape, List<String> lines) {
-    String id = ids.computeIfAbsent(key, unused -> "n" + (ids.size() + 1));
+    String id = nodeIdsByKey.computeIfAbsent(key, unused -> "n" + (nodeIdsByKey.size() + 1));
     indent().append(id).append(shape.around(label(lines))).append('\n');
   }
 
@@ -71,84 +71,93 @@ final class Flowchart {
     return lines.stream()
         .filter(line -> !line.isEmpty())
         .map(SharedPhrases::component)
-        .map(line -> escaped(UntrustedTextEscaper.clipped(line, LABEL_MAX)))
+        .map(line -> escapeAndWrap(UntrustedTextEscaper.clipped(line, LABEL_MAX)))
         .collect(Collectors.joining("<br/>"));
   }
 
-  /** Broken at a hyphen where it is too long for one line; words in brackets stay whole. */
-  private static String escaped(String line) {
-    int at = line.length() > BREAK_AFTER + 4 ? line.indexOf('-', BREAK_AFTER / 2) : -1;
-    if (at < 0 || at > BREAK_AFTER || line.indexOf(' ') >= 0) {
+  /**
+   * Escapes a line, and breaks it at a hyphen if it is one long name. Lines with spaces stay whole.
+   */
+  private static String escapeAndWrap(String line) {
+    // A name that is only slightly too long stays whole, and a break must not leave a very short
+    // first line.
+    int hyphenIndex =
+        line.length() > MAX_BREAK_COLUMN + 4 ? line.indexOf('-', MAX_BREAK_COLUMN / 2) : -1;
+    if (hyphenIndex < 0 || hyphenIndex > MAX_BREAK_COLUMN || line.indexOf(' ') >= 0) {
       return UntrustedTextEscaper.mermaid(line);
     }
-    return UntrustedTextEscaper.mermaid(line.substring(0, at + 1))
+    return UntrustedTextEscaper.mermaid(line.substring(0, hyphenIndex + 1))
         + "<br/>"
-        + UntrustedTextEscaper.mermaid(line.substring(at + 1));
+        + UntrustedTextEscaper.mermaid(line.substring(hyphenIndex + 1));
   }
 
   /** Begins a box around the nodes that follow. */
   void open(String title) {
-    groups++;
-    indent().append("subgraph g").append(groups).append("[\"");
-    out.append(UntrustedTextEscaper.mermaid(UntrustedTextEscaper.clipped(title, LABEL_MAX)))
+    subgraphCount++;
+    indent().append("subgraph g").append(subgraphCount).append("[\"");
+    mermaid
+        .append(UntrustedTextEscaper.mermaid(UntrustedTextEscaper.clipped(title, LABEL_MAX)))
         .append("\"]\n");
-    depth++;
+    subgraphDepth++;
   }
 
   /** Ends the box that was begun last. */
   void close() {
-    depth--;
+    subgraphDepth--;
     indent().append("end\n");
   }
 
   private StringBuilder indent() {
-    return out.append("  ".repeat(depth + 1));
+    return mermaid.append("  ".repeat(subgraphDepth + 1));
   }
 
   /** An arrow between two nodes that were drawn; its text may be empty. */
   void edge(String from, String to, Line line, String text) {
-    if (arrows == ARROWS_MAX) {
-      hidden++;
+    if (arrowCount == ARROWS_MAX) {
+      omittedArrowCount++;
       return;
     }
-    out.append("  ").append(ids.get(from)).append(' ').append(line.arrow);
+    mermaid.append("  ").append(nodeIdsByKey.get(from)).append(' ').append(line.arrow);
     if (!text.isEmpty()) {
-      out.append("|\"")
+      mermaid
+          .append("|\"")
           .append(UntrustedTextEscaper.mermaid(UntrustedTextEscaper.clipped(text, LABEL_MAX)))
           .append("\"|");
     }
-    out.append(' ').append(ids.get(to)).append('\n');
+    mermaid.append(' ').append(nodeIdsByKey.get(to)).append('\n');
     if (line == Line.WAITS) {
-      waiting.add(arrows);
+      synchronousArrowIndexes.add(arrowCount);
     } else if (line == Line.GOES_ON) {
-      going.add(arrows);
+      asynchronousArrowIndexes.add(arrowCount);
     }
-    arrows++;
+    arrowCount++;
   }
 
   /**
-   * Draws synchronous and asynchronous arrows in two colors that are distinct on any background.
+   * Colors synchronous arrows blue and asynchronous ones orange, which are distinct on any
+   * background. Also adds a box that counts the omitted arrows.
    */
   void colour() {
-    if (hidden > 0) {
-      node("", NodeShape.ROUND, List.of(hidden + " more connections"));
+    if (omittedArrowCount > 0) {
+      node("", NodeShape.ROUND, List.of(omittedArrowCount + " more connections"));
     }
-    style(waiting, "#1f6feb");
-    style(going, "#d9730d");
+    style(synchronousArrowIndexes, "#1f6feb");
+    style(asynchronousArrowIndexes, "#d9730d");
   }
 
-  private void style(List<Integer> which, String colour) {
-    if (!which.isEmpty()) {
-      out.append("  linkStyle ")
-          .append(which.stream().map(String::valueOf).collect(Collectors.joining(",")))
+  private void style(List<Integer> arrowIndexes, String color) {
+    if (!arrowIndexes.isEmpty()) {
+      mermaid
+          .append("  linkStyle ")
+          .append(arrowIndexes.stream().map(String::valueOf).collect(Collectors.joining(",")))
           .append(" stroke:")
-          .append(colour)
+          .append(color)
           .append('\n');
     }
   }
 
   @Override
   public String toString() {
-    return out.toString();
+    return mermaid.toString();
   }
 }

@@ -29,12 +29,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Draws the components that the functions of a deployment need, and who uses what. */
+/**
+ * Draws the components that a deployment's functions (what users do, such as "place an order")
+ * need, with the calls and messages between them. An arrow is uncertain if its only evidence is an
+ * address in the settings.
+ */
 public final class FunctionDiagram {
 
+  /** The key of the box for users; the NUL keeps it distinct from every component id. */
   private static final String USERS = "\0users";
 
-  /** With more, an arrow that rests only on an address is left out if others reach its target. */
+  /** Above this many arrows, an uncertain one is left out if another arrow reaches its target. */
   private static final int ARROWS_MAX = 16;
 
   /** Up to this many boxes beyond the limit are drawn, because the note about them is a box too. */
@@ -47,13 +52,13 @@ public final class FunctionDiagram {
   }
 
   private final Design design;
-  private final UnaryOperator<String> names;
+  private final UnaryOperator<String> displayNames;
   private final DependencyGraph graph;
   private final StoreProxies proxies;
   private final List<FunctionBehavior> functions;
 
-  private FunctionDiagram(Design design, UnaryOperator<String> names) {
-    this.names = names;
+  private FunctionDiagram(Design design, UnaryOperator<String> displayNames) {
+    this.displayNames = displayNames;
     this.design = design;
     this.graph = DependencyGraph.of(design);
     this.proxies = new StoreProxies(design);
@@ -75,21 +80,26 @@ public final class FunctionDiagram {
    *
    * @param components those to draw, the most important first
    * @param nodesMax with more, components share a box, and then the least important are left out
-   * @param names what the component with an id is called
+   * @param displayNames what the component with an id is called
    */
   public static Picture of(
-      Design design, List<String> components, int nodesMax, UnaryOperator<String> names) {
-    return new FunctionDiagram(design, names).draw(components, nodesMax);
+      Design design, List<String> components, int nodesMax, UnaryOperator<String> displayNames) {
+    return new FunctionDiagram(design, displayNames).draw(components, nodesMax);
   }
 
-  private Picture draw(List<String> listed, int nodesMax) {
-    List<Arrow> all = arrows(listed);
+  private Picture draw(List<String> requestedComponents, int nodesMax) {
+    List<Arrow> allArrows = arrows(requestedComponents);
     List<String> components =
-        listed.stream().filter(it -> hasArrow(it, all) || isAnswered(it)).toList();
-    Map<String, String> owners = components.size() > nodesMax ? owners(components, all) : Map.of();
-    List<String> candidates = components.stream().filter(it -> !owners.containsKey(it)).toList();
+        requestedComponents.stream()
+            .filter(it -> hasArrow(it, allArrows) || isConfirmedByAnswer(it))
+            .toList();
+    // In a crowded diagram, a store that only one service uses shares that service's box.
+    Map<String, String> ownersByComponent =
+        components.size() > nodesMax ? soleUsers(components, allArrows) : Map.of();
+    List<String> candidates =
+        components.stream().filter(it -> !ownersByComponent.containsKey(it)).toList();
     // An outage of a store is what readers look for first, so services make room for stores.
-    Set<String> kept =
+    Set<String> keptComponents =
         candidates.stream()
             .sorted(Comparator.comparing(it -> !type(it).keepsState()))
             .limit(
@@ -98,11 +108,13 @@ public final class FunctionDiagram {
                     : nodesMax)
             .collect(Collectors.toSet());
     List<Arrow> arrows =
-        all.stream()
+        allArrows.stream()
             .filter(
-                it ->
-                    (it.from().equals(USERS) || kept.contains(it.from())) && kept.contains(it.to()))
+                arrow ->
+                    (arrow.from().equals(USERS) || keptComponents.contains(arrow.from()))
+                        && keptComponents.contains(arrow.to()))
             .toList();
+    // A diagram that only shows where users enter says nothing about dependencies.
     if (arrows.stream().allMatch(it -> it.from().equals(USERS))) {
       return Picture.NONE;
     }
@@ -113,19 +125,28 @@ public final class FunctionDiagram {
     List<String> drawn =
         candidates.stream()
             .filter(
-                it ->
-                    kept.contains(it)
-                        && (hasArrow(it, arrows) || owners.containsValue(it) || isAnswered(it)))
+                id ->
+                    keptComponents.contains(id)
+                        && (hasArrow(id, arrows)
+                            || ownersByComponent.containsValue(id)
+                            || isConfirmedByAnswer(id)))
             .toList();
     for (String id : drawn) {
-      List<String> owned = components.stream().filter(it -> id.equals(owners.get(it))).toList();
+      List<String> ownedComponents =
+          components.stream().filter(it -> id.equals(ownersByComponent.get(it))).toList();
       String product = design.cluster(id).map(ProductNames::of).orElse("");
-      String others =
-          owned.isEmpty() ? "" : "+ " + SharedPhrases.some(owned.stream().map(names).toList(), 1);
+      String ownedLabel =
+          ownedComponents.isEmpty()
+              ? ""
+              : "+ " + SharedPhrases.some(ownedComponents.stream().map(displayNames).toList(), 1);
       chart.node(
           id,
           NodeShape.of(type(id)),
-          List.of(label(id), product, others, hasArrow(id, all) ? "" : "no connection found"));
+          List.of(
+              label(id),
+              product,
+              ownedLabel,
+              hasArrow(id, allArrows) ? "" : "no connection found"));
     }
     if (candidates.size() > drawn.size()) {
       chart.node(
@@ -142,8 +163,11 @@ public final class FunctionDiagram {
     return arrows.stream().anyMatch(it -> it.from().equals(id) || it.to().equals(id));
   }
 
-  /** Whether people say that a function needs it, which does not tell who calls it. */
-  private boolean isAnswered(String id) {
+  /**
+   * Whether an interview answer says that a function needs the component. The answer does not name
+   * the caller.
+   */
+  private boolean isConfirmedByAnswer(String id) {
     return functions.stream()
         .anyMatch(it -> it.need(id).isPresent() && it.function().answers().outcome(id).isPresent());
   }
@@ -153,7 +177,7 @@ public final class FunctionDiagram {
   }
 
   private String label(String id) {
-    return names.apply(id)
+    return displayNames.apply(id)
         + graph
             .node(id)
             .flatMap(it -> it.fact(Attributes.MEMBERS).value())
@@ -162,53 +186,63 @@ public final class FunctionDiagram {
             .orElse("");
   }
 
-  /** The only user of each store and outside service that has just one. */
-  private Map<String, String> owners(List<String> components, List<Arrow> arrows) {
+  /** Maps each store or external service that only one service uses to that service. */
+  private Map<String, String> soleUsers(List<String> components, List<Arrow> arrows) {
     Map<String, String> owners = new HashMap<>();
     for (String id : components) {
-      List<Arrow> own =
+      List<Arrow> adjacentArrows =
           arrows.stream().filter(it -> it.from().equals(id) || it.to().equals(id)).toList();
       if ((type(id).keepsState() || type(id) == ComponentType.EXTERNAL_SERVICE)
-          && own.size() == 1
-          && design.service(own.get(0).from()).isPresent()) {
-        owners.put(id, own.get(0).from());
+          && adjacentArrows.size() == 1
+          && design.service(adjacentArrows.get(0).from()).isPresent()) {
+        owners.put(id, adjacentArrows.get(0).from());
       }
     }
     return owners;
   }
 
-  /** One for each pair of components; a message says more about it than a connection. */
+  /**
+   * Returns one arrow for each pair of components. A message path replaces a plain connection,
+   * because it says more.
+   */
   private List<Arrow> arrows(List<String> components) {
-    List<Arrow> messages = MessagePath.allOf(design).stream().flatMap(FunctionDiagram::of).toList();
-    Set<Set<String>> byMessage =
+    List<Arrow> messages =
+        MessagePath.allOf(design).stream().flatMap(FunctionDiagram::arrowsOfMessagePath).toList();
+    Set<Set<String>> pairsWithMessage =
         messages.stream().map(FunctionDiagram::ends).collect(Collectors.toSet());
     Stream<Arrow> connections =
         components.stream()
             .flatMap(it -> graph.edgesFrom(it).stream())
+            // A connection that passes through a proxy is drawn as the two arrows to and from the
+            // proxy.
             .filter(it -> proxies.before(it.source(), it.target()).isEmpty())
-            .flatMap(it -> of(it).stream())
-            .filter(it -> !byMessage.contains(ends(it)) || isWaitForStore(it));
-    Map<List<String>, Arrow> byPair = new LinkedHashMap<>();
+            .flatMap(it -> arrowOfEdge(it).stream())
+            .filter(it -> !pairsWithMessage.contains(ends(it)) || isWaitForStore(it));
+    Map<List<String>, Arrow> arrowsByPair = new LinkedHashMap<>();
     Stream.of(
-            entries(),
+            entryArrows(),
             connections,
-            answered().filter(it -> !byMessage.contains(ends(it)) || type(it.to()).keepsState()),
+            confirmedCalls()
+                .filter(it -> !pairsWithMessage.contains(ends(it)) || type(it.to()).keepsState()),
             messages.stream())
         .flatMap(it -> it)
         .filter(it -> it.from().equals(USERS) || components.contains(it.from()))
         .filter(it -> components.contains(it.to()) && !isDenied(it))
         .forEach(
-            it ->
-                byPair.merge(
-                    List.of(it.from(), it.to()), it, (one, other) -> one.certain() ? one : other));
-    List<Arrow> all =
-        byPair.values().stream()
+            arrow ->
+                arrowsByPair.merge(
+                    List.of(arrow.from(), arrow.to()),
+                    arrow,
+                    (earlier, later) -> earlier.certain() ? earlier : later));
+    List<Arrow> arrows =
+        arrowsByPair.values().stream()
+            // An undirected line adds nothing to an arrow in the opposite direction.
             .filter(
-                it ->
-                    it.line() != Flowchart.Line.EITHER_WAY
-                        || !byPair.containsKey(List.of(it.to(), it.from())))
+                arrow ->
+                    arrow.line() != Flowchart.Line.EITHER_WAY
+                        || !arrowsByPair.containsKey(List.of(arrow.to(), arrow.from())))
             .toList();
-    return all.size() <= ARROWS_MAX ? all : withoutDoubtful(all);
+    return arrows.size() <= ARROWS_MAX ? arrows : withoutDoubtful(arrows);
   }
 
   /** A store that carries messages can also be read and written. */
@@ -219,30 +253,36 @@ public final class FunctionDiagram {
             .anyMatch(it -> it.target().equals(arrow.to()) && it.type() == EdgeType.WAITS);
   }
 
-  /** People have ruled out one end for a function that needs the other, and none needs both. */
+  /**
+   * Whether interview answers contradict an arrow: a function needs one end but is declared not to
+   * need the other, and no function needs both.
+   */
   private boolean isDenied(Arrow arrow) {
     return functions.stream()
             .anyMatch(
                 it -> denies(it, arrow.from(), arrow.to()) || denies(it, arrow.to(), arrow.from()))
         && functions.stream()
             .noneMatch(
-                it ->
-                    (arrow.from().equals(USERS) || it.need(arrow.from()).isPresent())
-                        && it.need(arrow.to()).isPresent());
+                function ->
+                    (arrow.from().equals(USERS) || function.need(arrow.from()).isPresent())
+                        && function.need(arrow.to()).isPresent());
   }
 
   private static boolean denies(FunctionBehavior function, String denied, String needed) {
     return function.function().answers().denies(denied) && function.need(needed).isPresent();
   }
 
-  /** Services that share one block of settings all have each other's addresses. */
+  /**
+   * Drops uncertain arrows to targets that another arrow reaches. Services that share one block of
+   * settings all have each other's addresses, which yields many false arrows.
+   */
   private static List<Arrow> withoutDoubtful(List<Arrow> arrows) {
-    Set<String> reached =
+    Set<String> reachedTargets =
         arrows.stream()
             .filter(Arrow::certain)
             .map(Arrow::to)
             .collect(Collectors.toCollection(HashSet::new));
-    return arrows.stream().filter(it -> it.certain() || reached.add(it.to())).toList();
+    return arrows.stream().filter(it -> it.certain() || reachedTargets.add(it.to())).toList();
   }
 
   private static Set<String> ends(Arrow arrow) {
@@ -250,22 +290,24 @@ public final class FunctionDiagram {
   }
 
   /**
-   * The calls that people have confirmed. An answer does not say who calls a component that the
-   * files connect to nothing. That is clear only for a store or provider of a function with one
-   * service.
+   * Returns the calls that interview answers confirm. An answer names no caller, so the files must
+   * connect the two components, or the target must be a store or provider of a function with only
+   * one service.
    */
-  private Stream<Arrow> answered() {
+  private Stream<Arrow> confirmedCalls() {
     List<Arrow> arrows = new ArrayList<>();
     for (FunctionBehavior function : functions) {
       for (ComponentNeed need : function.needs()) {
         Step caller = need.step().previous();
         String target = need.component();
+        // Queued work and brokers are drawn from the message paths, and proxied stores through
+        // their proxy.
         if (caller != null
             && need.step().type() != EdgeType.QUEUED
             && type(target) != ComponentType.BROKER
             && function.function().answers().outcome(target).isPresent()
             && proxies.before(caller.component(), target).isEmpty()
-            && (isConnected(caller.component(), target) || isOfOnlyService(function, target))) {
+            && (isConnected(caller.component(), target) || isUsedBySoleService(function, target))) {
           arrows.add(new Arrow(caller.component(), target, Flowchart.Line.WAITS));
         }
       }
@@ -278,7 +320,11 @@ public final class FunctionDiagram {
         .anyMatch(it -> it.target().equals(target) && it.type() != EdgeType.STARTUP);
   }
 
-  private boolean isOfOnlyService(FunctionBehavior function, String target) {
+  /**
+   * Whether a store or provider without any detected caller can only be used by the function's
+   * single service.
+   */
+  private boolean isUsedBySoleService(FunctionBehavior function, String target) {
     return (type(target).keepsState() || type(target) == ComponentType.EXTERNAL_SERVICE)
         && graph.edges().stream().noneMatch(it -> it.target().equals(target))
         && function.needs().stream()
@@ -287,7 +333,11 @@ public final class FunctionDiagram {
             == 1;
   }
 
-  private Stream<Arrow> entries() {
+  /**
+   * Returns the arrows from the users, through any gateways, to the services that handle their
+   * requests.
+   */
+  private Stream<Arrow> entryArrows() {
     List<Arrow> arrows = new ArrayList<>();
     for (FunctionBehavior function : functions) {
       for (SystemFunction.Start start : function.function().starts()) {
@@ -304,7 +354,7 @@ public final class FunctionDiagram {
     return arrows.stream();
   }
 
-  private static Stream<Arrow> of(MessagePath path) {
+  private static Stream<Arrow> arrowsOfMessagePath(MessagePath path) {
     boolean knowsSender = path.sends().stream().anyMatch(it -> !it.hasPresumedOwner());
     boolean knowsReceiver = path.receiver().filter(it -> !it.hasPresumedOwner()).isPresent();
     return path.broker().stream()
@@ -316,15 +366,21 @@ public final class FunctionDiagram {
         .filter(it -> !it.from().isEmpty() && !it.to().isEmpty());
   }
 
-  /** Empty for a need at the start, and for the consumer behind a broker, which its path draws. */
-  private Optional<Arrow> of(Edge edge) {
-    boolean toStore = type(edge.target()).keepsState();
-    if (edge.type() == EdgeType.STARTUP || (!toStore && isMessage(edge))) {
+  /**
+   * Returns empty for a startup dependency, and for an edge from producer to consumer, which is
+   * drawn from its message path.
+   */
+  private Optional<Arrow> arrowOfEdge(Edge edge) {
+    boolean targetsStore = type(edge.target()).keepsState();
+    if (edge.type() == EdgeType.STARTUP || (!targetsStore && isMessage(edge))) {
       return Optional.empty();
     }
-    if (edge.type() == EdgeType.QUEUED && (toStore || edge.basis() == Wiring.Basis.CONNECTION)) {
+    // The edge points from a consumer to its queue, but the messages flow the other way.
+    if (edge.type() == EdgeType.QUEUED
+        && (targetsStore || edge.basis() == Wiring.Basis.CONNECTION)) {
       return Optional.of(new Arrow(edge.target(), edge.source(), Flowchart.Line.GOES_ON));
     }
+    // A bare connection to a broker does not show whether the client sends or receives.
     if (type(edge.target()) == ComponentType.BROKER
         && edge.basis() == Wiring.Basis.CONNECTION
         && !sends(edge)) {
@@ -337,7 +393,9 @@ public final class FunctionDiagram {
             edge.source(),
             edge.target(),
             isMessage ? Flowchart.Line.GOES_ON : Flowchart.Line.WAITS,
-            toStore
+            // The arrow is uncertain only if an address is the sole evidence that a service is
+            // called.
+            targetsStore
                 || !proxies.storesOf(edge.target()).isEmpty()
                 || edge.type() != EdgeType.UNKNOWN
                 || edge.basis() == Wiring.Basis.TOKENS));
@@ -352,9 +410,9 @@ public final class FunctionDiagram {
     return edge.type() != EdgeType.WAITS
         && MessagePath.allOf(design).stream()
             .anyMatch(
-                it ->
-                    it.broker().isPresent()
-                        && it.producer().equals(edge.source())
-                        && it.consumer().equals(edge.target()));
+                path ->
+                    path.broker().isPresent()
+                        && path.producer().equals(edge.source())
+                        && path.consumer().equals(edge.target()));
   }
 }

@@ -24,7 +24,7 @@ final class GraphPartitioner {
   static final int SIZE_MAX = 10;
 
   private final TopologyGraph graph;
-  private final Map<String, Set<String>> neighbours = new HashMap<>();
+  private final Map<String, Set<String>> neighborsById = new HashMap<>();
 
   private GraphPartitioner(TopologyGraph graph) {
     this.graph = graph;
@@ -48,26 +48,27 @@ final class GraphPartitioner {
 
   /** The parts, the largest first; users and what only observes are in none. */
   static List<Part> of(TopologyGraph graph) {
-    return new GraphPartitioner(graph).divided();
+    return new GraphPartitioner(graph).partition();
   }
 
-  private List<Part> divided() {
+  private List<Part> partition() {
     for (Arrow arrow : graph.arrows()) {
+      // Users and monitoring touch many components, and would pull unrelated parts together.
       if (!arrow.background() && !isUser(arrow.source())) {
-        neighbours.computeIfAbsent(arrow.source(), id -> new TreeSet<>()).add(arrow.target());
-        neighbours.computeIfAbsent(arrow.target(), id -> new TreeSet<>()).add(arrow.source());
+        neighborsById.computeIfAbsent(arrow.source(), id -> new TreeSet<>()).add(arrow.target());
+        neighborsById.computeIfAbsent(arrow.target(), id -> new TreeSet<>()).add(arrow.source());
       }
     }
     List<Set<String>> parts = new ArrayList<>();
     graph.boxes().stream()
         .map(Box::id)
-        .filter(neighbours::containsKey)
+        .filter(neighborsById::containsKey)
         .forEach(id -> parts.add(new TreeSet<>(Set.of(id))));
-    Optional<int[]> pair = closest(parts);
+    Optional<int[]> pair = closestPair(parts);
     while (pair.isPresent()) {
-      Set<String> joined = parts.remove(pair.get()[1]);
-      parts.get(pair.get()[0]).addAll(joined);
-      pair = closest(parts);
+      Set<String> absorbedPart = parts.remove(pair.get()[1]);
+      parts.get(pair.get()[0]).addAll(absorbedPart);
+      pair = closestPair(parts);
     }
     return parts.stream()
         .map(part -> new Part(centre(part), List.copyOf(part)))
@@ -80,44 +81,51 @@ final class GraphPartitioner {
         .anyMatch(box -> box.id().equals(id) && box.component().type() == ComponentType.USER);
   }
 
-  /** The two most closely connected parts, the earlier one first. */
-  private Optional<int[]> closest(List<Set<String>> parts) {
-    Map<String, Integer> partOf = new LinkedHashMap<>();
+  /** Returns the indexes of the two most closely connected parts, in ascending order. */
+  private Optional<int[]> closestPair(List<Set<String>> parts) {
+    Map<String, Integer> partIndexById = new LinkedHashMap<>();
     for (int i = 0; i < parts.size(); i++) {
-      int at = i;
-      parts.get(i).forEach(id -> partOf.put(id, at));
+      int partIndex = i;
+      parts.get(i).forEach(id -> partIndexById.put(id, partIndex));
     }
-    int n = parts.size();
-    int[][] between = new int[n][n];
-    partOf.forEach(
-        (id, at) ->
-            neighbours
+    int partCount = parts.size();
+    int[][] linkCounts = new int[partCount][partCount];
+    partIndexById.forEach(
+        (id, partIndex) ->
+            neighborsById
                 .getOrDefault(id, Set.of())
-                .forEach(other -> between[at][partOf.getOrDefault(other, at)]++));
-    int[] best = {0, 0};
-    double most = 0;
-    for (int i = 0; i < n; i++) {
-      for (int j = i + 1; j < n; j++) {
-        int size = parts.get(i).size() + parts.get(j).size();
-        double weight = (double) between[i][j] / ((long) parts.get(i).size() * parts.get(j).size());
-        if (size <= SIZE_MAX && weight > most) {
-          most = weight;
-          best = new int[] {i, j};
+                .forEach(
+                    neighbor ->
+                        linkCounts[partIndex][partIndexById.getOrDefault(neighbor, partIndex)]++));
+    int[] bestPair = {0, 0};
+    double bestDensity = 0;
+    for (int i = 0; i < partCount; i++) {
+      for (int j = i + 1; j < partCount; j++) {
+        int mergedSize = parts.get(i).size() + parts.get(j).size();
+        double density =
+            (double) linkCounts[i][j] / ((long) parts.get(i).size() * parts.get(j).size());
+        if (mergedSize <= SIZE_MAX && density > bestDensity) {
+          bestDensity = density;
+          bestPair = new int[] {i, j};
         }
       }
     }
-    return most > 0 ? Optional.of(best) : Optional.empty();
+    return bestDensity > 0 ? Optional.of(bestPair) : Optional.empty();
   }
 
+  /**
+   * Returns the component with the most neighbors in its part; ties go to the most neighbors
+   * overall, then to the first name.
+   */
   private String centre(Set<String> part) {
     return part.stream()
         .max(
             Comparator.comparing(
                     (String id) ->
-                        neighbours.getOrDefault(id, Set.of()).stream()
+                        neighborsById.getOrDefault(id, Set.of()).stream()
                             .filter(part::contains)
                             .count())
-                .thenComparing(id -> neighbours.getOrDefault(id, Set.of()).size())
+                .thenComparing(id -> neighborsById.getOrDefault(id, Set.of()).size())
                 .thenComparing(Comparator.reverseOrder()))
         .orElseThrow();
   }

@@ -11,7 +11,9 @@ enum NodeShape {
   BROKER("[[", "]]"),
   HEXAGON("{{", "}}");
 
+  /** Mermaid's opening delimiter for the shape. */
   private final String open;
+
   private final String close;
 
   NodeShape(String open, String close) {

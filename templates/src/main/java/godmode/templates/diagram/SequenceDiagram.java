@@ -18,10 +18,10 @@ public final class SequenceDiagram {
   /** A diagram with more arrows than this is hard to follow. */
   private static final int STEPS_MAX = 30;
 
-  private static final int COLUMNS = 34;
+  private static final int MAX_LINE_LENGTH = 34;
 
-  private final StringBuilder out = new StringBuilder("sequenceDiagram\n");
-  private final Map<String, String> ids = new LinkedHashMap<>();
+  private final StringBuilder mermaid = new StringBuilder("sequenceDiagram\n");
+  private final Map<String, String> participantIdsByName = new LinkedHashMap<>();
 
   private SequenceDiagram() {}
 
@@ -30,72 +30,82 @@ public final class SequenceDiagram {
   }
 
   private String draw(Counterexample counterexample) {
-    List<CounterexampleLine> beats = CounterexampleLine.of(counterexample);
-    int head = beats.size() <= STEPS_MAX ? beats.size() : STEPS_MAX / 2;
-    int tail = beats.size() <= STEPS_MAX ? 0 : STEPS_MAX - 1 - head;
-    List<CounterexampleLine> shown = new ArrayList<>(beats.subList(0, head));
-    shown.addAll(beats.subList(beats.size() - tail, beats.size()));
-    shown.forEach(this::meet);
-    ids.forEach(
+    List<CounterexampleLine> steps = CounterexampleLine.of(counterexample);
+    int headCount = steps.size() <= STEPS_MAX ? steps.size() : STEPS_MAX / 2;
+    // One row is reserved for the note about the omitted steps.
+    int tailCount = steps.size() <= STEPS_MAX ? 0 : STEPS_MAX - 1 - headCount;
+    List<CounterexampleLine> shownSteps = new ArrayList<>(steps.subList(0, headCount));
+    shownSteps.addAll(steps.subList(steps.size() - tailCount, steps.size()));
+    shownSteps.forEach(this::addParticipants);
+    participantIdsByName.forEach(
         (name, id) ->
             line(
                 "participant "
                     + id
                     + " as "
                     + (name.isBlank() ? "-" : UntrustedTextEscaper.mermaid(name))));
-    for (int i = 0; i < shown.size(); i++) {
-      if (i == head) {
-        int left = beats.size() - shown.size();
-        line("Note over " + everybody() + ": " + left + " steps more");
+    for (int i = 0; i < shownSteps.size(); i++) {
+      if (i == headCount) {
+        int omittedCount = steps.size() - shownSteps.size();
+        line("Note over " + allParticipantsRange() + ": " + omittedCount + " steps more");
       }
-      message(shown.get(i));
+      message(shownSteps.get(i));
     }
-    line("Note over " + everybody() + ": " + text(counterexample.ending()));
-    return out.toString();
+    line("Note over " + allParticipantsRange() + ": " + escapeAndWrap(counterexample.ending()));
+    return mermaid.toString();
   }
 
-  private void meet(CounterexampleLine line) {
-    meet(line.first().actor());
-    if (reaches(line.first())) {
-      meet(line.first().target());
+  private void addParticipants(CounterexampleLine line) {
+    addParticipant(line.first().actor());
+    if (targetsAnotherNode(line.first())) {
+      addParticipant(line.first().target());
     }
   }
 
-  private void meet(String name) {
-    ids.putIfAbsent(name, "p" + (ids.size() + 1));
+  private void addParticipant(String name) {
+    participantIdsByName.putIfAbsent(name, "p" + (participantIdsByName.size() + 1));
   }
 
-  private static boolean reaches(Step step) {
+  private static boolean targetsAnotherNode(Step step) {
     return !step.target().isEmpty() && !step.target().equals(step.actor());
   }
 
   private void message(CounterexampleLine line) {
     Step step = line.first();
-    String actor = ids.get(step.actor());
+    String actor = participantIdsByName.get(step.actor());
     String words =
         line.number()
             + ". "
             + step.action()
+            // The rest of the line's sentence names the nodes that repeat the action.
             + line.sentence().substring(step.sentence().length())
             + (line.change().isEmpty() ? "" : " (" + line.change() + ")");
-    if (reaches(step)) {
-      line(actor + (line.isFault() ? "-x" : "->>") + ids.get(step.target()) + ": " + text(words));
+    if (targetsAnotherNode(step)) {
+      // Mermaid ends "-x" with a cross, which marks a fault.
+      line(
+          actor
+              + (line.isFault() ? "-x" : "->>")
+              + participantIdsByName.get(step.target())
+              + ": "
+              + escapeAndWrap(words));
     } else {
-      line("Note over " + actor + ": " + text((line.isFault() ? "⚡ " : "") + words));
+      line("Note over " + actor + ": " + escapeAndWrap((line.isFault() ? "⚡ " : "") + words));
     }
   }
 
-  private String everybody() {
-    List<String> all = List.copyOf(ids.values());
-    return all.size() == 1 ? all.get(0) : all.get(0) + "," + all.get(all.size() - 1);
+  private String allParticipantsRange() {
+    List<String> participantIds = List.copyOf(participantIdsByName.values());
+    return participantIds.size() == 1
+        ? participantIds.get(0)
+        : participantIds.get(0) + "," + participantIds.get(participantIds.size() - 1);
   }
 
   /** Escaped and broken into short lines; Mermaid does not break them by itself. */
-  private static String text(String words) {
+  private static String escapeAndWrap(String words) {
     StringBuilder text = new StringBuilder();
     int column = 0;
     for (String word : UntrustedTextEscaper.line(words).split(" ", -1)) {
-      if (column > 0 && column + 1 + word.length() > COLUMNS) {
+      if (column > 0 && column + 1 + word.length() > MAX_LINE_LENGTH) {
         text.append("<br/>");
         column = 0;
       } else if (column > 0) {
@@ -109,6 +119,6 @@ public final class SequenceDiagram {
   }
 
   private void line(String text) {
-    out.append("  ").append(text).append('\n');
+    mermaid.append("  ").append(text).append('\n');
   }
 }

@@ -21,7 +21,7 @@ public final class TopologyChart {
   /** Above this many components they are drawn in groups. */
   private static final int GROUPED_FROM = 12;
 
-  private static final int MANY = 4;
+  private static final int MIN_ARROWS_TO_FOLD = 4;
 
   /** Mermaid's default limit on the length of a diagram. */
   private static final int TEXT_MAX = 50_000;
@@ -30,82 +30,93 @@ public final class TopologyChart {
 
   /** The chart; of a system too large for Mermaid, the one that shows only its parts. */
   public static String of(Topology topology) {
-    String whole = whole(topology);
-    long arrows = whole.lines().filter(line -> line.contains("|\"")).count();
-    return arrows > Flowchart.ARROWS_MAX || whole.length() > TEXT_MAX
+    String fullChart = drawAllComponents(topology);
+    // Every arrow has a label, which begins with |".
+    long arrows = fullChart.lines().filter(line -> line.contains("|\"")).count();
+    return arrows > Flowchart.ARROWS_MAX || fullChart.length() > TEXT_MAX
         ? ContainerView.of(topology).get(0).diagram()
-        : whole;
+        : fullChart;
   }
 
-  private static String whole(Topology topology) {
-    StringBuilder out = new StringBuilder("flowchart LR\n");
+  private static String drawAllComponents(Topology topology) {
+    StringBuilder mermaid = new StringBuilder("flowchart LR\n");
     Map<String, String> ids = new LinkedHashMap<>();
     for (Component component : topology.components()) {
       ids.put(component.id(), "n" + (ids.size() + 1));
     }
-    boolean large = ids.size() > GROUPED_FROM;
-    if (large) {
-      groups(topology.components(), ids, out);
+    boolean isLarge = ids.size() > GROUPED_FROM;
+    if (isLarge) {
+      groups(topology.components(), ids, mermaid);
     } else {
-      nodes(topology.components(), ids, out);
+      nodes(topology.components(), ids, mermaid);
     }
-    edges(topology.connections(), ids, large, out);
-    return out.toString();
+    edges(topology.connections(), ids, isLarge, mermaid);
+    return mermaid.toString();
   }
 
   private static void nodes(
-      List<Component> components, Map<String, String> ids, StringBuilder out) {
+      List<Component> components, Map<String, String> ids, StringBuilder mermaid) {
     components.forEach(
-        part -> out.append("  ").append(ids.get(part.id())).append(node(part)).append('\n'));
+        component ->
+            mermaid
+                .append("  ")
+                .append(ids.get(component.id()))
+                .append(node(component))
+                .append('\n'));
   }
 
   private static void groups(
-      List<Component> components, Map<String, String> ids, StringBuilder out) {
-    int group = 0;
+      List<Component> components, Map<String, String> ids, StringBuilder mermaid) {
+    int groupCount = 0;
     for (ComponentGroup role : ComponentGroup.values()) {
-      List<Component> parts =
+      List<Component> groupMembers =
           components.stream().filter(c -> ComponentGroup.of(c.type()) == role).toList();
-      if (!parts.isEmpty()) {
-        group++;
-        out.append("  subgraph g").append(group);
-        out.append("[\"").append(role.title()).append("\"]\n");
-        nodes(parts, ids, out);
-        out.append("  end\n");
+      if (!groupMembers.isEmpty()) {
+        groupCount++;
+        mermaid.append("  subgraph g").append(groupCount);
+        mermaid.append("[\"").append(role.title()).append("\"]\n");
+        nodes(groupMembers, ids, mermaid);
+        mermaid.append("  end\n");
       }
     }
   }
 
   /** In a large diagram, a connection that many components share is one arrow from all of them. */
   private static void edges(
-      List<Connection> connections, Map<String, String> ids, boolean large, StringBuilder out) {
-    Map<String, List<Connection>> alike = new LinkedHashMap<>();
+      List<Connection> connections,
+      Map<String, String> ids,
+      boolean isLarge,
+      StringBuilder mermaid) {
+    Map<String, List<Connection>> connectionsByTargetAndLabel = new LinkedHashMap<>();
     for (Connection connection : connections) {
       if (ids.containsKey(connection.source()) && ids.containsKey(connection.target())) {
-        alike
+        connectionsByTargetAndLabel
             .computeIfAbsent(
                 ids.getOrDefault(connection.target(), "") + label(connection),
                 key -> new ArrayList<>())
             .add(connection);
       }
     }
-    int folded = 0;
-    for (List<Connection> same : alike.values()) {
-      if (large && same.size() >= MANY) {
-        folded++;
-        String all = "m" + folded + "([\"" + same.size() + " components\"])";
-        edge(all, same.get(0), ids, out);
+    int foldedCount = 0;
+    for (List<Connection> similarConnections : connectionsByTargetAndLabel.values()) {
+      if (isLarge && similarConnections.size() >= MIN_ARROWS_TO_FOLD) {
+        foldedCount++;
+        String summaryNode =
+            "m" + foldedCount + "([\"" + similarConnections.size() + " components\"])";
+        edge(summaryNode, similarConnections.get(0), ids, mermaid);
       } else {
-        same.forEach(
-            connection -> edge(ids.getOrDefault(connection.source(), ""), connection, ids, out));
+        similarConnections.forEach(
+            connection ->
+                edge(ids.getOrDefault(connection.source(), ""), connection, ids, mermaid));
       }
     }
   }
 
   private static void edge(
-      String source, Connection connection, Map<String, String> ids, StringBuilder out) {
-    out.append("  ").append(source).append(' ').append(arrow(connection));
-    out.append("|\"").append(label(connection)).append("\"| ");
-    out.append(ids.get(connection.target())).append('\n');
+      String source, Connection connection, Map<String, String> ids, StringBuilder mermaid) {
+    mermaid.append("  ").append(source).append(' ').append(arrow(connection));
+    mermaid.append("|\"").append(label(connection)).append("\"| ");
+    mermaid.append(ids.get(connection.target())).append('\n');
   }
 
   private static String node(Component component) {

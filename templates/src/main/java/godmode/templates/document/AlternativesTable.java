@@ -13,18 +13,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The alternatives of a choice, and which of them this system has chosen. The tables are beside
- * this class, one file for each choice; the words in braces are those of the record and of the
- * catalog.
+ * Builds a table that compares the alternatives of a design choice, and marks those that this
+ * system uses. The tables are the resources {@code compare-TOPIC.md} beside this class. The first
+ * cell of a row ends with keywords in braces, by which the design record and the catalog refer to
+ * that alternative.
  */
 final class AlternativesTable {
   private AlternativesTable() {}
 
   /**
-   * The comparison of one choice.
+   * Returns the comparison for one choice.
    *
-   * @param topic name of the table
-   * @param chosen what each chooser chose
+   * @param topic the name of the table
+   * @param chosen the chosen alternative, by the name of the component or data that uses it
    */
   static Table of(String topic, Map<String, String> chosen) {
     List<List<String>> rows =
@@ -32,17 +33,23 @@ final class AlternativesTable {
             .filter(line -> !line.startsWith("|---"))
             .map(AlternativesTable::cells)
             .toList();
-    List<String> names = rows.stream().skip(1).map(row -> row.get(0)).toList();
-    Map<Integer, String> marked = new LinkedHashMap<>();
+    // The first row is the header.
+    List<String> firstCells = rows.stream().skip(1).map(row -> row.get(0)).toList();
+    Map<Integer, String> choosersByRow = new LinkedHashMap<>();
     chosen.forEach(
-        (who, what) ->
-            row(names, what).ifPresent(i -> marked.merge(i, who, (a, b) -> a + ", " + b)));
+        (chooser, choice) ->
+            findRow(firstCells, choice)
+                .ifPresent(i -> choosersByRow.merge(i, chooser, (a, b) -> a + ", " + b)));
     Table table = Table.of(rows.get(0).toArray(String[]::new));
-    for (int i = 0; i < names.size(); i++) {
+    for (int i = 0; i < firstCells.size(); i++) {
       List<String> row = rows.get(i + 1);
-      String name = names.get(i).replaceAll(" *\\{.*", "");
+      // Removes the keywords in braces.
+      String name = firstCells.get(i).replaceAll(" *\\{.*", "");
       table.row(
-          Cell.of(marked.containsKey(i) ? "✔ " + name + " (" + marked.get(i) + ")" : name),
+          Cell.of(
+              choosersByRow.containsKey(i)
+                  ? "✔ " + name + " (" + choosersByRow.get(i) + ")"
+                  : name),
           row.subList(1, row.size()).toArray(String[]::new));
     }
     return table;
@@ -54,33 +61,38 @@ final class AlternativesTable {
         .toList();
   }
 
-  /** The row that is called so; else the first of which a word is in what was chosen. */
-  private static Optional<Integer> row(List<String> names, String what) {
-    String wanted = what.toLowerCase(Locale.ROOT);
-    for (int i = 0; i < names.size(); i++) {
-      if (words(names.get(i)).contains(wanted)) {
+  /**
+   * Returns the row that has the choice as a keyword; otherwise the first row with a keyword that
+   * occurs in the choice.
+   */
+  private static Optional<Integer> findRow(List<String> firstCells, String choice) {
+    String lowerCaseChoice = choice.toLowerCase(Locale.ROOT);
+    for (int i = 0; i < firstCells.size(); i++) {
+      if (keywords(firstCells.get(i)).contains(lowerCaseChoice)) {
         return Optional.of(i);
       }
     }
-    List<String> said = Arrays.asList(wanted.split("[^a-z0-9]+"));
-    for (int i = 0; i < names.size(); i++) {
-      if (words(names.get(i)).stream().anyMatch(said::contains)) {
+    List<String> choiceWords = Arrays.asList(lowerCaseChoice.split("[^a-z0-9]+"));
+    for (int i = 0; i < firstCells.size(); i++) {
+      if (keywords(firstCells.get(i)).stream().anyMatch(choiceWords::contains)) {
         return Optional.of(i);
       }
     }
     return Optional.empty();
   }
 
-  private static List<String> words(String name) {
-    return Arrays.asList(name.replaceAll(".*\\{|\\}", "").split(" "));
+  private static List<String> keywords(String firstCell) {
+    // "Name {one two}" yields "one" and "two".
+    return Arrays.asList(firstCell.replaceAll(".*\\{|\\}", "").split(" "));
   }
 
   private static List<String> lines(String topic) {
-    try (InputStream in = AlternativesTable.class.getResourceAsStream("compare-" + topic + ".md")) {
-      if (in == null) {
+    try (InputStream stream =
+        AlternativesTable.class.getResourceAsStream("compare-" + topic + ".md")) {
+      if (stream == null) {
         throw new IllegalStateException("no comparison of " + topic);
       }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+      return new String(stream.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
     } catch (IOException defect) {
       throw new UncheckedIOException(defect);
     }

@@ -10,17 +10,20 @@ import godmode.templates.failures.ShownSystem;
 import java.util.List;
 
 /**
- * What the architecture document prints: the details behind the page of the CAP analysis, about the
- * same deployment. Text is as it was read and is escaped by the template.
+ * The data that the architecture document prints: the details behind the CAP analysis, for the same
+ * deployment. The template escapes all text.
  *
- * @param hasPage whether the page is written too
- * @param picture the components; of a large system, its parts
- * @param parts a picture of each part of a large system; none for others
- * @param concerns the findings that no risk or requirement tells, and the open questions
- * @param oneHost what the loss of the Compose host does; may be empty
- * @param otherPlans what is planned for the failure of components that are in no group
- * @param settings what the stores of a plan need
- * @param omitted the stores that hold no data of the application
+ * @param hasPage whether the CAP analysis is written too
+ * @param about the descriptions of the system's context
+ * @param picture the diagram of all components; for a large system, the diagram of its parts
+ * @param parts a diagram for each part of a large system; empty otherwise
+ * @param needs the requirements, with their status
+ * @param concerns the findings that no risk or requirement covers, and the open questions
+ * @param oneHost the effect of losing the Compose host; may be empty
+ * @param otherPlans the failure plans of components that are in none of the failure groups
+ * @param settings the settings that planned stores need
+ * @param others the deployments that the document does not describe
+ * @param omitted the names of the stores that hold no application data
  * @param unread how many places could not be analyzed
  */
 public record ArchitectureDocumentModel(
@@ -48,43 +51,43 @@ public record ArchitectureDocumentModel(
   private static final int OMITTED_SHOWN = 8;
 
   static ArchitectureDocumentModel of(DocumentInputs inputs) {
-    Review whole = inputs.review();
-    String up = inputs.up();
-    ShownSystem shown = ShownSystem.of(whole);
+    Review fullReview = inputs.review();
+    String pathToRoot = inputs.up();
+    ShownSystem shown = ShownSystem.of(fullReview);
     Design design = shown.analysis().design();
-    Review review = whole.within(design);
+    Review deploymentReview = fullReview.within(design);
     List<Risk> risks = shown.analysis().risks();
-    List<RequirementRow> requirements = RequirementRow.of(review);
-    List<ContainerView.Diagram> pictures = ContainerView.of(review.topology());
-    FailureModes failures = new FailureModes(review, up);
+    List<RequirementRow> requirements = RequirementRow.of(deploymentReview);
+    List<ContainerView.Diagram> pictures = ContainerView.of(deploymentReview.topology());
+    FailureModes failures = new FailureModes(deploymentReview, pathToRoot);
     return new ArchitectureDocumentModel(
         inputs.heading(),
         inputs.written().contains(Document.Kind.CAP_ANALYSIS),
-        DeploymentLine.of(whole, design, design),
-        SystemContext.of(review),
+        DeploymentLine.of(fullReview, design, design),
+        SystemContext.of(deploymentReview),
         pictures.get(0),
         pictures.subList(1, pictures.size()),
-        SystemTables.components(review, up),
-        requirements.stream().map(row -> RequirementLine.of(row, risks, up)).toList(),
-        risks.stream().map(risk -> RankedRisk.of(risk, up)).toList(),
+        SystemTables.components(deploymentReview, pathToRoot),
+        requirements.stream().map(row -> RequirementLine.of(row, risks, pathToRoot)).toList(),
+        risks.stream().map(risk -> RankedRisk.of(risk, pathToRoot)).toList(),
         inputs.concerns(
-            review,
+            deploymentReview,
             finding ->
                 !RequirementRow.repeats(requirements, finding)
                     && risks.stream().noneMatch(risk -> risk.tells(finding))),
         failures.oneHost(),
         failures.groups(),
         failures.otherPlans(),
-        SystemTables.plannedSettings(review),
-        SystemTables.backups(shown.analysis().recovery(), up),
-        SystemTables.messages(shown.deliveries(), up),
-        DecisionRows.of(review, up),
+        SystemTables.plannedSettings(deploymentReview),
+        SystemTables.backups(shown.analysis().recovery(), pathToRoot),
+        SystemTables.messages(shown.deliveries(), pathToRoot),
+        DecisionRows.of(deploymentReview, pathToRoot),
         ExperimentTables.of(inputs),
-        whole.designs().stream()
-            .filter(other -> !other.environment().equals(design.environment()))
-            .map(other -> DeploymentLine.of(whole, other, design))
+        fullReview.designs().stream()
+            .filter(otherDesign -> !otherDesign.environment().equals(design.environment()))
+            .map(otherDesign -> DeploymentLine.of(fullReview, otherDesign, design))
             .toList(),
         SharedPhrases.some(failures.omitted(), OMITTED_SHOWN),
-        whole.topology().unread().size());
+        fullReview.topology().unread().size());
   }
 }

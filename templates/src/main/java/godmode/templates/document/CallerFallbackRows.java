@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The table rows for the declared behavior of callers while a component is down. The words fit
- * services, jobs and consumers alike.
+ * Describes what the design record says that callers should do while a component is down, such as
+ * "checkout should continue without it". The wording fits services, jobs and consumers alike.
  */
 final class CallerFallbackRows {
 
-  private static final Pattern TESTS = Pattern.compile("(?i)(^|[-_.])(e2e|tests)($|[-_.])");
+  /** Matches names such as {@code shop-e2e} and {@code api_tests}. */
+  private static final Pattern TEST_COMPONENT_NAME =
+      Pattern.compile("(?i)(^|[-_.])(e2e|tests)($|[-_.])");
 
   private final Review review;
   private final DecisionContext context;
@@ -26,10 +28,13 @@ final class CallerFallbackRows {
     this.context = new DecisionContext(review.designs(), review.declared());
   }
 
-  /** A sentence without its period; empty where nobody decided. */
+  /**
+   * Returns the callers' behavior without a component, as a sentence without a period; empty if it
+   * is not declared.
+   */
   String without(String component) {
     String path = "dependencies." + DesignRecordKey.key(component) + ".when-down";
-    String does =
+    String behavior =
         switch (review.declared().text(path).orElse("")) {
           case "fail" -> "fail with an error";
           case "stale" ->
@@ -41,7 +46,7 @@ final class CallerFallbackRows {
           case "degrade" -> "continue without it";
           default -> "";
         };
-    return does.isEmpty() ? "" : who(component) + " should " + does;
+    return behavior.isEmpty() ? "" : describeCallers(component) + " should " + behavior;
   }
 
   private boolean needsLatest(String component) {
@@ -53,45 +58,46 @@ final class CallerFallbackRows {
   }
 
   private boolean isBroker(String component) {
-    return is(component, ComponentType.BROKER);
+    return hasType(component, ComponentType.BROKER);
   }
 
-  private boolean is(String component, ComponentType type) {
+  private boolean hasType(String component, ComponentType type) {
     return review.topology().component(component).filter(it -> it.type() == type).isPresent();
   }
 
   /**
-   * Consumers of a broker only stop receiving, so there is nothing for them to decide; and of a
-   * client that is only known to use it, nobody knows whether it sends.
+   * Names the callers of a component. A broker's consumers are left out, because they only stop
+   * receiving. If a broker has a client that may or may not send, the result is the general word
+   * "producers".
    */
-  private String who(String component) {
-    boolean broker = isBroker(component);
+  private String describeCallers(String component) {
+    boolean targetIsBroker = isBroker(component);
     List<DependencyLink> links =
         context.links().stream()
             .filter(link -> link.target().equals(component) && link.kind() != ConnectionKind.USER)
             .filter(link -> link.kind() != ConnectionKind.CONSUME)
-            .filter(link -> works(link.source()) && context.cluster(link.source()).isEmpty())
+            // Links from one store to another are not calls of the application.
+            .filter(link -> servesUsers(link.source()) && context.cluster(link.source()).isEmpty())
             .toList();
-    boolean known = links.stream().noneMatch(link -> link.kind() == ConnectionKind.DEPENDENCY);
-    List<String> users = links.stream().map(DependencyLink::source).distinct().sorted().toList();
-    if (users.isEmpty() || (broker && !known)) {
-      return broker ? "producers" : "callers";
+    boolean areLinkKindsKnown =
+        links.stream().noneMatch(link -> link.kind() == ConnectionKind.DEPENDENCY);
+    List<String> callers = links.stream().map(DependencyLink::source).distinct().sorted().toList();
+    if (callers.isEmpty() || (targetIsBroker && !areLinkKindsKnown)) {
+      return targetIsBroker ? "producers" : "callers";
     }
-    return TableCells.some(users);
+    return TableCells.some(callers);
   }
 
-  /**
-   * Whether it does work for users; tests, dashboards and admin tools only look at what others do.
-   */
-  private boolean works(String id) {
-    return !TESTS.matcher(id).find()
+  /** Whether a component does work for users, unlike tests, dashboards and admin tools. */
+  private boolean servesUsers(String id) {
+    return !TEST_COMPONENT_NAME.matcher(id).find()
         && review
             .topology()
             .component(id)
             .filter(
-                it ->
-                    ComponentGroup.of(it.type()) != ComponentGroup.OBSERVABILITY
-                        && it.type() != ComponentType.ADMIN)
+                component ->
+                    ComponentGroup.of(component.type()) != ComponentGroup.OBSERVABILITY
+                        && component.type() != ComponentType.ADMIN)
             .isPresent();
   }
 }

@@ -19,14 +19,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a component is, who uses it, and what people have planned for its failure.
+ * A component's description in a document: what it is, who uses it, and what is planned for its
+ * failure.
  *
  * @param what its product and size
- * @param addressed the components whose settings or code lead to this store
- * @param inferred the components whose files only refer to its product
+ * @param at a link to its definition
+ * @param addressed the clients whose settings or code hold the address of this store
+ * @param inferred the clients whose files only refer to its product
  * @param about further sentences
- * @param plan what the design record says about its failure; proposals that nobody read are left
- *     out
+ * @param plan what the design record says about its failure, without unreviewed proposals
+ * @param planAt a link to the plan in the design record
  */
 public record ComponentProfile(
     String name,
@@ -42,39 +44,45 @@ public record ComponentProfile(
   /** A component that uses a store, and the place that shows it. */
   public record Client(String name, List<EvidenceLink> at) {}
 
-  static ComponentProfile ofStore(Review review, ReviewedStore store, String up) {
-    StoreProductAndUsers described = new StoreProductAndUsers(review, store);
-    List<String> what = new ArrayList<>(List.of(described.product()));
-    store.cluster().fact(Attributes.MANAGED_SERVICE).value().ifPresent(it -> what.add("on " + it));
-    store.size().ifPresent(what::add);
+  static ComponentProfile ofStore(Review review, ReviewedStore store, String pathToRoot) {
+    StoreProductAndUsers usage = new StoreProductAndUsers(review, store);
+    List<String> descriptionParts = new ArrayList<>(List.of(usage.product()));
+    store
+        .cluster()
+        .fact(Attributes.MANAGED_SERVICE)
+        .value()
+        .ifPresent(it -> descriptionParts.add("on " + it));
+    store.size().ifPresent(descriptionParts::add);
+    // The "map" section of the design record holds the user's corrections of the detection.
     if (review.declared().has(DesignRecordKey.of("map.*", store.id()))) {
-      what.add("as corrected in the design record");
+      descriptionParts.add("as corrected in the design record");
     }
-    List<String> about = new ArrayList<>();
-    if (described.isOnlyImported()) {
-      about.add("Only a client library points to it.");
+    List<String> sentences = new ArrayList<>();
+    if (usage.isOnlyImported()) {
+      sentences.add("Only a client library points to it.");
     }
-    names("A startup dependency of ", described.dependents()).ifPresent(about::add);
-    names(
+    sentenceListing("A startup dependency of ", usage.dependents()).ifPresent(sentences::add);
+    sentenceListing(
             "According to the design record, it is used by ",
-            described.users().stream().filter(described::isDeclaredUser).toList())
-        .ifPresent(about::add);
+            usage.users().stream().filter(usage::isDeclaredUser).toList())
+        .ifPresent(sentences::add);
     FaultDescription.caveat(store.cluster())
+        // The caveat qualifies the storage, so it matters only if the data survives a restart.
         .filter(unused -> store.analysis().storage().matches(Storage::survivesRestart))
-        .ifPresent(about::add);
+        .ifPresent(sentences::add);
     return new ComponentProfile(
         store.id(),
-        String.join(", ", what),
-        EvidenceLink.first(described.definition().stream().toList(), up),
-        clients(described, true, up),
-        clients(described, false, up),
-        String.join(" ", about),
+        String.join(", ", descriptionParts),
+        EvidenceLink.first(usage.definition().stream().toList(), pathToRoot),
+        clients(usage, true, pathToRoot),
+        clients(usage, false, pathToRoot),
+        String.join(" ", sentences),
         plan(review, store.id()),
-        planAt(review.declared(), store.id(), up));
+        planAt(review.declared(), store.id(), pathToRoot));
   }
 
   /** Only the plan of a component. */
-  static ComponentProfile ofPlan(Review review, String id, String up) {
+  static ComponentProfile ofPlan(Review review, String id, String pathToRoot) {
     return new ComponentProfile(
         id,
         "",
@@ -83,22 +91,24 @@ public record ComponentProfile(
         List.of(),
         "",
         plan(review, id),
-        planAt(review.declared(), id, up));
+        planAt(review.declared(), id, pathToRoot));
   }
 
-  private static Optional<String> names(String start, List<String> names) {
+  private static Optional<String> sentenceListing(String opening, List<String> names) {
     return names.isEmpty()
         ? Optional.empty()
-        : Optional.of(start + SharedPhrases.some(names, NAMES_SHOWN) + ".");
+        : Optional.of(opening + SharedPhrases.some(names, NAMES_SHOWN) + ".");
   }
 
-  private static List<Client> clients(StoreProductAndUsers store, boolean addressed, String up) {
+  private static List<Client> clients(
+      StoreProductAndUsers store, boolean withAddress, String pathToRoot) {
     List<Client> clients = new ArrayList<>();
     for (String user : store.users()) {
       Optional<SourceLocation> address = store.address(user);
       Optional<SourceLocation> place = address.or(() -> store.reference(user));
-      if (address.isPresent() == addressed && place.isPresent() && !store.isDeclaredUser(user)) {
-        clients.add(new Client(user, EvidenceLink.first(List.of(place.get()), up)));
+      // Users that the design record declares are listed in a sentence of their own.
+      if (address.isPresent() == withAddress && place.isPresent() && !store.isDeclaredUser(user)) {
+        clients.add(new Client(user, EvidenceLink.first(List.of(place.get()), pathToRoot)));
       }
     }
     return clients;
@@ -107,42 +117,44 @@ public record ComponentProfile(
   private static String plan(Review review, String id) {
     DeclaredValues declared = review.declared();
     String path = DesignRecordKey.of("failure-modes.*.", id);
-    Function<String, Optional<String>> said =
+    Function<String, Optional<String>> declaredField =
         field -> declared.text(path + field).filter(text -> !text.isBlank());
-    if (said.apply("reviewed").filter("skipped"::equals).isPresent()) {
+    // A skipped entry holds only a proposal that nobody has read.
+    if (declaredField.apply("reviewed").filter("skipped"::equals).isPresent()) {
       return "";
     }
-    String whenDown = DesignRecordKey.of("dependencies.*.when-down", id);
-    Optional<String> callers =
-        Optional.of(whenDown)
+    String whenDownPath = DesignRecordKey.of("dependencies.*.when-down", id);
+    Optional<String> callerBehavior =
+        Optional.of(whenDownPath)
             .filter(
-                it ->
-                    declared.has(it) && DecisionOrigin.of(declared, it) != DecisionOrigin.PROPOSAL)
+                recordPath ->
+                    declared.has(recordPath)
+                        && DecisionOrigin.of(declared, recordPath) != DecisionOrigin.PROPOSAL)
             .map(unused -> new CallerFallbackRows(review).without(id))
             .filter(text -> !text.isEmpty());
     return Stream.of(
-            said.apply("impact").map(it -> "impact: " + it),
-            callers.map(it -> "while it is down, " + it),
+            declaredField.apply("impact").map(it -> "impact: " + it),
+            callerBehavior.map(it -> "while it is down, " + it),
             declared
                 .text(DesignRecordKey.of("dependencies.*.because", id))
                 .map(it -> "reason: " + it),
-            said.apply("detection").map(it -> "detection: " + it),
-            said.apply("recovery").map(it -> "recovery: " + it),
-            said.apply("mitigation").map(it -> "mitigation: " + it),
-            said.apply("rto").map(it -> "RTO " + it),
-            said.apply("rpo").map(it -> "RPO " + it))
+            declaredField.apply("detection").map(it -> "detection: " + it),
+            declaredField.apply("recovery").map(it -> "recovery: " + it),
+            declaredField.apply("mitigation").map(it -> "mitigation: " + it),
+            declaredField.apply("rto").map(it -> "RTO " + it),
+            declaredField.apply("rpo").map(it -> "RPO " + it))
         .flatMap(Optional::stream)
         .collect(Collectors.joining("; "));
   }
 
-  private static List<EvidenceLink> planAt(DeclaredValues declared, String id, String up) {
+  private static List<EvidenceLink> planAt(DeclaredValues declared, String id, String pathToRoot) {
     String key = DesignRecordKey.key(id);
     return EvidenceLink.first(
         Stream.of("failure-modes." + key, "dependencies." + key)
             .flatMap(path -> declared.keys(path).stream().map(field -> path + "." + field))
             .flatMap(path -> declared.at(path).stream())
-            .flatMap(said -> said.origin().place().stream())
+            .flatMap(declaredValue -> declaredValue.origin().place().stream())
             .toList(),
-        up);
+        pathToRoot);
   }
 }

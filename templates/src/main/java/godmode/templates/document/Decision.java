@@ -3,17 +3,18 @@ package godmode.templates.document;
 import java.util.List;
 
 /**
- * A decision of the design.
+ * A design decision, as its decision record prints it.
  *
- * @param slug the same as long as it is about the same thing; part of a file name
- * @param title what it is about: {@code Consistency of orders}
- * @param status whether people made it
- * @param by who decided and when; empty if nobody noted it
- * @param chosen what is done
- * @param because why; empty if nobody gave a reason
- * @param options what was considered, the chosen one among them
- * @param rules what confirms it in CI
+ * @param slug a stable identifier, which is part of the file name
+ * @param title what it is about, such as {@code Consistency of orders}
+ * @param status whether it was made or is only proposed
+ * @param by who decided and when; empty if that is not recorded
+ * @param chosen the chosen option
+ * @param because the reason; empty if none was given
+ * @param options the options that were considered, including the chosen one
+ * @param rules the rules that check it in CI
  * @param sources papers and pages
+ * @param at a link to the decision in the design record
  */
 public record Decision(
     String slug,
@@ -49,7 +50,7 @@ public record Decision(
       this.word = word;
     }
 
-    /** The word that MADR has for it. */
+    /** Returns the status as the MADR format for decision records words it. */
     public String word() {
       return word;
     }
@@ -62,7 +63,12 @@ public record Decision(
    */
   public record Option(String name, String consequence, boolean taken) {}
 
-  /** A rule that judges it, on what, and what it says now. */
+  /**
+   * A rule that checks the decision.
+   *
+   * @param on the subjects that it checked
+   * @param now its current result, such as "holds" or "violated"
+   */
   public record RuleRow(String rule, String on, String now) {}
 
   /** Whether people made it. */

@@ -7,7 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What people decided, as phrases for a document; empty where they decided nothing. */
+/**
+ * Turns the decisions of the design record into phrases for a document. A phrase is empty if the
+ * decision is missing. A {@code path} is the key of a section in the record, such as {@code
+ * stores.orders}.
+ */
 final class DecisionPhrases {
   private final DeclaredValues declared;
 
@@ -15,7 +19,7 @@ final class DecisionPhrases {
     this.declared = declared;
   }
 
-  /** With a capital first letter. */
+  /** Capitalizes the first letter of a phrase. */
   static String sentence(String phrase) {
     return phrase.isEmpty()
         ? phrase
@@ -33,11 +37,11 @@ final class DecisionPhrases {
   String survival() {
     return text("survives.failures")
         .map(
-            n ->
-                n
+            failureCount ->
+                failureCount
                     + " "
                     + text("survives.domain").orElse("member")
-                    + (n.equals("1") ? "" : "s at the same time"))
+                    + (failureCount.equals("1") ? "" : "s at the same time"))
         .orElse("");
   }
 
@@ -56,7 +60,7 @@ final class DecisionPhrases {
     return zones.isEmpty() ? "" : " in the zones " + String.join(", ", zones);
   }
 
-  /** Of a store at its path. */
+  /** Describes the replication and failover of the store at a path. */
   String replication(String path) {
     List<String> parts = new ArrayList<>();
     text(path + ".replication.style")
@@ -80,8 +84,8 @@ final class DecisionPhrases {
         .ifPresent(parts::add);
     text(path + ".failover")
         .map(
-            how ->
-                switch (how) {
+            failover ->
+                switch (failover) {
                   case "automatic" -> "automatic failover";
                   case "manual" -> "manual failover";
                   default -> "no failover";
@@ -98,10 +102,10 @@ final class DecisionPhrases {
     };
   }
 
-  /** Of a lock, a leader or a schedule at its path. */
+  /** Describes the lock, leader election or scheduled job at a path. */
   String guard(String path) {
     List<String> parts = new ArrayList<>();
-    text(path + ".mechanism").map(what -> "uses " + what).ifPresent(parts::add);
+    text(path + ".mechanism").map(mechanism -> "uses " + mechanism).ifPresent(parts::add);
     text(path + ".purpose")
         .map(
             purpose ->
@@ -117,35 +121,37 @@ final class DecisionPhrases {
                     : "fencing token: "
                         + token
                         + text(path + ".fencing.checked-by")
-                            .map(by -> ", checked by " + by)
+                            .map(checker -> ", checked by " + checker)
                             .orElse(""))
         .ifPresent(parts::add);
     return joined(parts);
   }
 
-  /** Of a service that writes in two places. */
+  /**
+   * Describes what must happen if the service at a path crashes between its writes to two stores.
+   */
   String crash(String path) {
     return text(path + ".after-crash")
         .map(
-            after ->
-                switch (after) {
+            requirement ->
+                switch (requirement) {
                   case "both" -> "After a crash between two writes, both must complete eventually";
                   case "second-may-be-lost" ->
                       "After a crash between two writes, the second one may be lost";
                   case "first-may-be-undone" ->
                       "After a crash between two writes, the first one may be undone";
-                  default -> after;
+                  default -> requirement;
                 })
         .orElse("");
   }
 
-  /** Of a broker. */
+  /** Describes the requirements on duplicates and order for the broker at a path. */
   String messages(String path) {
     List<String> parts = new ArrayList<>();
     text(path + ".duplicates")
         .map(
-            twice ->
-                twice.equals("harmless")
+            duplicates ->
+                duplicates.equals("harmless")
                     ? "a message may be processed twice"
                     : "a message must not take effect twice")
         .ifPresent(parts::add);

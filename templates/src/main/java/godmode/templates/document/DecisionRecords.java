@@ -22,19 +22,20 @@ final class DecisionRecords {
      * @param existing the text that is there now, whose kept regions are carried over
      */
     Document render(Optional<String> existing) {
-      String fresh = TEMPLATES.render("decision.ftl", decision);
+      String renderedText = TEMPLATES.render("decision.ftl", decision);
       return new Document(
-          path, existing.map(old -> UserEditedRegions.carry(old, fresh)).orElse(fresh));
+          path,
+          existing.map(old -> UserEditedRegions.carry(old, renderedText)).orElse(renderedText));
     }
   }
 
   static List<Page> of(Review review, String folder) {
-    String place = Documents.place(folder) + FOLDER;
-    String up = "../".repeat((int) place.chars().filter(c -> c == '/').count());
+    String decisionsFolder = Documents.place(folder) + FOLDER;
+    String pathToRoot = "../".repeat((int) decisionsFolder.chars().filter(c -> c == '/').count());
     List<Page> pages = new ArrayList<>();
-    for (Decision decision : Decisions.of(review, up)) {
+    for (Decision decision : Decisions.of(review, pathToRoot)) {
       String name = Documents.fileName(review.system()) + "-" + decision.slug() + ".md";
-      pages.add(new Page(place + name, decision));
+      pages.add(new Page(decisionsFolder + name, decision));
     }
     return pages;
   }

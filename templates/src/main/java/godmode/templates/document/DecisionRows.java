@@ -14,61 +14,73 @@ import godmode.templates.document.Table.Cell;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The table of all decisions. Proposals that were accepted without a word are left out. */
+/**
+ * Builds the table of all decisions in the design record. Proposals that were accepted without a
+ * reason are left out.
+ */
 final class DecisionRows {
+
+  private static final int STORES_SHOWN = 6;
+
   private static final List<String> DATA_FIELDS =
       List.of("partition", "reads", "survives", "rpo", "disposable");
 
   private final Review review;
   private final DeclaredValues declared;
-  private final String up;
+  private final String pathToRoot;
   private final Table table = Table.of("about", "decision", "reason");
 
-  private DecisionRows(Review review, String up) {
+  private DecisionRows(Review review, String pathToRoot) {
     this.review = review;
     this.declared = review.declared();
-    this.up = up;
+    this.pathToRoot = pathToRoot;
   }
 
-  static Table of(Review review, String up) {
-    DecisionRows decisions = new DecisionRows(review, up);
-    DataClass.of(review).forEach(decisions::data);
-    review.design().operations().forEach(decisions::operation);
-    Decisions.of(review, up).stream()
+  static Table of(Review review, String pathToRoot) {
+    DecisionRows decisions = new DecisionRows(review, pathToRoot);
+    DataClass.of(review).forEach(decisions::addDataRow);
+    review.design().operations().forEach(decisions::addOperationRow);
+    Decisions.of(review, pathToRoot).stream()
+        // Decisions about data already have their more detailed rows.
         .filter(it -> it.isMade() && !it.isUntouched() && !Decisions.isAboutData(it))
         .forEach(
-            it ->
+            decision ->
                 decisions.table.row(
-                    Cell.linked(it.title(), it.at()), it.chosen() + ".", it.because()));
-    review.declared().keys("map").forEach(decisions::correction);
+                    Cell.linked(decision.title(), decision.at()),
+                    decision.chosen() + ".",
+                    decision.because()));
+    review.declared().keys("map").forEach(decisions::addCorrectionRow);
     return decisions.table;
   }
 
-  private void data(DataClass data) {
+  private void addDataRow(DataClass data) {
     String path = DesignRecordKey.of("data.*.", data.name());
     List<String> parts = new ArrayList<>();
-    GuaranteePhrases words = new GuaranteePhrases(data.guarantee());
-    boolean hasCap = data.cap().isPresent() && declared.has(path + "partition");
-    if (hasCap) {
-      parts.add(words.choice() + ": " + words.partitioned());
+    GuaranteePhrases phrases = new GuaranteePhrases(data.guarantee());
+    boolean hasPartitionDecision = data.cap().isPresent() && declared.has(path + "partition");
+    if (hasPartitionDecision) {
+      parts.add(phrases.choice() + ": " + phrases.partitioned());
     }
     boolean isBroker =
         data.stores().stream()
             .flatMap(it -> TableCells.cluster(review, it).stream())
             .anyMatch(store -> store.type() == ComponentType.BROKER);
+    // The freshness of reads means nothing for a message broker.
     if (declared.has(path + "reads") && !isBroker) {
-      parts.add("reads " + words.reads());
+      parts.add("reads " + phrases.reads());
     }
-    if (!words.conflicts().isEmpty()) {
-      parts.add("in a conflict, " + words.conflicts());
+    if (!phrases.conflicts().isEmpty()) {
+      parts.add("in a conflict, " + phrases.conflicts());
     }
     declared
         .text(path + "survives")
         .map(
-            n ->
-                n.equals("0")
+            failureCount ->
+                failureCount.equals("0")
                     ? "an outage is acceptable"
-                    : "must tolerate " + n + (n.equals("1") ? " failure" : " failures"))
+                    : "must tolerate "
+                        + failureCount
+                        + (failureCount.equals("1") ? " failure" : " failures"))
         .or(
             () ->
                 declared
@@ -81,11 +93,12 @@ final class DecisionRows {
         .text(path + "disposable")
         .filter("true"::equals)
         .ifPresent(it -> parts.add("all data may be lost"));
-    String name = data.stores().isEmpty() ? data.name() : SharedPhrases.some(data.stores(), 6);
-    row(name, parts, data.because(), DATA_FIELDS.stream().map(it -> path + it).toList());
+    String name =
+        data.stores().isEmpty() ? data.name() : SharedPhrases.some(data.stores(), STORES_SHOWN);
+    addRow(name, parts, data.because(), DATA_FIELDS.stream().map(it -> path + it).toList());
   }
 
-  private void operation(BusinessOperation operation) {
+  private void addOperationRow(BusinessOperation operation) {
     String path = DesignRecordKey.of("operations.*.", operation.id());
     List<String> parts = new ArrayList<>();
     declared
@@ -95,44 +108,47 @@ final class DecisionRows {
         .text(path + "duplicates")
         .filter("harmless"::equals)
         .ifPresent(it -> parts.add("a repeat does no harm"));
-    row(
+    addRow(
         operation.id(),
         parts,
         declared.text(path + "because").orElse(""),
         List.of(path + "consistency", path + "duplicates"));
   }
 
-  private void correction(String name) {
+  /** Adds the user's correction of a detected component, from the record's {@code map} section. */
+  private void addCorrectionRow(String name) {
     String path = DesignRecordKey.of("map.*.", name);
     List<String> parts = new ArrayList<>();
     declared
         .text(path + "ignore")
         .filter("true"::equals)
         .ifPresent(it -> parts.add("not part of the system"));
-    declared.text(path + "same-as").ifPresent(other -> parts.add("the same store as " + other));
-    row(
+    declared
+        .text(path + "same-as")
+        .ifPresent(otherStore -> parts.add("the same store as " + otherStore));
+    addRow(
         name,
         parts,
         declared.text(path + "because").orElse(""),
         List.of(path + "ignore", path + "same-as"));
   }
 
-  private void row(String about, List<String> parts, String reason, List<String> paths) {
-    List<String> present = paths.stream().filter(declared::has).toList();
-    List<DecisionOrigin> sources =
-        present.stream().map(it -> DecisionOrigin.of(declared, it)).distinct().toList();
-    boolean isUntouched = sources.equals(List.of(DecisionOrigin.PROPOSAL)) && reason.isEmpty();
+  private void addRow(String subject, List<String> parts, String reason, List<String> paths) {
+    List<String> declaredPaths = paths.stream().filter(declared::has).toList();
+    List<DecisionOrigin> origins =
+        declaredPaths.stream().map(it -> DecisionOrigin.of(declared, it)).distinct().toList();
+    boolean isUntouched = origins.equals(List.of(DecisionOrigin.PROPOSAL)) && reason.isEmpty();
     if (parts.isEmpty() || isUntouched) {
       return;
     }
     List<SourceLocation> places =
-        present.stream()
+        declaredPaths.stream()
             .flatMap(it -> declared.at(it).stream())
             .flatMap(it -> it.origin().place().stream())
             .sorted()
             .toList();
     table.row(
-        Cell.linked(about, EvidenceLink.first(places, up)),
+        Cell.linked(subject, EvidenceLink.first(places, pathToRoot)),
         SharedPhrases.capitalized(String.join("; ", parts)) + ".",
         reason);
   }

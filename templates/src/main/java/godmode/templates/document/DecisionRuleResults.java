@@ -25,7 +25,10 @@ final class DecisionRuleResults {
     return review.ruleResults().stream().anyMatch(result -> result.rule().equals(source));
   }
 
-  /** The rules of these items that judged one of the subjects; of all subjects if none is named. */
+  /**
+   * Returns the rules of these checklist items that checked one of the subjects, or any subject if
+   * the list is empty.
+   */
   List<RuleRow> of(List<String> subjects, ChecklistItem... items) {
     return rows(
         result ->
@@ -33,10 +36,13 @@ final class DecisionRuleResults {
                 && (subjects.isEmpty() || isAbout(result, subjects)));
   }
 
-  /** Those of the sources that are rules, on one of the subjects or on the system as a whole. */
+  /**
+   * Returns the rules among the sources with their results for the subjects, or for all subjects if
+   * there are no such results.
+   */
   List<RuleRow> named(List<String> sources, List<String> subjects) {
-    List<RuleRow> close = rows(it -> sources.contains(it.rule()) && isAbout(it, subjects));
-    return close.isEmpty() ? rows(it -> sources.contains(it.rule())) : close;
+    List<RuleRow> rowsOfSubjects = rows(it -> sources.contains(it.rule()) && isAbout(it, subjects));
+    return rowsOfSubjects.isEmpty() ? rows(it -> sources.contains(it.rule())) : rowsOfSubjects;
   }
 
   private static boolean isAbout(RuleResult result, List<String> subjects) {
@@ -44,34 +50,45 @@ final class DecisionRuleResults {
         || subjects.contains(result.subject().component());
   }
 
-  /** The worst that each rule says; where it has nothing to say it confirms nothing. */
-  private List<RuleRow> rows(Predicate<RuleResult> wanted) {
-    Map<String, String> worst = new TreeMap<>();
-    Map<String, Set<String>> on = new TreeMap<>();
+  /**
+   * Returns each rule with its worst result. A rule that does not apply confirms nothing, and is
+   * left out.
+   */
+  private List<RuleRow> rows(Predicate<RuleResult> isSelected) {
+    Map<String, String> worstOutcomeByRule = new TreeMap<>();
+    Map<String, Set<String>> subjectsByRule = new TreeMap<>();
     for (RuleResult result : review.ruleResults()) {
-      String now = now(result);
-      if (wanted.test(result) && !now.isEmpty()) {
-        worst.merge(result.rule(), now, (a, b) -> rank(a) >= rank(b) ? a : b);
-        on.computeIfAbsent(result.rule(), rule -> new TreeSet<>()).add(result.subject().id());
+      String outcome = outcomeWord(result);
+      if (isSelected.test(result) && !outcome.isEmpty()) {
+        worstOutcomeByRule.merge(
+            result.rule(), outcome, (a, b) -> severityRank(a) >= severityRank(b) ? a : b);
+        subjectsByRule
+            .computeIfAbsent(result.rule(), rule -> new TreeSet<>())
+            .add(result.subject().id());
       }
     }
-    return worst.entrySet().stream()
+    return worstOutcomeByRule.entrySet().stream()
         .map(
             rule ->
                 new RuleRow(
                     rule.getKey(),
-                    TableCells.some(List.copyOf(on.getOrDefault(rule.getKey(), Set.of()))),
+                    TableCells.some(
+                        List.copyOf(subjectsByRule.getOrDefault(rule.getKey(), Set.of()))),
                     rule.getValue()))
         .toList();
   }
 
-  private static String now(RuleResult result) {
+  private static String outcomeWord(RuleResult result) {
     return result
         .outcome()
-        .match(holds -> "holds", violated -> "violated", undecided -> "undecided", none -> "");
+        .match(
+            holds -> "holds",
+            violated -> "violated",
+            undecided -> "undecided",
+            notApplicable -> "");
   }
 
-  private static int rank(String now) {
-    return List.of("holds", "undecided", "violated").indexOf(now);
+  private static int severityRank(String outcome) {
+    return List.of("holds", "undecided", "violated").indexOf(outcome);
   }
 }

@@ -24,105 +24,118 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The decisions of a design: those that people made, and those that follow from them. */
+/**
+ * Collects the decisions of a design: those in the design record, and the recommendations that
+ * follow from them. A guard is a lock, a leader election or a scheduled job.
+ */
 final class Decisions {
-  private static final String DATA_SLUG = "cap-";
-  private static final Set<String> ABOUT_GUARDS = Set.of("locks", "leaders");
+  private static final String DATA_SLUG_PREFIX = "cap-";
+  private static final Set<String> GUARD_TOPICS = Set.of("locks", "leaders");
 
   private final Review review;
   private final DeclaredValues declared;
   private final DecisionContext context;
-  private final DecisionRuleResults confirmation;
-  private final String up;
-  private final List<Recommendation> advice;
+  private final DecisionRuleResults ruleResults;
+  private final String pathToRoot;
+  private final List<Recommendation> recommendations;
 
-  private Decisions(Review review, String up) {
+  private Decisions(Review review, String pathToRoot) {
     this.review = review;
     this.declared = review.declared();
     this.context = new DecisionContext(review.designs(), review.declared());
-    this.confirmation = new DecisionRuleResults(review);
-    this.up = up;
-    this.advice = DecisionTable.of(context);
+    this.ruleResults = new DecisionRuleResults(review);
+    this.pathToRoot = pathToRoot;
+    this.recommendations = DecisionTable.of(context);
   }
 
-  /** All of them, each slug once. */
-  static List<Decision> of(Review review, String up) {
-    Decisions from = new Decisions(review, up);
-    List<Decision> all = new ArrayList<>(from.made());
-    from.advice.stream()
+  /** Returns all decisions. Of two with the same slug, the recorded one wins. */
+  static List<Decision> of(Review review, String pathToRoot) {
+    Decisions collector = new Decisions(review, pathToRoot);
+    List<Decision> decisions = new ArrayList<>(collector.recordedDecisions());
+    collector.recommendations.stream()
+        // Recommendations about guards and sharding appear as options of the recorded decisions.
         .filter(
             recommendation ->
-                !ABOUT_GUARDS.contains(recommendation.topic())
+                !GUARD_TOPICS.contains(recommendation.topic())
                     && !recommendation.topic().equals("sharding"))
-        .forEach(recommendation -> all.add(from.advised(recommendation)));
-    Map<String, Decision> once = new LinkedHashMap<>();
-    all.forEach(decision -> once.putIfAbsent(decision.slug(), decision));
-    return List.copyOf(once.values());
+        .forEach(recommendation -> decisions.add(collector.fromRecommendation(recommendation)));
+    Map<String, Decision> decisionsBySlug = new LinkedHashMap<>();
+    decisions.forEach(decision -> decisionsBySlug.putIfAbsent(decision.slug(), decision));
+    return List.copyOf(decisionsBySlug.values());
   }
 
   /** Whether a decision is about the consistency of a class of data. */
   static boolean isAboutData(Decision decision) {
-    return decision.slug().startsWith(DATA_SLUG);
+    return decision.slug().startsWith(DATA_SLUG_PREFIX);
   }
 
-  private List<Decision> made() {
-    DecisionPhrases words = new DecisionPhrases(declared);
-    List<Decision> made = new ArrayList<>();
+  private List<Decision> recordedDecisions() {
+    DecisionPhrases phrases = new DecisionPhrases(declared);
+    List<Decision> decisions = new ArrayList<>();
     for (DataClass data : DataClass.of(review)) {
-      trade(data).ifPresent(made::add);
+      consistencyDecision(data).ifPresent(decisions::add);
     }
-    plain("survival", "Tolerated failures", "survives", words.survival()).ifPresent(made::add);
-    plain("consensus", "Consensus", "consensus", words.consensus() + metadataOnly())
+    recordedDecision("survival", "Tolerated failures", "survives", phrases.survival())
+        .ifPresent(decisions::add);
+    recordedDecision(
+            "consensus", "Consensus", "consensus", phrases.consensus() + kafkaMetadataNote())
         .map(
-            it ->
-                confirmed(
-                    it,
+            decision ->
+                withRules(
+                    decision,
                     List.of(),
                     ChecklistItem.CONSENSUS_PROTOCOL,
                     ChecklistItem.SPLIT_BRAIN_PREVENTION))
-        .ifPresent(made::add);
+        .ifPresent(decisions::add);
     for (String store : declared.keys("stores")) {
       String path = "stores." + DesignRecordKey.key(store);
-      plain("store-" + name(store), "Replication of " + store, path, words.replication(path))
-          .ifPresent(made::add);
+      recordedDecision(
+              "store-" + slugOf(store), "Replication of " + store, path, phrases.replication(path))
+          .ifPresent(decisions::add);
     }
     for (MutualExclusionKind kind : MutualExclusionKind.values()) {
-      context.guards(kind).forEach(guard -> guard(guard, words).ifPresent(made::add));
+      context.guards(kind).forEach(guard -> guard(guard, phrases).ifPresent(decisions::add));
     }
     for (String service : declared.keys("dual-writes")) {
       String path = "dual-writes." + DesignRecordKey.key(service);
-      plain("writes-" + name(service), "Writes of " + service, path, words.crash(path))
-          .ifPresent(made::add);
+      recordedDecision(
+              "writes-" + slugOf(service), "Writes of " + service, path, phrases.crash(path))
+          .ifPresent(decisions::add);
     }
     for (String broker : declared.keys("messages")) {
       String path = "messages." + DesignRecordKey.key(broker);
-      plain("delivery-" + name(broker), "Messages of " + broker, path, words.messages(path))
-          .ifPresent(made::add);
+      recordedDecision(
+              "delivery-" + slugOf(broker), "Messages of " + broker, path, phrases.messages(path))
+          .ifPresent(decisions::add);
     }
-    sharding(words).ifPresent(made::add);
-    return made;
+    sharding(phrases).ifPresent(decisions::add);
+    return decisions;
   }
 
-  /** Apache Kafka agrees on its metadata only, whatever protocol does that. */
-  private String metadataOnly() {
-    List<String> kafka =
+  /** Notes that Kafka uses its consensus protocol only for metadata, not for messages. */
+  private String kafkaMetadataNote() {
+    List<String> kafkaClusters =
         context.clusters().stream()
             .filter(cluster -> cluster.runs("kafka") && context.isReplicated(cluster))
             .map(Cluster::id)
             .toList();
-    return kafka.isEmpty() || declared.text("consensus.protocol").isEmpty()
+    return kafkaClusters.isEmpty() || declared.text("consensus.protocol").isEmpty()
         ? ""
         : "; in "
-            + TableCells.some(kafka)
+            + TableCells.some(kafkaClusters)
             + " for metadata only, data follows the in-sync replicas";
   }
 
-  private static String name(String subject) {
+  private static String slugOf(String subject) {
     return Documents.fileName(subject);
   }
 
-  /** A decision that the record has, without alternatives. */
-  private Optional<Decision> plain(String slug, String title, String path, String chosen) {
+  /**
+   * Returns the decision at a path of the record, without alternatives or rules; empty if nothing
+   * was chosen.
+   */
+  private Optional<Decision> recordedDecision(
+      String slug, String title, String path, String chosen) {
     return chosen.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -130,117 +143,126 @@ final class Decisions {
                 slug,
                 title,
                 status(path),
-                by(path),
+                deciders(path),
                 chosen,
                 declared.text(path + ".because").orElse(""),
                 List.of(),
                 List.of(),
                 List.of(),
-                places(path)));
+                linkToRecord(path)));
   }
 
   private Status status(String path) {
-    List<DecisionOrigin> sources =
+    List<DecisionOrigin> origins =
         declared.all().keySet().stream()
+            // The list of stores says where the data lives, and is not part of the decision.
             .filter(field -> field.startsWith(path + ".") && !field.startsWith(path + ".stores."))
             .map(field -> DecisionOrigin.of(declared, field))
             .distinct()
             .toList();
-    return sources.equals(List.of(DecisionOrigin.PROPOSAL)) ? Status.DEFAULTED : Status.ACCEPTED;
+    return origins.equals(List.of(DecisionOrigin.PROPOSAL)) ? Status.DEFAULTED : Status.ACCEPTED;
   }
 
-  private Decision confirmed(Decision it, List<String> subjects, ChecklistItem... items) {
+  private Decision withRules(Decision decision, List<String> subjects, ChecklistItem... items) {
     return new Decision(
-        it.slug(),
-        it.title(),
-        it.status(),
-        it.by(),
-        it.chosen(),
-        it.because(),
-        it.options(),
-        confirmation.of(subjects, items),
-        it.sources(),
-        it.at());
+        decision.slug(),
+        decision.title(),
+        decision.status(),
+        decision.by(),
+        decision.chosen(),
+        decision.because(),
+        decision.options(),
+        ruleResults.of(subjects, items),
+        decision.sources(),
+        decision.at());
   }
 
-  private static Decision considering(Decision it, List<Option> options, List<String> sources) {
+  private static Decision withOptions(
+      Decision decision, List<Option> options, List<String> sources) {
     return new Decision(
-        it.slug(),
-        it.title(),
-        it.status(),
-        it.by(),
-        it.chosen(),
-        it.because(),
+        decision.slug(),
+        decision.title(),
+        decision.status(),
+        decision.by(),
+        decision.chosen(),
+        decision.because(),
         options,
-        it.rules(),
+        decision.rules(),
         sources,
-        it.at());
+        decision.at());
   }
 
-  private Optional<Decision> trade(DataClass data) {
+  private Optional<Decision> consistencyDecision(DataClass data) {
     String path = "data." + DesignRecordKey.key(data.name());
     if (!declared.has(path)) {
       return Optional.empty();
     }
-    return plain(
-            DATA_SLUG + name(data.name()),
+    return recordedDecision(
+            DATA_SLUG_PREFIX + slugOf(data.name()),
             "Consistency of " + data.name(),
             path,
             new GuaranteePhrases(data.guarantee()).decision())
         .map(
-            it ->
-                confirmed(
-                    it,
+            decision ->
+                withRules(
+                    decision,
                     data.stores(),
                     ChecklistItem.CAP_TRADE_OFF,
                     ChecklistItem.CONFLICT_RESOLUTION,
                     ChecklistItem.OPERATION_CONSISTENCY));
   }
 
-  private Optional<Decision> sharding(DecisionPhrases words) {
-    Optional<Recommendation> advised =
-        advice.stream()
+  private Optional<Decision> sharding(DecisionPhrases phrases) {
+    Optional<Recommendation> shardingAdvice =
+        recommendations.stream()
             .filter(recommendation -> recommendation.topic().equals("sharding"))
             .findFirst();
-    return plain("sharding", "Sharding", "sharding", words.sharding())
-        .map(it -> confirmed(it, List.of(), ChecklistItem.SHARDING_KEY))
+    return recordedDecision("sharding", "Sharding", "sharding", phrases.sharding())
+        .map(it -> withRules(it, List.of(), ChecklistItem.SHARDING_KEY))
         .map(
-            it -> advised.map(known -> considering(it, options(known), sources(known))).orElse(it));
+            decision ->
+                shardingAdvice
+                    .map(advice -> withOptions(decision, options(advice), sources(advice)))
+                    .orElse(decision));
   }
 
-  private Optional<Decision> guard(MutualExclusionGuard guard, DecisionPhrases words) {
+  private Optional<Decision> guard(MutualExclusionGuard guard, DecisionPhrases phrases) {
     String path = guard.kind().section() + "." + DesignRecordKey.key(guard.id());
     String kind = guard.kind().name().toLowerCase(Locale.ROOT);
-    Optional<Recommendation> advised =
-        advice.stream()
+    Optional<Recommendation> guardAdvice =
+        recommendations.stream()
             .filter(
                 recommendation ->
-                    ABOUT_GUARDS.contains(recommendation.topic())
+                    GUARD_TOPICS.contains(recommendation.topic())
                         && recommendation.subject().equals(guard.id()))
             .findFirst();
     return (declared.has(path)
-            ? plain(
-                kind + "-" + name(guard.id()),
+            ? recordedDecision(
+                kind + "-" + slugOf(guard.id()),
                 DecisionPhrases.title(guard.kind()) + ": " + guard.id(),
                 path,
-                words.guard(path))
+                phrases.guard(path))
             : Optional.<Decision>empty())
-        .map(it -> confirmed(it, List.of(guard.id()), ChecklistItem.LEADER_ELECTION_FENCING))
+        .map(it -> withRules(it, List.of(guard.id()), ChecklistItem.LEADER_ELECTION_FENCING))
         .map(
-            it ->
-                advised
-                    .map(known -> considering(it, advisedBeside(known), sources(known)))
-                    .orElse(it));
+            decision ->
+                guardAdvice
+                    .map(advice -> withOptions(decision, optionsNotTaken(advice), sources(advice)))
+                    .orElse(decision));
   }
 
-  /** What was recommended is no rejected option when something else was taken. */
-  private static List<Option> advisedBeside(Recommendation recommendation) {
+  /**
+   * Lists the recommendation and its alternatives, for a decision that may have chosen none of
+   * them.
+   */
+  private static List<Option> optionsNotTaken(Recommendation recommendation) {
     List<Option> options = new ArrayList<>();
     options.add(
         new Option("Recommended: " + recommendation.choice(), recommendation.because(), false));
     recommendation
         .rejected()
-        .forEach(other -> options.add(new Option(other.what(), other.why(), false)));
+        .forEach(
+            alternative -> options.add(new Option(alternative.what(), alternative.why(), false)));
     return options;
   }
 
@@ -249,58 +271,60 @@ final class Decisions {
     options.add(new Option(recommendation.choice(), "", true));
     recommendation
         .rejected()
-        .forEach(other -> options.add(new Option(other.what(), other.why(), false)));
+        .forEach(
+            alternative -> options.add(new Option(alternative.what(), alternative.why(), false)));
     return options;
   }
 
-  private Decision advised(Recommendation recommendation) {
+  private Decision fromRecommendation(Recommendation recommendation) {
     String path = "choices." + DesignRecordKey.key(recommendation.name());
     Optional<String> chosen = declared.text(path + ".chosen");
-    List<String> about = new ArrayList<>(List.of(recommendation.subject()));
-    context.storesOf(recommendation.subject()).forEach(store -> about.add(store.id()));
+    List<String> subjects = new ArrayList<>(List.of(recommendation.subject()));
+    context.storesOf(recommendation.subject()).forEach(store -> subjects.add(store.id()));
     return new Decision(
-        name(recommendation.name()),
+        slugOf(recommendation.name()),
         DecisionPhrases.sentence(recommendation.topic()) + " of " + recommendation.subject(),
         chosen.isPresent() ? Status.ACCEPTED : Status.PROPOSED,
-        by(path),
+        deciders(path),
         chosen.orElse(recommendation.choice()),
         chosen.isPresent() ? declared.text(path + ".because").orElse("") : recommendation.because(),
         chosen.filter(choice -> !choice.equals(recommendation.choice())).isPresent()
-            ? advisedBeside(recommendation)
+            ? optionsNotTaken(recommendation)
             : options(recommendation),
-        confirmation.named(recommendation.sources(), about),
+        ruleResults.named(recommendation.sources(), subjects),
         sources(recommendation),
-        places(path));
+        linkToRecord(path));
   }
 
+  /** Returns the papers and pages behind a recommendation; its rules are listed separately. */
   private List<String> sources(Recommendation recommendation) {
-    return recommendation.sources().stream()
-        .filter(source -> !confirmation.isRule(source))
-        .toList();
+    return recommendation.sources().stream().filter(source -> !ruleResults.isRule(source)).toList();
   }
 
   /** Who decided what is below a path, as the record notes it. */
-  private List<String> by(String path) {
-    Set<String> by = new TreeSet<>();
+  private List<String> deciders(String path) {
+    Set<String> deciders = new TreeSet<>();
     for (String field : declared.keys("decided")) {
       if (field.equals(path) || field.startsWith(path + ".")) {
-        String mark = "decided." + DesignRecordKey.key(field) + ".";
+        String notePrefix = "decided." + DesignRecordKey.key(field) + ".";
         declared
-            .text(mark + "by")
-            .map(who -> who + declared.text(mark + "on").map(on -> ", " + on).orElse(""))
-            .ifPresent(by::add);
+            .text(notePrefix + "by")
+            .map(
+                person ->
+                    person + declared.text(notePrefix + "on").map(date -> ", " + date).orElse(""))
+            .ifPresent(deciders::add);
       }
     }
-    return List.copyOf(by);
+    return List.copyOf(deciders);
   }
 
-  /** Where the record begins to speak of it. */
-  private List<EvidenceLink> places(String path) {
+  /** Returns a link to the first line of the record below a path. */
+  private List<EvidenceLink> linkToRecord(String path) {
     return EvidenceLink.first(
         declared.all().entrySet().stream()
-            .filter(said -> said.getKey().startsWith(path + "."))
-            .flatMap(said -> said.getValue().origin().place().stream())
+            .filter(entry -> entry.getKey().startsWith(path + "."))
+            .flatMap(entry -> entry.getValue().origin().place().stream())
             .toList(),
-        up);
+        pathToRoot);
   }
 }

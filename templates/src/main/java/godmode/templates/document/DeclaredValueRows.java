@@ -7,47 +7,49 @@ import godmode.templates.document.Table.Cell;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tables of what people declared, field by field; what nobody declared has no row. */
+/** Builds tables from the values in the design record, one row for each field that is declared. */
 final class DeclaredValueRows {
   private final DeclaredValues declared;
-  private final String up;
+  private final String pathToRoot;
 
-  DeclaredValueRows(Review review, String up) {
+  DeclaredValueRows(Review review, String pathToRoot) {
     this.declared = review.declared();
-    this.up = up;
+    this.pathToRoot = pathToRoot;
   }
 
-  private void field(Table table, String name, String path) {
+  private void addRowIfDeclared(Table table, String name, String path) {
     declared
         .at(path)
-        .filter(said -> !said.text().isBlank())
+        .filter(value -> !value.text().isBlank())
         .ifPresent(
-            said ->
+            value ->
                 table.row(
                     Cell.linked(
-                        name, EvidenceLink.first(EvidenceLink.places(List.of(said.origin())), up)),
-                    said.text(),
+                        name,
+                        EvidenceLink.first(
+                            EvidenceLink.places(List.of(value.origin())), pathToRoot)),
+                    value.text(),
                     DecisionOrigin.of(declared, path).words()));
   }
 
   /** What happens before, during and after a partition. */
   Table plan() {
     Table table = Table.of("phase", "plan", "source");
-    field(table, "detection", "partition-plan.detection");
-    field(table, "during the partition", "partition-plan.during");
-    field(table, "when it heals", "partition-plan.healing");
-    field(table, "reconciliation", "partition-plan.after");
+    addRowIfDeclared(table, "detection", "partition-plan.detection");
+    addRowIfDeclared(table, "during the partition", "partition-plan.during");
+    addRowIfDeclared(table, "when it heals", "partition-plan.healing");
+    addRowIfDeclared(table, "reconciliation", "partition-plan.after");
     return table;
   }
 
   /** How much the system has to carry. */
   Table load() {
     Table table = Table.of("load", "value", "source");
-    field(table, "reads per second at peak", "load.peak-reads");
-    field(table, "writes per second at peak", "load.peak-writes");
-    field(table, "typical item", "load.item-size");
-    field(table, "all data", "system.volume");
-    field(table, "growth", "system.growth");
+    addRowIfDeclared(table, "reads per second at peak", "load.peak-reads");
+    addRowIfDeclared(table, "writes per second at peak", "load.peak-writes");
+    addRowIfDeclared(table, "typical item", "load.item-size");
+    addRowIfDeclared(table, "all data", "system.volume");
+    addRowIfDeclared(table, "growth", "system.growth");
     return table;
   }
 
@@ -56,26 +58,26 @@ final class DeclaredValueRows {
     Table table = Table.of("experiment", "duration", "observe", "expected result", "command");
     for (String key : declared.keys("experiments")) {
       String path = "experiments." + key + ".";
-      List<String> name = new ArrayList<>();
-      declared.text(path + "name").ifPresent(name::add);
-      declared.text(path + "target").map(target -> "(" + target + ")").ifPresent(name::add);
+      List<String> nameParts = new ArrayList<>();
+      declared.text(path + "name").ifPresent(nameParts::add);
+      declared.text(path + "target").map(target -> "(" + target + ")").ifPresent(nameParts::add);
       table.row(
           Cell.linked(
-              String.join(" ", name),
+              String.join(" ", nameParts),
               EvidenceLink.first(
                   declared.at(path + "name").stream()
-                      .flatMap(said -> said.origin().place().stream())
+                      .flatMap(value -> value.origin().place().stream())
                       .toList(),
-                  up)),
-          said(path + "duration"),
-          said(path + "observe"),
-          said(path + "must-hold"),
-          said(path + "command"));
+                  pathToRoot)),
+          textAt(path + "duration"),
+          textAt(path + "observe"),
+          textAt(path + "must-hold"),
+          textAt(path + "command"));
     }
     return table;
   }
 
-  private String said(String path) {
+  private String textAt(String path) {
     return declared.text(path).orElse("");
   }
 }

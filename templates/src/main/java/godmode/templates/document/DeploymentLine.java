@@ -19,20 +19,20 @@ import java.util.List;
 public record DeploymentLine(String name, String files, String size, long ownFindings) {
   private static final int FILES_SHOWN = 3;
 
-  static DeploymentLine of(Review review, Design design, Design described) {
+  static DeploymentLine of(Review review, Design design, Design describedDesign) {
     List<String> files =
         review.topology().deployment(design.environment()).map(Deployment::files).orElse(List.of());
-    long services =
+    long serviceCount =
         design.services().stream().filter(it -> it.type() != ComponentType.USER).count();
     return new DeploymentLine(
         design.environment().name(),
         SharedPhrases.some(files.stream().map(SharedPhrases::path).toList(), FILES_SHOWN),
-        SharedPhrases.count(services, "service")
+        SharedPhrases.count(serviceCount, "service")
             + " and "
             + SharedPhrases.count(design.clusters().size(), "store"),
         review.findings().stream()
             .filter(it -> it.severity() != Severity.INFO)
-            .filter(it -> isIn(it, design) && !isIn(it, described))
+            .filter(it -> isIn(it, design) && !isIn(it, describedDesign))
             .count());
   }
 

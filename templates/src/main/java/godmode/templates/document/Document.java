@@ -77,14 +77,16 @@ public record Document(String path, String text) {
      */
     Document render(Review review, String folder, Set<Kind> written, Optional<String> existing) {
       String path = Documents.path(review.system(), this, folder);
-      String up = "../".repeat((int) path.chars().filter(c -> c == '/').count());
-      String fresh =
-          TEMPLATES.render(word + ".ftl", facts(new DocumentInputs(review, this, up, written)));
+      String pathToRoot = "../".repeat((int) path.chars().filter(c -> c == '/').count());
+      String renderedText =
+          TEMPLATES.render(
+              word + ".ftl", templateModel(new DocumentInputs(review, this, pathToRoot, written)));
       return new Document(
-          path, existing.map(old -> UserEditedRegions.carry(old, fresh)).orElse(fresh));
+          path,
+          existing.map(old -> UserEditedRegions.carry(old, renderedText)).orElse(renderedText));
     }
 
-    private Object facts(DocumentInputs inputs) {
+    private Object templateModel(DocumentInputs inputs) {
       return switch (this) {
         case ARCHITECTURE -> ArchitectureDocumentModel.of(inputs);
         case CAP_ANALYSIS -> Page.of(inputs.review(), inputs.up());

@@ -12,6 +12,8 @@ public final class DocumentFormat {
   private static final int CURRENT = 2;
 
   private static final String LABEL = "godmode document format ";
+
+  /** Matches the marker in a Markdown or shell comment; group 1 is the format number. */
   private static final Pattern MARKER =
       Pattern.compile("^(?:<!--|#) " + LABEL + "(\\d{1,9})\\b", Pattern.MULTILINE);
 
@@ -26,7 +28,9 @@ public final class DocumentFormat {
     return new Document(document.path(), document.text().replaceFirst("\n", "\n" + marker + "\n"));
   }
 
-  /** Whether a text has an earlier format. The first one has no marker, and starts with "#". */
+  /**
+   * Whether a text has an earlier format. Format 1 has no marker, and its documents start with "#".
+   */
   public static boolean isOlder(String text) {
     Matcher marker = MARKER.matcher(text);
     return marker.find() ? Integer.parseInt(marker.group(1)) < CURRENT : text.startsWith("#");

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 /**
  * The data from which documents are rendered.
  *
- * @param kind which document
- * @param up the way from the document to the reviewed directory
+ * @param kind the document that is being rendered
+ * @param up the relative path from the document to the reviewed directory, such as {@code ../../}
  * @param written the kinds of document that the folder will have
  */
 record DocumentInputs(Review review, Document.Kind kind, String up, Set<Document.Kind> written) {
@@ -28,7 +28,10 @@ record DocumentInputs(Review review, Document.Kind kind, String up, Set<Document
         review.designs().size() > 1);
   }
 
-  /** The findings and open points of its kind, unless the architecture document has them. */
+  /**
+   * Returns the findings and open questions that belong to this kind of document. There are none if
+   * the architecture document is written, because it lists them all.
+   */
   Concerns concerns() {
     List<ChecklistItem> items =
         written.contains(Document.Kind.ARCHITECTURE) ? List.of() : kind.items();
@@ -40,9 +43,12 @@ record DocumentInputs(Review review, Document.Kind kind, String up, Set<Document
         new OpenQuestionRows(review, items).points());
   }
 
-  /** The wanted findings of one deployment, all that it accepts, and all open points. */
-  Concerns concerns(Review deployment, Predicate<Finding> wanted) {
-    RiskRows risks = new RiskRows(deployment, wanted, up);
+  /**
+   * Returns the selected findings of one deployment, all its accepted findings, and all open
+   * questions.
+   */
+  Concerns concerns(Review deployment, Predicate<Finding> isListed) {
+    RiskRows risks = new RiskRows(deployment, isListed, up);
     return new Concerns(
         risks.risks(),
         risks.further(),
@@ -51,10 +57,10 @@ record DocumentInputs(Review review, Document.Kind kind, String up, Set<Document
   }
 
   /**
-   * What every document begins with.
+   * The data for the heading of every document.
    *
-   * @param file how the names of the files of the system begin
-   * @param link the same inside a link
+   * @param file the prefix of the file names of the system's documents
+   * @param link that prefix, escaped for a link
    * @param several whether there are several environments
    */
   public record Heading(String system, String file, String link, boolean several) {}

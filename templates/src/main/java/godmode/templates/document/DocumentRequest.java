@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which documents a run writes. Documents that exist are kept up to date in any case.
+ * Says which documents a run writes. Documents that exist are kept up to date in any case.
  *
- * @param folder where they live, relative to the reviewed directory, with {@code /}
- * @param parts the parts of the design that were asked for; none for the whole design
- * @param extras what else was asked for
- * @param whole whether the documents of the whole design are wanted where no part is named
+ * @param folder their folder, relative to the reviewed directory, with {@code /}
+ * @param parts the requested parts of the design; empty for the whole design
+ * @param extras the requested optional documents
+ * @param whole whether to create the architecture document and the CAP analysis if no part is named
  */
 public record DocumentRequest(
     String folder, List<ReviewSection> parts, Set<OptionalDocument> extras, boolean whole) {
@@ -31,11 +31,11 @@ public record DocumentRequest(
   }
 
   /** The same in another folder. */
-  public DocumentRequest in(String other) {
-    return new DocumentRequest(other, parts, extras, whole);
+  public DocumentRequest in(String otherFolder) {
+    return new DocumentRequest(otherFolder, parts, extras, whole);
   }
 
-  /** The same without documents that nobody named and that do not exist. */
+  /** Returns a request that updates existing documents, and creates only those that were named. */
   DocumentRequest maintaining() {
     return new DocumentRequest(folder, parts, extras, false);
   }

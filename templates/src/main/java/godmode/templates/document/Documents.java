@@ -20,68 +20,71 @@ public final class Documents {
 
   private final Review review;
   private final DocumentRequest request;
-  private final Function<String, Optional<String>> existing;
+  private final Function<String, Optional<String>> existingText;
   private final List<Document> documents = new ArrayList<>();
 
   private Documents(
-      Review review, DocumentRequest request, Function<String, Optional<String>> existing) {
+      Review review, DocumentRequest request, Function<String, Optional<String>> existingText) {
     this.review = review;
     this.request = request;
-    this.existing = existing;
+    this.existingText = existingText;
   }
 
   /**
    * The documents that were asked for and those that exist, in a fixed order.
    *
-   * @param existing looks up the present text of a path
+   * @param existingText looks up the present text of a path
    */
   public static List<Document> of(
-      Review review, DocumentRequest request, Function<String, Optional<String>> existing) {
-    Documents all = new Documents(review, request, existing);
-    all.kinds();
-    all.decisions();
-    all.experiments();
-    return all.documents.stream().map(DocumentFormat::marked).toList();
+      Review review, DocumentRequest request, Function<String, Optional<String>> existingText) {
+    Documents renderer = new Documents(review, request, existingText);
+    renderer.addMainDocuments();
+    renderer.addDecisionRecords();
+    renderer.addExperimentScripts();
+    return renderer.documents.stream().map(DocumentFormat::marked).toList();
   }
 
   /**
-   * The documents that should be up to date: those that were asked for by their part, and those
-   * that exist. A repository without any has none that is.
+   * Returns the documents that a check expects to be up to date: those whose part was named, and
+   * those that exist. If none exists, it expects the default documents.
    */
   public static List<Document> committed(
-      Review review, DocumentRequest request, Function<String, Optional<String>> existing) {
-    boolean any =
+      Review review, DocumentRequest request, Function<String, Optional<String>> existingText) {
+    boolean hasAnyDocument =
         Arrays.stream(Kind.values())
             .anyMatch(
-                kind -> existing.apply(path(review.system(), kind, request.folder())).isPresent());
-    String chaos = place(request.folder()) + fileName(review.system()) + "-chaos";
+                kind ->
+                    existingText.apply(path(review.system(), kind, request.folder())).isPresent());
+    String chaosPathPrefix = place(request.folder()) + fileName(review.system()) + "-chaos";
     // A script of an older format may name other manifests than today's.
     boolean hasOlderScript =
-        existing.apply(chaos + ".sh").filter(DocumentFormat::isOlder).isPresent();
-    return of(review, any ? request.maintaining() : request, existing).stream()
+        existingText.apply(chaosPathPrefix + ".sh").filter(DocumentFormat::isOlder).isPresent();
+    return of(review, hasAnyDocument ? request.maintaining() : request, existingText).stream()
         .filter(
-            it ->
-                !(hasOlderScript && it.path().startsWith(chaos + "/"))
-                    || existing.apply(it.path()).isPresent())
+            document ->
+                !(hasOlderScript && document.path().startsWith(chaosPathPrefix + "/"))
+                    || existingText.apply(document.path()).isPresent())
         .toList();
   }
 
-  private void kinds() {
-    Map<Kind, Optional<String>> present = new LinkedHashMap<>();
+  private void addMainDocuments() {
+    Map<Kind, Optional<String>> existingTextByKind = new LinkedHashMap<>();
     for (Kind kind : Kind.values()) {
-      Optional<String> text = existing.apply(path(review.system(), kind, request.folder()));
+      Optional<String> text = existingText.apply(path(review.system(), kind, request.folder()));
       if (text.isPresent() || request.wants(kind)) {
-        present.put(kind, text);
+        existingTextByKind.put(kind, text);
       }
     }
-    present.forEach(
+    existingTextByKind.forEach(
         (kind, text) ->
-            documents.add(kind.render(review, request.folder(), present.keySet(), text)));
+            documents.add(
+                kind.render(review, request.folder(), existingTextByKind.keySet(), text)));
   }
 
-  private void decisions() {
+  private void addDecisionRecords() {
     for (DecisionRecords.Page page : DecisionRecords.of(review, request.folder())) {
-      Optional<String> text = existing.apply(page.path());
+      Optional<String> text = existingText.apply(page.path());
+      // A mere recommendation gets no new record, but an existing record is kept up to date.
       if (text.isPresent()
           || (request.wants(OptionalDocument.DECISIONS) && page.decision().isMade())) {
         documents.add(page.render(text));
@@ -90,16 +93,17 @@ public final class Documents {
   }
 
   /** The script names its manifests, so they are written together. */
-  private void experiments() {
-    String beside = place(request.folder()) + fileName(review.system());
-    String check = beside + "-check.sh";
-    if (request.wants(OptionalDocument.EXPERIMENTS) || existing.apply(check).isPresent()) {
-      documents.add(new Document(check, HealthCheckScript.of(review)));
+  private void addExperimentScripts() {
+    String pathPrefix = place(request.folder()) + fileName(review.system());
+    String checkScriptPath = pathPrefix + "-check.sh";
+    if (request.wants(OptionalDocument.EXPERIMENTS)
+        || existingText.apply(checkScriptPath).isPresent()) {
+      documents.add(new Document(checkScriptPath, HealthCheckScript.of(review)));
     }
     if (request.wants(OptionalDocument.EXPERIMENTS)
-        || existing.apply(beside + "-chaos.sh").isPresent()) {
+        || existingText.apply(pathPrefix + "-chaos.sh").isPresent()) {
       for (ChaosFiles.File file : ChaosFiles.of(review, fileName(review.system()))) {
-        documents.add(new Document(beside + file.suffix(), file.text()));
+        documents.add(new Document(pathPrefix + file.suffix(), file.text()));
       }
     }
   }
@@ -116,11 +120,11 @@ public final class Documents {
 
   /** A system's name as part of a file name: letters, digits, dots and hyphens. */
   public static String fileName(String system) {
-    String plain =
+    String sanitized =
         system
             .toLowerCase(Locale.ROOT)
             .replaceAll("[^\\p{IsAlphabetic}\\p{IsDigit}._-]+", "-")
             .replaceAll("^[.-]+|[.-]+$", "");
-    return plain.isEmpty() ? "system" : plain;
+    return sanitized.isEmpty() ? "system" : sanitized;
   }
 }
