@@ -33,9 +33,9 @@ public final class HtmlReport implements ReportWriter {
     String script = resource("page.js");
     String policy =
         "default-src 'none'; style-src 'sha256-"
-            + hash(style)
+            + base64Sha256(style)
             + "'; script-src 'sha256-"
-            + hash(script)
+            + base64Sha256(script)
             + "'; base-uri 'none'; form-action 'none'";
     out.append(
         TEMPLATES.render(
@@ -56,7 +56,7 @@ public final class HtmlReport implements ReportWriter {
     }
   }
 
-  private static String hash(String text) {
+  private static String base64Sha256(String text) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       return Base64.getEncoder()

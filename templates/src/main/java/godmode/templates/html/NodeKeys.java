@@ -5,8 +5,8 @@ import java.util.Map;
 
 /** The element ids of what the diagram shows. Names from the repository are never used as ids. */
 public final class NodeKeys {
-  private final Map<String, String> components = new HashMap<>();
-  private final Map<String, String> functions = new HashMap<>();
+  private final Map<String, String> keysByComponent = new HashMap<>();
+  private final Map<String, String> keysByFunction = new HashMap<>();
 
   /**
    * A name on the page.
@@ -21,23 +21,23 @@ public final class NodeKeys {
 
   /** Gives a component or a shared part a key; false if it has one. */
   boolean addComponent(String id) {
-    return components.putIfAbsent(id, next()) == null;
+    return keysByComponent.putIfAbsent(id, nextKey()) == null;
   }
 
   /** Gives a function a key; false if it has one. */
   boolean addFunction(String name) {
-    return functions.putIfAbsent(name, next()) == null;
+    return keysByFunction.putIfAbsent(name, nextKey()) == null;
   }
 
-  private String next() {
-    return "c" + (components.size() + functions.size() + 1);
+  private String nextKey() {
+    return "c" + (keysByComponent.size() + keysByFunction.size() + 1);
   }
 
   Named component(String id) {
-    return new Named(components.getOrDefault(id, ""), id);
+    return new Named(keysByComponent.getOrDefault(id, ""), id);
   }
 
   Named function(String name) {
-    return new Named(functions.getOrDefault(name, ""), name);
+    return new Named(keysByFunction.getOrDefault(name, ""), name);
   }
 }

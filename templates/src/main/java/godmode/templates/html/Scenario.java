@@ -24,6 +24,7 @@ public record Scenario(
   /**
    * One effect.
    *
+   * @param mood how it is colored: {@code bad}, {@code warning} or {@code none}
    * @param subjects the functions or components that it is about, or its cause
    * @param path from the entry point to the component that fails
    */

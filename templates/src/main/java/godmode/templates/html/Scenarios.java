@@ -23,7 +23,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts the impact of one deployment into words, for each thing that a reader can select. */
+/**
+ * Describes in words what failures do to one deployment, for each component, fault and function
+ * that a reader can select on the HTML page. A <em>function</em> is something that users do, such
+ * as placing an order. <em>Marks</em> map the boxes of the diagram to the words that highlight
+ * them.
+ */
 final class Scenarios {
   /** A component or a function explains this many effects, and only names the others. */
   private static final int EXPLAINED_MAX = 6;
@@ -39,37 +44,42 @@ final class Scenarios {
           .thenComparing(
               Comparator.comparing(Impact::effect).thenComparing(Impact::certain).reversed());
 
+  /** The deployment's index among those on the page. */
   private final int position;
+
   private final SystemAnalysis analysis;
   private final NodeKeys keys;
-  private final CitedLines lines;
-  private final List<Impact> harmful;
-  private final Map<String, List<Impact>> byComponent;
-  private final Map<String, List<Impact>> byFunction;
+  private final CitedLines citedLines;
+  private final List<Impact> harmfulImpacts;
+  private final Map<String, List<Impact>> impactsByComponent;
+  private final Map<String, List<Impact>> impactsByFunction;
 
-  private final Map<String, List<Edge>> edgesTo;
+  private final Map<String, List<Edge>> edgesByTarget;
 
   Scenarios(int position, SystemAnalysis analysis, NodeKeys keys, CitedLines lines) {
     this.position = position;
     this.analysis = analysis;
     this.keys = keys;
-    this.lines = lines;
-    this.harmful =
+    this.citedLines = lines;
+    this.harmfulImpacts =
         analysis.impact().stream()
             .filter(it -> it.effect() != Effect.WORKS)
             .sorted(WORST_FIRST)
             .toList();
-    this.byComponent =
-        harmful.stream()
+    this.impactsByComponent =
+        harmfulImpacts.stream()
+            // An impact without a fault says what happens when its component is down entirely.
             .filter(it -> it.fault().isEmpty())
             .collect(Collectors.groupingBy(Impact::component));
-    this.edgesTo = analysis.graph().edges().stream().collect(Collectors.groupingBy(Edge::target));
-    this.byFunction = harmful.stream().collect(Collectors.groupingBy(Impact::function));
+    this.edgesByTarget =
+        analysis.graph().edges().stream().collect(Collectors.groupingBy(Edge::target));
+    this.impactsByFunction =
+        harmfulImpacts.stream().collect(Collectors.groupingBy(Impact::function));
   }
 
-  /** A component is down entirely; and the faults that bring it down. */
+  /** What happens if a component is down entirely, and which faults bring it down. */
   Scenario ofComponent(String id) {
-    List<Impact> impacts = byComponent.getOrDefault(id, List.of());
+    List<Impact> impacts = impactsByComponent.getOrDefault(id, List.of());
     Map<String, String> marks = new LinkedHashMap<>(Map.of(keys.component(id).key(), "down"));
     List<Statement> outages = new ArrayList<>();
     for (Fault fault : analysis.faults()) {
@@ -81,12 +91,12 @@ final class Scenarios {
     return scenario(
         "If it is down",
         summary(impacts),
-        marked(marks, impacts),
+        withImpactsMarked(marks, impacts),
         new Group("", statements(impacts, this::function, EXPLAINED_MAX)),
         new Group(
             "Who needs it",
             merged(
-                edgesTo.getOrDefault(id, List.of()).stream().map(this::edge).toList(),
+                edgesByTarget.getOrDefault(id, List.of()).stream().map(this::edge).toList(),
                 EXPLAINED_MAX)),
         new Group("What brings it down", merged(outages, EXPLAINED_MAX)));
   }
@@ -94,7 +104,7 @@ final class Scenarios {
   /** A fault hits the whole deployment, in the worst way for each function. */
   Scenario ofFault(Fault fault, List<String> components) {
     List<Impact> impacts =
-        harmful.stream().filter(it -> it.fault().equals(Optional.of(fault))).toList();
+        harmfulImpacts.stream().filter(it -> it.fault().equals(Optional.of(fault))).toList();
     Map<String, String> marks = new LinkedHashMap<>();
     List<Statement> outages = new ArrayList<>();
     for (String id : components) {
@@ -107,32 +117,32 @@ final class Scenarios {
     return scenario(
         "The worst case for each function",
         summary(impacts),
-        marked(marks, impacts),
+        withImpactsMarked(marks, impacts),
         new Group("", statements(impacts, this::function, EXPLAINED_FOR_FAULT_MAX)),
         new Group("Components that it can bring down", merged(outages, EXPLAINED_FOR_FAULT_MAX)));
   }
 
   /** Everything that harms one function. */
   Scenario ofFunction(String name) {
-    Map<Boolean, List<Impact>> byFault =
-        byFunction.getOrDefault(name, List.of()).stream()
+    Map<Boolean, List<Impact>> impactsByHasFault =
+        impactsByFunction.getOrDefault(name, List.of()).stream()
             .collect(Collectors.partitioningBy(it -> it.fault().isPresent()));
-    List<Impact> down = byFault.getOrDefault(false, List.of());
+    List<Impact> outageImpacts = impactsByHasFault.getOrDefault(false, List.of());
     Map<String, String> marks = new LinkedHashMap<>(Map.of(keys.function(name).key(), "selected"));
-    down.forEach(it -> marks.putIfAbsent(keys.component(it.component()).key(), need(it)));
+    outageImpacts.forEach(it -> marks.putIfAbsent(keys.component(it.component()).key(), need(it)));
     return scenario(
         "What it needs",
-        "It depends on " + ValueFormat.count(down.size(), "component") + ".",
+        "It depends on " + ValueFormat.count(outageImpacts.size(), "component") + ".",
         marks,
         new Group(
             "",
             statements(
-                byFault.getOrDefault(true, List.of()),
+                impactsByHasFault.getOrDefault(true, List.of()),
                 it -> Named.text("when " + FaultWords.of(it.fault().orElseThrow()).title()),
                 EXPLAINED_MAX)),
         new Group(
             "If one of these is down",
-            statements(down, it -> keys.component(it.component()), EXPLAINED_MAX)));
+            statements(outageImpacts, it -> keys.component(it.component()), EXPLAINED_MAX)));
   }
 
   private static String need(Impact impact) {
@@ -141,6 +151,7 @@ final class Scenarios {
 
   private Scenario scenario(
       String title, String summary, Map<String, String> marks, Group... groups) {
+    // A name that has no box in the diagram has the empty key.
     marks.remove("");
     return new Scenario(
         position,
@@ -149,14 +160,16 @@ final class Scenarios {
         summary,
         Stream.of(groups).filter(it -> !it.lines().isEmpty()).toList(),
         groups(List.copyOf(marks.keySet()), marks::get).stream()
-            .map(same -> marks.get(same.get(0)) + ":" + String.join(" ", same))
+            .map(
+                keysWithMark ->
+                    marks.get(keysWithMark.get(0)) + ":" + String.join(" ", keysWithMark))
             .collect(Collectors.joining(",")));
   }
 
   /**
    * Marks each function and the components on its path. The worst effect comes first, and stays.
    */
-  private Map<String, String> marked(Map<String, String> marks, List<Impact> impacts) {
+  private Map<String, String> withImpactsMarked(Map<String, String> marks, List<Impact> impacts) {
     for (Impact impact : impacts) {
       String word = word(impact);
       marks.putIfAbsent(function(impact).key(), word);
@@ -166,20 +179,23 @@ final class Scenarios {
   }
 
   private String summary(List<Impact> impacts) {
-    int all = analysis.functions().size();
-    if (all == 0) {
+    int functionCount = analysis.functions().size();
+    if (functionCount == 0) {
       return "No entry point was found, so the effect on users is unknown.";
     }
     if (impacts.isEmpty()) {
       return "No function is known to be affected.";
     }
     List<String> parts = new ArrayList<>();
-    for (List<Impact> same : groups(impacts, Scenarios::word)) {
-      long count = same.stream().map(Impact::function).distinct().count();
+    for (List<Impact> sameEffect : groups(impacts, Scenarios::word)) {
+      long affectedCount = sameEffect.stream().map(Impact::function).distinct().count();
       parts.add(
-          count
-              + (parts.isEmpty() ? " of " + ValueFormat.count(all, "function") + " " : " ")
-              + ImpactWords.effect(same.get(0).effect(), same.get(0).certain(), count > 1));
+          affectedCount
+              + (parts.isEmpty()
+                  ? " of " + ValueFormat.count(functionCount, "function") + " "
+                  : " ")
+              + ImpactWords.effect(
+                  sameEffect.get(0).effect(), sameEffect.get(0).certain(), affectedCount > 1));
     }
     return String.join(", ", parts) + ".";
   }
@@ -187,24 +203,24 @@ final class Scenarios {
   /** Effects with the same path and reason are one statement. Past the limit, only names remain. */
   private List<Statement> statements(
       List<Impact> impacts, Function<Impact, Named> subject, int max) {
-    List<List<Impact>> alike =
+    List<List<Impact>> similarGroups =
         groups(impacts, it -> List.of(word(it), it.path(), it.because(), it.recovery()));
     List<Statement> statements = new ArrayList<>();
-    for (List<Impact> same : alike.subList(0, Math.min(max, alike.size()))) {
-      Impact first = same.get(0);
+    for (List<Impact> group : similarGroups.subList(0, Math.min(max, similarGroups.size()))) {
+      Impact first = group.get(0);
       statements.add(
           new Statement(
               word(first),
               mood(first),
-              names(same.stream().map(subject).toList()),
+              names(group.stream().map(subject).toList()),
               path(first.path()),
               why(because(first), first.fault().isPresent() ? first.recovery() : Recovery.UNKNOWN),
-              lines.cite(first.evidence())));
+              citedLines.cite(first.evidence())));
     }
-    for (List<Impact> same :
-        groups(alike.stream().skip(max).flatMap(List::stream).toList(), Scenarios::word)) {
+    for (List<Impact> group :
+        groups(similarGroups.stream().skip(max).flatMap(List::stream).toList(), Scenarios::word)) {
       statements.add(
-          named(word(same.get(0)), mood(same.get(0)), same.stream().map(subject).toList()));
+          namesOnly(word(group.get(0)), mood(group.get(0)), group.stream().map(subject).toList()));
     }
     return statements;
   }
@@ -225,7 +241,7 @@ final class Scenarios {
         List.of(keys.component(edge.source())),
         List.of(),
         why(edge.because(), Recovery.UNKNOWN),
-        lines.cite(edge.evidence()));
+        citedLines.cite(edge.evidence()));
   }
 
   private Statement outage(Named subject, Outage outage) {
@@ -239,31 +255,34 @@ final class Scenarios {
         List.of(subject),
         List.of(),
         why(outage.because(), outage.recovery()),
-        lines.cite(outage.evidence()));
+        citedLines.cite(outage.evidence()));
   }
 
   /** Statements that differ only in their subject become one. */
-  private static List<Statement> merged(List<Statement> outages, int max) {
-    List<String> order = List.of("bad", "warning", "none");
-    List<List<Statement>> alike =
+  private static List<Statement> merged(List<Statement> statements, int max) {
+    List<String> moodOrder = List.of("bad", "warning", "none");
+    List<List<Statement>> similarGroups =
         groups(
-            outages.stream().sorted(Comparator.comparing(it -> order.indexOf(it.mood()))).toList(),
+            statements.stream()
+                .sorted(Comparator.comparing(it -> moodOrder.indexOf(it.mood())))
+                .toList(),
             it -> List.of(it.effect(), it.why(), it.sources()));
     List<Statement> merged = new ArrayList<>();
-    for (List<Statement> same : alike.subList(0, Math.min(max, alike.size()))) {
-      Statement first = same.get(0);
+    for (List<Statement> group : similarGroups.subList(0, Math.min(max, similarGroups.size()))) {
+      Statement first = group.get(0);
       merged.add(
           new Statement(
               first.effect(),
               first.mood(),
-              names(subjects(same)),
+              names(subjects(group)),
               List.of(),
               first.why(),
               first.sources()));
     }
-    for (List<Statement> same :
-        groups(alike.stream().skip(max).flatMap(List::stream).toList(), Statement::effect)) {
-      merged.add(named(same.get(0).effect(), same.get(0).mood(), subjects(same)));
+    for (List<Statement> group :
+        groups(
+            similarGroups.stream().skip(max).flatMap(List::stream).toList(), Statement::effect)) {
+      merged.add(namesOnly(group.get(0).effect(), group.get(0).mood(), subjects(group)));
     }
     return merged;
   }
@@ -272,7 +291,7 @@ final class Scenarios {
     return statements.stream().flatMap(it -> it.subjects().stream()).toList();
   }
 
-  private static Statement named(String effect, String mood, List<Named> subjects) {
+  private static Statement namesOnly(String effect, String mood, List<Named> subjects) {
     return new Statement(effect, mood, names(subjects), List.of(), "", List.of());
   }
 
@@ -281,22 +300,22 @@ final class Scenarios {
   }
 
   private static List<Named> names(List<Named> subjects) {
-    List<Named> all = subjects.stream().distinct().toList();
-    if (all.size() <= NAMES_MAX) {
-      return all;
+    List<Named> distinctNames = subjects.stream().distinct().toList();
+    if (distinctNames.size() <= NAMES_MAX) {
+      return distinctNames;
     }
-    List<Named> cut = new ArrayList<>(all.subList(0, NAMES_MAX - 1));
-    cut.add(Named.text("and " + (all.size() - cut.size()) + " more"));
-    return cut;
+    List<Named> shownNames = new ArrayList<>(distinctNames.subList(0, NAMES_MAX - 1));
+    shownNames.add(Named.text("and " + (distinctNames.size() - shownNames.size()) + " more"));
+    return shownNames;
   }
 
   /** A long path keeps both ends. */
   private List<Named> path(List<String> ids) {
     List<Named> path = new ArrayList<>(ids.stream().map(keys::component).toList());
     if (path.size() > PATH_MAX) {
-      int kept = PATH_MAX / 2 - 1;
-      path.subList(kept, path.size() - kept).clear();
-      path.add(kept, Named.text((ids.size() - 2 * kept) + " more"));
+      int keptAtEachEnd = PATH_MAX / 2 - 1;
+      path.subList(keptAtEachEnd, path.size() - keptAtEachEnd).clear();
+      path.add(keptAtEachEnd, Named.text((ids.size() - 2 * keptAtEachEnd) + " more"));
     }
     return path;
   }
@@ -310,12 +329,14 @@ final class Scenarios {
 
   private static String why(String because, Recovery recovery) {
     String duration = ImpactWords.duration(recovery);
-    String lasts =
+    String recoveryText =
         Stream.of(duration.isEmpty() ? "" : "That lasts " + duration, recovery.detail())
             .filter(it -> !it.isEmpty())
             .collect(Collectors.joining(": "));
     return ((because.isEmpty() ? "" : "Why: " + because + ". ")
-            + (lasts.isEmpty() ? "" : (duration.isEmpty() ? "Recovery: " : "") + lasts + "."))
+            + (recoveryText.isEmpty()
+                ? ""
+                : (duration.isEmpty() ? "Recovery: " : "") + recoveryText + "."))
         .strip();
   }
 
@@ -339,9 +360,9 @@ final class Scenarios {
     };
   }
 
-  private static <T> List<List<T>> groups(List<T> all, Function<T, ?> key) {
+  private static <T> List<List<T>> groups(List<T> items, Function<T, ?> key) {
     Map<Object, List<T>> groups = new LinkedHashMap<>();
-    all.forEach(it -> groups.computeIfAbsent(key.apply(it), unused -> new ArrayList<>()).add(it));
+    items.forEach(it -> groups.computeIfAbsent(key.apply(it), unused -> new ArrayList<>()).add(it));
     return List.copyOf(groups.values());
   }
 }

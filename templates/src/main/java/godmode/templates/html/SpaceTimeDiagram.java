@@ -17,11 +17,11 @@ import java.util.Map;
  * @param marks one for each sentence
  */
 public record SpaceTimeDiagram(int width, int height, List<Lane> lanes, List<Mark> marks) {
-  private static final int BETWEEN = 150;
-  private static final int FIRST = 80;
-  private static final int AFTER_LAST = 80;
-  private static final int HEAD = 56;
-  private static final int ROW = 46;
+  private static final int LANE_DISTANCE = 150;
+  private static final int FIRST_LANE_X = 80;
+  private static final int RIGHT_MARGIN = 80;
+  private static final int HEADER_HEIGHT = 56;
+  private static final int ROW_HEIGHT = 46;
   private static final int NAME_MAX = 19;
   private static final int CHANGE_MAX = 24;
 
@@ -36,8 +36,10 @@ public record SpaceTimeDiagram(int width, int height, List<Lane> lanes, List<Mar
   /**
    * One step.
    *
+   * @param change the whole change of state
+   * @param state the change of its first step, cut to the room between two lanes
+   * @param from the x coordinate of the acting node's lane
    * @param to where its arrow ends; equal to {@code from} if it stays with one node
-   * @param change what is different afterwards, cut to the room between two lanes
    */
   public record Mark(
       int number,
@@ -55,18 +57,18 @@ public record SpaceTimeDiagram(int width, int height, List<Lane> lanes, List<Mar
   }
 
   static SpaceTimeDiagram of(Counterexample counterexample) {
-    List<CounterexampleLine> beats = CounterexampleLine.of(counterexample);
+    List<CounterexampleLine> lines = CounterexampleLine.of(counterexample);
     Map<String, Lane> lanes = new LinkedHashMap<>();
-    for (CounterexampleLine line : beats) {
-      meet(line.first().actor(), lanes);
+    for (CounterexampleLine line : lines) {
+      addLane(line.first().actor(), lanes);
       if (!line.first().target().isEmpty()) {
-        meet(line.first().target(), lanes);
+        addLane(line.first().target(), lanes);
       }
     }
     List<Mark> marks = new ArrayList<>();
-    for (CounterexampleLine line : beats) {
+    for (CounterexampleLine line : lines) {
       Step step = line.first();
-      int from = x(step.actor(), lanes);
+      int actorX = laneX(step.actor(), lanes);
       marks.add(
           new Mark(
               line.number(),
@@ -74,26 +76,29 @@ public record SpaceTimeDiagram(int width, int height, List<Lane> lanes, List<Mar
               line.change(),
               UntrustedTextEscaper.clipped(step.change(), CHANGE_MAX),
               line.isFault(),
-              from,
-              step.target().isEmpty() ? from : x(step.target(), lanes),
-              HEAD + ROW * marks.size()));
+              actorX,
+              step.target().isEmpty() ? actorX : laneX(step.target(), lanes),
+              HEADER_HEIGHT + ROW_HEIGHT * marks.size()));
     }
     return new SpaceTimeDiagram(
-        2 * FIRST + BETWEEN * (lanes.size() - 1) + AFTER_LAST,
-        HEAD + ROW * marks.size(),
+        2 * FIRST_LANE_X + LANE_DISTANCE * (lanes.size() - 1) + RIGHT_MARGIN,
+        HEADER_HEIGHT + ROW_HEIGHT * marks.size(),
         List.copyOf(lanes.values()),
         marks);
   }
 
-  private static void meet(String name, Map<String, Lane> lanes) {
+  private static void addLane(String name, Map<String, Lane> lanes) {
     lanes.computeIfAbsent(
         name,
-        n ->
-            new Lane(n, UntrustedTextEscaper.clipped(n, NAME_MAX), FIRST + BETWEEN * lanes.size()));
+        node ->
+            new Lane(
+                node,
+                UntrustedTextEscaper.clipped(node, NAME_MAX),
+                FIRST_LANE_X + LANE_DISTANCE * lanes.size()));
   }
 
-  private static int x(String name, Map<String, Lane> lanes) {
+  private static int laneX(String name, Map<String, Lane> lanes) {
     Lane lane = lanes.get(name);
-    return lane == null ? FIRST : lane.x();
+    return lane == null ? FIRST_LANE_X : lane.x();
   }
 }

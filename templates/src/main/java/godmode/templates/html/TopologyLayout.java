@@ -31,14 +31,17 @@ import org.eclipse.elk.graph.util.ElkGraphUtil;
  */
 final class TopologyLayout {
   private static final int NAME_MAX = 30;
-  private static final double NAME_STEP = 7.4;
-  private static final double DETAIL_STEP = 6.2;
+  private static final double NAME_CHARACTER_WIDTH = 7.4;
+  private static final double DETAIL_CHARACTER_WIDTH = 6.2;
   private static final int PADDING = 14;
-  private static final int HEAD = 42;
-  private static final int LINE = 18;
+  private static final int HEADER_HEIGHT = 42;
+  private static final int LINE_HEIGHT = 18;
   private static final int MARGIN = 16;
-  private static final int CORNER = 6;
-  private static final int ROW_MIN = 900;
+  private static final int CORNER_RADIUS = 6;
+
+  private static final int TEXT_WIDTH_MIN = 60;
+
+  private static final int ROW_WIDTH_MIN = 900;
 
   private final Diagram graph;
   private final Map<String, ElkNode> nodes = new LinkedHashMap<>();
@@ -65,10 +68,11 @@ final class TopologyLayout {
     root.setProperty(LayeredOptions.ASPECT_RATIO, 1.7);
     root.setProperty(LayeredOptions.MERGE_EDGES, graph.isLarge());
     root.setProperty(LayeredOptions.RANDOM_SEED, 1);
-    Set<String> connected = connected();
+    Set<String> connectedKeys = connected();
     for (Box box : graph.boxes()) {
-      ElkNode node = ElkGraphUtil.createNode(connected.contains(box.key()) ? root : null);
-      node.setDimensions(width(box), HEAD + (double) LINE * box.owned().size());
+      // A node without a parent stays out of the layout, and is placed below it afterwards.
+      ElkNode node = ElkGraphUtil.createNode(connectedKeys.contains(box.key()) ? root : null);
+      node.setDimensions(width(box), HEADER_HEIGHT + (double) LINE_HEIGHT * box.owned().size());
       nodes.put(box.key(), node);
     }
     for (Arrow arrow : graph.arrows()) {
@@ -80,7 +84,7 @@ final class TopologyLayout {
     }
     new RecursiveGraphLayoutEngine().layout(root, new NullElkProgressMonitor());
     placeBelow(root, nodes.values().stream().filter(node -> node.getParent() == null).toList());
-    return drawn(root);
+    return toDrawing(root);
   }
 
   /** The ends of the arrows that the picture is about. */
@@ -96,13 +100,13 @@ final class TopologyLayout {
   }
 
   /** Places the unconnected boxes in rows as wide as the rest. */
-  private static void placeBelow(ElkNode root, List<ElkNode> loose) {
-    double width = Math.max(root.getWidth(), ROW_MIN);
+  private static void placeBelow(ElkNode root, List<ElkNode> unconnected) {
+    double width = Math.max(root.getWidth(), ROW_WIDTH_MIN);
     double x = MARGIN;
     double y = root.getHeight();
     double right = 0;
     double bottom = y;
-    for (ElkNode node : loose) {
+    for (ElkNode node : unconnected) {
       if (x > MARGIN && x + node.getWidth() > width) {
         x = MARGIN;
         y = bottom + MARGIN;
@@ -115,7 +119,7 @@ final class TopologyLayout {
     root.setDimensions(Math.max(root.getWidth(), right), bottom);
   }
 
-  private TopologyDrawing drawn(ElkNode root) {
+  private TopologyDrawing toDrawing(ElkNode root) {
     Map<String, Shape> shapes = new LinkedHashMap<>();
     for (Box box : graph.boxes()) {
       ElkNode node = nodes.get(box.key());
@@ -144,7 +148,8 @@ final class TopologyLayout {
     int y = rounded(node.getY()) + MARGIN;
     List<Owned> owned = new ArrayList<>();
     for (Box store : box.owned()) {
-      owned.add(new Owned(store.key(), title(store), y + HEAD + LINE * owned.size()));
+      owned.add(
+          new Owned(store.key(), title(store), y + HEADER_HEIGHT + LINE_HEIGHT * owned.size()));
     }
     return new Shape(
         box,
@@ -158,11 +163,14 @@ final class TopologyLayout {
   }
 
   private static double width(Box box) {
-    double widest = Math.max(NAME_STEP * columns(title(box)), DETAIL_STEP * columns(detail(box)));
+    double widest =
+        Math.max(
+            NAME_CHARACTER_WIDTH * columns(title(box)),
+            DETAIL_CHARACTER_WIDTH * columns(detail(box)));
     for (Box store : box.owned()) {
-      widest = Math.max(widest, DETAIL_STEP * columns(title(store)) + 2 * PADDING);
+      widest = Math.max(widest, DETAIL_CHARACTER_WIDTH * columns(title(store)) + 2 * PADDING);
     }
-    return Math.ceil(Math.max(widest, 60) + 2 * PADDING);
+    return Math.ceil(Math.max(widest, TEXT_WIDTH_MIN) + 2 * PADDING);
   }
 
   private static String title(Box box) {
@@ -173,7 +181,9 @@ final class TopologyLayout {
     return UntrustedTextEscaper.clipped(box.detail(), NAME_MAX);
   }
 
-  /** Letters of East Asia and emoji take two. */
+  /**
+   * The width of a text in columns. From U+1100 on (East Asian scripts, emoji), letters take two.
+   */
   private static int columns(String text) {
     return text.codePoints().map(c -> c < 0x1100 ? 1 : 2).sum();
   }
@@ -187,57 +197,76 @@ final class TopologyLayout {
       }
       points.add(new double[] {section.getEndX(), section.getEndY()});
     }
-    return rounded(points);
+    return roundedPath(points);
   }
 
-  /** Straight pieces whose corners are rounded. */
-  private static String rounded(List<double[]> points) {
+  /** The SVG path through points, each given as x and y, with rounded corners. */
+  private static String roundedPath(List<double[]> points) {
     StringBuilder path = new StringBuilder();
     for (int i = 0; i < points.size(); i++) {
-      double[] here = points.get(i);
+      double[] point = points.get(i);
       if (i == 0) {
-        path.append('M').append(at(here));
+        path.append('M').append(coordinates(point));
       } else if (i == points.size() - 1) {
-        path.append('L').append(at(here));
+        path.append('L').append(coordinates(point));
       } else {
-        path.append('L').append(at(towards(here, points.get(i - 1))));
-        path.append('Q').append(at(here)).append(' ');
-        path.append(at(towards(here, points.get(i + 1))));
+        // A line that stops short of the corner, and then a quadratic curve around it.
+        path.append('L').append(coordinates(towards(point, points.get(i - 1))));
+        path.append('Q').append(coordinates(point)).append(' ');
+        path.append(coordinates(towards(point, points.get(i + 1))));
       }
     }
     return path.toString();
   }
 
+  /** The point one corner radius from {@code from} towards {@code to}, but at most halfway. */
   private static double[] towards(double[] from, double[] to) {
     double length = Math.hypot(to[0] - from[0], to[1] - from[1]);
-    double share = length == 0 ? 0 : Math.min(CORNER, length / 2) / length;
-    return new double[] {from[0] + (to[0] - from[0]) * share, from[1] + (to[1] - from[1]) * share};
+    double fraction = length == 0 ? 0 : Math.min(CORNER_RADIUS, length / 2) / length;
+    return new double[] {
+      from[0] + (to[0] - from[0]) * fraction, from[1] + (to[1] - from[1]) * fraction
+    };
   }
 
-  private static String at(double[] point) {
+  private static String coordinates(double[] point) {
     return rounded(point[0] + MARGIN) + " " + rounded(point[1] + MARGIN);
   }
 
-  /** From side to side, where both are in one column from below to above. */
+  /** A curve from side to side, or between top and bottom if both boxes are in one column. */
   private static String curve(Shape source, Shape target) {
     if (Math.abs(source.middle() - target.middle()) < source.width()) {
-      int from = source.y() < target.y() ? source.y() + source.height() : source.y();
-      int to = source.y() < target.y() ? target.y() : target.y() + target.height();
-      int half = (from + to) / 2;
+      int fromY = source.y() < target.y() ? source.y() + source.height() : source.y();
+      int toY = source.y() < target.y() ? target.y() : target.y() + target.height();
+      int halfwayY = (fromY + toY) / 2;
       return cubic(
-          source.middle(), from, source.middle(), half, target.middle(), half, target.middle(), to);
+          source.middle(),
+          fromY,
+          source.middle(),
+          halfwayY,
+          target.middle(),
+          halfwayY,
+          target.middle(),
+          toY);
     }
-    boolean forward = source.middle() < target.middle();
-    int from = forward ? source.x() + source.width() : source.x();
-    int to = forward ? target.x() : target.x() + target.width();
-    int half = (from + to) / 2;
+    boolean isLeftToRight = source.middle() < target.middle();
+    int fromX = isLeftToRight ? source.x() + source.width() : source.x();
+    int toX = isLeftToRight ? target.x() : target.x() + target.width();
+    int halfwayX = (fromX + toX) / 2;
     return cubic(
-        from, source.centre(), half, source.centre(), half, target.centre(), to, target.centre());
+        fromX,
+        source.centre(),
+        halfwayX,
+        source.centre(),
+        halfwayX,
+        target.centre(),
+        toX,
+        target.centre());
   }
 
-  private static String cubic(int... c) {
-    return "M" + c[0] + " " + c[1] + "C" + c[2] + " " + c[3] + " " + c[4] + " " + c[5] + " " + c[6]
-        + " " + c[7];
+  /** An SVG Bézier curve from the x and y of its start, its two control points and its end. */
+  private static String cubic(int... xy) {
+    return "M" + xy[0] + " " + xy[1] + "C" + xy[2] + " " + xy[3] + " " + xy[4] + " " + xy[5] + " "
+        + xy[6] + " " + xy[7];
   }
 
   private static int rounded(double length) {

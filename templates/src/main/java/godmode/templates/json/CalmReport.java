@@ -43,48 +43,49 @@ public final class CalmReport implements ReportWriter {
     private final String system;
     private final Topology topology;
     private final List<Component> components;
-    private final Set<String> ids = new HashSet<>();
+    private final Set<String> usedIds = new HashSet<>();
 
     Architecture(JsonWriter json, Review review) {
       this.json = json;
       this.system = review.system();
       this.topology = review.topology();
-      List<Environment> reviewed =
+      List<Environment> reviewedEnvironments =
           review.designs().stream().map(design -> design.environment().base()).toList();
       this.components =
           topology.components().stream()
               .filter(
-                  one ->
-                      one.environments().isEmpty()
-                          || one.environments().stream().anyMatch(reviewed::contains))
+                  component ->
+                      component.environments().isEmpty()
+                          || component.environments().stream()
+                              .anyMatch(reviewedEnvironments::contains))
               .toList();
     }
 
     void write() throws IOException {
-      components.forEach(component -> ids.add(component.id()));
-      String whole = unique(system);
+      components.forEach(component -> usedIds.add(component.id()));
+      String systemId = unique(system);
       json.text("$schema", SCHEMA);
       json.text("title", system);
       json.text(
           "description",
           "Detected from the files of the repository: " + topology.classification().because());
-      json.list("nodes", () -> nodes(whole));
-      json.list("relationships", () -> relationships(whole));
+      json.list("nodes", () -> nodes(systemId));
+      json.list("relationships", () -> relationships(systemId));
     }
 
     /** A name that no other node or relationship has. */
     private String unique(String wanted) {
       String id = wanted;
-      for (int n = 2; !ids.add(id); n++) {
+      for (int n = 2; !usedIds.add(id); n++) {
         id = wanted + "-" + n;
       }
       return id;
     }
 
-    private void nodes(String whole) throws IOException {
+    private void nodes(String systemId) throws IOException {
       json.item(
           () -> {
-            json.text("unique-id", whole);
+            json.text("unique-id", systemId);
             json.text("node-type", "system");
             json.text("name", system);
             json.text("description", topology.classification().kind());
@@ -117,23 +118,24 @@ public final class CalmReport implements ReportWriter {
           });
     }
 
-    private void places(List<DetectionSite> sightings) throws IOException {
+    private void places(List<DetectionSite> sites) throws IOException {
       json.texts(
           "detected-in",
-          sightings.stream().map(seen -> seen.at().file() + ":" + seen.at().line()).toList());
+          sites.stream().map(site -> site.at().file() + ":" + site.at().line()).toList());
     }
 
-    private void relationships(String whole) throws IOException {
+    private void relationships(String systemId) throws IOException {
+      // Users and external services are outside the system.
       List<String> parts =
           components.stream()
-              .filter(one -> one.type() != ComponentType.USER)
-              .filter(one -> one.type() != ComponentType.EXTERNAL_SERVICE)
+              .filter(component -> component.type() != ComponentType.USER)
+              .filter(component -> component.type() != ComponentType.EXTERNAL_SERVICE)
               .map(Component::id)
               .toList();
       if (!parts.isEmpty()) {
         json.item(
             () -> {
-              json.text("unique-id", unique(whole + "-parts"));
+              json.text("unique-id", unique(systemId + "-parts"));
               json.text("description", system + " consists of these components");
               json.object(
                   "relationship-type",
@@ -141,14 +143,15 @@ public final class CalmReport implements ReportWriter {
                       json.object(
                           "composed-of",
                           () -> {
-                            json.text("container", whole);
+                            json.text("container", systemId);
                             json.texts("nodes", parts);
                           }));
             });
       }
-      Set<String> known = new HashSet<>(components.stream().map(Component::id).toList());
+      Set<String> componentIds = new HashSet<>(components.stream().map(Component::id).toList());
       for (Connection connection : topology.connections()) {
-        if (known.contains(connection.source()) && known.contains(connection.target())) {
+        if (componentIds.contains(connection.source())
+            && componentIds.contains(connection.target())) {
           json.item(() -> relationship(connection));
         }
       }
@@ -207,8 +210,8 @@ public final class CalmReport implements ReportWriter {
   }
 
   /** One of the protocols that the model lists; what it does not list runs over TCP. */
-  private static String protocol(String spoken) {
-    return switch (spoken) {
+  private static String protocol(String protocol) {
+    return switch (protocol) {
       case "http", "grpc" -> "HTTP";
       case "https" -> "HTTPS";
       case "amqp" -> "AMQP";

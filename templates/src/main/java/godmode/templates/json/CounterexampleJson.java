@@ -51,11 +51,11 @@ final class CounterexampleJson {
   }
 
   /** Writes the verified guarantees and their bounds. */
-  static void tried(JsonWriter json, List<PassedModelCheck> all) throws IOException {
+  static void tried(JsonWriter json, List<PassedModelCheck> checks) throws IOException {
     json.list(
         "tried",
         () -> {
-          for (PassedModelCheck check : all) {
+          for (PassedModelCheck check : checks) {
             json.item(
                 () -> {
                   json.text("rule", check.rule());

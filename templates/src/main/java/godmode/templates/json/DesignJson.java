@@ -109,8 +109,9 @@ final class DesignJson {
     if (value.isPresent()) {
       json.value("value", value.get());
     } else {
-      String why = fact.match(k -> "", d -> "files disagree", unknown -> unknown.why());
-      json.text("unknown", why);
+      String reason =
+          fact.match(known -> "", disputed -> "files disagree", unknown -> unknown.why());
+      json.text("unknown", reason);
     }
     json.list(
         "reasons",

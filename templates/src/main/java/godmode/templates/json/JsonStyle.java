@@ -20,15 +20,15 @@ public final class JsonStyle {
 
   /** For one document. */
   public static PrettyPrinter printer() {
-    DefaultIndenter lines = new DefaultIndenter("  ", "\n");
+    DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
     DefaultPrettyPrinter printer =
         new DefaultPrettyPrinter(
             Separators.createDefaultInstance()
                 .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
                 .withArrayEmptySeparator("")
                 .withObjectEmptySeparator(""));
-    printer.indentArraysWith(lines);
-    printer.indentObjectsWith(lines);
+    printer.indentArraysWith(indenter);
+    printer.indentObjectsWith(indenter);
     return printer;
   }
 
@@ -38,14 +38,16 @@ public final class JsonStyle {
     @Override
     public int[] getEscapeCodesForAscii() {
       int[] codes = CharacterEscapes.standardAsciiEscapesForJSON();
+      // DEL is the only control character in ASCII that Jackson leaves unescaped.
       codes[0x7f] = CharacterEscapes.ESCAPE_STANDARD;
       return codes;
     }
 
     @Override
     public @Nullable SerializableString getEscapeSequence(int c) {
-      boolean half = Character.isSurrogate((char) c);
-      return half || !UntrustedTextEscaper.isInvisible(c)
+      // Jackson asks for each half of a surrogate pair, and emoji should stay readable.
+      boolean isSurrogate = Character.isSurrogate((char) c);
+      return isSurrogate || !UntrustedTextEscaper.isInvisible(c)
           ? null
           : new SerializedString(String.format(Locale.ROOT, "\\u%04X", c));
     }

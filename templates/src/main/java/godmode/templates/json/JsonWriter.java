@@ -32,12 +32,12 @@ final class JsonWriter {
 
   /** The text of a document that is one object, with a line end. */
   static String document(Body body) throws IOException {
-    return written(json -> json.item(() -> body.write(json)));
+    return render(json -> json.item(() -> body.write(json)));
   }
 
   /** The text of a document that is one list, with a line end. */
   static String listDocument(Body items) throws IOException {
-    return written(
+    return render(
         json -> {
           json.out.writeStartArray();
           items.write(json);
@@ -45,12 +45,12 @@ final class JsonWriter {
         });
   }
 
-  private static String written(Body whole) throws IOException {
+  private static String render(Body body) throws IOException {
     StringWriter text = new StringWriter();
     try (JsonGenerator generator = FACTORY.createGenerator(text)) {
       generator.setPrettyPrinter(JsonStyle.printer());
       generator.setCharacterEscapes(JsonStyle.ESCAPES);
-      whole.write(new JsonWriter(generator));
+      body.write(new JsonWriter(generator));
     }
     return text.append('\n').toString();
   }
@@ -75,8 +75,8 @@ final class JsonWriter {
   void value(String name, Object value) throws IOException {
     if (value instanceof Integer number) {
       out.writeNumberField(name, number);
-    } else if (value instanceof Boolean truth) {
-      out.writeBooleanField(name, truth);
+    } else if (value instanceof Boolean flag) {
+      out.writeBooleanField(name, flag);
     } else {
       out.writeStringField(name, godmode.templates.ValueFormat.text(value));
     }

@@ -23,34 +23,35 @@ public final class ModelCheckJson {
           json.text("subject", simulation.subject());
           json.text("environment", simulation.environment().name());
           json.text("result", result(simulation.end()));
-          end(json, simulation.end());
+          resultFields(json, simulation.end());
         });
   }
 
   private static String result(CounterexampleSearchResult result) {
     return result.match(
         found -> found.counterexample().endsInViolation() ? "counterexample" : "nothing-wrong",
-        all -> "exhausted",
+        exhausted -> "exhausted",
         unfinished -> "budget-spent",
-        none -> "not-modelled");
+        notModeled -> "not-modelled");
   }
 
-  private static void end(JsonWriter json, CounterexampleSearchResult result) throws IOException {
+  private static void resultFields(JsonWriter json, CounterexampleSearchResult result)
+      throws IOException {
     if (result instanceof CounterexampleSearchResult.Found found) {
       json.object("counterexample", () -> CounterexampleJson.fields(json, found.counterexample()));
-    } else if (result instanceof CounterexampleSearchResult.Exhausted all) {
-      tried(json, all.claim(), all.bounds(), all.states());
-      json.texts("reached", all.reached());
+    } else if (result instanceof CounterexampleSearchResult.Exhausted exhausted) {
+      searchFields(json, exhausted.claim(), exhausted.bounds(), exhausted.states());
+      json.texts("reached", exhausted.reached());
     } else if (result instanceof CounterexampleSearchResult.BudgetSpent unfinished) {
-      tried(json, unfinished.claim(), unfinished.bounds(), unfinished.states());
+      searchFields(json, unfinished.claim(), unfinished.bounds(), unfinished.states());
       json.number("depth", unfinished.depth());
       json.text("limit", unfinished.limit().name().toLowerCase(Locale.ROOT));
-    } else if (result instanceof CounterexampleSearchResult.NotModelled none) {
-      json.text("why", none.why());
+    } else if (result instanceof CounterexampleSearchResult.NotModelled notModeled) {
+      json.text("why", notModeled.why());
     }
   }
 
-  private static void tried(JsonWriter json, String claim, List<String> bounds, int states)
+  private static void searchFields(JsonWriter json, String claim, List<String> bounds, int states)
       throws IOException {
     json.text("claim", claim);
     json.texts("bounds", bounds);

@@ -16,9 +16,9 @@ final class PatchJson {
 
   /** In godmode's own JSON. */
   static void field(JsonWriter json, Finding finding, ReportRequest request) throws IOException {
-    Optional<Patch> found = request.fixes().of(finding);
-    if (found.isPresent()) {
-      json.list("fixes", () -> json.item(() -> patch(json, found.get())));
+    Optional<Patch> verifiedPatch = request.fixes().of(finding);
+    if (verifiedPatch.isPresent()) {
+      json.list("fixes", () -> json.item(() -> patch(json, verifiedPatch.get())));
     }
   }
 

@@ -9,11 +9,11 @@ import java.util.List;
 final class RecommendationsJson {
   private RecommendationsJson() {}
 
-  static void field(JsonWriter json, List<Recommendation> all) throws IOException {
+  static void field(JsonWriter json, List<Recommendation> recommendations) throws IOException {
     json.list(
         "recommendations",
         () -> {
-          for (Recommendation recommendation : all) {
+          for (Recommendation recommendation : recommendations) {
             json.item(() -> recommendation(json, recommendation));
           }
         });
@@ -29,11 +29,11 @@ final class RecommendationsJson {
     json.list(
         "rejected",
         () -> {
-          for (Rejected other : recommendation.rejected()) {
+          for (Rejected alternative : recommendation.rejected()) {
             json.item(
                 () -> {
-                  json.text("choice", other.what());
-                  json.text("because", other.why());
+                  json.text("choice", alternative.what());
+                  json.text("because", alternative.why());
                 });
           }
         });

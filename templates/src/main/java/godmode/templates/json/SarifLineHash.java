@@ -27,29 +27,30 @@ final class SarifLineHash {
    */
   static Optional<String> of(List<String> lines, int line) {
     StringBuilder text = new StringBuilder();
-    int[] starts = new int[lines.size()];
+    int[] lineStarts = new int[lines.size()];
     for (int i = 0; i < lines.size(); i++) {
-      starts[i] = text.length();
+      lineStarts[i] = text.length();
       lines.get(i).chars().filter(c -> c != ' ' && c != '\t').forEach(c -> text.append((char) c));
       text.append('\n');
     }
-    if (line < 1 || line > lines.size() || starts[line - 1] + CHARACTERS >= text.length()) {
+    if (line < 1 || line > lines.size() || lineStarts[line - 1] + CHARACTERS >= text.length()) {
       return Optional.empty();
     }
-    long highest = 1;
+    long basePower = 1;
     for (int i = 0; i < CHARACTERS; i++) {
-      highest *= BASE;
+      basePower *= BASE;
     }
-    long[] prefix = new long[text.length() + 1];
+    // A polynomial hash modulo 2^64: the hash of a window follows from those of two prefixes.
+    long[] prefixHashes = new long[text.length() + 1];
     for (int i = 0; i < text.length(); i++) {
-      prefix[i + 1] = prefix[i] * BASE + text.charAt(i);
+      prefixHashes[i + 1] = prefixHashes[i] * BASE + text.charAt(i);
     }
-    Map<Long, Integer> seen = new HashMap<>();
+    Map<Long, Integer> countsByHash = new HashMap<>();
     long hash = 0;
     for (int i = 0; i < line; i++) {
-      hash = prefix[starts[i] + CHARACTERS] - prefix[starts[i]] * highest;
-      seen.merge(hash, 1, Integer::sum);
+      hash = prefixHashes[lineStarts[i] + CHARACTERS] - prefixHashes[lineStarts[i]] * basePower;
+      countsByHash.merge(hash, 1, Integer::sum);
     }
-    return Optional.of(Long.toHexString(hash) + ":" + seen.get(hash));
+    return Optional.of(Long.toHexString(hash) + ":" + countsByHash.get(hash));
   }
 }

@@ -33,9 +33,11 @@ import java.util.function.Supplier;
 @AutoService(ReportWriter.class)
 public final class SarifReport implements ReportWriter {
   private static final String SCHEMA = "https://json.schemastore.org/sarif-2.1.0.json";
+
+  /** The base of relative paths, which viewers replace with the root of the repository. */
   static final String ROOT = "%SRCROOT%";
 
-  /** Asked only when a report is written: every run makes every writer to learn its format. */
+  /** Loads the rules only when a report is written, because every run creates every writer. */
   private final Supplier<List<Rule>> rules;
 
   /** With the rules on the class path. */
@@ -54,8 +56,8 @@ public final class SarifReport implements ReportWriter {
   }
 
   @Override
-  public void write(Review all, ReportRequest request, Appendable out) throws IOException {
-    Review review = all.withOnlyFindings(request.gate().shown(all.findings()));
+  public void write(Review fullReview, ReportRequest request, Appendable out) throws IOException {
+    Review review = fullReview.withOnlyFindings(request.gate().shown(fullReview.findings()));
     out.append(
         JsonWriter.document(
             json -> {
@@ -66,7 +68,7 @@ public final class SarifReport implements ReportWriter {
   }
 
   private void run(JsonWriter json, Review review, ReportRequest request) throws IOException {
-    List<String> named = named(review);
+    List<String> ruleNames = ruleNames(review);
     json.object(
         "tool",
         () ->
@@ -74,7 +76,7 @@ public final class SarifReport implements ReportWriter {
                 "driver",
                 () -> {
                   json.text("name", "godmode");
-                  json.list("rules", () -> new SarifRules(json, rules.get()).write(named));
+                  json.list("rules", () -> new SarifRules(json, rules.get()).write(ruleNames));
                 }));
     json.object(
         "automationDetails",
@@ -93,17 +95,17 @@ public final class SarifReport implements ReportWriter {
         "results",
         () -> {
           for (Finding finding : review.findings()) {
-            json.item(() -> result(json, finding, review, request, named));
+            json.item(() -> result(json, finding, review, request, ruleNames));
           }
         });
     json.object("properties", () -> json.text("verdict", review.verdictWords()));
   }
 
   /** The rules that the results name, sorted. */
-  private static List<String> named(Review review) {
-    SortedSet<String> named = new TreeSet<>();
-    review.findings().forEach(finding -> named.add(finding.rule()));
-    return List.copyOf(named);
+  private static List<String> ruleNames(Review review) {
+    SortedSet<String> ruleNames = new TreeSet<>();
+    review.findings().forEach(finding -> ruleNames.add(finding.rule()));
+    return List.copyOf(ruleNames);
   }
 
   private static void invocation(JsonWriter json, Review review, ReportRequest request)
@@ -115,17 +117,18 @@ public final class SarifReport implements ReportWriter {
           for (RunNotice notice : review.notices()) {
             json.item(
                 () -> {
-                  json.object("message", () -> json.text("text", plain(notice.text())));
+                  json.object("message", () -> json.text("text", messageText(notice.text())));
                   json.text("level", notice.defect() ? "error" : "warning");
                 });
           }
-          for (UnreadInput gap : review.topology().unread()) {
+          for (UnreadInput unread : review.topology().unread()) {
             json.item(
                 () -> {
                   json.list(
                       "locations",
-                      () -> json.item(() -> location(json, request.inRepository(gap.at()))));
-                  json.object("message", () -> json.text("text", plain("not read: " + gap.why())));
+                      () -> json.item(() -> location(json, request.inRepository(unread.at()))));
+                  json.object(
+                      "message", () -> json.text("text", messageText("not read: " + unread.why())));
                   json.text("level", "note");
                 });
           }
@@ -133,38 +136,45 @@ public final class SarifReport implements ReportWriter {
   }
 
   private static void result(
-      JsonWriter json, Finding finding, Review review, ReportRequest request, List<String> named)
+      JsonWriter json,
+      Finding finding,
+      Review review,
+      ReportRequest request,
+      List<String> ruleNames)
       throws IOException {
     json.text("ruleId", finding.rule());
-    json.number("ruleIndex", named.indexOf(finding.rule()));
+    json.number("ruleIndex", ruleNames.indexOf(finding.rule()));
     json.text("level", level(finding.severity()));
     json.object("message", () -> json.text("text", message(finding)));
     SourceLocation anchor = request.inRepository(FindingLocation.of(finding, review));
     MergeGate gate = request.gate();
-    int end =
+    int endColumn =
         HighlightedSourceLine.endColumn(FindingLocation.of(finding, review), request.sources());
-    json.list("locations", () -> json.item(() -> location(json, anchor, end)));
+    json.list("locations", () -> json.item(() -> location(json, anchor, endColumn)));
     json.list("relatedLocations", () -> related(json, finding, request));
-    Optional<Counterexample> how = finding.counterexample();
-    if (how.isPresent() || !finding.path().isEmpty()) {
+    Optional<Counterexample> counterexample = finding.counterexample();
+    if (counterexample.isPresent() || !finding.path().isEmpty()) {
       json.list(
           "codeFlows",
           () -> {
             if (!finding.path().isEmpty()) {
-              json.item(() -> path(json, finding, request));
+              json.item(() -> codeFlow(json, finding, request));
             }
-            if (how.isPresent()) {
-              json.item(() -> flow(json, how.get(), anchor));
+            if (counterexample.isPresent()) {
+              json.item(() -> counterexampleFlow(json, counterexample.get(), anchor));
             }
           });
     }
     Optional<Patch> patch = request.fixes().of(finding);
     if (patch.isPresent()) {
-      String text = plain(patch.get().fix().action() + " " + patch.get().fix().safety()).strip();
-      json.list("fixes", () -> json.item(() -> PatchJson.sarif(json, patch.get(), text, request)));
+      String description =
+          messageText(patch.get().fix().action() + " " + patch.get().fix().safety()).strip();
+      json.list(
+          "fixes", () -> json.item(() -> PatchJson.sarif(json, patch.get(), description, request)));
     }
-    SourceLocation shown = FindingLocation.of(finding, review);
-    Optional<String> hash = SarifLineHash.of(request.sources().of(shown.file()), shown.line());
+    SourceLocation reviewedLocation = FindingLocation.of(finding, review);
+    Optional<String> hash =
+        SarifLineHash.of(request.sources().of(reviewedLocation.file()), reviewedLocation.line());
     json.object(
         "partialFingerprints",
         () -> {
@@ -188,35 +198,37 @@ public final class SarifReport implements ReportWriter {
   }
 
   private static String message(Finding finding) {
-    return plain(finding.what())
+    return messageText(finding.what())
         + ".\n"
-        + plain(finding.because())
+        + messageText(finding.because())
         + "\nFix: "
-        + plain(finding.fix());
+        + messageText(finding.fix());
   }
 
   /** Every fact of the finding that has a place, so that a viewer leads to each. */
   private static void related(JsonWriter json, Finding finding, ReportRequest request)
       throws IOException {
-    int id = 0;
+    int lastId = 0;
     for (SupportingFact fact : finding.supportingFacts()) {
       Optional<SourceLocation> place = fact.origin().place();
       if (place.isPresent()) {
-        int number = ++id;
+        int number = ++lastId;
         json.item(
             () -> {
               json.number("id", number);
               location(json, request.inRepository(place.get()));
               json.object(
                   "message",
-                  () -> json.text("text", plain(fact.text() + " (" + fact.origin().label() + ")")));
+                  () ->
+                      json.text(
+                          "text", messageText(fact.text() + " (" + fact.origin().label() + ")")));
             });
       }
     }
   }
 
   /** The way through the code, each step where it stands. */
-  private static void path(JsonWriter json, Finding finding, ReportRequest request)
+  private static void codeFlow(JsonWriter json, Finding finding, ReportRequest request)
       throws IOException {
     json.list(
         "threadFlows",
@@ -234,13 +246,16 @@ public final class SarifReport implements ReportWriter {
   }
 
   /** The schedule in which it goes wrong; every step is shown at the finding's own place. */
-  private static void flow(JsonWriter json, Counterexample counterexample, SourceLocation at)
-      throws IOException {
+  private static void counterexampleFlow(
+      JsonWriter json, Counterexample counterexample, SourceLocation at) throws IOException {
     json.object(
         "message",
         () ->
             json.text(
-                "text", plain(counterexample.claim()) + "\n" + plain(counterexample.boundsLine())));
+                "text",
+                messageText(counterexample.claim())
+                    + "\n"
+                    + messageText(counterexample.boundsLine())));
     json.list(
         "threadFlows",
         () ->
@@ -265,7 +280,7 @@ public final class SarifReport implements ReportWriter {
         "location",
         () -> {
           location(json, at);
-          json.object("message", () -> json.text("text", plain(text)));
+          json.object("message", () -> json.text("text", messageText(text)));
         });
   }
 
@@ -276,9 +291,10 @@ public final class SarifReport implements ReportWriter {
   /**
    * A place.
    *
-   * @param end the column after its last character; its own column where that is not known
+   * @param endColumn the column after its last character; its own column where that is not known
    */
-  private static void location(JsonWriter json, SourceLocation at, int end) throws IOException {
+  private static void location(JsonWriter json, SourceLocation at, int endColumn)
+      throws IOException {
     json.object(
         "physicalLocation",
         () -> {
@@ -294,7 +310,7 @@ public final class SarifReport implements ReportWriter {
                 json.number("startLine", at.line());
                 json.number("startColumn", at.column());
                 json.number("endLine", at.line());
-                json.number("endColumn", Math.max(end, at.column() + 1));
+                json.number("endColumn", Math.max(endColumn, at.column() + 1));
               });
         });
   }
@@ -308,7 +324,8 @@ public final class SarifReport implements ReportWriter {
   }
 
   /** One line of a message; a name must not make a link or a placeholder of one. */
-  private static String plain(String text) {
+  private static String messageText(String text) {
+    // SARIF reads "[text](target)" as a link and "{0}" as a placeholder.
     return UntrustedTextEscaper.line(text).replace("](", "] (").replaceAll("\\{(\\d+)}", "{{$1}}");
   }
 }

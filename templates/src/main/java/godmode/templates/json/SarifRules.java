@@ -30,7 +30,7 @@ final class SarifRules {
           () -> {
             json.text("id", name);
             Optional<Rule> rule =
-                rules.stream().filter(known -> Rules.name(known).equals(name)).findFirst();
+                rules.stream().filter(candidate -> Rules.name(candidate).equals(name)).findFirst();
             if (rule.isPresent()) {
               describe(rule.get());
             }
@@ -39,9 +39,10 @@ final class SarifRules {
   }
 
   /** The first paragraph of a page, as long as code scanning shows it. */
-  private static Optional<String> opening(String page) {
+  private static Optional<String> firstParagraph(String page) {
     return Arrays.stream(page.split("\n\\s*\n"))
         .map(String::strip)
+        // Skips headings, lists and code blocks, which do not start with a letter.
         .filter(paragraph -> !paragraph.isEmpty() && Character.isLetter(paragraph.charAt(0)))
         .findFirst()
         .map(paragraph -> paragraph.replaceAll("\\s+", " "))
@@ -50,17 +51,19 @@ final class SarifRules {
 
   /** {@code UnfencedLock}, as viewers of SARIF show names. */
   private static String inCamelCase(String name) {
+    // Group 2 is the first letter of each word of "unfenced-lock".
     return Pattern.compile("(^|-)(.)")
         .matcher(name)
-        .replaceAll(begin -> begin.group(2).toUpperCase(Locale.ROOT));
+        .replaceAll(wordStart -> wordStart.group(2).toUpperCase(Locale.ROOT));
   }
 
   private void describe(Rule rule) throws IOException {
     RuleMetadata metadata = Rules.metadata(rule);
     json.text("name", inCamelCase(Rules.name(rule)));
     json.object("shortDescription", () -> json.text("text", metadata.title()));
-    String full = Rules.page(rule).flatMap(SarifRules::opening).orElse(metadata.title());
-    json.object("fullDescription", () -> json.text("text", full));
+    String fullDescription =
+        Rules.page(rule).flatMap(SarifRules::firstParagraph).orElse(metadata.title());
+    json.object("fullDescription", () -> json.text("text", fullDescription));
     Optional<String> source =
         Arrays.stream(metadata.sources()).filter(text -> text.startsWith("https://")).findFirst();
     if (source.isPresent()) {

@@ -56,12 +56,12 @@ public final class SimulationReportJson {
     json.list(
         "violations",
         () -> {
-          for (Violated one : failure.violations()) {
+          for (Violated violation : failure.violations()) {
             json.item(
                 () -> {
-                  json.text("property", one.property());
-                  json.number("at", one.at());
-                  json.text("what", one.what());
+                  json.text("property", violation.property());
+                  json.number("at", violation.at());
+                  json.text("what", violation.what());
                 });
           }
         });

@@ -68,9 +68,9 @@ final class SystemJson {
         changes,
         SystemChanges::environment,
         SystemChanges::sentences,
-        (out, it) -> {
-          out.text("message", it.text());
-          FailuresJson.evidence(out, it.evidence());
+        (out, sentence) -> {
+          out.text("message", sentence.text());
+          FailuresJson.evidence(out, sentence.evidence());
         });
   }
 
@@ -83,18 +83,18 @@ final class SystemJson {
       JsonWriter json,
       String name,
       List<D> deployments,
-      Function<D, Environment> environment,
-      Function<D, List<T>> rows,
+      Function<D, Environment> environmentOf,
+      Function<D, List<T>> rowsOf,
       Fields<T> fields)
       throws IOException {
     json.list(
         name,
         () -> {
           for (D deployment : deployments) {
-            for (T row : rows.apply(deployment)) {
+            for (T row : rowsOf.apply(deployment)) {
               json.item(
                   () -> {
-                    json.text("environment", environment.apply(deployment).name());
+                    json.text("environment", environmentOf.apply(deployment).name());
                     fields.write(json, row);
                   });
             }
