@@ -18,26 +18,30 @@ import java.util.stream.Stream;
  * @param href relative to the document
  */
 public record EvidenceLink(String text, String href) {
-  private static final int MAX = 3;
+  private static final int LINKS_MAX = 3;
 
-  /** The first few of these places, each once; what is for tests or development comes last. */
-  static List<EvidenceLink> of(List<SourceLocation> places, String up) {
-    return ordered(places).limit(MAX).map(place -> of(place, up)).toList();
+  /**
+   * Links the first few of these places, each once. Files for tests or development come last.
+   *
+   * @param pathToRoot the path from the document to the reviewed directory, such as {@code ../../}
+   */
+  static List<EvidenceLink> of(List<SourceLocation> places, String pathToRoot) {
+    return ordered(places).limit(LINKS_MAX).map(place -> of(place, pathToRoot)).toList();
   }
 
   /** The main file that shows a component: near the root, with the plainest name. */
-  static List<EvidenceLink> of(Component component, String up) {
+  static List<EvidenceLink> of(Component component, String pathToRoot) {
     return component.detectionSites().stream()
         .map(DetectionSite::at)
         .sorted(CitedLocationChooser.FIRST)
         .limit(1)
-        .map(place -> of(place, up))
+        .map(place -> of(place, pathToRoot))
         .toList();
   }
 
   /** The first of these places. */
-  static List<EvidenceLink> first(List<SourceLocation> places, String up) {
-    return ordered(places).limit(1).map(place -> of(place, up)).toList();
+  static List<EvidenceLink> first(List<SourceLocation> places, String pathToRoot) {
+    return ordered(places).limit(1).map(place -> of(place, pathToRoot)).toList();
   }
 
   private static Stream<SourceLocation> ordered(List<SourceLocation> places) {
@@ -46,17 +50,18 @@ public record EvidenceLink(String text, String href) {
         .sorted(Comparator.comparing(CitedLocationChooser::isForDevelopment));
   }
 
-  /** Where a fact stands. */
-  static List<EvidenceLink> of(Fact<?> fact, String up) {
-    return of(places(fact.origins()), up);
+  /** Links the places that state a fact. */
+  static List<EvidenceLink> of(Fact<?> fact, String pathToRoot) {
+    return of(places(fact.origins()), pathToRoot);
   }
 
   static List<SourceLocation> places(List<FactOrigin> origins) {
     return origins.stream().flatMap(origin -> origin.place().stream()).toList();
   }
 
-  private static EvidenceLink of(SourceLocation place, String up) {
+  private static EvidenceLink of(SourceLocation place, String pathToRoot) {
     return new EvidenceLink(
-        place.toString(), up + UntrustedTextEscaper.link(place.file()) + "#L" + place.line());
+        place.toString(),
+        pathToRoot + UntrustedTextEscaper.link(place.file()) + "#L" + place.line());
   }
 }

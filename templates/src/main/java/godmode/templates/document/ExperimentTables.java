@@ -7,19 +7,19 @@ import godmode.templates.document.Table.Cell;
 import java.util.List;
 
 /**
- * The chaos experiments of a system.
+ * The tables of a system's chaos experiments.
  *
- * @param planned those of the design record, as it has them
- * @param suggested further ones, for the platforms of the described deployment
- * @param usesScript whether a suggested one is run by the script
- * @param usesProvider whether a suggested one is a command of a cloud provider
+ * @param planned the experiments in the design record
+ * @param suggested further experiments, for the platforms of the described deployment
+ * @param usesScript whether the generated chaos script runs a suggested experiment
+ * @param usesProvider whether a suggested experiment is a command of a cloud provider
  */
 public record ExperimentTables(
     Table planned, Table suggested, boolean usesScript, boolean usesProvider) {
 
   static ExperimentTables of(DocumentInputs inputs) {
     DeclaredValues declared = inputs.review().declared();
-    List<String> planned =
+    List<String> plannedNames =
         declared.keys("experiments").stream()
             .flatMap(key -> declared.text("experiments." + key + ".name").stream())
             .toList();
@@ -28,12 +28,13 @@ public record ExperimentTables(
     boolean usesProvider = false;
     for (ChaosFiles.Named named : ChaosFiles.experiments(inputs.review())) {
       Experiment experiment = named.experiment();
-      if (planned.contains(experiment.name())) {
+      if (plannedNames.contains(experiment.name())) {
         continue;
       }
       Cell command;
       if (experiment.command().isEmpty()) {
         command = Cell.of(experiment.lackOfCommand());
+        // The script does not run experiments on managed services, so the table gives the command.
       } else if (experiment.target().platform() == Experiment.Platform.MANAGED) {
         command = Cell.code(experiment.command().get());
         usesProvider = true;

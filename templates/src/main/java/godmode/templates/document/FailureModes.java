@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What each failure does to each store of one deployment, for the person on call. */
+/**
+ * Describes what each failure does to each store of one deployment, for the person on call. Stores
+ * that fail in the same way form a group, which the document prints as one table.
+ */
 public final class FailureModes {
   private static final int NAMES_SHOWN = 4;
 
@@ -50,19 +53,25 @@ public final class FailureModes {
   private record Effect(String effect, String recovery) {}
 
   private final Review review;
-  private final String up;
+
+  /** The path from the document to the reviewed directory, with which links begin. */
+  private final String pathToRoot;
+
   private final List<ReviewedStore> stores;
 
   /**
    * @param review that of one deployment
    */
-  FailureModes(Review review, String up) {
+  FailureModes(Review review, String pathToRoot) {
     this.review = review;
-    this.up = up;
+    this.pathToRoot = pathToRoot;
     this.stores = ReviewedStore.all(review.designs());
   }
 
-  /** A coordinator counts, because the stores that own it stop without it. */
+  /**
+   * Whether the document describes a store. A coordinator such as ZooKeeper counts, because the
+   * stores that own it stop without it. A topic that only carries alarms does not.
+   */
   private static boolean isCovered(ReviewedStore store) {
     return !store.analysis().isAlarmTopic()
         && (store.holdsApplicationData() || !store.design().ownersOf(store.cluster()).isEmpty());
@@ -74,25 +83,33 @@ public final class FailureModes {
 
   /** The costliest failure first; stores about which nothing is known come last. */
   List<Group> groups() {
-    Map<Map<Effect, List<String>>, List<ReviewedStore>> alike = new LinkedHashMap<>();
+    Map<Map<Effect, List<String>>, List<ReviewedStore>> storesByEffects = new LinkedHashMap<>();
     covered()
         .sorted(Comparator.comparingInt(FailureModes::rank))
         .forEach(
             store ->
-                alike.computeIfAbsent(conditions(store), unused -> new ArrayList<>()).add(store));
-    return alike.entrySet().stream().map(it -> group(it.getValue(), it.getKey())).toList();
+                storesByEffects
+                    .computeIfAbsent(conditions(store), unused -> new ArrayList<>())
+                    .add(store));
+    return storesByEffects.entrySet().stream()
+        .map(it -> group(it.getValue(), it.getKey()))
+        .toList();
   }
 
   /** The other components for whose failure the design record has a plan. */
   List<ComponentProfile> otherPlans() {
-    Set<String> described = covered().map(ReviewedStore::id).collect(Collectors.toSet());
+    Set<String> describedIds = covered().map(ReviewedStore::id).collect(Collectors.toSet());
     return review.topology().components().stream()
-        .filter(it -> it.type() != ComponentType.USER && !described.contains(it.id()))
-        .map(it -> ComponentProfile.ofPlan(review, it.id(), up))
+        .filter(it -> it.type() != ComponentType.USER && !describedIds.contains(it.id()))
+        .map(it -> ComponentProfile.ofPlan(review, it.id(), pathToRoot))
         .filter(it -> !it.plan().isEmpty())
         .toList();
   }
 
+  /**
+   * Returns the position of a store in the document: 0 if it can lose data, 1 for other bad
+   * outcomes, 2 for none, 3 for a cache, and 4 if nothing is known.
+   */
   private static int rank(ReviewedStore store) {
     if (isUnknown(store)) {
       return 4;
@@ -126,7 +143,7 @@ public final class FailureModes {
                     Collectors.mapping(FaultDescription::condition, Collectors.toList())));
   }
 
-  private Group group(List<ReviewedStore> alike, Map<Effect, List<String>> conditions) {
+  private Group group(List<ReviewedStore> groupStores, Map<Effect, List<String>> conditions) {
     List<Row> rows = new ArrayList<>();
     conditions.forEach(
         (effect, failures) ->
@@ -135,42 +152,50 @@ public final class FailureModes {
                     SharedPhrases.capitalized(SharedPhrases.alternatives(failures)),
                     SharedPhrases.capitalized(effect.effect()) + ".",
                     effect.recovery(),
-                    reasons(alike, effect))));
+                    reasons(groupStores, effect))));
     return new Group(
-        names(alike),
-        alike.stream().map(store -> ComponentProfile.ofStore(review, store, up)).toList(),
+        names(groupStores),
+        groupStores.stream()
+            .map(store -> ComponentProfile.ofStore(review, store, pathToRoot))
+            .toList(),
         rows);
   }
 
-  /** The profile of a store gives its size, so no row repeats that. */
-  private List<Reason> reasons(List<ReviewedStore> alike, Effect effect) {
-    Map<String, Map<String, FailureOutcome>> byClause = new LinkedHashMap<>();
-    for (ReviewedStore store : alike) {
+  /**
+   * Returns the reasons for an effect, those that hold for the whole group first. They leave out
+   * the size of a store, which its profile gives.
+   */
+  private List<Reason> reasons(List<ReviewedStore> groupStores, Effect effect) {
+    Map<String, Map<String, FailureOutcome>> outcomesByClause = new LinkedHashMap<>();
+    for (ReviewedStore store : groupStores) {
       for (FaultDescription fault : store.scenarios()) {
         if (effect(store, fault).equals(effect)) {
           for (String clause : fault.outcome().reasonsBesidesSize()) {
-            byClause
+            outcomesByClause
                 .computeIfAbsent(clause, unused -> new LinkedHashMap<>())
                 .putIfAbsent(store.id(), fault.outcome());
           }
         }
       }
     }
-    Map<Set<String>, Reason> reasons = new LinkedHashMap<>();
-    byClause.forEach(
+    Map<Set<String>, Reason> reasonsByStores = new LinkedHashMap<>();
+    outcomesByClause.forEach(
         (clause, outcomes) -> {
-          List<String> having = List.copyOf(outcomes.keySet());
+          List<String> storeIds = List.copyOf(outcomes.keySet());
           List<SourceLocation> evidence =
-              having.size() == 1 ? outcomes.values().iterator().next().evidence() : List.of();
-          reasons.merge(
+              storeIds.size() == 1 ? outcomes.values().iterator().next().evidence() : List.of();
+          reasonsByStores.merge(
               outcomes.keySet(),
               new Reason(
-                  having.size() == alike.size() ? "" : SharedPhrases.some(having, NAMES_SHOWN),
+                  storeIds.size() == groupStores.size()
+                      ? ""
+                      : SharedPhrases.some(storeIds, NAMES_SHOWN),
                   clause,
-                  EvidenceLink.first(evidence, up)),
-              (one, more) -> new Reason(one.stores(), one.text() + "; " + more.text(), one.at()));
+                  EvidenceLink.first(evidence, pathToRoot)),
+              (earlier, later) ->
+                  new Reason(earlier.stores(), earlier.text() + "; " + later.text(), earlier.at()));
         });
-    return reasons.values().stream()
+    return reasonsByStores.values().stream()
         .sorted(Comparator.comparing(reason -> !reason.stores().isEmpty()))
         .toList();
   }
@@ -181,13 +206,14 @@ public final class FailureModes {
 
   /** What holds for all stores that Compose runs; empty if it runs none. */
   String oneHost() {
-    List<ReviewedStore> onHost = covered().filter(it -> it.analysis().isOnOneHost()).toList();
-    return onHost.isEmpty()
+    List<ReviewedStore> composeStores =
+        covered().filter(it -> it.analysis().isOnOneHost()).toList();
+    return composeStores.isEmpty()
         ? ""
         : "Compose runs "
-            + names(onHost)
+            + names(composeStores)
             + " on one host. Losing that host stops "
-            + (onHost.size() == 1 ? "it" : "all of them")
+            + (composeStores.size() == 1 ? "it" : "all of them")
             + ", and loses the data on its disks unless a backup exists elsewhere.";
   }
 
@@ -202,13 +228,14 @@ public final class FailureModes {
     for (ReviewedStore store : covered().toList()) {
       FaultDescription.of(store.analysis(), Fault.PARTITION)
           .ifPresent(
-              it ->
+              partition ->
                   table.row(
                       Table.Cell.linked(
-                          store.id(), EvidenceLink.first(it.outcome().evidence(), up)),
-                      it.effect(),
-                      RecoveryDescription.of(store.analysis(), it.outcome()),
-                      it.outcome().because()));
+                          store.id(),
+                          EvidenceLink.first(partition.outcome().evidence(), pathToRoot)),
+                      partition.effect(),
+                      RecoveryDescription.of(store.analysis(), partition.outcome()),
+                      partition.outcome().because()));
     }
     return table;
   }

@@ -39,22 +39,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A comment on a pull request: the consequences of the change, then one line for each new finding.
- * The first line is a mark by which a bot finds its own comment again. Places are no links, because
- * a comment has no folder that they could lead from.
+ * Writes the comment on a pull request: the consequences of the change, then one line for each new
+ * finding. The first line is a marker by which a bot finds its own comment again. Places are not
+ * links, because a comment has no folder to which they could be relative.
  */
 @AutoService(ReportWriter.class)
 public final class MarkdownReport implements ReportWriter {
-  /** A comment may have 65,536 characters; a finding takes about 700, one of many alike 200. */
-  private static final int FOLDS_MAX = 40;
 
-  private static final int ALIKE_MAX = 60;
+  /**
+   * The most collapsible findings. GitHub allows a comment 65,536 characters; a finding takes about
+   * 700, or 200 in a list of similar ones.
+   */
+  private static final int DETAILS_MAX = 40;
+
+  private static final int SIMILAR_FINDINGS_MAX = 60;
 
   private static final int SUGGESTIONS_MAX = 5;
 
   private static final int ROWS_MAX = 60;
 
-  private static final int BEATS_MAX = 20;
+  private static final int COUNTEREXAMPLE_LINES_MAX = 20;
 
   @Override
   public String format() {
@@ -73,12 +77,15 @@ public final class MarkdownReport implements ReportWriter {
     private final ReportRequest request;
     private final List<ChangeRow> changes;
     private final MergeGate gate;
-    private final List<Finding> fresh;
-    private final List<Finding> known;
-    private final List<AcceptedFinding> accepted;
+    private final List<Finding> newFindings;
+    private final List<Finding> knownFindings;
+    private final List<AcceptedFinding> acceptedFindings;
+
+    /** The system whose failures are described; empty unless the request asks for that section. */
     private final Optional<ShownSystem> system;
+
     private final ReportedRisks risks;
-    private final Set<String> told = new HashSet<>();
+    private final Set<String> rulesWithCounterexample = new HashSet<>();
 
     Comment(Review review, ReportRequest request) {
       this.review = review;
@@ -86,13 +93,13 @@ public final class MarkdownReport implements ReportWriter {
       this.gate = request.gate();
       this.changes = ChangeRow.of(review, request);
       List<ChecklistItem> items = request.items();
-      List<Finding> wanted =
+      List<Finding> requestedFindings =
           review.findings().stream()
-              .filter(f -> items.contains(f.item()) || f.isAboutChange())
+              .filter(finding -> items.contains(finding.item()) || finding.isAboutChange())
               .toList();
-      this.fresh = gate.newFindings(wanted);
-      this.known = gate.known(wanted);
-      this.accepted =
+      this.newFindings = gate.newFindings(requestedFindings);
+      this.knownFindings = gate.known(requestedFindings);
+      this.acceptedFindings =
           review.accepted().stream().filter(a -> items.contains(a.finding().item())).toList();
       this.system =
           request.asksFor(ReviewSection.FAILURES)
@@ -108,29 +115,30 @@ public final class MarkdownReport implements ReportWriter {
     String text() {
       line("<!-- godmode " + UntrustedTextEscaper.link(review.system()) + " -->");
       line("### godmode on " + markdown(review.system()) + ": " + markdown(heading()));
-      transitions();
-      changes();
-      losses();
-      caveats();
+      writeTransitions();
+      writeChanges();
+      writeLosses();
+      writeCaveats();
       if (system.isPresent()) {
-        risks();
-        otherRisks();
-        impact(system.get());
-        failures(FailureTable.of(review.failures(), true));
-        deliveries(system.get());
+        writeRisks();
+        writeOtherRisks();
+        writeImpact(system.get());
+        writeFailures(FailureTable.of(review.failures(), true));
+        writeDeliveries(system.get());
       }
       if (request.isFailuresOnly()) {
         return out.toString();
       }
       line("");
       line(summary());
+      // With a system, the risks were printed above.
       if (system.isEmpty()) {
-        risks();
+        writeRisks();
       }
-      findings();
-      known();
-      accepted();
-      unchecked();
+      writeFindings();
+      writeKnownFindings();
+      writeAcceptedFindings();
+      writeUnchecked();
       return out.toString();
     }
 
@@ -140,22 +148,22 @@ public final class MarkdownReport implements ReportWriter {
         return "internal error, no result";
       }
       String findings =
-          fresh.isEmpty()
+          newFindings.isEmpty()
               ? "no new findings" + risks.caveat()
-              : ValueFormat.count(fresh.size(), "new finding");
+              : ValueFormat.count(newFindings.size(), "new finding");
       if (ChangeHeading.hasNews(review, request)) {
-        return ChangeHeading.of(review, request) + (fresh.isEmpty() ? "" : "; " + findings);
+        return ChangeHeading.of(review, request) + (newFindings.isEmpty() ? "" : "; " + findings);
       }
       return request.isFailuresOnly() ? SummaryLines.established(review) : findings;
     }
 
-    private void transitions() {
+    private void writeTransitions() {
       List<TransitionRow> rows = TransitionRow.of(review, request);
       if (rows.isEmpty()) {
         return;
       }
       line("");
-      for (TransitionRow row : rows.subList(0, Math.min(rows.size(), FOLDS_MAX))) {
+      for (TransitionRow row : rows.subList(0, Math.min(rows.size(), DETAILS_MAX))) {
         line(
             "- **"
                 + row.label()
@@ -168,8 +176,8 @@ public final class MarkdownReport implements ReportWriter {
           line("  " + (i + 1) + ". " + markdown(row.steps().get(i)));
         }
       }
-      if (rows.size() > FOLDS_MAX) {
-        line("- and " + (rows.size() - FOLDS_MAX) + " more");
+      if (rows.size() > DETAILS_MAX) {
+        line("- and " + (rows.size() - DETAILS_MAX) + " more");
       }
       if (rows.stream().anyMatch(row -> row.finding().isPresent())) {
         line("");
@@ -183,7 +191,7 @@ public final class MarkdownReport implements ReportWriter {
       }
     }
 
-    private void changes() {
+    private void writeChanges() {
       if (changes.isEmpty()) {
         return;
       }
@@ -205,7 +213,7 @@ public final class MarkdownReport implements ReportWriter {
       }
     }
 
-    private void losses() {
+    private void writeLosses() {
       List<String> losses = SystemChangeRows.of(review, request).losses();
       if (losses.isEmpty()) {
         return;
@@ -221,7 +229,7 @@ public final class MarkdownReport implements ReportWriter {
       return at.map(it -> " <code>" + markdown(it.toString()) + "</code>").orElse("");
     }
 
-    private void risks() {
+    private void writeRisks() {
       List<RiskRow> shown = risks.shown(false);
       if (shown.isEmpty()) {
         return;
@@ -242,10 +250,10 @@ public final class MarkdownReport implements ReportWriter {
       }
     }
 
-    private void otherRisks() {
+    private void writeOtherRisks() {
       List<RiskRow> shown = risks.shown(false);
       List<RiskRow> others = risks.rows().stream().filter(it -> !shown.contains(it)).toList();
-      rows(
+      writeCollapsedTable(
           ValueFormat.count(others.size(), "more risk"),
           List.of("risk", "place"),
           others.stream()
@@ -253,7 +261,7 @@ public final class MarkdownReport implements ReportWriter {
               .toList());
     }
 
-    private void impact(ShownSystem shown) {
+    private void writeImpact(ShownSystem shown) {
       List<List<String>> rows =
           Stream.concat(shown.faults(false).stream(), shown.components(false).stream())
               .map(it -> List.of(it.when(), it.effects()))
@@ -266,7 +274,7 @@ public final class MarkdownReport implements ReportWriter {
         line("");
         line(markdown(note));
       }
-      rows(
+      writeCollapsedTable(
           shown.titled("Backups"),
           List.of("store", "backup"),
           shown.analysis().recovery().stream()
@@ -274,7 +282,7 @@ public final class MarkdownReport implements ReportWriter {
               .toList());
     }
 
-    private void deliveries(ShownSystem shown) {
+    private void writeDeliveries(ShownSystem shown) {
       List<List<String>> rows =
           shown.deliveries().stream()
               .map(it -> List.of(it.path(), it.guarantee().word(), it.citedReason()))
@@ -285,7 +293,7 @@ public final class MarkdownReport implements ReportWriter {
       }
     }
 
-    private void caveats() {
+    private void writeCaveats() {
       List<String> unread = ChangeHeading.unread(request);
       if (!unread.isEmpty()) {
         line("");
@@ -297,7 +305,7 @@ public final class MarkdownReport implements ReportWriter {
       }
     }
 
-    private void failures(FailureTable table) {
+    private void writeFailures(FailureTable table) {
       for (FailureTable.Section section : table.sections()) {
         if (table.namesEnvironments()) {
           line("");
@@ -323,7 +331,7 @@ public final class MarkdownReport implements ReportWriter {
         line("");
         line(markdown(note));
       }
-      rows(
+      writeCollapsedTable(
           "Reasons",
           List.of("store", "fault", "reason"),
           OutcomeReasons.of(table, true).stream()
@@ -346,61 +354,68 @@ public final class MarkdownReport implements ReportWriter {
     }
 
     private String summary() {
-      long stopping = fresh.stream().filter(gate::blocks).count();
-      String merge =
-          stopping == 0
+      long blockingCount = newFindings.stream().filter(gate::blocks).count();
+      String verdict =
+          blockingCount == 0
               ? "No finding blocks this change."
-              : ValueFormat.count(stopping, "finding")
-                  + (stopping == 1 ? " blocks" : " block")
+              : ValueFormat.count(blockingCount, "finding")
+                  + (blockingCount == 1 ? " blocks" : " block")
                   + " this change.";
-      return merge
+      return verdict
           + " "
-          + ValueFormat.count(fresh.size(), "new finding")
+          + ValueFormat.count(newFindings.size(), "new finding")
           + ", "
-          + known.size()
+          + knownFindings.size()
           + " known, "
-          + accepted.size()
+          + acceptedFindings.size()
           + " accepted."
           + SummaryLines.hidden(review, request).map(it -> " " + it).orElse("");
     }
 
-    private void findings() {
-      List<Finding> others = ChangeRow.otherFindings(fresh);
-      List<FindingGroup> groups = FindingGroup.of(others);
-      int told = 0;
-      for (FindingGroup group : groups.subList(0, Math.min(groups.size(), FOLDS_MAX))) {
+    private void writeFindings() {
+      // Findings about the change were printed as changes above.
+      List<Finding> otherFindings = ChangeRow.otherFindings(newFindings);
+      List<FindingGroup> groups = FindingGroup.of(otherFindings);
+      int printedCount = 0;
+      for (FindingGroup group : groups.subList(0, Math.min(groups.size(), DETAILS_MAX))) {
         if (group.isSingle()) {
-          finding(group.first());
+          writeFinding(group.first());
         } else {
-          several(group);
+          writeGroup(group);
         }
-        told += listed(group).stream().mapToInt(component -> component.findings().size()).sum();
+        printedCount +=
+            listed(group).stream().mapToInt(component -> component.findings().size()).sum();
       }
-      if (others.size() > told) {
+      if (otherFindings.size() > printedCount) {
         line("");
-        line("and " + (others.size() - told) + " more; other formats list all of them.");
+        line(
+            "and "
+                + (otherFindings.size() - printedCount)
+                + " more; other formats list all of them.");
       }
     }
 
     private static List<FindingGroup> listed(FindingGroup group) {
-      return FindingGroup.byComponent(group.findings()).stream().limit(ALIKE_MAX).toList();
+      return FindingGroup.byComponent(group.findings()).stream()
+          .limit(SIMILAR_FINDINGS_MAX)
+          .toList();
     }
 
     /** Findings that differ in their subject only: a list of them, and the rest once. */
-    private void several(FindingGroup group) {
+    private void writeGroup(FindingGroup group) {
       Finding first = group.first();
-      List<Finding> alike = group.findings();
-      fold(
+      List<Finding> similarFindings = group.findings();
+      openDetails(
           "<b>"
               + first.severity().word()
               + "</b> "
               + html(first.what())
               + ", and "
-              + (alike.size() - 1)
+              + (similarFindings.size() - 1)
               + " more of <code>"
               + html(first.rule())
               + "</code>");
-      about(first, ValueFormat.count(alike.size(), "subject"));
+      writeRuleLine(first, ValueFormat.count(similarFindings.size(), "subject"));
       for (FindingGroup component : listed(group)) {
         Finding finding = component.first();
         // another bullet than below, or both lists become one with gaps between its items
@@ -411,18 +426,19 @@ public final class MarkdownReport implements ReportWriter {
       if (group.hasOneFix()) {
         line("- fix: " + markdown(first.fix() + " Do the same for the others."));
       } else {
-        alike.stream()
+        similarFindings.stream()
             .map(Finding::fix)
             .distinct()
-            .limit(ALIKE_MAX)
+            .limit(SIMILAR_FINDINGS_MAX)
             .forEach(fix -> line("- fix: " + markdown(fix)));
       }
-      alike.stream().limit(SUGGESTIONS_MAX).forEach(this::suggestion);
-      alike.stream()
+      similarFindings.stream().limit(SUGGESTIONS_MAX).forEach(this::writeSuggestedEdit);
+      similarFindings.stream()
           .filter(finding -> finding.counterexample().isPresent())
           .findFirst()
-          .ifPresent(finding -> story(finding, finding.counterexample().orElseThrow()));
-      further(first);
+          .ifPresent(
+              finding -> writeCounterexample(finding, finding.counterexample().orElseThrow()));
+      writeFooter(first);
     }
 
     private static String places(Finding finding) {
@@ -430,14 +446,16 @@ public final class MarkdownReport implements ReportWriter {
       if (places.isEmpty()) {
         return "";
       }
-      int more = places.size() - 1;
+      int otherPlaceCount = places.size() - 1;
       return " <code>"
           + markdown(places.get(0).toString())
           + "</code>"
-          + (more == 0 ? "" : " and " + ValueFormat.count(more, "more place"));
+          + (otherPlaceCount == 0
+              ? ""
+              : " and " + ValueFormat.count(otherPlaceCount, "more place"));
     }
 
-    private void about(Finding finding, String subject) {
+    private void writeRuleLine(Finding finding, String subject) {
       line(
           "`"
               + finding.rule()
@@ -450,15 +468,15 @@ public final class MarkdownReport implements ReportWriter {
       line("");
     }
 
-    private void further(Finding finding) {
+    private void writeFooter(Finding finding) {
       line("- details, and how to accept it: `godmode explain " + finding.rule() + "`");
-      unfold();
+      closeDetails();
     }
 
-    private void finding(Finding finding) {
+    private void writeFinding(Finding finding) {
       String where = finding.places().isEmpty() ? "" : " " + code(finding.places().get(0));
-      fold("<b>" + finding.severity().word() + "</b> " + html(finding.what()) + where);
-      about(finding, markdown(finding.subject()));
+      openDetails("<b>" + finding.severity().word() + "</b> " + html(finding.what()) + where);
+      writeRuleLine(finding, markdown(finding.subject()));
       if (finding.places().size() > 1) {
         line(
             "- source: "
@@ -468,13 +486,15 @@ public final class MarkdownReport implements ReportWriter {
       }
       line("- why: " + markdown(finding.because()));
       line("- fix: " + markdown(finding.fix()));
-      suggestion(finding);
-      finding.counterexample().ifPresent(counterexample -> story(finding, counterexample));
-      further(finding);
+      writeSuggestedEdit(finding);
+      finding
+          .counterexample()
+          .ifPresent(counterexample -> writeCounterexample(finding, counterexample));
+      writeFooter(finding);
     }
 
-    /** The fence is longer than any run of backticks in the lines. */
-    private void suggestion(Finding finding) {
+    /** Writes the edit that fixes a finding as a diff, if there is one. */
+    private void writeSuggestedEdit(Finding finding) {
       List<String> diff =
           request
               .fixes()
@@ -484,6 +504,7 @@ public final class MarkdownReport implements ReportWriter {
       if (diff.isEmpty()) {
         return;
       }
+      // The fence must be longer than any run of backticks in the lines.
       String fence = "```";
       while (String.join("", diff).contains(fence)) {
         fence += "`";
@@ -494,53 +515,59 @@ public final class MarkdownReport implements ReportWriter {
       line("  " + fence);
     }
 
-    /** Told once for each rule, so that a comment with many findings stays short enough. */
-    private void story(Finding finding, Counterexample counterexample) {
-      if (!told.add(finding.rule())) {
+    /**
+     * Writes one counterexample for each rule, so that a comment with many findings stays short
+     * enough.
+     */
+    private void writeCounterexample(Finding finding, Counterexample counterexample) {
+      if (!rulesWithCounterexample.add(finding.rule())) {
         return;
       }
       line("- counterexample in " + ValueFormat.count(counterexample.steps().size(), "step") + ":");
-      List<CounterexampleLine> beats = CounterexampleLine.of(counterexample);
-      for (CounterexampleLine line : beats.subList(0, Math.min(beats.size(), BEATS_MAX))) {
+      List<CounterexampleLine> lines = CounterexampleLine.of(counterexample);
+      for (CounterexampleLine line :
+          lines.subList(0, Math.min(lines.size(), COUNTEREXAMPLE_LINES_MAX))) {
         String change = line.change().isEmpty() ? "" : " (" + line.change() + ")";
         line("  " + line.number() + ". " + markdown(line.sentence() + change));
       }
-      if (beats.size() > BEATS_MAX) {
-        line("  - and " + (beats.size() - BEATS_MAX) + " more");
+      if (lines.size() > COUNTEREXAMPLE_LINES_MAX) {
+        line("  - and " + (lines.size() - COUNTEREXAMPLE_LINES_MAX) + " more");
       }
       line("");
-      line("  **" + markdown(counterexample.ending()) + "** " + tried(counterexample));
+      line("  **" + markdown(counterexample.ending()) + "** " + boundsSentence(counterexample));
     }
 
-    private static String tried(Counterexample counterexample) {
+    private static String boundsSentence(Counterexample counterexample) {
       return "Shortest counterexample with " + markdown(counterexample.boundsLine()) + ".";
     }
 
-    private void known() {
-      rows(
-          ValueFormat.count(known.size(), "known finding"),
+    private void writeKnownFindings() {
+      writeCollapsedTable(
+          ValueFormat.count(knownFindings.size(), "known finding"),
           List.of("severity", "rule", "subject"),
-          known.stream().map(f -> List.of(f.severity().word(), f.rule(), f.subject())).toList());
-    }
-
-    private void accepted() {
-      rows(
-          ValueFormat.count(accepted.size(), "accepted finding"),
-          List.of("rule", "subject", "reason", "owner", "until"),
-          accepted.stream()
-              .map(
-                  a ->
-                      List.of(
-                          a.finding().rule(),
-                          a.finding().subject(),
-                          a.acceptance().because(),
-                          a.acceptance().owner(),
-                          a.acceptance().until().map(Object::toString).orElse("")))
+          knownFindings.stream()
+              .map(f -> List.of(f.severity().word(), f.rule(), f.subject()))
               .toList());
     }
 
-    private void unchecked() {
-      rows(
+    private void writeAcceptedFindings() {
+      writeCollapsedTable(
+          ValueFormat.count(acceptedFindings.size(), "accepted finding"),
+          List.of("rule", "subject", "reason", "owner", "until"),
+          acceptedFindings.stream()
+              .map(
+                  entry ->
+                      List.of(
+                          entry.finding().rule(),
+                          entry.finding().subject(),
+                          entry.acceptance().because(),
+                          entry.acceptance().owner(),
+                          entry.acceptance().until().map(Object::toString).orElse("")))
+              .toList());
+    }
+
+    private void writeUnchecked() {
+      writeCollapsedTable(
           ValueFormat.count(review.unchecked().size(), "part") + " not checked",
           List.of("part", "reason"),
           review.unchecked().stream()
@@ -548,13 +575,13 @@ public final class MarkdownReport implements ReportWriter {
               .toList());
     }
 
-    private void rows(String title, List<String> heads, List<List<String>> rows) {
+    private void writeCollapsedTable(String title, List<String> heads, List<List<String>> rows) {
       if (rows.isEmpty()) {
         return;
       }
-      fold(html(title));
+      openDetails(html(title));
       table(heads, rows);
-      unfold();
+      closeDetails();
     }
 
     private void table(List<String> heads, List<List<String>> rows) {
@@ -569,13 +596,13 @@ public final class MarkdownReport implements ReportWriter {
       }
     }
 
-    private void fold(String summary) {
+    private void openDetails(String summary) {
       line("");
       line("<details><summary>" + summary + "</summary>");
       line("");
     }
 
-    private void unfold() {
+    private void closeDetails() {
       line("");
       line("</details>");
     }
@@ -601,7 +628,10 @@ public final class MarkdownReport implements ReportWriter {
       return "<code>" + html(place.toString()) + "</code>";
     }
 
-    /** A name notifies nobody and refers to no other pull request. */
+    /**
+     * Breaks up {@code @name}, {@code #12} and {@code GH-12} with an HTML comment, so that GitHub
+     * neither notifies a user nor links an issue. Numeric HTML entities stay intact.
+     */
     private static String unlinked(String text) {
       return text.replaceAll("@(?=\\w)", "@<!-- -->")
           .replaceAll("(?<!&)#(?=\\d)", "#<!-- -->")

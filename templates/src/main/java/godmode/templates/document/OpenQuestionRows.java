@@ -32,6 +32,7 @@ final class OpenQuestionRows {
   /** Each question once. */
   List<Point> points() {
     List<Point> points = new ArrayList<>();
+    // The purpose is no open decision, so it is asked along with the item about the topology.
     if (items.contains(ChecklistItem.REPLICATION_TOPOLOGY)
         && review.declared().text("system.purpose").isEmpty()) {
       points.add(new Point("What does " + review.system() + " do?", "system.purpose"));
@@ -40,7 +41,7 @@ final class OpenQuestionRows {
         .filter(decision -> decision.items().stream().anyMatch(items::contains))
         .map(OpenQuestionRows::point)
         .forEach(points::add);
-    marked(points);
+    addUnconfirmedDecisions(points);
     return points.stream().distinct().toList();
   }
 
@@ -48,29 +49,33 @@ final class OpenQuestionRows {
     return new Point(decision.question(), decision.path());
   }
 
-  /** What was assumed because nobody knew, and what rests on an answer that has changed since. */
-  private void marked(List<Point> points) {
+  /**
+   * Adds a question for each value that was assumed because nobody knew it, and for each that rests
+   * on an answer that has changed since. The record marks both under {@code decided}.
+   */
+  private void addUnconfirmedDecisions(List<Point> points) {
     DeclaredValues declared = review.declared();
     for (String field : declared.keys("decided")) {
-      String mark = "decided." + DesignRecordKey.key(field) + ".";
+      String markPrefix = "decided." + DesignRecordKey.key(field) + ".";
+      // A mark for a class of data omits the "data." of its path.
       String path = declared.at(field).isPresent() ? field : "data." + field;
       Optional<String> value = declared.text(path);
       if (value.isEmpty() || !isAbout(path)) {
         continue;
       }
       declared
-          .text(mark + "stale")
+          .text(markPrefix + "stale")
           .ifPresent(
               why ->
                   points.add(
                       new Point("Is \"" + value.get() + "\" still right? (" + why + ")", path)));
-      if (declared.text(mark + "from").filter("assumed"::equals).isPresent()) {
+      if (declared.text(markPrefix + "from").filter("assumed"::equals).isPresent()) {
         points.add(new Point("Is the assumed value \"" + value.get() + "\" right?", path));
       }
     }
   }
 
-  /** Whether a document that is about a part of the checklist is about what is at that path. */
+  /** Whether the decision at a path belongs to the checklist items of this document. */
   private boolean isAbout(String path) {
     return items.size() == ChecklistItem.values().length
         || (items.contains(ChecklistItem.CAP_TRADE_OFF)

@@ -16,13 +16,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the partition plan prints.
+ * The contents of the partition plan, the document about network partitions.
  *
- * @param deployment the name of the one that scenarios and experiments describe
- * @param plan the phases that people described
+ * @param deployment the name of the deployment that scenarios and experiments describe
+ * @param plan the phases of the plan in the design record
  * @param data what each class of data does during a partition
- * @param stories how findings come about, each rule once
- * @param verified what no order of events within the limits violates
+ * @param scenarios what a partition does to each store
+ * @param stories a counterexample for each violated rule
+ * @param verified the guarantees that no order of events violates, within the checked bounds
  */
 public record PartitionPlanModel(
     DocumentInputs.Heading head,
@@ -36,9 +37,10 @@ public record PartitionPlanModel(
     DocumentInputs.Concerns concerns) {
 
   /**
-   * A counterexample.
+   * A counterexample as the document prints it.
    *
-   * @param command shows the same again
+   * @param diagram a sequence diagram of its events
+   * @param command the command that replays it
    */
   public record CounterexampleView(String claim, String diagram, String command) {}
 
@@ -60,21 +62,23 @@ public record PartitionPlanModel(
   private static Table data(Review review) {
     Table table = Table.of("data", "during a partition", "conflicts");
     for (DataClass data : DataClass.of(review)) {
-      GuaranteePhrases words = new GuaranteePhrases(data.guarantee());
-      if (!words.partitioned().isEmpty()) {
-        table.row(Cell.of(data.name()), words.partitioned(), words.conflicts());
+      GuaranteePhrases phrases = new GuaranteePhrases(data.guarantee());
+      if (!phrases.partitioned().isEmpty()) {
+        table.row(Cell.of(data.name()), phrases.partitioned(), phrases.conflicts());
       }
     }
     return table;
   }
 
   private static List<CounterexampleView> stories(Review review) {
-    Set<String> told = new HashSet<>();
+    Set<String> shownRules = new HashSet<>();
     List<CounterexampleView> stories = new ArrayList<>();
     for (Finding finding : review.findings()) {
       finding
           .counterexample()
-          .filter(counterexample -> finding.severity() != Severity.INFO && told.add(finding.rule()))
+          .filter(
+              counterexample ->
+                  finding.severity() != Severity.INFO && shownRules.add(finding.rule()))
           .ifPresent(
               counterexample ->
                   stories.add(
@@ -87,19 +91,20 @@ public record PartitionPlanModel(
   }
 
   /**
-   * A model looks at one rule; what holds in it is no guarantee of a store that violates others.
+   * Lists the completed model checks. A model covers only one rule, so a store with any finding is
+   * left out.
    */
   private static Table verified(Review review) {
-    Set<String> violated = new HashSet<>();
+    Set<String> idsWithFindings = new HashSet<>();
     for (Finding finding : review.findings()) {
-      violated.add(finding.subject());
-      violated.add(finding.component());
+      idsWithFindings.add(finding.subject());
+      idsWithFindings.add(finding.component());
     }
     Table table = Table.of("guarantee", "checked with");
     for (PassedModelCheck check : review.modelChecks()) {
       if (check.complete()
-          && !violated.contains(check.subject())
-          && !violated.contains(check.component())) {
+          && !idsWithFindings.contains(check.subject())
+          && !idsWithFindings.contains(check.component())) {
         table.row(Cell.of(check.claim()), String.join(", ", check.bounds()));
       }
     }

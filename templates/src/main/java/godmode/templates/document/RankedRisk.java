@@ -14,11 +14,11 @@ import java.util.List;
 public record RankedRisk(
     String message, List<EvidenceLink> at, String action, List<String> steps, String alternatives) {
 
-  static RankedRisk of(Risk risk, String up) {
+  static RankedRisk of(Risk risk, String pathToRoot) {
     Fix fix = risk.fix();
     return new RankedRisk(
         risk.message(),
-        EvidenceLink.of(risk.evidence(), up),
+        EvidenceLink.of(risk.evidence(), pathToRoot),
         RiskRows.plain(fix.action()),
         fix.steps().stream().map(RiskRows::plain).toList(),
         RiskRows.plain(String.join(" ", fix.alternatives())));

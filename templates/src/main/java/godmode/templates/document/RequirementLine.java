@@ -10,8 +10,11 @@ import java.util.stream.IntStream;
 /**
  * A row in the table of requirements.
  *
- * @param gap whether it is not met
- * @param source how the need got into the design record, linked to it
+ * @param gap whether the requirement is not met
+ * @param need what the design record requires
+ * @param source how the requirement got into the design record, with a link to it
+ * @param have what the system provides
+ * @param change what would close the gap
  */
 public record RequirementLine(
     String status,
@@ -21,18 +24,20 @@ public record RequirementLine(
     String have,
     List<EvidenceLink> at,
     String change) {
+
   /**
-   * @param risks those that the document lists; a row refers to the one that has its change
+   * Builds a row. If one of the document's {@code risks} has the same fix, the row refers to it
+   * instead of repeating the fix.
    */
-  static RequirementLine of(RequirementRow row, List<Risk> risks, String up) {
-    List<SourceLocation> promise = EvidenceLink.places(row.first().promise().origins());
+  static RequirementLine of(RequirementRow row, List<Risk> risks, String pathToRoot) {
+    List<SourceLocation> promiseLocations = EvidenceLink.places(row.first().promise().origins());
     return new RequirementLine(
         row.first().status().word(),
         row.first().status().isGap(),
         row.need(),
-        Table.Cell.linked(row.source().words(), EvidenceLink.first(promise, up)),
+        Table.Cell.linked(row.source().words(), EvidenceLink.first(promiseLocations, pathToRoot)),
         row.have(),
-        EvidenceLink.of(row.evidence(), up),
+        EvidenceLink.of(row.evidence(), pathToRoot),
         IntStream.range(0, risks.size())
             .filter(i -> hasChange(risks.get(i), row))
             .mapToObj(i -> "See risk " + (i + 1) + ".")
@@ -45,8 +50,8 @@ public record RequirementLine(
         && row.first().change().filter(change -> isSame(change, risk.fix())).isPresent();
   }
 
-  private static boolean isSame(Fix one, Fix other) {
-    return one.action().equals(other.action())
-        || (!one.changes().isEmpty() && one.changes().equals(other.changes()));
+  private static boolean isSame(Fix first, Fix second) {
+    return first.action().equals(second.action())
+        || (!first.changes().isEmpty() && first.changes().equals(second.changes()));
   }
 }

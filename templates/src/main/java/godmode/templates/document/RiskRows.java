@@ -11,26 +11,30 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The findings that threaten a system, each with its remedy; remarks are left to the report. */
+/**
+ * Builds the list of findings that threaten a system, each with its fix. Informational findings are
+ * left to the report.
+ */
 final class RiskRows {
-  /** More findings of one rule are counted. */
+
+  /** If a rule has more findings than this, only the first is spelled out. */
   private static final int ALIKE_MAX = 3;
 
-  /** More rules than these are no list of risks that somebody reads. */
+  /** Nobody reads a longer list of risks; the findings of further rules are only counted. */
   private static final int RULES_MAX = 20;
 
   private final Review review;
-  private final Predicate<Finding> wanted;
-  private final String up;
+  private final Predicate<Finding> isListed;
+  private final String pathToRoot;
 
   /**
-   * @param wanted which findings are listed
-   * @param up the way from the document to the reviewed directory
+   * @param isListed which findings are listed
+   * @param pathToRoot the way from the document to the reviewed directory
    */
-  RiskRows(Review review, Predicate<Finding> wanted, String up) {
+  RiskRows(Review review, Predicate<Finding> isListed, String pathToRoot) {
     this.review = review;
-    this.wanted = wanted;
-    this.up = up;
+    this.isListed = isListed;
+    this.pathToRoot = pathToRoot;
   }
 
   /**
@@ -46,7 +50,7 @@ final class RiskRows {
   private List<FindingGroup> groups() {
     return FindingGroup.of(
         review.findings().stream()
-            .filter(wanted)
+            .filter(isListed)
             .filter(finding -> finding.severity() != Severity.INFO)
             .toList());
   }
@@ -62,48 +66,53 @@ final class RiskRows {
   }
 
   private Risk risk(FindingGroup group) {
-    List<Finding> alike = group.findings();
-    boolean few = alike.size() <= ALIKE_MAX && shapes(alike) > 1;
+    List<Finding> findings = group.findings();
+    // Findings that differ only in their subject are said once, with a list of the other subjects.
+    boolean spellsOutEach = findings.size() <= ALIKE_MAX && distinctMessageCount(findings) > 1;
     List<SourceLocation> places = new ArrayList<>();
-    (few ? alike : alike.subList(0, 1))
+    (spellsOutEach ? findings : findings.subList(0, 1))
         .forEach(finding -> finding.places().stream().limit(1).forEach(places::add));
     String what =
-        few
-            ? alike.stream().map(Finding::what).distinct().collect(Collectors.joining("; "))
-            : alike.get(0).what() + others(alike);
-    return new Risk(group.first().severity().word(), what, plain(group.first().fix()), at(places));
+        spellsOutEach
+            ? findings.stream().map(Finding::what).distinct().collect(Collectors.joining("; "))
+            : findings.get(0).what() + otherSubjectsClause(findings);
+    return new Risk(
+        group.first().severity().word(), what, plain(group.first().fix()), links(places));
   }
 
   /** How many problems they are, apart from the names of their subjects. */
-  private static long shapes(List<Finding> findings) {
+  private static long distinctMessageCount(List<Finding> findings) {
     return findings.stream()
         .map(finding -> finding.what().replace(finding.subject(), ""))
         .distinct()
         .count();
   }
 
-  /** Code words need no quotes, which Markdown would print. */
+  /**
+   * Removes the backticks around code words such as {@code @Retryable}, which the document would
+   * print literally.
+   */
   static String plain(String fix) {
     return fix.replaceAll("`(@?[\\w.]+)`", "$1");
   }
 
-  private static String others(List<Finding> alike) {
+  private static String otherSubjectsClause(List<Finding> findings) {
     List<String> subjects =
-        alike.stream()
+        findings.stream()
             .map(Finding::subject)
             .distinct()
-            .filter(subject -> !subject.equals(alike.get(0).subject()))
+            .filter(subject -> !subject.equals(findings.get(0).subject()))
             .toList();
     return subjects.isEmpty() ? "" : "; the same applies to " + TableCells.some(subjects);
   }
 
-  private List<EvidenceLink> at(List<SourceLocation> places) {
-    return EvidenceLink.of(places, up);
+  private List<EvidenceLink> links(List<SourceLocation> places) {
+    return EvidenceLink.of(places, pathToRoot);
   }
 
   List<Accepted> accepted() {
     return review.accepted().stream()
-        .filter(accepted -> wanted.test(accepted.finding()))
+        .filter(accepted -> isListed.test(accepted.finding()))
         .map(this::accepted)
         .toList();
   }
@@ -114,6 +123,6 @@ final class RiskRows {
         accepted.finding().what(),
         accepted.acceptance().because(),
         accepted.acceptance().owner() + until,
-        at(List.of(accepted.acceptance().at())));
+        links(List.of(accepted.acceptance().at())));
   }
 }

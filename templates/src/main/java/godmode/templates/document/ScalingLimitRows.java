@@ -11,30 +11,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What comes before sharding for each store: a larger server, then replicas for reads. */
+/**
+ * Builds the table of the steps to try before a store is sharded: a larger server, then replicas
+ * for reads.
+ */
 final class ScalingLimitRows {
   private ScalingLimitRows() {}
 
-  static Table table(Review review, String up) {
-    Map<List<String>, List<Cluster>> alike = new LinkedHashMap<>();
+  static Table table(Review review, String pathToRoot) {
+    Map<List<String>, List<Cluster>> storesByCells = new LinkedHashMap<>();
     for (Cluster store : review.design().clusters()) {
       if (store.type() == ComponentType.DATABASE || store.type() == ComponentType.SEARCH) {
-        alike
+        storesByCells
             .computeIfAbsent(
-                List.of(store.product(), now(store), next(store)), key -> new ArrayList<>())
+                List.of(store.product(), currentState(store), firstScalingStep(store)),
+                key -> new ArrayList<>())
             .add(store);
       }
     }
     Table table = Table.of("stores", "product", "current state", "scale first with");
-    alike.forEach(
-        (key, stores) ->
+    storesByCells.forEach(
+        (cells, stores) ->
             table.row(
                 Cell.linked(
                     TableCells.some(stores.stream().map(Cluster::id).toList()),
-                    EvidenceLink.of(stores.get(0).fact(Attributes.MEMBERS), up)),
-                key.get(0),
-                key.get(1),
-                key.get(2)));
+                    EvidenceLink.of(stores.get(0).fact(Attributes.MEMBERS), pathToRoot)),
+                cells.get(0),
+                cells.get(1),
+                cells.get(2)));
     return table;
   }
 
@@ -42,15 +46,15 @@ final class ScalingLimitRows {
     return store.fact(Attributes.MEMBERS).value();
   }
 
-  private static String now(Cluster store) {
-    return members(store).map(n -> n == 1 ? "one member" : n + " members").orElse("");
+  private static String currentState(Cluster store) {
+    return members(store).map(count -> count == 1 ? "one member" : count + " members").orElse("");
   }
 
-  private static String next(Cluster store) {
+  private static String firstScalingStep(Cluster store) {
     return members(store)
         .map(
-            n ->
-                n == 1
+            count ->
+                count == 1
                     ? "a larger server, then replicas for reads"
                     : "larger servers for all members")
         .orElse("");

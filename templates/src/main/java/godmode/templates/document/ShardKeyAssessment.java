@@ -12,16 +12,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The key by which data is sharded, judged by four criteria, and where load gathers. */
+/**
+ * Builds two tables about the shard key in the design record: how it meets four criteria, and the
+ * hot spots where load concentrates.
+ */
 final class ShardKeyAssessment {
   private final Review review;
   private final DeclaredValues declared;
-  private final String up;
+  private final String pathToRoot;
 
-  ShardKeyAssessment(Review review, String up) {
+  ShardKeyAssessment(Review review, String pathToRoot) {
     this.review = review;
     this.declared = review.declared();
-    this.up = up;
+    this.pathToRoot = pathToRoot;
   }
 
   /** A row for each criterion that people answered; none without a key. */
@@ -31,9 +34,14 @@ final class ShardKeyAssessment {
     if (key.isEmpty()) {
       return table;
     }
-    criterion(table, "distinct values", "sharding.key-values", cardinality(key.get()));
-    criterion(table, "load of the largest value", "load.largest-key-share", share(key.get()));
-    criterion(table, "new values", "sharding.key-order", order(key.get()));
+    addCriterion(
+        table, "distinct values", "sharding.key-values", cardinalityConsequence(key.get()));
+    addCriterion(
+        table,
+        "load of the largest value",
+        "load.largest-key-share",
+        largestShareConsequence(key.get()));
+    addCriterion(table, "new values", "sharding.key-order", orderConsequence(key.get()));
     if (!review.design().operations().isEmpty()) {
       table.row(
           Cell.of("queries"),
@@ -44,21 +52,26 @@ final class ShardKeyAssessment {
   }
 
   private boolean isSharded() {
-    return declared.text("sharding.strategy").filter(how -> !how.equals("none")).isPresent();
+    return declared
+        .text("sharding.strategy")
+        .filter(strategy -> !strategy.equals("none"))
+        .isPresent();
   }
 
-  private void criterion(Table table, String name, String path, String consequence) {
+  private void addCriterion(Table table, String name, String path, String consequence) {
     declared
         .at(path)
         .ifPresent(
-            said -> {
-              List<SourceLocation> places = said.origin().place().stream().toList();
+            declaredValue -> {
+              List<SourceLocation> places = declaredValue.origin().place().stream().toList();
               table.row(
-                  Cell.linked(name, EvidenceLink.first(places, up)), said.text(), consequence);
+                  Cell.linked(name, EvidenceLink.first(places, pathToRoot)),
+                  declaredValue.text(),
+                  consequence);
             });
   }
 
-  private String cardinality(String key) {
+  private String cardinalityConsequence(String key) {
     return switch (declared.text("sharding.key-values").orElse("")) {
       case "few" -> "at most as many shards as values of " + key;
       case "many" -> key + " can be distributed over any number of shards";
@@ -66,20 +79,23 @@ final class ShardKeyAssessment {
     };
   }
 
-  private String share(String key) {
-    Optional<Integer> most =
+  private String largestShareConsequence(String key) {
+    // One value cannot be split, so a value with 25 % of the load fills one of 4 shards.
+    Optional<Integer> usefulShardsMax =
         declared
             .text("load.largest-key-share")
             .map(share -> share.replace("%", "").strip())
+            // Matches a percentage such as 25 or 0.5.
             .filter(share -> share.matches("\\d{1,3}(\\.\\d{1,9})?"))
             .map(Double::parseDouble)
             .filter(percent -> percent > 0)
             .map(percent -> (int) Math.max(1, Math.floor(100 / percent)));
-    return most.map(n -> "one value of " + key + " fills a whole shard from " + n + " shards on")
+    return usefulShardsMax
+        .map(n -> "one value of " + key + " fills a whole shard from " + n + " shards on")
         .orElse("");
   }
 
-  private String order(String key) {
+  private String orderConsequence(String key) {
     return switch (declared.text("sharding.key-order").orElse("")) {
       case "monotonic" -> "range sharding by " + key + " sends every insert to the last shard";
       case "random" -> "inserts are distributed evenly over the shards";
@@ -87,7 +103,10 @@ final class ShardKeyAssessment {
     };
   }
 
-  /** Keys that grow or dominate; of a sharded system also what its products are known for. */
+  /**
+   * Lists the keys that grow or dominate. For a sharded system, it adds the known hot spots of its
+   * products.
+   */
   Table hotSpots() {
     Table table = Table.of("hot spot", "cause", "remedy");
     String key = declared.text("sharding.key").orElse("the key");
@@ -112,10 +131,10 @@ final class ShardKeyAssessment {
       declared
           .text("messages." + DesignRecordKey.key(broker) + ".key")
           .ifPresent(
-              of ->
+              messageKey ->
                   table.row(
-                      Cell.of("the busiest " + of + " in " + broker),
-                      "messages with the same " + of + " must stay in order",
+                      Cell.of("the busiest " + messageKey + " in " + broker),
+                      "messages with the same " + messageKey + " must stay in order",
                       "a finer key where the order allows it"));
     }
     if (!isSharded()) {
@@ -124,11 +143,11 @@ final class ShardKeyAssessment {
     review.design().clusters().stream()
         .filter(cluster -> cluster.technology().flatMap(Technology::sharding).isPresent())
         .collect(Collectors.groupingBy(Cluster::product, TreeMap::new, Collectors.toList()))
-        .forEach((product, stores) -> product(stores, table));
+        .forEach((product, stores) -> addProductHotSpot(stores, table));
     return table;
   }
 
-  private static void product(List<Cluster> stores, Table table) {
+  private static void addProductHotSpot(List<Cluster> stores, Table table) {
     stores
         .get(0)
         .technology()

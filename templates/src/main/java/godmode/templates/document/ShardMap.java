@@ -9,67 +9,74 @@ import godmode.templates.document.Table.Cell;
 import java.util.List;
 import java.util.Optional;
 
-/** Which share of the data is where, and what moves when the number of places changes. */
+/**
+ * Builds two tables: which share of the data each shard or topic holds, and how much moves when a
+ * shard or partition is added.
+ */
 final class ShardMap {
   private static final int SHARDS_SHOWN = 16;
 
   private final Review review;
   private final DeclaredValues declared;
-  private final String up;
+  private final String pathToRoot;
 
-  ShardMap(Review review, String up) {
+  ShardMap(Review review, String pathToRoot) {
     this.review = review;
     this.declared = review.declared();
-    this.up = up;
+    this.pathToRoot = pathToRoot;
   }
 
   Table shares() {
     Table table = Table.of("shard or topic", "content", "replicas");
-    count().ifPresent(n -> shards(n, table));
+    shardCount().ifPresent(n -> addShardRows(n, table));
     for (MessageChannel channel : review.design().channels()) {
-      channel.fact(Attributes.PARTITIONS).value().ifPresent(n -> topic(channel, n, table));
+      channel.fact(Attributes.PARTITIONS).value().ifPresent(n -> addTopicRow(channel, n, table));
     }
     return table;
   }
 
-  private Optional<Integer> count() {
+  private Optional<Integer> shardCount() {
     return declared
         .text("sharding.shards")
+        // Matches a whole number from 1 to 999,999.
         .filter(n -> n.matches("[1-9]\\d{0,5}"))
         .map(Integer::valueOf)
         .filter(n -> n > 1);
   }
 
-  private void shards(int n, Table table) {
+  private void addShardRows(int shardCount, Table table) {
     String key = declared.text("sharding.key").orElse("the key");
     String strategy = declared.text("sharding.strategy").orElse("");
-    for (int i = 0; i < Math.min(n, SHARDS_SHOWN); i++) {
+    for (int i = 0; i < Math.min(shardCount, SHARDS_SHOWN); i++) {
       String share =
           switch (strategy) {
-            case "hash" -> "hash(" + key + ") mod " + n + " = " + i;
+            case "hash" -> "hash(" + key + ") mod " + shardCount + " = " + i;
             case "consistent-hashing" ->
-                "its arcs of the ring of hash(" + key + "), about " + percent(100.0 / n);
+                "its arcs of the ring of hash(" + key + "), about " + percent(100.0 / shardCount);
             case "range" -> "range " + (i + 1) + " of " + key;
             case "geographic" -> key + " of its location";
             default -> key + " as the directory assigns it";
           };
       table.row(Cell.of("shard " + i), share, "");
     }
-    if (n > SHARDS_SHOWN) {
+    if (shardCount > SHARDS_SHOWN) {
       table.row(
-          Cell.of("shards " + SHARDS_SHOWN + " to " + (n - 1)), "assigned in the same way", "");
+          Cell.of("shards " + SHARDS_SHOWN + " to " + (shardCount - 1)),
+          "assigned in the same way",
+          "");
     }
   }
 
-  private void topic(MessageChannel channel, int partitions, Table table) {
-    List<EvidenceLink> at = EvidenceLink.of(channel.fact(Attributes.PARTITIONS), up);
+  private void addTopicRow(MessageChannel channel, int partitions, Table table) {
+    List<EvidenceLink> at = EvidenceLink.of(channel.fact(Attributes.PARTITIONS), pathToRoot);
     Optional<Integer> brokers = channel.broker().facts().get(Attributes.MEMBERS).value();
-    Optional<Integer> copies = channel.broker().facts().get(Attributes.REPLICATION_FACTOR).value();
+    Optional<Integer> replicationFactor =
+        channel.broker().facts().get(Attributes.REPLICATION_FACTOR).value();
     table.row(
         Cell.linked("topic " + channel.id(), at),
         ValueFormat.count(partitions, "partition"),
-        copies.isPresent() && brokers.isPresent()
-            ? partitions * copies.get()
+        replicationFactor.isPresent() && brokers.isPresent()
+            ? partitions * replicationFactor.get()
                 + " on "
                 + ValueFormat.count(brokers.get(), "broker")
                 + " of "
@@ -79,25 +86,31 @@ final class ShardMap {
 
   Table moves() {
     Table table = Table.of("change", "data moved");
-    count()
+    shardCount()
         .ifPresent(
-            n -> {
+            shardCount -> {
               String key = declared.text("sharding.key").orElse("the key");
-              String more = n + " to " + (n + 1) + " shards";
+              String addedShard = shardCount + " to " + (shardCount + 1) + " shards";
+              // With "hash mod n", only 1 in n + 1 keys stays. With consistent hashing, only the
+              // new shard's
+              // share moves. Splitting a range moves half of one shard.
               switch (declared.text("sharding.strategy").orElse("")) {
                 case "hash" ->
                     table.row(
-                        Cell.of(more),
-                        percent(100.0 * n / (n + 1))
+                        Cell.of(addedShard),
+                        percent(100.0 * shardCount / (shardCount + 1))
                             + " of all values of "
                             + key
                             + ", unless slots are fixed and move as a whole");
                 case "consistent-hashing" ->
-                    table.row(Cell.of(more), percent(100.0 / (n + 1)) + " of all values of " + key);
+                    table.row(
+                        Cell.of(addedShard),
+                        percent(100.0 / (shardCount + 1)) + " of all values of " + key);
                 case "range" ->
                     table.row(
                         Cell.of("a range of " + key + " is split"),
-                        percent(50.0 / n) + " of the data, if all ranges are of the same size");
+                        percent(50.0 / shardCount)
+                            + " of the data, if all ranges are of the same size");
                 default -> {}
               }
             });
@@ -106,12 +119,18 @@ final class ShardMap {
           .fact(Attributes.PARTITIONS)
           .value()
           .ifPresent(
-              n ->
+              partitions ->
                   table.row(
                       Cell.of(
-                          "topic " + channel.id() + ": " + n + " to " + (n + 1) + " partitions"),
+                          "topic "
+                              + channel.id()
+                              + ": "
+                              + partitions
+                              + " to "
+                              + (partitions + 1)
+                              + " partitions"),
                       "none, but "
-                          + percent(100.0 * n / (n + 1))
+                          + percent(100.0 * partitions / (partitions + 1))
                           + " of the keys go to another partition from then on, which breaks their"
                           + " order once"));
     }

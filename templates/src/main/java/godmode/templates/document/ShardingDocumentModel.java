@@ -5,16 +5,17 @@ import godmode.core.review.Review;
 import java.util.Map;
 
 /**
- * What the sharding document prints.
+ * The contents of the sharding document.
  *
  * @param decision the strategy with its key; empty while undecided
+ * @param because the reason that the design record gives for it
  * @param criteria how good the key is
- * @param load what the system has to carry
- * @param outgrown what to do with each store before it is sharded
- * @param hotSpots where load gathers
- * @param map which share of the keys or of a topic is where
+ * @param load the expected load
+ * @param outgrown how to scale each store before it is sharded
+ * @param hotSpots where load concentrates
+ * @param map which share of the keys or of a topic each shard holds
  * @param moves what changes with one more shard or partition
- * @param strategies the alternatives, where one of them was chosen
+ * @param strategies the alternatives to the chosen strategy; no rows if none is chosen
  */
 public record ShardingDocumentModel(
     DocumentInputs.Heading head,
@@ -33,20 +34,20 @@ public record ShardingDocumentModel(
     Review review = inputs.review();
     DeclaredValues declared = review.declared();
     String strategy = declared.text("sharding.strategy").orElse("");
-    boolean sharded = !strategy.isEmpty() && !strategy.equals("none");
-    ShardKeyAssessment key = new ShardKeyAssessment(review, inputs.up());
+    boolean isSharded = !strategy.isEmpty() && !strategy.equals("none");
+    ShardKeyAssessment keyAssessment = new ShardKeyAssessment(review, inputs.up());
     ShardMap map = new ShardMap(review, inputs.up());
     return new ShardingDocumentModel(
         inputs.heading(),
         new DecisionPhrases(declared).sharding(),
         declared.text("sharding.because").orElse(""),
-        key.criteria(),
+        keyAssessment.criteria(),
         inputs.declared().load(),
         ScalingLimitRows.table(review, inputs.up()),
-        key.hotSpots(),
+        keyAssessment.hotSpots(),
         map.shares(),
         map.moves(),
-        sharded
+        isSharded
             ? AlternativesTable.of("sharding", Map.of(review.system(), strategy))
             : Table.of("strategy"),
         inputs.concerns());

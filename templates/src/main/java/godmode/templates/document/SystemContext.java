@@ -15,10 +15,11 @@ public record SystemContext(String name, String text) {
   /** The lines that have something to say. */
   static List<SystemContext> of(Review review) {
     ArchitectureStyle style = review.topology().classification();
-    String kind = style.kind().equals("unknown") ? "" : style.kind().replace('-', ' ') + ": ";
+    String stylePrefix =
+        style.kind().equals("unknown") ? "" : style.kind().replace('-', ' ') + ": ";
     return Stream.of(
             new SystemContext("Purpose", review.declared().text("system.purpose").orElse("")),
-            new SystemContext("Structure", kind + style.because()),
+            new SystemContext("Structure", stylePrefix + style.because()),
             new SystemContext("Targets", targets(review.declared())))
         .filter(line -> !line.text().isEmpty())
         .toList();
@@ -26,24 +27,28 @@ public record SystemContext(String name, String text) {
 
   private static String targets(DeclaredValues declared) {
     return Stream.of(
-            said(declared, "topology").map(text -> text.replace('-', ' ')),
-            said(declared, "availability").map(text -> text + " availability"),
-            said(declared, "partition-tolerance")
+            chosenValue(declared, "topology").map(text -> text.replace('-', ' ')),
+            chosenValue(declared, "availability").map(text -> text + " availability"),
+            chosenValue(declared, "partition-tolerance")
                 .map(
                     text ->
                         text.equals("must-survive")
                             ? "must tolerate network partitions"
                             : "runs in one data center"),
-            said(declared, "latency.p50").map(text -> "p50 latency " + text),
-            said(declared, "latency.p99").map(text -> "p99 latency " + text),
-            said(declared, "volume").map(text -> text + " of data"),
-            said(declared, "growth").map(text -> "growth " + text),
-            said(declared, "read-write-ratio").map(text -> text + " reads to writes"))
+            chosenValue(declared, "latency.p50").map(text -> "p50 latency " + text),
+            chosenValue(declared, "latency.p99").map(text -> "p99 latency " + text),
+            chosenValue(declared, "volume").map(text -> text + " of data"),
+            chosenValue(declared, "growth").map(text -> "growth " + text),
+            chosenValue(declared, "read-write-ratio").map(text -> text + " reads to writes"))
         .flatMap(Optional::stream)
         .collect(Collectors.joining(", "));
   }
 
-  private static Optional<String> said(DeclaredValues declared, String field) {
+  /**
+   * Returns a target that a person chose. An accepted proposal is left out, because nobody decided
+   * on it.
+   */
+  private static Optional<String> chosenValue(DeclaredValues declared, String field) {
     String path = "system." + field;
     return declared
         .text(path)

@@ -33,7 +33,7 @@ final class SystemTables {
   /**
    * @param review that of one deployment
    */
-  static Table components(Review review, String up) {
+  static Table components(Review review, String pathToRoot) {
     Design design = review.design();
     Table table = Table.of("component", "type", "technology", "instances");
     for (Component component : review.topology().components()) {
@@ -42,7 +42,7 @@ final class SystemTables {
           store.map(RuleSubject.class::cast).or(() -> design.service(component.id()));
       if (component.type() != ComponentType.USER && subject.isPresent()) {
         table.row(
-            Cell.linked(component.id(), EvidenceLink.of(component, up)),
+            Cell.linked(component.id(), EvidenceLink.of(component, pathToRoot)),
             component.type().word().replace('-', ' '),
             store
                 .flatMap(Cluster::technology)
@@ -56,8 +56,8 @@ final class SystemTables {
   }
 
   /** Stores with the same backups and the same protection share a row. */
-  static Table backups(List<StoreRecovery> stores, String up) {
-    Map<List<String>, List<StoreRecovery>> alike =
+  static Table backups(List<StoreRecovery> stores, String pathToRoot) {
+    Map<List<String>, List<StoreRecovery>> storesByCells =
         stores.stream()
             .collect(
                 Collectors.groupingBy(
@@ -65,12 +65,15 @@ final class SystemTables {
                     LinkedHashMap::new,
                     Collectors.toList()));
     Table table = Table.of("store", "backup", "details", "if it is removed from the files");
-    alike.forEach(
-        (cells, same) ->
+    storesByCells.forEach(
+        (cells, rowStores) ->
             table.row(
                 Cell.linked(
-                    SharedPhrases.list(same.stream().map(StoreRecovery::component).toList()),
-                    same.size() == 1 ? EvidenceLink.first(same.get(0).evidence(), up) : List.of()),
+                    SharedPhrases.list(rowStores.stream().map(StoreRecovery::component).toList()),
+                    // One link cannot stand for several stores.
+                    rowStores.size() == 1
+                        ? EvidenceLink.first(rowStores.get(0).evidence(), pathToRoot)
+                        : List.of()),
                 cells.toArray(String[]::new)));
     return table;
   }
@@ -110,11 +113,11 @@ final class SystemTables {
     return fate.because().isEmpty() ? outcome : outcome + ": " + fate.because();
   }
 
-  static Table messages(List<DeliveryRow> paths, String up) {
+  static Table messages(List<DeliveryRow> paths, String pathToRoot) {
     Table table = Table.of("producer → channel → consumer", "guarantee", "why");
     for (DeliveryRow path : paths) {
       table.row(
-          Cell.linked(path.path(), EvidenceLink.first(path.at().stream().toList(), up)),
+          Cell.linked(path.path(), EvidenceLink.first(path.at().stream().toList(), pathToRoot)),
           path.guarantee() == Guarantee.NEITHER
               ? "can be lost and repeated"
               : path.guarantee().word(),
@@ -123,7 +126,10 @@ final class SystemTables {
     return table;
   }
 
-  /** Reports count further ways to lose a message; the document names them. */
+  /**
+   * Returns the reason for a guarantee. Reports only count further ways to lose a message; the
+   * document names each.
+   */
   private static String reason(DeliveryRow path) {
     List<String> losses =
         path.causes().stream()
@@ -134,7 +140,10 @@ final class SystemTables {
     return losses.size() > 1 ? "lost if " + String.join("; if ", losses) : path.reason();
   }
 
-  /** What a plan needs, by store; empty for a system that files deploy. */
+  /**
+   * Lists the settings that each store of a planned system needs; empty for a system that files
+   * deploy.
+   */
   static Table plannedSettings(Review review) {
     Table table = Table.of("store", "settings");
     PlannedStoreSettings.of(review).forEach((store, needed) -> table.row(Cell.of(store), needed));

@@ -59,7 +59,7 @@ public final class Table {
     return this;
   }
 
-  private List<Integer> columns() {
+  private List<Integer> nonEmptyColumns() {
     return IntStream.range(0, heads.size())
         .filter(i -> rows.stream().anyMatch(row -> !row.get(i).text().isBlank()))
         .boxed()
@@ -68,12 +68,12 @@ public final class Table {
 
   /** The heads of the columns that have text. */
   public List<String> getHeads() {
-    return columns().stream().map(heads::get).toList();
+    return nonEmptyColumns().stream().map(heads::get).toList();
   }
 
   /** The rows, without empty columns; a cell without text has a dash. */
   public List<List<Cell>> getRows() {
-    List<Integer> columns = columns();
+    List<Integer> columns = nonEmptyColumns();
     return rows.stream()
         .map(
             row ->

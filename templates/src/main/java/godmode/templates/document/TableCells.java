@@ -13,7 +13,7 @@ final class TableCells {
 
   private TableCells() {}
 
-  /** A store as the first environment has it that runs it. */
+  /** Returns a store from the first environment that runs it. */
   static Optional<Cluster> cluster(Review review, String id) {
     return review.designs().stream().flatMap(design -> design.cluster(id).stream()).findFirst();
   }
@@ -29,10 +29,11 @@ final class TableCells {
   }
 
   /** The first names up to a number, and how many more there are. */
-  static String some(List<String> names, int shown) {
-    int more = names.size() - shown;
-    return more > 1
-        ? String.join(", ", names.subList(0, shown)) + " and " + more + " more"
+  static String some(List<String> names, int shownCount) {
+    int hiddenCount = names.size() - shownCount;
+    // "and 1 more" would take as much room as the name itself.
+    return hiddenCount > 1
+        ? String.join(", ", names.subList(0, shownCount)) + " and " + hiddenCount + " more"
         : String.join(", ", names);
   }
 }

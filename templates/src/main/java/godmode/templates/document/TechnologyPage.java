@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the catalog knows of a technology, as Markdown: what it promises as it comes, which defaults
- * endanger what, and where that is written. What nobody compared with its source says so.
+ * Writes the catalog entry of a technology as Markdown: what it guarantees by default, which
+ * defaults are risky, and the sources. A fact that nobody compared with its source is marked as
+ * unverified.
  */
 public final class TechnologyPage {
   private final List<String> lines = new ArrayList<>();
@@ -73,19 +74,20 @@ public final class TechnologyPage {
 
   private void endSection() {
     int last = lines.size() - 1;
+    // An empty section is three lines at the end: a blank line, the heading and a blank line.
     if (last > 1 && lines.get(last).isEmpty() && lines.get(last - 1).startsWith("## ")) {
       lines.subList(last - 2, last + 1).clear();
     }
   }
 
-  private void fact(String text, SourceCitations citations) {
-    lines.add("- " + text + mark(citations));
+  private void addFact(String text, SourceCitations citations) {
+    lines.add("- " + text + unverifiedMark(citations));
     if (!citations.sources().isEmpty()) {
       lines.add("  source: " + String.join("; ", citations.sources()));
     }
   }
 
-  private static String mark(SourceCitations citations) {
+  private static String unverifiedMark(SourceCitations citations) {
     if (citations.unverified()) {
       return " (unverified)";
     }
@@ -93,11 +95,11 @@ public final class TechnologyPage {
   }
 
   private void cap(CapStance cap) {
-    fact("in a partition: " + cap.stance().word() + more(cap.note()), cap.provenance());
+    addFact("in a partition: " + cap.stance().word() + noteSuffix(cap.note()), cap.provenance());
   }
 
   private void pacelc(PacelcStance pacelc) {
-    fact(
+    addFact(
         pacelc.stance().word()
             + " with "
             + pacelc.when()
@@ -106,7 +108,7 @@ public final class TechnologyPage {
   }
 
   private void consensus(ConsensusProfile consensus) {
-    fact(
+    addFact(
         "agreement: " + consensus.protocol().word() + " (" + consensus.note() + ")",
         consensus.provenance());
   }
@@ -114,36 +116,38 @@ public final class TechnologyPage {
   private void consistency(ConsistencyOptions consistency) {
     consistency.read().ifPresent(read -> levels("reads", read, consistency.provenance()));
     consistency.write().ifPresent(write -> levels("writes", write, consistency.provenance()));
-    consistency.isolation().ifPresent(of -> levels("isolation", of, consistency.provenance()));
+    consistency
+        .isolation()
+        .ifPresent(isolation -> levels("isolation", isolation, consistency.provenance()));
   }
 
-  private void levels(String what, ConsistencyOptions.Levels levels, SourceCitations citations) {
-    fact(
-        what
+  private void levels(String label, ConsistencyOptions.Levels levels, SourceCitations citations) {
+    addFact(
+        label
             + ": "
             + levels.standard()
             + (levels.levels().isEmpty() ? "" : ", of " + String.join(", ", levels.levels()))
-            + more(levels.note()),
+            + noteSuffix(levels.note()),
         citations);
   }
 
   private void fencing(FencingSupport fencing) {
-    fact("fencing token: " + fencing.token() + more(fencing.how()), fencing.provenance());
+    addFact("fencing token: " + fencing.token() + noteSuffix(fencing.how()), fencing.provenance());
   }
 
   private void quorum(QuorumModel quorum) {
     List<String> parts = new ArrayList<>();
     quorum.formula().ifPresent(formula -> parts.add(formula + " of n must agree"));
     quorum.recommended().ifPresent(sizes -> parts.add("recommended: " + sizes));
-    quorum.maximum().ifPresent(most -> parts.add("at most " + most));
+    quorum.maximum().ifPresent(maximum -> parts.add("at most " + maximum));
     parts.add("an even number is " + quorum.even().word());
     parts.addAll(quorum.invariants());
     quorum.note().ifPresent(parts::add);
-    fact(quorum.of() + ": " + String.join("; ", parts), quorum.provenance());
+    addFact(quorum.of() + ": " + String.join("; ", parts), quorum.provenance());
   }
 
   private void setting(DocumentedSetting setting) {
-    fact(
+    addFact(
         "`"
             + setting.key()
             + "` is "
@@ -155,26 +159,26 @@ public final class TechnologyPage {
             + setting.risk().word()
             + ". "
             + setting.why()
-            + more(setting.note()),
+            + noteSuffix(setting.note()),
         setting.provenance());
   }
 
   private void timing(DefaultTimeout timing) {
-    fact(timing.key() + ": " + timing.value(), timing.provenance());
+    addFact(timing.key() + ": " + timing.value(), timing.provenance());
   }
 
   private void analysis(FaultInjectionStudy analysis) {
-    fact(
+    addFact(
         analysis.target() + " (" + analysis.year() + "): " + analysis.finding(),
         analysis.provenance());
     lines.add("  " + analysis.address());
   }
 
   private void remark(TechnologyNote remark) {
-    fact(remark.about() + ": " + remark.text(), remark.provenance());
+    addFact(remark.about() + ": " + remark.text(), remark.provenance());
   }
 
-  private static String more(Optional<String> note) {
+  private static String noteSuffix(Optional<String> note) {
     return note.map(text -> "; " + text).orElse("");
   }
 }

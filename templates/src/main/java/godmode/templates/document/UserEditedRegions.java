@@ -6,35 +6,39 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The regions in which people write: what stands between {@code <!-- keep:NAME -->} and {@code <!--
- * /keep -->}. Nothing that a person wrote there is ever lost: a region without an end goes on to
- * the next one, and a region that the new text no longer has is put at its end.
+ * Preserves what people write in a generated document, between {@code <!-- keep:NAME -->} and
+ * {@code <!-- /keep -->}. None of it is ever lost: a region without an end marker extends to the
+ * next region, and a region that the new text lacks is appended to it.
  */
 final class UserEditedRegions {
+
+  /** Matches the line {@code <!-- keep:notes -->}; group 1 is the name of the region. */
   private static final Pattern OPEN =
       Pattern.compile("^<!-- keep:([A-Za-z0-9_-]+) -->[ \\t]*$", Pattern.MULTILINE);
+
   private static final Pattern CLOSE =
       Pattern.compile("^<!-- /keep -->[ \\t]*$", Pattern.MULTILINE);
 
   private UserEditedRegions() {}
 
   /** The fresh text with what people wrote in the old one. */
-  static String carry(String old, String fresh) {
-    Map<String, String> kept = regions(old.replace("\r\n", "\n"));
+  static String carry(String oldText, String newText) {
+    Map<String, String> oldRegionsByName = regions(oldText.replace("\r\n", "\n"));
     StringBuilder out = new StringBuilder();
-    int from = 0;
-    Matcher open = OPEN.matcher(fresh);
-    Matcher close = CLOSE.matcher(fresh);
-    while (open.find(from) && close.find(open.end())) {
-      out.append(fresh, from, open.end() + 1);
-      String present = fresh.substring(open.end() + 1, close.start());
-      String written = kept.remove(open.group(1));
-      out.append(written == null ? present : written);
-      out.append(fresh, close.start(), close.end());
-      from = close.end();
+    int position = 0;
+    Matcher startMarker = OPEN.matcher(newText);
+    Matcher endMarker = CLOSE.matcher(newText);
+    while (startMarker.find(position) && endMarker.find(startMarker.end())) {
+      // The added 1 is the line break after the marker.
+      out.append(newText, position, startMarker.end() + 1);
+      String generatedContent = newText.substring(startMarker.end() + 1, endMarker.start());
+      String userContent = oldRegionsByName.remove(startMarker.group(1));
+      out.append(userContent == null ? generatedContent : userContent);
+      out.append(newText, endMarker.start(), endMarker.end());
+      position = endMarker.end();
     }
-    out.append(fresh.substring(from));
-    kept.forEach((name, text) -> append(out, name, text));
+    out.append(newText.substring(position));
+    oldRegionsByName.forEach((name, text) -> append(out, name, text));
     return out.toString();
   }
 
@@ -48,26 +52,28 @@ final class UserEditedRegions {
   /** The text of each region, with its line ends; a name that occurs twice has both texts. */
   private static Map<String, String> regions(String text) {
     Map<String, String> regions = new LinkedHashMap<>();
-    Matcher open = OPEN.matcher(text);
-    int from = 0;
-    while (open.find(from)) {
-      int begin = Math.min(text.length(), open.end() + 1);
-      String name = open.group(1);
-      int end = end(text, begin);
-      regions.merge(name, lines(text.substring(begin, end)), String::concat);
-      from = end;
+    Matcher startMarker = OPEN.matcher(text);
+    int position = 0;
+    while (startMarker.find(position)) {
+      int begin = Math.min(text.length(), startMarker.end() + 1);
+      String name = startMarker.group(1);
+      int end = regionEnd(text, begin);
+      regions.merge(name, withFinalLineBreak(text.substring(begin, end)), String::concat);
+      position = end;
     }
     return regions;
   }
 
-  private static int end(String text, int begin) {
-    Matcher close = CLOSE.matcher(text);
-    int end = close.find(begin) ? close.start() : text.length();
-    Matcher next = OPEN.matcher(text);
-    return next.find(begin) && next.start() < end ? next.start() : end;
+  private static int regionEnd(String text, int begin) {
+    Matcher endMarker = CLOSE.matcher(text);
+    int end = endMarker.find(begin) ? endMarker.start() : text.length();
+    Matcher nextStartMarker = OPEN.matcher(text);
+    return nextStartMarker.find(begin) && nextStartMarker.start() < end
+        ? nextStartMarker.start()
+        : end;
   }
 
-  private static String lines(String text) {
+  private static String withFinalLineBreak(String text) {
     return text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
   }
 }

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The result of a change in one line: the danger of applying it first, then the state after it. */
+/**
+ * Summarizes a change in one line: first whether applying it is dangerous, then which stores are
+ * better or worse afterward.
+ */
 public final class ChangeHeading {
   /** More stores than this are counted instead of named. */
   private static final int NAMED_MAX = 2;
@@ -37,28 +40,34 @@ public final class ChangeHeading {
   public static String of(Review review, ReportRequest request) {
     List<ChangeRow> changes = ChangeRow.of(review, request);
     List<String> parts = new ArrayList<>();
-    List<String> endangered = endangered(review);
-    if (!endangered.isEmpty()) {
+    List<String> endangeredStores = endangered(review);
+    if (!endangeredStores.isEmpty()) {
       parts.add(
           "dangerous to apply to "
-              + (endangered.size() > NAMED_MAX
-                  ? endangered.size() + " stores"
-                  : String.join(" and ", endangered)));
+              + (endangeredStores.size() > NAMED_MAX
+                  ? endangeredStores.size() + " stores"
+                  : String.join(" and ", endangeredStores)));
     }
-    List<String> gaps = gaps(request);
-    boolean isUneventful = endangered.isEmpty() && gaps.isEmpty() && request.changes().isPresent();
+    List<String> uncertainties = uncertainties(request);
+    // "No store gets worse" is claimed only if nothing is dangerous or unknown.
+    boolean isUneventful =
+        endangeredStores.isEmpty() && uncertainties.isEmpty() && request.changes().isPresent();
     if (hasDirection(changes) || isUneventful) {
       parts.add(SummaryLines.ofChanges(changes));
     }
-    if (endangered.isEmpty()
+    // Effects on the system as a whole are named only if no store has worse news.
+    if (endangeredStores.isEmpty()
         && changes.stream().noneMatch(it -> it.direction() == ChangeDirection.WORSE)) {
       SystemChangeRows.of(review, request).summary().ifPresent(parts::add);
     }
-    parts.addAll(gaps);
-    long unjudged =
+    parts.addAll(uncertainties);
+    long unjudgedStoreCount =
         request.transitions().unjudged().stream().map(it -> it.component()).distinct().count();
-    if (unjudged > 0) {
-      parts.add("what applying it does to " + ValueFormat.count(unjudged, "store") + " is unknown");
+    if (unjudgedStoreCount > 0) {
+      parts.add(
+          "what applying it does to "
+              + ValueFormat.count(unjudgedStoreCount, "store")
+              + " is unknown");
     }
     return parts.isEmpty() ? "no new danger" : String.join("; ", parts);
   }
@@ -67,35 +76,38 @@ public final class ChangeHeading {
   public static boolean hasNews(Review review, ReportRequest request) {
     return !endangered(review).isEmpty()
         || !request.transitions().unjudged().isEmpty()
-        || !gaps(request).isEmpty()
+        || !uncertainties(request).isEmpty()
         || SystemChangeRows.of(review, request).summary().isPresent()
         || hasDirection(ChangeRow.of(review, request));
   }
 
   /** Why it is not known that no store gets worse. */
-  private static List<String> gaps(ReportRequest request) {
-    List<String> gaps = new ArrayList<>();
+  private static List<String> uncertainties(ReportRequest request) {
+    List<String> clauses = new ArrayList<>();
     request
         .changes()
         .ifPresent(
             since -> {
               if (!since.unread().isEmpty()) {
-                gaps.add(
+                clauses.add(
                     "the change to "
                         + ValueFormat.count(since.unread().size(), "file")
                         + " could not be checked in full");
               }
-              long undecided =
+              long undecidedStoreCount =
                   since.changes().stream()
                       .filter(Change::isUndecided)
                       .map(Change::component)
                       .distinct()
                       .count();
-              if (undecided > 0) {
-                gaps.add("the effect on " + ValueFormat.count(undecided, "store") + " is unknown");
+              if (undecidedStoreCount > 0) {
+                clauses.add(
+                    "the effect on "
+                        + ValueFormat.count(undecidedStoreCount, "store")
+                        + " is unknown");
               }
             });
-    return gaps;
+    return clauses;
   }
 
   /** A line for each of the first changed files that could not be read in full. */

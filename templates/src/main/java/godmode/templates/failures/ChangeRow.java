@@ -40,31 +40,34 @@ public record ChangeRow(
 
   /** The rows of a report, the worst first; none without {@code --since}. */
   public static List<ChangeRow> of(Review review, ReportRequest request) {
-    Map<List<Object>, List<Change>> alike = new LinkedHashMap<>();
+    Map<List<Object>, List<Change>> equalChanges = new LinkedHashMap<>();
     for (Change change :
         request.changes().map(FailureChangesSinceRevision::changes).orElse(List.of())) {
-      alike
+      equalChanges
           .computeIfAbsent(
               List.of(change.direction(), change.component(), change.message()),
               unused -> new ArrayList<>())
           .add(change);
     }
-    Set<String> withTransition =
+    Set<String> componentsWithTransition =
         request.transitions().found().stream()
             .map(Transition::component)
             .collect(Collectors.toSet());
-    return alike.values().stream()
+    return equalChanges.values().stream()
         .filter(
             changes ->
                 !isPlainRemoval(changes.get(0))
-                    || !withTransition.contains(changes.get(0).component()))
+                    || !componentsWithTransition.contains(changes.get(0).component()))
         .map(changes -> of(changes, review))
         .sorted(
             Comparator.comparing(ChangeRow::direction).thenComparing(row -> row.finding.isEmpty()))
         .toList();
   }
 
-  /** A transition says more than that the store is gone. */
+  /**
+   * Whether a change only says that a store was removed. A transition for the same store says more,
+   * and replaces it.
+   */
   private static boolean isPlainRemoval(Change change) {
     return change.direction() == ChangeDirection.NEUTRAL && change.topic().equals("removed");
   }
@@ -82,6 +85,8 @@ public record ChangeRow(
         changes.stream().map(Change::environment).distinct().sorted().toList(),
         first.evidence().stream().findFirst(),
         finding,
+        // A change that deserves a finding but has none was accepted, if an acceptance confirms
+        // that.
         finding.isEmpty()
             && first.isFinding()
             && review.accepted().stream().anyMatch(it -> isAbout(it.finding(), first)));

@@ -17,11 +17,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Message paths with the same guarantee for the same reason, in a report for people.
+ * A report row for message paths that have the same guarantee for the same reason.
  *
- * @param path such as {@code api → emails → mailer}, with a question mark for what was not found
- * @param reason the first cause, and what the judgment lacks
- * @param causes of the first path
+ * @param path such as {@code api → emails → mailer}, with a question mark for a part not found
+ * @param reason the first cause, and the facts that the judgment lacks
+ * @param causes the causes of the first path
  */
 public record DeliveryRow(
     String path,
@@ -35,7 +35,7 @@ public record DeliveryRow(
     causes = List.copyOf(causes);
   }
 
-  /** Keeps the order, and folds paths that differ only in producers and channels. */
+  /** Merges the paths that differ only in producers and channels, and keeps their order. */
   public static List<DeliveryRow> of(List<Delivery> deliveries) {
     return deliveries.stream()
         .collect(
@@ -45,27 +45,27 @@ public record DeliveryRow(
                 Collectors.toList()))
         .values()
         .stream()
-        .map(DeliveryRow::folded)
+        .map(DeliveryRow::merge)
         .toList();
   }
 
-  private static DeliveryRow folded(List<Delivery> alike) {
-    Delivery first = alike.get(0);
+  private static DeliveryRow merge(List<Delivery> deliveries) {
+    Delivery first = deliveries.get(0);
     return new DeliveryRow(
         String.join(
             " → ",
-            names(alike, MessagePath::producer),
-            names(alike, MessagePath::channel),
-            names(alike, MessagePath::consumer)),
+            names(deliveries, MessagePath::producer),
+            names(deliveries, MessagePath::channel),
+            names(deliveries, MessagePath::consumer)),
         first.guarantee(),
         reason(first),
         first.evidence().stream().findFirst(),
         first.causes());
   }
 
-  private static String names(List<Delivery> alike, Function<MessagePath, String> part) {
+  private static String names(List<Delivery> deliveries, Function<MessagePath, String> part) {
     List<String> names =
-        alike.stream()
+        deliveries.stream()
             .map(Delivery::path)
             .map(part)
             .map(it -> it.isEmpty() ? "?" : SharedPhrases.component(it))
@@ -75,9 +75,9 @@ public record DeliveryRow(
   }
 
   private static String reason(Delivery delivery) {
-    Judgment whole = delivery.whole();
+    Judgment judgment = delivery.whole();
     List<String> clauses = new ArrayList<>();
-    List<String> losses = whole.losses().stream().map(DeliveryCause::when).distinct().toList();
+    List<String> losses = judgment.losses().stream().map(DeliveryCause::when).distinct().toList();
     if (!losses.isEmpty()) {
       clauses.add(
           "lost if "
@@ -85,18 +85,21 @@ public record DeliveryRow(
               + (losses.size() == 1
                   ? ""
                   : ", and in " + ValueFormat.count(losses.size() - 1, "more case")));
-    } else if (whole.idempotent()) {
+    } else if (judgment.idempotent()) {
       clauses.add("a repeat changes nothing");
-    } else if (!whole.repeats().isEmpty()) {
-      DeliveryCause repeat = whole.cause(Hazard.OUTLIVES_LEASE).orElse(whole.repeats().get(0));
+    } else if (!judgment.repeats().isEmpty()) {
+      // Work that outlives its lease repeats without any fault, so that cause comes first.
+      DeliveryCause repeat =
+          judgment.cause(Hazard.OUTLIVES_LEASE).orElse(judgment.repeats().get(0));
       clauses.add(
           "repeated if "
               + repeat.when()
               + (delivery.harmOfRepeat().isPresent() ? ", which does harm" : ""));
     }
     if (delivery.guarantee() == Guarantee.UNKNOWN) {
-      clauses.add("it is unknown " + whole.unknowns().get(0).what());
+      clauses.add("it is unknown " + judgment.unknowns().get(0).what());
     }
+    // A loss that was found holds whatever the missing parts do.
     if (!delivery.notFound().isEmpty() && losses.isEmpty()) {
       clauses.add("judged without the " + String.join(" and the ", delivery.notFound()));
     }
