@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What happens to each store under each fault: production first, the worst rows first, equal rows
- * and equal environments folded.
+ * The table of what happens to each store under each fault. Production comes first, and within an
+ * environment the worst rows. Equal rows and equal environments are merged.
  *
  * @param columns the faults that apply to some store
  * @param unknown stores that are left out because none of their outcomes is known
@@ -68,7 +68,7 @@ public record FailureTable(
 
     /** The number of members in parentheses after a space; empty if it is unknown. */
     public String size() {
-      return members.map(n -> " (" + n + ")").orElse("");
+      return members.map(count -> " (" + count + ")").orElse("");
     }
 
     private OutcomeLabel[] worstFirst() {
@@ -76,6 +76,7 @@ public record FailureTable(
     }
   }
 
+  /** Everything that a row shows except the names. Stores with an equal shape share a row. */
   private record Shape(Optional<Integer> members, List<OutcomeLabel> cells) {}
 
   /**
@@ -84,28 +85,30 @@ public record FailureTable(
    * @param complete whether to include environments for development and stores without a known
    *     outcome
    */
-  public static FailureTable of(List<StoreAnalysis> all, boolean complete) {
-    List<StoreAnalysis> deployed = complete ? all : deployed(all);
+  public static FailureTable of(List<StoreAnalysis> allStores, boolean complete) {
+    List<StoreAnalysis> deployed = complete ? allStores : deployed(allStores);
+    // Unused buckets and unknown stores stay in the table if it would be empty without them.
     boolean foldsBuckets =
         !complete && !deployed.stream().allMatch(StoreAnalysis::isUnattachedBucket);
-    Map<Boolean, List<StoreAnalysis>> byFolding =
+    Map<Boolean, List<StoreAnalysis>> storesByIsFolded =
         deployed.stream()
             .collect(Collectors.partitioningBy(it -> foldsBuckets && it.isUnattachedBucket()));
-    List<StoreAnalysis> relevant = byFolding.getOrDefault(false, List.of());
+    List<StoreAnalysis> relevant = storesByIsFolded.getOrDefault(false, List.of());
     boolean leavesOutUnknown = !complete && !relevant.stream().allMatch(FailureTable::isUnknown);
     List<StoreAnalysis> stores =
         relevant.stream().filter(it -> !leavesOutUnknown || !isUnknown(it)).toList();
-    Set<String> named =
+    Set<String> namedComponents =
         stores.stream()
             .map(StoreAnalysis::component)
             .collect(Collectors.toCollection(HashSet::new));
+    // This leaves each component once, and none that has a row in some environment.
     List<StoreAnalysis> unknown =
-        relevant.stream().filter(it -> named.add(it.component())).toList();
+        relevant.stream().filter(it -> namedComponents.add(it.component())).toList();
     List<FaultWords> columns =
         Stream.of(Fault.values()).filter(it -> applies(it, stores)).map(FaultWords::of).toList();
     List<Environment> omitted =
         new ArrayList<>(
-            all.stream()
+            allStores.stream()
                 .map(StoreAnalysis::environment)
                 .filter(Environment::isForDevelopment)
                 .distinct()
@@ -116,7 +119,7 @@ public record FailureTable(
         columns,
         sections(stores, columns),
         unknown,
-        byFolding.getOrDefault(true, List.of()),
+        storesByIsFolded.getOrDefault(true, List.of()),
         omitted);
   }
 
@@ -147,23 +150,27 @@ public record FailureTable(
                             Comparator.comparingInt(FailureTable::rank)
                                 .thenComparing(Comparator.naturalOrder())),
                     Collectors.toList()));
-    Map<Map<String, Shape>, List<Environment>> alike = new LinkedHashMap<>();
+    Map<Map<String, Shape>, List<Environment>> environmentsByShapes = new LinkedHashMap<>();
     byEnvironment.forEach(
-        (environment, its) -> {
+        (environment, environmentStores) -> {
           Map<String, Shape> shapes = new TreeMap<>();
-          its.forEach(store -> shapes.put(store.component(), shape(store, columns)));
-          alike.computeIfAbsent(shapes, unused -> new ArrayList<>()).add(environment);
+          environmentStores.forEach(store -> shapes.put(store.component(), shape(store, columns)));
+          environmentsByShapes
+              .computeIfAbsent(shapes, unused -> new ArrayList<>())
+              .add(environment);
         });
-    Set<List<Object>> listed = new HashSet<>();
+    Set<List<Object>> listedRows = new HashSet<>();
     List<Section> sections = new ArrayList<>();
-    for (List<Environment> environments : alike.values()) {
-      List<StoreAnalysis> its = byEnvironment.getOrDefault(environments.get(0), List.of());
+    for (List<Environment> environments : environmentsByShapes.values()) {
+      List<StoreAnalysis> sectionStores =
+          byEnvironment.getOrDefault(environments.get(0), List.of());
       List<StoreAnalysis> unlisted =
-          its.stream()
-              .filter(it -> listed.add(List.of(it.component(), shape(it, columns))))
+          sectionStores.stream()
+              .filter(it -> listedRows.add(List.of(it.component(), shape(it, columns))))
               .toList();
       sections.add(
-          new Section(environments, rows(unlisted, columns), its.size() - unlisted.size()));
+          new Section(
+              environments, rows(unlisted, columns), sectionStores.size() - unlisted.size()));
     }
     return sections;
   }
@@ -174,25 +181,27 @@ public record FailureTable(
   }
 
   /** The stores outside of development, or all if there are no others, without alarm topics. */
-  static List<StoreAnalysis> deployed(List<StoreAnalysis> all) {
-    List<StoreAnalysis> stores = all.stream().filter(it -> !it.isAlarmTopic()).toList();
+  static List<StoreAnalysis> deployed(List<StoreAnalysis> allStores) {
+    List<StoreAnalysis> stores = allStores.stream().filter(it -> !it.isAlarmTopic()).toList();
     List<StoreAnalysis> deployed =
         stores.stream().filter(it -> !it.environment().isForDevelopment()).toList();
     return deployed.isEmpty() ? stores : deployed;
   }
 
+  /** Orders the sections: production, probably production, other environments, development. */
   private static int rank(Environment environment) {
     if (environment.isForDevelopment()) {
       return 3;
     }
-    boolean likely =
+    boolean isProbablyProduction =
         Environment.DEFAULT.selects(environment) || environment.baseName().contains("prod");
-    return environment.isProduction() ? 0 : likely ? 1 : 2;
+    return environment.isProduction() ? 0 : isProbablyProduction ? 1 : 2;
   }
 
   private static boolean applies(Fault fault, List<StoreAnalysis> stores) {
     return stores.stream()
         .map(store -> OutcomeLabel.of(store, fault))
+        // A note explains stores on one host, so they need no column of their own.
         .anyMatch(it -> it != OutcomeLabel.NOT_APPLICABLE && it != OutcomeLabel.ONE_HOST);
   }
 
@@ -203,12 +212,15 @@ public record FailureTable(
   }
 
   private static List<Row> rows(List<StoreAnalysis> stores, List<FaultWords> columns) {
-    Map<Shape, List<StoreAnalysis>> alike = new LinkedHashMap<>();
+    Map<Shape, List<StoreAnalysis>> storesByShape = new LinkedHashMap<>();
     stores.stream()
         .sorted(Comparator.comparing(StoreAnalysis::component))
         .forEach(
-            it -> alike.computeIfAbsent(shape(it, columns), unused -> new ArrayList<>()).add(it));
-    return alike.entrySet().stream()
+            it ->
+                storesByShape
+                    .computeIfAbsent(shape(it, columns), unused -> new ArrayList<>())
+                    .add(it));
+    return storesByShape.entrySet().stream()
         .map(it -> new Row(it.getValue(), it.getKey().members(), it.getKey().cells()))
         .sorted(Comparator.comparing(Row::worstFirst, Arrays::compare))
         .toList();
@@ -265,12 +277,12 @@ public record FailureTable(
   }
 
   private static String bucketNote(String outcome, Set<String> names) {
-    int further = names.size() - BUCKETS_NAMED;
+    int unnamedCount = names.size() - BUCKETS_NAMED;
     return "Buckets and file shares without a known user, %s: %s%s."
         .formatted(
             outcome,
             names.stream().limit(BUCKETS_NAMED).collect(Collectors.joining(", ")),
-            further > 0 ? " and " + further + " more; see --explain" : "");
+            unnamedCount > 0 ? " and " + unnamedCount + " more; see --explain" : "");
   }
 
   private Stream<Row> allRows() {

@@ -12,10 +12,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Names routes and listeners as the risks and the CAP analysis do.
+ * Shortens lists of routes and listeners by naming the functions that they form, such as "place an
+ * order". The risks and the CAP analysis use the same names.
  *
  * @param count how many routes and listeners the deployment has
- * @param members those of each named function
+ * @param members the routes and listeners of each function, by the function's name
  */
 public record FunctionNames(int count, Map<String, List<String>> members) {
   static FunctionNames of(SystemAnalysis analysis) {
@@ -26,18 +27,18 @@ public record FunctionNames(int count, Map<String, List<String>> members) {
     return new FunctionNames(analysis.functions().size(), members);
   }
 
-  /** The functions that these routes make up entirely, and then the remaining routes. */
+  /** Returns the names of the functions that these routes cover entirely, then the other routes. */
   List<String> of(List<String> routes) {
     List<String> names = new ArrayList<>();
-    Set<String> rest = new LinkedHashSet<>(routes);
+    Set<String> remainingRoutes = new LinkedHashSet<>(routes);
     members.forEach(
-        (name, own) -> {
-          if (!own.isEmpty() && routes.containsAll(own)) {
+        (name, functionRoutes) -> {
+          if (!functionRoutes.isEmpty() && routes.containsAll(functionRoutes)) {
             names.add('"' + name + '"');
-            own.forEach(rest::remove);
+            functionRoutes.forEach(remainingRoutes::remove);
           }
         });
-    names.addAll(rest);
+    names.addAll(remainingRoutes);
     return names;
   }
 }

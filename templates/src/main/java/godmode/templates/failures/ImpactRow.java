@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What users lose in one situation, with all functions that fare alike named together.
+ * A report row that says what users lose in one situation. Functions that are affected in the same
+ * way are named together. A "complete" row, as for {@code --explain}, abbreviates nothing.
  *
  * @param when {@code db is down}, or {@code a node fails}
  * @param effects such as {@code POST /orders stops; GET /search may stop}
@@ -37,29 +38,33 @@ public record ImpactRow(String when, String effects, List<Impact> impacts) {
    * @param complete whether every name is given
    */
   public static List<ImpactRow> ofComponents(
-      List<Impact> all, FunctionNames functions, boolean complete) {
-    Map<List<List<Object>>, List<List<Impact>>> alike = new LinkedHashMap<>();
-    for (List<Impact> its : groups(harmful(all, Optional.empty()), Impact::component)) {
-      alike
+      List<Impact> allImpacts, FunctionNames functions, boolean complete) {
+    Map<List<List<Object>>, List<List<Impact>>> componentsByEffects = new LinkedHashMap<>();
+    for (List<Impact> componentImpacts :
+        groups(harmful(allImpacts, Optional.empty()), Impact::component)) {
+      componentsByEffects
           .computeIfAbsent(
-              its.stream()
+              componentImpacts.stream()
                   .map(it -> List.<Object>of(it.function(), it.effect(), it.certain()))
                   .toList(),
               unused -> new ArrayList<>())
-          .add(its);
+          .add(componentImpacts);
     }
-    return alike.values().stream()
+    // The components of a row have equal effects, so the first one stands for all. Rows are ordered
+    // by the functions that certainly stop, then by those that may stop.
+    return componentsByEffects.values().stream()
         .sorted(
-            Comparator.comparing((List<List<Impact>> it) -> stopped(it.get(0), true))
-                .thenComparing(it -> stopped(it.get(0), false))
+            Comparator.comparing((List<List<Impact>> it) -> countStopped(it.get(0), true))
+                .thenComparing(it -> countStopped(it.get(0), false))
                 .reversed()
                 .thenComparing(it -> it.get(0).get(0), WORST_FIRST))
         .map(
             components ->
                 new ImpactRow(
-                    down(components.stream().map(it -> it.get(0).component()).toList(), complete),
+                    outagePhrase(
+                        components.stream().map(it -> it.get(0).component()).toList(), complete),
                     groups(components.get(0), it -> List.of(it.effect(), it.certain())).stream()
-                        .map(same -> effect(same, functions, complete))
+                        .map(equalImpacts -> effect(equalImpacts, functions, complete))
                         .collect(Collectors.joining("; ")),
                     components.stream().flatMap(List::stream).toList()))
         .toList();
@@ -70,37 +75,46 @@ public record ImpactRow(String when, String effects, List<Impact> impacts) {
    * and a zone share a row if they have the same effects, unless the rows are complete.
    */
   public static List<ImpactRow> ofFaults(
-      List<Fault> faults, List<Impact> all, FunctionNames functions, boolean complete) {
+      List<Fault> faults, List<Impact> allImpacts, FunctionNames functions, boolean complete) {
     Map<Fault, ImpactRow> rows = new LinkedHashMap<>();
-    faults.forEach(fault -> rows.put(fault, ofFault(fault, all, functions, complete)));
-    ImpactRow node = rows.get(Fault.NODE);
-    ImpactRow zone = rows.get(Fault.ZONE);
-    if (!complete && node != null && zone != null && node.effects.equals(zone.effects)) {
+    faults.forEach(fault -> rows.put(fault, ofFault(fault, allImpacts, functions, complete)));
+    ImpactRow nodeRow = rows.get(Fault.NODE);
+    ImpactRow zoneRow = rows.get(Fault.ZONE);
+    if (!complete
+        && nodeRow != null
+        && zoneRow != null
+        && nodeRow.effects.equals(zoneRow.effects)) {
       rows.remove(Fault.ZONE);
-      rows.put(Fault.NODE, new ImpactRow("a node or a zone fails", node.effects, node.impacts));
+      rows.put(
+          Fault.NODE, new ImpactRow("a node or a zone fails", nodeRow.effects, nodeRow.impacts));
     }
     return List.copyOf(rows.values());
   }
 
   private static ImpactRow ofFault(
-      Fault fault, List<Impact> all, FunctionNames functions, boolean complete) {
-    List<Impact> harmful = harmful(all, Optional.of(fault));
+      Fault fault, List<Impact> allImpacts, FunctionNames functions, boolean complete) {
+    List<Impact> harmful = harmful(allImpacts, Optional.of(fault));
     String effects =
         groups(harmful, it -> List.of(it.effect(), it.certain(), duration(it))).stream()
             .map(
-                same ->
-                    (effect(same, functions, complete) + " " + duration(same.get(0))).strip()
-                        + causes(same, complete))
+                equalImpacts ->
+                    (effect(equalImpacts, functions, complete)
+                                + " "
+                                + duration(equalImpacts.get(0)))
+                            .strip()
+                        + causes(equalImpacts, complete))
             .collect(Collectors.joining("; "));
     return new ImpactRow(
         FaultWords.of(fault).title(), harmful.isEmpty() ? "nothing stops" : effects, harmful);
   }
 
   /** The components that fail, unless the functions are named after them. */
-  private static String causes(List<Impact> same, boolean complete) {
-    return areNamedAfterCause(same)
+  private static String causes(List<Impact> equalImpacts, boolean complete) {
+    return areNamedAfterCause(equalImpacts)
         ? ""
-        : " (" + names(same.stream().map(Impact::component).distinct().toList(), complete) + ")";
+        : " ("
+            + names(equalImpacts.stream().map(Impact::component).distinct().toList(), complete)
+            + ")";
   }
 
   /**
@@ -129,20 +143,21 @@ public record ImpactRow(String when, String effects, List<Impact> impacts) {
         + impact.evidence().stream().findFirst().map(at -> " (" + at + ")").orElse("");
   }
 
-  private static List<Impact> harmful(List<Impact> all, Optional<Fault> fault) {
-    return all.stream()
+  private static List<Impact> harmful(List<Impact> allImpacts, Optional<Fault> fault) {
+    return allImpacts.stream()
         .filter(it -> it.fault().equals(fault) && it.effect() != Impact.Effect.WORKS)
         .sorted(WORST_FIRST)
         .toList();
   }
 
-  private static Collection<List<Impact>> groups(List<Impact> all, Function<Impact, Object> key) {
-    return all.stream()
+  private static Collection<List<Impact>> groups(
+      List<Impact> allImpacts, Function<Impact, Object> key) {
+    return allImpacts.stream()
         .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
         .values();
   }
 
-  private static long stopped(List<Impact> impacts, boolean certain) {
+  private static long countStopped(List<Impact> impacts, boolean certain) {
     return impacts.stream()
         .filter(it -> it.effect() == Impact.Effect.STOPS && it.certain() == certain)
         .count();
@@ -152,27 +167,29 @@ public record ImpactRow(String when, String effects, List<Impact> impacts) {
     return impact.effect() == Impact.Effect.UNKNOWN ? "" : ImpactWords.duration(impact.recovery());
   }
 
-  private static String down(List<String> ids, boolean complete) {
+  private static String outagePhrase(List<String> ids, boolean complete) {
     List<String> components = ids.stream().map(SharedPhrases::component).toList();
-    int last = components.size() - 1;
+    int lastIndex = components.size() - 1;
     if (!complete && components.size() > NAMES_MAX) {
       return String.join(", ", components.subList(0, NAMES_MAX - 1))
           + " or one of "
           + (components.size() - NAMES_MAX + 1)
           + " others is down";
     }
-    String others = String.join(", ", components.subList(0, last));
-    return (last == 0 ? "" : others + " or ") + components.get(last) + " is down";
+    String allButLast = String.join(", ", components.subList(0, lastIndex));
+    return (lastIndex == 0 ? "" : allButLast + " or ") + components.get(lastIndex) + " is down";
   }
 
-  private static String effect(List<Impact> same, FunctionNames functions, boolean complete) {
-    List<String> routes = same.stream().map(Impact::function).distinct().toList();
-    boolean isAll = functions.count() > 1 && routes.size() == functions.count();
+  private static String effect(
+      List<Impact> equalImpacts, FunctionNames functions, boolean complete) {
+    List<String> routes = equalImpacts.stream().map(Impact::function).distinct().toList();
+    boolean affectsAllRoutes = functions.count() > 1 && routes.size() == functions.count();
     List<String> names = complete ? routes : functions.of(routes);
-    Impact first = same.get(0);
-    return (isAll ? "everything" : names(names, complete))
+    Impact first = equalImpacts.get(0);
+    return (affectsAllRoutes ? "everything" : names(names, complete))
         + " "
-        + ImpactWords.effect(first.effect(), first.certain(), !isAll && names.size() > 1);
+        + ImpactWords.effect(
+            first.effect(), first.certain(), !affectsAllRoutes && names.size() > 1);
   }
 
   private static String names(List<String> names, boolean complete) {

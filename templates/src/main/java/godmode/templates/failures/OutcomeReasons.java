@@ -15,9 +15,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The reasons for the harmful and unknown outcomes of a store.
+ * The reasons for the harmful and unknown outcomes of a store, which a report prints below the
+ * failure table.
  *
  * @param environments the title of its section; empty if the table has no titles
+ * @param affects the components that a harmful outcome affects
  * @param alike further stores of the section with the same reasons
  */
 public record OutcomeReasons(
@@ -35,44 +37,49 @@ public record OutcomeReasons(
   public record Reason(List<String> faults, String because, Optional<SourceLocation> at) {}
 
   /**
-   * The reasons in the order of a table.
+   * Returns the reasons in the order of a table.
    *
-   * @param complete whether equal reasons are repeated, and whether it is explained that a single
-   *     member is down while it is away
+   * @param complete whether equal reasons are repeated, and whether the evident outage of a store
+   *     with a single member is explained
    */
   public static List<OutcomeReasons> of(FailureTable table, boolean complete) {
-    List<OutcomeReasons> all = new ArrayList<>();
+    List<OutcomeReasons> allReasons = new ArrayList<>();
     for (FailureTable.Section section : table.sections()) {
-      Map<List<String>, OutcomeReasons> folded = new LinkedHashMap<>();
+      Map<List<String>, OutcomeReasons> reasonsByWording = new LinkedHashMap<>();
       for (FailureTable.Row row : section.rows()) {
         for (StoreAnalysis store : row.stores()) {
-          OutcomeReasons its =
+          OutcomeReasons storeReasons =
               of(store, table.namesEnvironments() ? section.title() : "", complete);
-          if (!its.reasons.isEmpty()) {
-            folded.merge(
-                complete ? List.of(its.store) : its.withoutName(), its, OutcomeReasons::and);
+          if (!storeReasons.reasons.isEmpty()) {
+            reasonsByWording.merge(
+                complete ? List.of(storeReasons.store) : storeReasons.withoutName(),
+                storeReasons,
+                OutcomeReasons::and);
           }
         }
       }
-      all.addAll(folded.values());
+      allReasons.addAll(reasonsByWording.values());
     }
-    return all;
+    return allReasons;
   }
 
-  /** The reasons that none of these risks gives. */
-  public static List<OutcomeReasons> besides(List<RiskRow> risks, List<OutcomeReasons> all) {
-    return all.stream().map(it -> it.besides(risks)).filter(it -> !it.reasons.isEmpty()).toList();
+  /** Leaves out the reasons that one of these risks already states. */
+  public static List<OutcomeReasons> besides(List<RiskRow> risks, List<OutcomeReasons> allReasons) {
+    return allReasons.stream()
+        .map(it -> it.besides(risks))
+        .filter(it -> !it.reasons.isEmpty())
+        .toList();
   }
 
   private OutcomeReasons besides(List<RiskRow> risks) {
-    List<Reason> rest =
+    List<Reason> unstatedReasons =
         reasons.stream()
-            .filter(reason -> risks.stream().noneMatch(row -> gives(row.risk(), reason)))
+            .filter(reason -> risks.stream().noneMatch(row -> statesReason(row.risk(), reason)))
             .toList();
-    return new OutcomeReasons(store, environments, rest, affects, alike);
+    return new OutcomeReasons(store, environments, unstatedReasons, affects, alike);
   }
 
-  private boolean gives(Risk risk, Reason reason) {
+  private boolean statesReason(Risk risk, Reason reason) {
     return risk.components().contains(store)
         && risk.components().containsAll(alike)
         && risk.message().contains(reason.because());
@@ -83,11 +90,13 @@ public record OutcomeReasons(
     List<String> affects = List.of();
     for (FailureOutcome outcome : store.outcomes()) {
       OutcomeLabel label = OutcomeLabel.of(store, outcome.fault());
-      boolean evident =
+      // A single member is obviously down when it fails, but an overlapping update needs
+      // explaining.
+      boolean isEvident =
           label == OutcomeLabel.DOWN
               && store.members().is(1)
               && !outcome.causes().contains(Cause.UPDATE_OVERLAP);
-      if (label.needsReason() && (complete || !evident)) {
+      if (label.needsReason() && (complete || !isEvident)) {
         reasons
             .computeIfAbsent(
                 outcome.because(),
@@ -101,14 +110,20 @@ public record OutcomeReasons(
         store.component(), environments, List.copyOf(reasons.values()), affects, List.of());
   }
 
+  /**
+   * Returns the reasons without the store's name, so that those of different stores can be equal.
+   */
   private List<String> withoutName() {
-    Pattern name = Pattern.compile("(?<![\\w-])" + Pattern.quote(store) + "(?![\\w-])");
-    return reasons.stream().map(it -> it.faults + name.matcher(it.because).replaceAll("")).toList();
+    // Matches "db" as a whole name, but not in "orders-db".
+    Pattern storeNamePattern = Pattern.compile("(?<![\\w-])" + Pattern.quote(store) + "(?![\\w-])");
+    return reasons.stream()
+        .map(it -> it.faults + storeNamePattern.matcher(it.because).replaceAll(""))
+        .toList();
   }
 
   private OutcomeReasons and(OutcomeReasons other) {
-    List<String> all = new ArrayList<>(alike);
-    all.add(other.store);
-    return new OutcomeReasons(store, environments, reasons, affects, all);
+    List<String> alikeStores = new ArrayList<>(alike);
+    alikeStores.add(other.store);
+    return new OutcomeReasons(store, environments, reasons, affects, alikeStores);
   }
 }

@@ -16,12 +16,13 @@ public record ReportedRisks(String title, List<RiskRow> rows, boolean areNew) {
   public static final ReportedRisks NONE = new ReportedRisks("", List.of(), false);
 
   /** How many risks a report shows without {@code --explain}. */
-  private static final int SHOWN = 3;
+  private static final int SHOWN_MAX = 3;
 
   /**
    * Selects the risks.
    *
-   * @param system asked only without {@code --since}
+   * @param system the analysis of the shown deployment, which is computed only without {@code
+   *     --since}
    */
   public static ReportedRisks of(
       Review review, ReportRequest request, Supplier<ShownSystem> system) {
@@ -35,13 +36,13 @@ public record ReportedRisks(String title, List<RiskRow> rows, boolean areNew) {
         false);
   }
 
-  /** The greatest ones without unlikely outages, or all if the report is complete. */
+  /** Returns the greatest risks without unlikely outages, or all if the report is complete. */
   public List<RiskRow> shown(boolean complete) {
     return complete
         ? rows
         : rows.stream()
             .filter(it -> it.risk().damage() != Risk.Damage.UNLIKELY_OUTAGE)
-            .limit(SHOWN)
+            .limit(SHOWN_MAX)
             .toList();
   }
 

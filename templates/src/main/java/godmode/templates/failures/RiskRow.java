@@ -12,8 +12,8 @@ import java.util.Optional;
 /**
  * A risk in a report for people.
  *
- * @param where the environments in brackets after a space, or empty if the report names them
- * @param finding the finding of the same report that has its cause and its fix
+ * @param where a suffix such as {@code " [in prod]"}; empty if the report names the environments
+ * @param finding the finding of the same report that has the risk's cause and fix
  */
 public record RiskRow(Risk risk, String where, Optional<Finding> finding) {
   /** The findings that a report prints with their fixes. */
@@ -22,10 +22,14 @@ public record RiskRow(Risk risk, String where, Optional<Finding> finding) {
   }
 
   /** The row of a risk in a report that prints these findings. */
-  static RiskRow of(Risk risk, String where, List<Finding> printed) {
-    return new RiskRow(risk, where, printed.stream().filter(it -> covers(it, risk)).findFirst());
+  static RiskRow of(Risk risk, String where, List<Finding> printedFindings) {
+    return new RiskRow(
+        risk, where, printedFindings.stream().filter(it -> covers(it, risk)).findFirst());
   }
 
+  /**
+   * Whether a finding is about the same problem: the same component, and the same message or fix.
+   */
   private static boolean covers(Finding finding, Risk risk) {
     return risk.components().contains(finding.component())
         && (finding.what().equals(risk.message())

@@ -19,8 +19,8 @@ public record ShownSystem(SystemAnalysis analysis, boolean isOnly) {
   }
 
   /** All its risks, the greatest first, for a report that prints these findings. */
-  public List<RiskRow> risks(List<Finding> printed) {
-    return analysis.risks().stream().map(it -> RiskRow.of(it, "", printed)).toList();
+  public List<RiskRow> risks(List<Finding> printedFindings) {
+    return analysis.risks().stream().map(it -> RiskRow.of(it, "", printedFindings)).toList();
   }
 
   /** Its message paths, the most important first. */
@@ -45,10 +45,11 @@ public record ShownSystem(SystemAnalysis analysis, boolean isOnly) {
 
   /** What each fault does to users. The loss of one member is left out unless it is complete. */
   public List<ImpactRow> faults(boolean complete) {
-    int functions = analysis.functions().size();
+    int functionCount = analysis.functions().size();
     List<Fault> faults =
         analysis.faults().stream()
-            .filter(fault -> functions > 0 && (complete || fault != Fault.MEMBER))
+            // Without any function, a fault has no effect on users to show.
+            .filter(fault -> functionCount > 0 && (complete || fault != Fault.MEMBER))
             .toList();
     return ImpactRow.ofFaults(faults, analysis.impact(), FunctionNames.of(analysis), complete);
   }

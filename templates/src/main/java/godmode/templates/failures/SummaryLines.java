@@ -65,52 +65,62 @@ public final class SummaryLines {
     return deployment + ": " + tally(stores, ", ");
   }
 
-  /** Stores of one name are the same, unless they run side by side in one environment. */
-  private static String tally(List<StoreAnalysis> withBuckets, String separator) {
-    List<StoreAnalysis> all = withBuckets.stream().filter(it -> !it.isUnattachedBucket()).toList();
-    if (all.isEmpty()) {
+  /**
+   * Says how many stores survive the loss of a member. Stores with the same name count once, unless
+   * they run side by side in one environment.
+   */
+  private static String tally(List<StoreAnalysis> storesAndBuckets, String separator) {
+    List<StoreAnalysis> realStores =
+        storesAndBuckets.stream().filter(it -> !it.isUnattachedBucket()).toList();
+    if (realStores.isEmpty()) {
       return "no stores other than buckets or file shares";
     }
-    Map<List<Object>, Integer> namesakes = new HashMap<>();
-    Map<List<Object>, List<StoreAnalysis>> same = new HashMap<>();
-    for (StoreAnalysis store : all) {
-      int nth =
-          namesakes.merge(List.of(store.component(), store.environment().base()), 1, Integer::sum);
-      same.computeIfAbsent(List.of(store.component(), nth), unused -> new ArrayList<>()).add(store);
+    Map<List<Object>, Integer> countsByNameAndEnvironment = new HashMap<>();
+    Map<List<Object>, List<StoreAnalysis>> variantsByStore = new HashMap<>();
+    for (StoreAnalysis store : realStores) {
+      int occurrence =
+          countsByNameAndEnvironment.merge(
+              List.of(store.component(), store.environment().base()), 1, Integer::sum);
+      variantsByStore
+          .computeIfAbsent(List.of(store.component(), occurrence), unused -> new ArrayList<>())
+          .add(store);
     }
-    Collection<List<StoreAnalysis>> stores = same.values();
-    long failing =
-        stores.stream().filter(its -> its.stream().anyMatch(SummaryLines::fails)).count();
-    long surviving =
-        stores.stream().filter(its -> its.stream().allMatch(SummaryLines::survives)).count();
-    long unknown = stores.size() - failing - surviving;
-    String checked = ValueFormat.count(stores.size(), "store") + separator;
-    if (unknown == stores.size()) {
-      return checked + "the effect of losing a member is unknown";
+    Collection<List<StoreAnalysis>> stores = variantsByStore.values();
+    long failingCount =
+        stores.stream().filter(variants -> variants.stream().anyMatch(SummaryLines::fails)).count();
+    long survivingCount =
+        stores.stream()
+            .filter(variants -> variants.stream().allMatch(SummaryLines::survives))
+            .count();
+    long unknownCount = stores.size() - failingCount - survivingCount;
+    String prefix = ValueFormat.count(stores.size(), "store") + separator;
+    if (unknownCount == stores.size()) {
+      return prefix + "the effect of losing a member is unknown";
     }
     String subject;
     if (stores.size() == 1) {
-      subject = surviving == 1 ? "it survives" : "it does not survive";
-    } else if (surviving == 0) {
+      subject = survivingCount == 1 ? "it survives" : "it does not survive";
+    } else if (survivingCount == 0) {
       subject =
-          unknown == 0
+          unknownCount == 0
               ? "none survives"
-              : failing + (failing == 1 ? " does" : " do") + " not survive";
+              : failingCount + (failingCount == 1 ? " does" : " do") + " not survive";
     } else {
       subject =
-          surviving == stores.size()
+          survivingCount == stores.size()
               ? "all survive"
-              : surviving + (surviving == 1 ? " survives" : " survive");
+              : survivingCount + (survivingCount == 1 ? " survives" : " survive");
     }
-    return checked
+    return prefix
         + subject
         + " the loss of a member"
-        + (unknown == 0 ? "" : ", " + unknown + " unknown");
+        + (unknownCount == 0 ? "" : ", " + unknownCount + " unknown");
   }
 
   private static boolean survives(StoreAnalysis store) {
     return store
         .outcome(Fault.MEMBER)
+        // A cache may lose its data, as long as it keeps working.
         .filter(it -> store.isCache() ? it.writes() == Writes.CONTINUE : it.survives())
         .isPresent();
   }
@@ -119,6 +129,7 @@ public final class SummaryLines {
     Optional<FailureOutcome> outcome = store.outcome(Fault.MEMBER);
     return !survives(store)
         && outcome
+            // The values of Writes are ordered by harm.
             .filter(it -> it.writes().compareTo(Writes.STOP) >= 0 || it.loss() == Loss.ALL)
             .isPresent();
   }
@@ -165,18 +176,18 @@ public final class SummaryLines {
 
   /** How many findings are hidden and how to see them, as a sentence; empty if none is. */
   public static Optional<String> hidden(Review review, ReportRequest request) {
-    long hidden =
+    long hiddenCount =
         request
             .gate()
             .countHidden(
                 review.findings().stream()
                     .filter(it -> request.items().contains(it.item()))
                     .toList());
-    return hidden == 0
+    return hiddenCount == 0
         ? Optional.empty()
         : Optional.of(
-            hidden == 1
+            hiddenCount == 1
                 ? "1 finding of a preview rule is hidden; show it with --preview."
-                : hidden + " findings of preview rules are hidden; show them with --preview.");
+                : hiddenCount + " findings of preview rules are hidden; show them with --preview.");
   }
 }

@@ -18,22 +18,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a change does to users, outside of development. Equal statements about several environments
- * are joined.
+ * The report rows that say what a change does to users, outside of development. Equal statements
+ * about several environments are joined.
  *
- * @param losses what users lose now and did not lose before
+ * @param risks the risks that the change adds
+ * @param losses what users lose in a failure after the change, and did not lose before
  */
 public record SystemChangeRows(List<RiskRow> risks, List<String> losses) {
   /** The rows of a report, those of the main deployment first; none without {@code --since}. */
   public static SystemChangeRows of(Review review, ReportRequest request) {
-    Map<String, Risk> risks = new LinkedHashMap<>();
-    Map<String, List<Environment>> withRisk = new HashMap<>();
-    Map<String, List<Environment>> withLoss = new LinkedHashMap<>();
-    Map<String, String> places = new HashMap<>();
+    Map<String, Risk> risksByMessage = new LinkedHashMap<>();
+    Map<String, List<Environment>> environmentsByRisk = new HashMap<>();
+    Map<String, List<Environment>> environmentsByLoss = new LinkedHashMap<>();
+    Map<String, String> locationSuffixByLoss = new HashMap<>();
     for (SystemChanges changes : relevant(review, request)) {
       for (Risk risk : changes.newRisks()) {
-        risks.putIfAbsent(risk.message(), risk);
-        withRisk
+        risksByMessage.putIfAbsent(risk.message(), risk);
+        environmentsByRisk
             .computeIfAbsent(risk.message(), it -> new ArrayList<>())
             .add(changes.environment());
       }
@@ -41,41 +42,44 @@ public record SystemChangeRows(List<RiskRow> risks, List<String> losses) {
         String loss = sentence.text();
         sentence.evidence().stream()
             .findFirst()
-            .ifPresent(at -> places.putIfAbsent(loss, " (" + at + ")"));
-        withLoss.computeIfAbsent(loss, it -> new ArrayList<>()).add(changes.environment());
+            .ifPresent(at -> locationSuffixByLoss.putIfAbsent(loss, " (" + at + ")"));
+        environmentsByLoss
+            .computeIfAbsent(loss, it -> new ArrayList<>())
+            .add(changes.environment());
       }
     }
-    List<Finding> printed = RiskRow.printedFindings(review, request);
+    List<Finding> printedFindings = RiskRow.printedFindings(review, request);
     return new SystemChangeRows(
-        risks.values().stream()
+        risksByMessage.values().stream()
             .map(
-                it ->
+                risk ->
                     RiskRow.of(
-                        it,
-                        ChangeRow.where(withRisk.getOrDefault(it.message(), List.of())),
-                        printed))
+                        risk,
+                        ChangeRow.where(environmentsByRisk.getOrDefault(risk.message(), List.of())),
+                        printedFindings))
             .toList(),
-        withLoss.entrySet().stream()
+        environmentsByLoss.entrySet().stream()
             .map(
-                it ->
-                    it.getKey()
-                        + ChangeRow.where(it.getValue())
-                        + places.getOrDefault(it.getKey(), ""))
+                lossEntry ->
+                    lossEntry.getKey()
+                        + ChangeRow.where(lossEntry.getValue())
+                        + locationSuffixByLoss.getOrDefault(lossEntry.getKey(), ""))
             .toList());
   }
 
   private static List<SystemChanges> relevant(Review review, ReportRequest request) {
-    List<SystemChanges> all =
+    List<SystemChanges> allChanges =
         request.changes().map(FailureChangesSinceRevision::system).orElse(List.of());
-    if (all.isEmpty()) {
-      return all;
+    if (allChanges.isEmpty()) {
+      return allChanges;
     }
-    Optional<Environment> main = review.mainDeployment().map(MainDeployment::environment);
+    Optional<Environment> mainEnvironment =
+        review.mainDeployment().map(MainDeployment::environment);
     boolean onlyDevelopment =
         review.designs().stream().allMatch(it -> it.environment().isForDevelopment());
-    return all.stream()
+    return allChanges.stream()
         .filter(it -> onlyDevelopment || !it.environment().isForDevelopment())
-        .sorted(Comparator.comparing(it -> !main.equals(Optional.of(it.environment()))))
+        .sorted(Comparator.comparing(it -> !mainEnvironment.equals(Optional.of(it.environment()))))
         .toList();
   }
 

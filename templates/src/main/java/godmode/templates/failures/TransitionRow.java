@@ -38,20 +38,20 @@ public record TransitionRow(
 
   /** The rows of a report: findings, then accepted ones and remarks, then what was not judged. */
   public static List<TransitionRow> of(Review review, ReportRequest request) {
-    Map<List<String>, Finding> findings = byMessage(review.findings());
-    Map<List<String>, Finding> accepted =
+    Map<List<String>, Finding> findingsByMessage = byMessage(review.findings());
+    Map<List<String>, Finding> acceptedByMessage =
         byMessage(review.accepted().stream().map(AcceptedFinding::finding).toList());
     List<TransitionRow> rows = new ArrayList<>();
     List<TransitionRow> remarks = new ArrayList<>();
-    for (List<Transition> alike : request.transitions().grouped()) {
-      Transition first = alike.get(0);
+    for (List<Transition> transitionGroup : request.transitions().grouped()) {
+      Transition first = transitionGroup.get(0);
       List<String> key = List.of(first.component(), first.message());
-      Optional<Finding> finding = Optional.ofNullable(findings.get(key));
-      boolean isAccepted = accepted.containsKey(key);
+      Optional<Finding> finding = Optional.ofNullable(findingsByMessage.get(key));
+      boolean isAccepted = acceptedByMessage.containsKey(key);
       String text =
           first.message()
               + (first.isCertain() ? "" : " (likely)")
-              + where(alike.stream().map(Transition::environment).toList());
+              + environmentSuffix(transitionGroup.stream().map(Transition::environment).toList());
       (finding.isPresent() ? rows : remarks)
           .add(
               new TransitionRow(
@@ -72,7 +72,7 @@ public record TransitionRow(
         .filter(finding -> finding.rule().equals(Transitions.RULE))
         .collect(
             Collectors.toMap(
-                it -> List.of(it.component(), it.what()), it -> it, (one, other) -> one));
+                it -> List.of(it.component(), it.what()), it -> it, (first, duplicate) -> first));
   }
 
   private static List<TransitionRow> unjudged(List<UnjudgedChange> changes) {
@@ -84,19 +84,21 @@ public record TransitionRow(
     }
     List<TransitionRow> rows = new ArrayList<>();
     byText.forEach(
-        (text, alike) ->
+        (text, equalChanges) ->
             rows.add(
                 new TransitionRow(
                     "not judged",
-                    alike.get(0).component(),
-                    text + where(alike.stream().map(UnjudgedChange::environment).toList()),
+                    equalChanges.get(0).component(),
+                    text
+                        + environmentSuffix(
+                            equalChanges.stream().map(UnjudgedChange::environment).toList()),
                     List.of(),
-                    alike.get(0).at(),
+                    equalChanges.get(0).at(),
                     Optional.empty())));
     return rows;
   }
 
-  private static String where(List<Environment> environments) {
+  private static String environmentSuffix(List<Environment> environments) {
     return environments.stream().allMatch(Environment.DEFAULT::equals)
         ? ""
         : environments.stream()
@@ -106,7 +108,7 @@ public record TransitionRow(
             .collect(Collectors.joining(", ", " [in ", "]"));
   }
 
-  /** Why dangerous changes fail no check, and how to change that; empty if one of them can. */
+  /** Says why dangerous changes fail no check, and how to change that; empty if one of them can. */
   public static Optional<String> whyNoneBlocks(List<TransitionRow> rows, ReportRequest request) {
     List<Finding> findings = rows.stream().flatMap(row -> row.finding().stream()).toList();
     if (findings.isEmpty() || !findings.stream().allMatch(request.gate()::isAdvisory)) {

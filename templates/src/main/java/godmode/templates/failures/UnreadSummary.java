@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
  * What could not be read and may hide a store, with the steps that would make most of it readable.
  */
 public final class UnreadSummary {
-  private static final int STEPS_MAX = 2;
+
+  /** How many causes are listed; the inputs of the others are only counted. */
+  private static final int CAUSES_MAX = 2;
 
   private UnreadSummary() {}
 
@@ -29,27 +31,29 @@ public final class UnreadSummary {
     if (unread.isEmpty()) {
       return List.of();
     }
-    Map<String, List<UnreadInput>> byStep =
+    Map<String, List<UnreadInput>> inputsByRemedy =
         unread.stream()
             .collect(
                 Collectors.groupingBy(UnreadInput::step, LinkedHashMap::new, Collectors.toList()));
     List<String> lines = new ArrayList<>();
-    int left = unread.size();
-    for (List<UnreadInput> alike :
-        byStep.values().stream()
+    int unlistedCount = unread.size();
+    for (List<UnreadInput> sameCause :
+        inputsByRemedy.values().stream()
             .sorted(Comparator.comparingInt(it -> -it.size()))
-            .limit(STEPS_MAX)
+            .limit(CAUSES_MAX)
             .toList()) {
-      UnreadInput first = alike.get(0);
+      UnreadInput first = sameCause.get(0);
       lines.add(
           first.at()
               + ": "
               + first.why()
-              + (alike.size() == 1 ? "" : " (and " + (alike.size() - 1) + " more like it)"));
-      left -= alike.size();
+              + (sameCause.size() == 1
+                  ? ""
+                  : " (and " + (sameCause.size() - 1) + " more like it)"));
+      unlistedCount -= sameCause.size();
     }
-    if (left > 0) {
-      lines.add("--validate --explain lists " + ValueFormat.count(left, "other place"));
+    if (unlistedCount > 0) {
+      lines.add("--validate --explain lists " + ValueFormat.count(unlistedCount, "other place"));
     }
     return lines;
   }

@@ -36,7 +36,7 @@ public final class GithubReport implements ReportWriter {
 
   @Override
   public void write(Review review, ReportRequest request, Appendable out) throws IOException {
-    List<Finding> fresh = request.gate().newFindings(review.findings());
+    List<Finding> newFindings = request.gate().newFindings(review.findings());
     List<ChangeRow> changes = ChangeRow.of(review, request);
     for (TransitionRow row : TransitionRow.of(review, request)) {
       out.append(
@@ -46,7 +46,7 @@ public final class GithubReport implements ReportWriter {
                   "notice",
                   Optional.of(request.inRepository(row.at())),
                   row.label() + ": " + row.component(),
-                  value(row.text())));
+                  escapeMessage(row.text())));
     }
     for (ChangeRow change : changes) {
       out.append(
@@ -54,10 +54,10 @@ public final class GithubReport implements ReportWriter {
               ? annotation(change.finding().get(), review, request)
               : annotation(change, request));
     }
-    out.append("::notice title=" + property("godmode: " + review.system()))
-        .append("::" + value(summary(review, request)))
+    out.append("::notice title=" + escapeProperty("godmode: " + review.system()))
+        .append("::" + escapeMessage(summary(review, request)))
         .append('\n');
-    for (Finding finding : ChangeRow.otherFindings(fresh)) {
+    for (Finding finding : ChangeRow.otherFindings(newFindings)) {
       out.append(annotation(finding, review, request));
     }
   }
@@ -75,24 +75,32 @@ public final class GithubReport implements ReportWriter {
         change.direction() == ChangeDirection.WORSE && !change.accepted() ? "warning" : "notice",
         change.at().map(request::inRepository),
         change.label() + ": " + change.component(),
-        value(change.text()));
+        escapeMessage(change.text()));
   }
 
   private static String annotation(
       String command, Optional<SourceLocation> place, String title, String message) {
-    String at =
+    String locationProperties =
         place
             .map(
-                it ->
+                location ->
                     "file="
-                        + property(it.file())
+                        + escapeProperty(location.file())
                         + ",line="
-                        + it.line()
+                        + location.line()
                         + ",col="
-                        + it.column()
+                        + location.column()
                         + ",")
             .orElse("");
-    return "::" + command + " " + at + "title=" + property(title) + "::" + message + "\n";
+    return "::"
+        + command
+        + " "
+        + locationProperties
+        + "title="
+        + escapeProperty(title)
+        + "::"
+        + message
+        + "\n";
   }
 
   private static String command(Severity severity) {
@@ -104,11 +112,12 @@ public final class GithubReport implements ReportWriter {
   }
 
   private static String message(Finding finding) {
-    return value(finding.what())
+    // %0A is a line break in a workflow command.
+    return escapeMessage(finding.what())
         + "%0A%0A"
-        + value(finding.because())
+        + escapeMessage(finding.because())
         + "%0A%0AFix: "
-        + value(finding.fix());
+        + escapeMessage(finding.fix());
   }
 
   private static String summary(Review review, ReportRequest request) {
@@ -136,12 +145,12 @@ public final class GithubReport implements ReportWriter {
    * Escapes the text after the second {@code ::}, so that no name can start a line or another
    * command.
    */
-  private static String value(String text) {
+  private static String escapeMessage(String text) {
     return UntrustedTextEscaper.line(text).replace("%", "%25");
   }
 
   /** Escapes a property value. */
-  private static String property(String text) {
-    return value(text).replace(":", "%3A").replace(",", "%2C");
+  private static String escapeProperty(String text) {
+    return escapeMessage(text).replace(":", "%3A").replace(",", "%2C");
   }
 }

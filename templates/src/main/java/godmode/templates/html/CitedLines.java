@@ -14,12 +14,13 @@ public final class CitedLines {
   private static final int LINKS_MAX = 3;
 
   private final SourceLines sources;
-  private final Map<String, Cited> byLabel = new LinkedHashMap<>();
+  private final Map<String, Cited> citedByLocation = new LinkedHashMap<>();
 
   /**
-   * One line.
+   * One cited line.
    *
    * @param key its generated element id
+   * @param label its location, as file and line
    * @param frame its text with secrets masked; empty if the file cannot be shown
    */
   public record Cited(String key, String label, int line, Optional<HighlightedSourceLine> frame) {}
@@ -33,14 +34,15 @@ public final class CitedLines {
   }
 
   private Cited cite(SourceLocation evidence) {
-    SourceLocation at = evidence.cited();
-    String key = "l" + (byLabel.size() + 1);
-    return byLabel.computeIfAbsent(
-        at.toString(),
-        label -> new Cited(key, label, at.line(), HighlightedSourceLine.of(at, sources)));
+    SourceLocation location = evidence.cited();
+    String key = "l" + (citedByLocation.size() + 1);
+    return citedByLocation.computeIfAbsent(
+        location.toString(),
+        label ->
+            new Cited(key, label, location.line(), HighlightedSourceLine.of(location, sources)));
   }
 
   List<Cited> all() {
-    return List.copyOf(byLabel.values());
+    return List.copyOf(citedByLocation.values());
   }
 }

@@ -20,14 +20,17 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The details of one component on the page, with evidence.
+ * The details of one component on the HTML page, with evidence.
  *
  * @param key its generated element id; names from the repository are never used as ids
+ * @param names its other names, separated by commas
+ * @param presence what shows that it exists, such as {@code deployed}
  * @param role the group that it is drawn in
  * @param facts its facts, each with location and origin
  * @param uses its outgoing connections
  * @param usedBy its incoming connections
  * @param worst the severity of its worst finding; empty for none
+ * @param seen the places where it was detected
  */
 public record ComponentCard(
     String key,
@@ -44,12 +47,17 @@ public record ComponentCard(
     List<FindingCard> findings,
     String worst,
     List<Line> seen) {
-  private static final int SEEN_MAX = 12;
+  private static final int DETECTION_SITES_MAX = 12;
 
-  /** A fact with its location and origin. */
+  /** A fact, with its location in {@code at} and its origin in {@code label}. */
   public record Line(String text, String at, String label) {}
 
-  /** The other side of a connection. */
+  /**
+   * The component at the other end of a connection.
+   *
+   * @param how the kind and the protocol of the connection
+   * @param at the first place that shows the connection
+   */
   public record Peer(String key, String id, String how, String at) {}
 
   static List<ComponentCard> all(Review review, List<FindingCard> findings, NodeKeys keys) {
@@ -63,11 +71,11 @@ public record ComponentCard(
   /** The card of a box that is no component of the topology. */
   static ComponentCard plain(
       NodeKeys.Named node, String noun, String role, List<SourceLocation> evidence) {
-    List<Line> seen =
+    List<Line> evidenceLines =
         evidence.stream()
             .map(it -> new Line("", it.toString(), ""))
             .distinct()
-            .limit(SEEN_MAX)
+            .limit(DETECTION_SITES_MAX)
             .toList();
     return new ComponentCard(
         node.key(),
@@ -83,71 +91,80 @@ public record ComponentCard(
         List.of(),
         List.of(),
         "",
-        seen);
+        evidenceLines);
   }
 
   private static ComponentCard card(
       Component component, Review review, List<FindingCard> findings, NodeKeys keys) {
-    List<FindingCard> mine =
-        findings.stream().filter(f -> f.component().equals(component.id())).toList();
-    List<Connection> all = review.topology().connections();
-    List<String> names = component.names().stream().filter(n -> !n.equals(component.id())).toList();
+    List<FindingCard> ownFindings =
+        findings.stream().filter(finding -> finding.component().equals(component.id())).toList();
+    List<Connection> connections = review.topology().connections();
+    List<String> otherNames =
+        component.names().stream().filter(name -> !name.equals(component.id())).toList();
     return new ComponentCard(
         keys.component(component.id()).key(),
         component.id(),
-        String.join(", ", names),
+        String.join(", ", otherNames),
         component.type().word(),
         component.technology().orElse(""),
         component.presence().name().toLowerCase(Locale.ROOT),
         ComponentGroup.of(component.type()).name().toLowerCase(Locale.ROOT),
         component.environments().stream().map(Environment::name).toList(),
         facts(component, review),
-        all.stream()
-            .filter(c -> c.source().equals(component.id()))
-            .map(c -> peer(c, c.target(), keys))
+        connections.stream()
+            .filter(connection -> connection.source().equals(component.id()))
+            .map(connection -> peer(connection, connection.target(), keys))
             .toList(),
-        all.stream()
-            .filter(c -> c.target().equals(component.id()))
-            .map(c -> peer(c, c.source(), keys))
+        connections.stream()
+            .filter(connection -> connection.target().equals(component.id()))
+            .map(connection -> peer(connection, connection.source(), keys))
             .toList(),
-        mine,
-        mine.isEmpty() ? "" : mine.get(0).severity(),
-        seen(component.detectionSites()));
+        ownFindings,
+        // Findings are sorted with the worst first.
+        ownFindings.isEmpty() ? "" : ownFindings.get(0).severity(),
+        detectionLines(component.detectionSites()));
   }
 
   private static Peer peer(Connection connection, String id, NodeKeys keys) {
-    String how =
+    String description =
         connection.kind().word()
             + (connection.protocol().isEmpty() ? "" : " " + connection.protocol())
             + (connection.isSynchronous() ? "" : ", asynchronous");
     return new Peer(
         keys.component(id).key(),
         id,
-        how,
-        connection.detectionSites().stream().findFirst().map(s -> s.at().toString()).orElse(""));
+        description,
+        connection.detectionSites().stream()
+            .findFirst()
+            .map(site -> site.at().toString())
+            .orElse(""));
   }
 
   private static List<Line> facts(Component component, Review review) {
-    Map<Line, List<String>> environments = new LinkedHashMap<>();
+    Map<Line, List<String>> environmentsByLine = new LinkedHashMap<>();
     for (Design design : review.designs()) {
       for (RuleSubject subject : design.subjects()) {
         if (subject.id().equals(component.id()) && subject.component().equals(component.id())) {
           for (Fact<?> fact : subject.facts().all()) {
-            environments
-                .computeIfAbsent(line(component, fact.attribute(), subject), l -> new ArrayList<>())
+            environmentsByLine
+                .computeIfAbsent(
+                    line(component, fact.attribute(), subject), unused -> new ArrayList<>())
                 .add(design.environment().name());
           }
         }
       }
     }
     List<Line> lines = new ArrayList<>();
-    int several = component.environments().size();
-    environments.forEach(
-        (line, in) ->
+    int environmentCount = component.environments().size();
+    // A fact names its environments only if it does not hold in all of them.
+    environmentsByLine.forEach(
+        (line, environmentNames) ->
             lines.add(
-                several > 1 && in.size() < several
+                environmentCount > 1 && environmentNames.size() < environmentCount
                     ? new Line(
-                        line.text() + " (" + String.join(", ", in) + ")", line.at(), line.label())
+                        line.text() + " (" + String.join(", ", environmentNames) + ")",
+                        line.at(),
+                        line.label())
                     : line));
     return lines;
   }
@@ -157,13 +174,15 @@ public record ComponentCard(
     return new Line(row.text(), row.at().map(Object::toString).orElse(""), row.label());
   }
 
-  private static List<Line> seen(List<DetectionSite> sightings) {
+  private static List<Line> detectionLines(List<DetectionSite> sightings) {
     List<Line> lines = new ArrayList<>();
-    for (DetectionSite sighting : sightings.subList(0, Math.min(SEEN_MAX, sightings.size()))) {
+    for (DetectionSite sighting :
+        sightings.subList(0, Math.min(DETECTION_SITES_MAX, sightings.size()))) {
       lines.add(new Line("", sighting.at().toString(), sighting.detector()));
     }
-    if (sightings.size() > SEEN_MAX) {
-      lines.add(new Line("and " + (sightings.size() - SEEN_MAX) + " more places", "", ""));
+    if (sightings.size() > DETECTION_SITES_MAX) {
+      lines.add(
+          new Line("and " + (sightings.size() - DETECTION_SITES_MAX) + " more places", "", ""));
     }
     return lines;
   }

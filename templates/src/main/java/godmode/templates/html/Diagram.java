@@ -7,15 +7,20 @@ import godmode.core.risk.SystemAnalysis;
 import java.util.List;
 
 /**
- * The boxes and arrows of the page: the topology, with the shared parts, entry points and edge
+ * The boxes and arrows of the HTML page: the topology, with the shared parts, entry points and edge
  * types of each deployment that can be explored. All deployments share one layout.
  *
- * @param further the cards of what is no component of the topology
+ * @param further the cards of the boxes that are not components, such as entry points
  */
 public record Diagram(
     List<Box> boxes, List<Arrow> arrows, boolean isLarge, List<ComponentCard> further) {
 
-  /** A box, or a line inside one. */
+  /**
+   * A box, or a line inside one.
+   *
+   * @param detail a subtitle, such as the technology and the number of replicas
+   * @param owned the lines inside the box: the component's own stores, and its entry points
+   */
   public record Box(String key, String name, String detail, List<Box> owned) {}
 
   /**
@@ -32,7 +37,7 @@ public record Diagram(
       List<String> types,
       String title) {}
 
-  /** Also gives every component, shared part and function its key. */
+  /** Builds the diagram, and registers a key for every component, shared part and function. */
   static Diagram of(Topology topology, List<SystemAnalysis> deployments, NodeKeys keys) {
     return new DiagramBuilder(topology, deployments, keys).build();
   }

@@ -27,7 +27,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Adds the dependency graphs of some deployments to the drawable graph of their topology. */
+/**
+ * Builds the diagram of the HTML page. It starts from the boxes and arrows of the topology, and
+ * adds the shared parts, entry points and dependencies of each deployment. Deployments are
+ * identified by their index in the list.
+ */
 final class DiagramBuilder {
   /** With more functions than this, each is a line in the box of its handler. */
   private static final int ENTRY_BOXES_MAX = 16;
@@ -40,15 +44,20 @@ final class DiagramBuilder {
   private final Topology topology;
   private final List<SystemAnalysis> deployments;
   private final NodeKeys keys;
-  private final Map<String, Box> boxes = new LinkedHashMap<>();
+  private final Map<String, Box> boxesByKey = new LinkedHashMap<>();
   private final Map<String, Box> boxByComponent = new HashMap<>();
-  private final Map<List<String>, Draft> arrows = new LinkedHashMap<>();
-  private final List<ComponentCard> further = new ArrayList<>();
+  private final Map<List<String>, Draft> draftsByEnds = new LinkedHashMap<>();
+  private final List<ComponentCard> extraCards = new ArrayList<>();
 
   /** What is known of the arrow between two boxes. */
   private static final class Draft {
+
+    /** The most harmful type of dependency, by the index of the deployment. */
     final Map<Integer, EdgeType> types = new HashMap<>();
+
+    /** The indexes of the deployments in which the two components are connected. */
     final Set<Integer> connected = new HashSet<>();
+
     final Set<String> reasons = new LinkedHashSet<>();
     final Set<String> kinds = new LinkedHashSet<>();
     boolean background;
@@ -67,12 +76,12 @@ final class DiagramBuilder {
     graph.boxes().forEach(this::addBox);
     graph.arrows().forEach(this::addArrow);
     deployments.forEach(this::addParts);
-    long functions =
+    long functionCount =
         deployments.stream().flatMap(it -> Diagram.functions(it).stream()).distinct().count();
     for (int i = 0; i < deployments.size(); i++) {
       SystemAnalysis analysis = deployments.get(i);
       for (Connection connection : topology.of(analysis.environment()).connections()) {
-        Draft draft = arrows.get(ends(connection.source(), connection.target()));
+        Draft draft = draftsByEnds.get(ends(connection.source(), connection.target()));
         if (draft != null) {
           draft.connected.add(i);
         }
@@ -81,20 +90,20 @@ final class DiagramBuilder {
         addEdge(ends(edge.source(), edge.target()), i, edge.type(), edge.because());
       }
       for (SystemFunction function : analysis.functions()) {
-        addFunction(function, i, functions <= ENTRY_BOXES_MAX);
+        addFunction(function, i, functionCount <= ENTRY_BOXES_MAX);
       }
     }
     return new Diagram(
-        List.copyOf(boxes.values()),
-        arrows.entrySet().stream().map(it -> arrow(it.getKey(), it.getValue())).toList(),
+        List.copyOf(boxesByKey.values()),
+        draftsByEnds.entrySet().stream().map(it -> arrow(it.getKey(), it.getValue())).toList(),
         graph.isLarge(),
-        further);
+        extraCards);
   }
 
-  private void addBox(TopologyGraph.Box drawn) {
-    Box box = add(keys.component(drawn.id()), detail(drawn.component()));
-    boxByComponent.put(drawn.id(), box);
-    for (Component store : drawn.owned()) {
+  private void addBox(TopologyGraph.Box graphBox) {
+    Box box = add(keys.component(graphBox.id()), detail(graphBox.component()));
+    boxByComponent.put(graphBox.id(), box);
+    for (Component store : graphBox.owned()) {
       box.owned().add(new Box(keys.component(store.id()).key(), store.id(), "", List.of()));
       boxByComponent.put(store.id(), box);
     }
@@ -102,14 +111,20 @@ final class DiagramBuilder {
 
   private Box add(Named node, String detail) {
     Box box = new Box(node.key(), node.name(), detail, new ArrayList<>());
-    boxes.put(node.key(), box);
+    boxesByKey.put(node.key(), box);
     return box;
   }
 
   /** Its technology or type, and how many run where that is more than one. */
   private static String detail(Component component) {
-    String what = component.technology().orElse(component.type().word());
-    return what + component.replicas().value().filter(n -> n > 1).map(n -> " ×" + n).orElse("");
+    String technologyOrType = component.technology().orElse(component.type().word());
+    return technologyOrType
+        + component
+            .replicas()
+            .value()
+            .filter(count -> count > 1)
+            .map(count -> " ×" + count)
+            .orElse("");
   }
 
   private void addArrow(TopologyGraph.Arrow arrow) {
@@ -117,7 +132,9 @@ final class DiagramBuilder {
     if (ends.isEmpty()) {
       return;
     }
-    Draft draft = arrows.computeIfAbsent(ends, unused -> new Draft());
+    Draft draft = draftsByEnds.computeIfAbsent(ends, unused -> new Draft());
+    // A merged arrow is in the background only if all its parts are; the first part has no kinds
+    // yet.
     draft.background = arrow.background() && (draft.background || draft.kinds.isEmpty());
     draft.replicating |= arrow.isReplicating();
     arrow
@@ -134,38 +151,41 @@ final class DiagramBuilder {
             part.map(Wiring.Part::noun).orElseGet(() -> DependencyGraph.typeOf(node).word());
         List<SourceLocation> evidence =
             part.stream().flatMap(it -> it.facts().stream()).map(it -> it.at()).toList();
-        Named named = keys.component(node.id());
-        boxByComponent.put(node.id(), add(named, noun));
-        further.add(ComponentCard.plain(named, noun, "parts", evidence));
+        Named boxName = keys.component(node.id());
+        boxByComponent.put(node.id(), add(boxName, noun));
+        extraCards.add(ComponentCard.plain(boxName, noun, "parts", evidence));
       }
     }
   }
 
-  private void addFunction(SystemFunction function, int deployment, boolean hasRoom) {
+  private void addFunction(SystemFunction function, int deploymentIndex, boolean hasRoomForBox) {
     boolean isNew = keys.addFunction(function.name());
     Named named = keys.function(function.name());
     if (isNew) {
       List<SourceLocation> evidence =
           function.starts().stream().flatMap(it -> it.evidence().stream()).toList();
-      further.add(ComponentCard.plain(named, "entry point", "entries", evidence));
+      extraCards.add(ComponentCard.plain(named, "entry point", "entries", evidence));
       String handler = function.starts().get(0).handler();
-      Box around = boxByComponent.get(handler);
-      if (hasRoom && !function.name().equals(handler)) {
+      Box handlerBox = boxByComponent.get(handler);
+      // A function that is named after its handler would only duplicate that box.
+      if (hasRoomForBox && !function.name().equals(handler)) {
         add(named, "entry point");
-      } else if (around != null && around.owned().size() < LINES_MAX) {
-        around.owned().add(new Box(named.key(), "▸ " + named.name(), "", List.of()));
+      } else if (handlerBox != null && handlerBox.owned().size() < LINES_MAX) {
+        handlerBox.owned().add(new Box(named.key(), "▸ " + named.name(), "", List.of()));
       }
     }
     for (SystemFunction.Start start : function.starts()) {
-      List<String> way =
+      List<String> route =
           Stream.concat(start.through().stream(), Stream.of(start.handler())).toList();
       EdgeType type = start.isQueued() ? EdgeType.QUEUED : EdgeType.WAITS;
-      Box first = boxByComponent.get(way.get(0));
-      if (first != null && boxes.containsKey(named.key())) {
-        addEdge(List.of(named.key(), first.key()), deployment, type, "the work enters here");
+      Box entryBox = boxByComponent.get(route.get(0));
+      if (entryBox != null && boxesByKey.containsKey(named.key())) {
+        addEdge(
+            List.of(named.key(), entryBox.key()), deploymentIndex, type, "the work enters here");
       }
-      for (int i = 1; i < way.size(); i++) {
-        addEdge(ends(way.get(i - 1), way.get(i)), deployment, type, "requests pass this way");
+      for (int i = 1; i < route.size(); i++) {
+        addEdge(
+            ends(route.get(i - 1), route.get(i)), deploymentIndex, type, "requests pass this way");
       }
     }
   }
@@ -179,18 +199,22 @@ final class DiagramBuilder {
         : List.of(from.key(), to.key());
   }
 
-  private void addEdge(List<String> ends, int deployment, EdgeType type, String because) {
+  private void addEdge(List<String> ends, int deploymentIndex, EdgeType type, String because) {
     if (!ends.isEmpty()) {
-      Draft draft = arrows.computeIfAbsent(ends, unused -> new Draft());
-      draft.types.merge(deployment, type, (a, b) -> a.compareTo(b) >= 0 ? a : b);
-      String where =
-          deployments.size() > 1 ? " in " + deployments.get(deployment).environment().name() : "";
-      draft.reasons.add(type + where + ": " + because);
+      Draft draft = draftsByEnds.computeIfAbsent(ends, unused -> new Draft());
+      // Edge types are ordered by harm.
+      draft.types.merge(deploymentIndex, type, (a, b) -> a.compareTo(b) >= 0 ? a : b);
+      String environmentSuffix =
+          deployments.size() > 1
+              ? " in " + deployments.get(deploymentIndex).environment().name()
+              : "";
+      draft.reasons.add(type + environmentSuffix + ": " + because);
     }
   }
 
   private Arrow arrow(List<String> ends, Draft draft) {
     List<String> types = new ArrayList<>();
+    // Without deployments, the page still shows the topology as one view.
     for (int i = 0; i < Math.max(1, deployments.size()); i++) {
       EdgeType type = draft.types.get(i);
       boolean exists = draft.connected.contains(i) || deployments.isEmpty();
@@ -202,7 +226,7 @@ final class DiagramBuilder {
         draft.background,
         draft.replicating,
         types,
-        ends.stream().map(boxes::get).map(Box::name).collect(Collectors.joining(" → "))
+        ends.stream().map(boxesByKey::get).map(Box::name).collect(Collectors.joining(" → "))
             + Stream.concat(draft.kinds.stream(), draft.reasons.stream().limit(REASONS_MAX))
                 .collect(Collectors.joining("; ", " (", ")")));
   }

@@ -23,12 +23,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The risks, and what the page shows for everything that a reader can select. It only arranges the
- * results of {@link SystemAnalysis}.
+ * The interactive part of the HTML page: the risks, and the scenario that the page shows for each
+ * box or fault that a reader selects. It only arranges the results of {@link SystemAnalysis}. A
+ * "mood" is the style of a card, such as {@code good} or {@code bad}.
  *
  * @param deployments the names of those that can be explored, the main one first
  * @param scenarios by the key of a box, one for each deployment that has it
- * @param presence by the key of a box, the positions of the deployments that have it
+ * @param presence by the key of a box, the indexes of the deployments that have it
+ * @param sources the source lines that the cards link to
  */
 public record Exploration(
     List<String> deployments,
@@ -41,7 +43,9 @@ public record Exploration(
     Map<String, String> presence,
     List<String> notes,
     List<Cited> sources) {
-  private static final int GREATEST = 3;
+
+  /** How many risks of the main deployment are shown unfolded. */
+  private static final int UNFOLDED_RISKS_MAX = 3;
 
   /** Further deployments can be explored while all together have at most this many boxes. */
   private static final int BOXES_MAX = 600;
@@ -74,12 +78,12 @@ public record Exploration(
   }
 
   /** The first deployments, as many as keep the page small. */
-  static List<SystemAnalysis> explorable(List<SystemAnalysis> all) {
+  static List<SystemAnalysis> explorable(List<SystemAnalysis> allDeployments) {
     List<SystemAnalysis> explored = new ArrayList<>();
-    int boxes = 0;
-    for (SystemAnalysis analysis : all) {
-      boxes += Diagram.components(analysis).size() + analysis.functions().size();
-      if (!explored.isEmpty() && boxes > BOXES_MAX) {
+    int boxCount = 0;
+    for (SystemAnalysis analysis : allDeployments) {
+      boxCount += Diagram.components(analysis).size() + analysis.functions().size();
+      if (!explored.isEmpty() && boxCount > BOXES_MAX) {
         break;
       }
       explored.add(analysis);
@@ -88,18 +92,18 @@ public record Exploration(
   }
 
   static Exploration of(
-      Review review, List<SystemAnalysis> all, NodeKeys keys, ReportRequest request) {
-    List<SystemAnalysis> explored = explorable(all);
-    CitedLines lines = new CitedLines(request.sources());
+      Review review, List<SystemAnalysis> allDeployments, NodeKeys keys, ReportRequest request) {
+    List<SystemAnalysis> explored = explorable(allDeployments);
+    CitedLines citedLines = new CitedLines(request.sources());
     List<RiskList> risks = new ArrayList<>();
-    for (int i = 0; i < all.size(); i++) {
+    for (int i = 0; i < allDeployments.size(); i++) {
       List<RiskCard> cards = new ArrayList<>();
-      for (Risk risk : shownRisks(all.get(i), request)) {
+      for (Risk risk : shownRisks(allDeployments.get(i), request)) {
         Named node = i < explored.size() ? keys.component(risk.component()) : Named.text("");
-        cards.add(card(risk, node, i, lines));
+        cards.add(card(risk, node, i, citedLines));
       }
       if (!cards.isEmpty()) {
-        risks.add(list(cards, i == 0, all.get(i).environment()));
+        risks.add(riskList(cards, i == 0, allDeployments.get(i).environment()));
       }
     }
     Map<String, List<Scenario>> scenarios = new HashMap<>();
@@ -108,47 +112,52 @@ public record Exploration(
     List<String> notes = new ArrayList<>();
     for (int i = 0; i < explored.size(); i++) {
       SystemAnalysis analysis = explored.get(i);
-      Scenarios its = new Scenarios(i, analysis, keys, lines);
+      Scenarios scenarioBuilder = new Scenarios(i, analysis, keys, citedLines);
       List<String> components = Diagram.components(analysis);
-      Map<String, Scenario> byKey = new HashMap<>();
-      components.forEach(id -> byKey.put(keys.component(id).key(), its.ofComponent(id)));
+      Map<String, Scenario> scenariosByKey = new HashMap<>();
+      components.forEach(
+          id -> scenariosByKey.put(keys.component(id).key(), scenarioBuilder.ofComponent(id)));
       Diagram.functions(analysis)
-          .forEach(it -> byKey.put(keys.function(it).key(), its.ofFunction(it)));
-      byKey.forEach(
-          (key, it) -> scenarios.computeIfAbsent(key, unused -> new ArrayList<>()).add(it));
+          .forEach(
+              it -> scenariosByKey.put(keys.function(it).key(), scenarioBuilder.ofFunction(it)));
+      scenariosByKey.forEach(
+          (key, scenario) ->
+              scenarios.computeIfAbsent(key, unused -> new ArrayList<>()).add(scenario));
       for (Fault fault : components.isEmpty() ? List.<Fault>of() : analysis.faults()) {
         faults
             .computeIfAbsent(fault, unused -> new ArrayList<>())
-            .add(its.ofFault(fault, components));
+            .add(scenarioBuilder.ofFault(fault, components));
       }
-      Set<String> present = new HashSet<>(byKey.keySet());
+      Set<String> presentKeys = new HashSet<>(scenariosByKey.keySet());
       review
           .topology()
           .of(analysis.environment())
           .components()
-          .forEach(it -> present.add(keys.component(it.id()).key()));
-      for (String key : present) {
+          .forEach(it -> presentKeys.add(keys.component(it.id()).key()));
+      for (String key : presentKeys) {
         presence.merge(key, String.valueOf(i), (a, b) -> a + " " + b);
       }
       notes.addAll(analysis.notes());
     }
-    if (explored.size() < all.size()) {
+    if (explored.size() < allDeployments.size()) {
       notes.add(
           "To keep this page small, the effects in "
-              + ValueFormat.count(all.size() - explored.size(), "further deployment")
+              + ValueFormat.count(allDeployments.size() - explored.size(), "further deployment")
               + " are left out. Select one with --env.");
     }
     List<DeliveryCard> deliveries =
-        all.stream()
+        allDeployments.stream()
             .limit(1)
             .flatMap(it -> DeliveryRow.of(it.deliveries()).stream())
-            .map(it -> card(it, lines))
+            .map(it -> card(it, citedLines))
             .toList();
     return new Exploration(
         explored.stream().map(it -> it.environment().name()).toList(),
-        title(review, all, request),
+        title(review, allDeployments, request),
         risks,
-        all.size() < 2 ? "Messages" : "Messages in " + all.get(0).environment().name(),
+        allDeployments.size() < 2
+            ? "Messages"
+            : "Messages in " + allDeployments.get(0).environment().name(),
         deliveries,
         faults.entrySet().stream()
             .map(
@@ -159,7 +168,7 @@ public record Exploration(
         scenarios,
         presence,
         notes.stream().distinct().toList(),
-        lines.all());
+        citedLines.all());
   }
 
   /** With {@code --since}, only the new ones. */
@@ -167,39 +176,40 @@ public record Exploration(
     return request
         .changes()
         .map(
-            it ->
-                it.system().stream()
+            comparison ->
+                comparison.system().stream()
                     .filter(changes -> changes.environment().equals(analysis.environment()))
                     .flatMap(changes -> changes.newRisks().stream())
                     .toList())
         .orElseGet(analysis::risks);
   }
 
-  private static String title(Review review, List<SystemAnalysis> all, ReportRequest request) {
-    String risks = request.changes().isPresent() ? "New risks" : "Greatest risks";
-    if (all.size() < 2) {
-      return risks;
+  private static String title(
+      Review review, List<SystemAnalysis> allDeployments, ReportRequest request) {
+    String heading = request.changes().isPresent() ? "New risks" : "Greatest risks";
+    if (allDeployments.size() < 2) {
+      return heading;
     }
-    if (shownRisks(all.get(0), request).isEmpty()) {
-      return risks + " in other deployments";
+    if (shownRisks(allDeployments.get(0), request).isEmpty()) {
+      return heading + " in other deployments";
     }
-    return risks
+    return heading
         + " in "
-        + all.get(0).environment().name()
+        + allDeployments.get(0).environment().name()
         + (review.mainDeployment().isPresent()
             ? ""
             : " (no deployment is known to be the main one)");
   }
 
-  private static RiskList list(List<RiskCard> cards, boolean isFirst, Environment environment) {
-    int open = isFirst ? Math.min(GREATEST, cards.size()) : 0;
-    int folded = cards.size() - open;
+  private static RiskList riskList(List<RiskCard> cards, boolean isFirst, Environment environment) {
+    int unfoldedCount = isFirst ? Math.min(UNFOLDED_RISKS_MAX, cards.size()) : 0;
+    int foldedCount = cards.size() - unfoldedCount;
     return new RiskList(
-        cards.subList(0, open),
+        cards.subList(0, unfoldedCount),
         isFirst
-            ? ValueFormat.count(folded, "more risk")
-            : ValueFormat.count(folded, "risk") + " in " + environment.name(),
-        cards.subList(open, cards.size()));
+            ? ValueFormat.count(foldedCount, "more risk")
+            : ValueFormat.count(foldedCount, "risk") + " in " + environment.name(),
+        cards.subList(unfoldedCount, cards.size()));
   }
 
   private static RiskCard card(Risk risk, Named node, int deployment, CitedLines lines) {

@@ -16,9 +16,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The failure analysis as the page prints it. Text is escaped by the template.
+ * The failure analysis as the HTML page prints it. Text is escaped by the template. A "mood" is the
+ * style of an entry, such as {@code good} or {@code bad}.
  *
+ * @param established the one-line summary, such as "3 stores checked: 2 survive the loss of a
+ *     member"
  * @param since the heading of the changes; empty without {@code --since}
+ * @param columns the titles of the faults
  */
 public record HtmlFailureModel(
     String established,
@@ -32,7 +36,11 @@ public record HtmlFailureModel(
   /** One consequence of a change. */
   public record Change(String label, String mood, String text, String at, List<String> steps) {}
 
-  /** The rows of some environments. */
+  /**
+   * The rows of some environments.
+   *
+   * @param repeated how many further stores have the same row in an earlier section
+   */
   public record Section(String title, List<Row> rows, int repeated) {}
 
   /** Stores with the same outcomes. */
@@ -60,11 +68,11 @@ public record HtmlFailureModel(
         table.columns().stream().map(FaultWords::title).toList(),
         table.sections().stream()
             .map(
-                it ->
+                section ->
                     new Section(
-                        table.namesEnvironments() ? it.title() : "",
-                        it.rows().stream().map(HtmlFailureModel::row).toList(),
-                        it.repeated()))
+                        table.namesEnvironments() ? section.title() : "",
+                        section.rows().stream().map(HtmlFailureModel::row).toList(),
+                        section.repeated()))
             .toList(),
         table.notes(),
         OutcomeReasons.of(table, true).stream()
@@ -75,6 +83,7 @@ public record HtmlFailureModel(
   private static Change change(ChangeRow row) {
     String mood =
         switch (row.direction()) {
+          // An accepted regression, or one that is only noted, has no finding.
           case WORSE -> row.finding().isPresent() ? "bad" : "warning";
           case BETTER -> "good";
           case NEUTRAL -> "none";

@@ -30,14 +30,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The model of the HTML page. Text is raw and is escaped by the template.
+ * The model of the HTML page. Text is raw and is escaped by the template. A "mood" is the style of
+ * an element, such as "good" or "bad".
  *
+ * @param kind the classification of the system
+ * @param because the reason for that classification
  * @param verdict empty if it adds no information
- * @param hidden a sentence about findings that are not shown; empty if there are none
- * @param drawing the topology; nothing where no component was found
+ * @param passed how many items of the checklist pass
+ * @param applicable how many items of the checklist apply
+ * @param drawing the topology; empty if no component was found
+ * @param background whether the drawing has background arrows
  * @param cards by key
  * @param findings worst first, as in the review
  * @param rules names of the rules among the findings, sorted
+ * @param open the decisions that are still open
+ * @param tried the model checks that found no violation
+ * @param unread the parts of the repository that were not checked
+ * @param hidden a sentence about findings that are not shown; empty if there are none
  */
 public record HtmlPageModel(
     String system,
@@ -82,8 +91,9 @@ public record HtmlPageModel(
   /**
    * A finding with all that is known of it.
    *
-   * @param fresh whether it is new, and whether it stops a merge
+   * @param fresh whether it is new
    * @param where each place once
+   * @param story the counterexample, if there is one
    * @param repeats the place and the message of each further occurrence in its component
    * @param text the searchable text, in lowercase
    */
@@ -124,12 +134,12 @@ public record HtmlPageModel(
     List<SystemAnalysis> analyses = Exploration.analyses(review);
     NodeKeys keys = new NodeKeys();
     Diagram diagram = Diagram.of(topology, Exploration.explorable(analyses), keys);
-    List<Finding> wanted =
+    List<Finding> shownFindings =
         request.gate().shown(review.findings()).stream()
-            .filter(f -> items.contains(f.item()))
+            .filter(finding -> items.contains(finding.item()))
             .toList();
     List<FindingCard> findings = new ArrayList<>();
-    for (FindingGroup group : repeated(wanted, request)) {
+    for (FindingGroup group : groupRepeats(shownFindings, request)) {
       findings.add(card("f" + (findings.size() + 1), group, request));
     }
     Map<String, ComponentCard> cards = new LinkedHashMap<>();
@@ -150,11 +160,11 @@ public record HtmlPageModel(
         Exploration.of(review, analyses, keys, request),
         cards,
         findings,
-        wanted.stream().map(f -> f.severity().word()).distinct().toList(),
-        wanted.stream().map(Finding::rule).distinct().sorted().toList(),
+        shownFindings.stream().map(finding -> finding.severity().word()).distinct().toList(),
+        shownFindings.stream().map(Finding::rule).distinct().sorted().toList(),
         accepted(review, items),
         open(review, items),
-        tried(review, items),
+        passedChecks(review, items),
         review.unchecked().stream()
             .map(unchecked -> new Row(unchecked.part(), unchecked.reason()))
             .toList(),
@@ -170,7 +180,7 @@ public record HtmlPageModel(
     };
   }
 
-  /** What applies to this system. */
+  /** Returns the rows of the design's headline that apply to this system. */
   private static List<Row> headline(Review review) {
     ReviewHeadline head = ReviewHeadline.of(review);
     List<Row> rows =
@@ -222,49 +232,52 @@ public record HtmlPageModel(
   }
 
   /** A finding that repeats in a component with the same fix has one card. */
-  private static List<FindingGroup> repeated(List<Finding> findings, ReportRequest request) {
-    Map<Object, List<Finding>> alike = new LinkedHashMap<>();
-    for (Finding it : findings) {
+  private static List<FindingGroup> groupRepeats(List<Finding> findings, ReportRequest request) {
+    Map<Object, List<Finding>> findingsByKey = new LinkedHashMap<>();
+    for (Finding finding : findings) {
+      // A finding with a counterexample keeps its own card, so it gets a key that is not in use.
       Object key =
-          it.counterexample().isPresent()
-              ? alike.size()
+          finding.counterexample().isPresent()
+              ? findingsByKey.size()
               : List.of(
-                  it.rule(),
-                  it.severity(),
-                  it.confidence(),
-                  it.environments(),
-                  it.because(),
-                  request.gate().isNew(it),
-                  it.component());
-      alike.computeIfAbsent(key, unused -> new ArrayList<>()).add(it);
+                  finding.rule(),
+                  finding.severity(),
+                  finding.confidence(),
+                  finding.environments(),
+                  finding.because(),
+                  request.gate().isNew(finding),
+                  finding.component());
+      findingsByKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(finding);
     }
-    return alike.values().stream()
+    return findingsByKey.values().stream()
         .flatMap(it -> FindingGroup.byComponent(it).stream())
         .flatMap(
-            it ->
-                it.hasOneFix()
-                    ? Stream.of(it)
-                    : it.findings().stream().map(one -> new FindingGroup(List.of(one))))
+            group ->
+                group.hasOneFix()
+                    ? Stream.of(group)
+                    : group.findings().stream().map(single -> new FindingGroup(List.of(single))))
         .toList();
   }
 
   private static FindingCard card(String key, FindingGroup group, ReportRequest request) {
     Finding finding = group.first();
-    List<Location> where = new ArrayList<>();
-    Map<SourceLocation, String> said = new LinkedHashMap<>();
+    List<Location> locations = new ArrayList<>();
+    Map<SourceLocation, String> factTextsByPlace = new LinkedHashMap<>();
     finding
         .supportingFacts()
         .forEach(
             fact ->
-                fact.origin().place().ifPresent(at -> said.merge(at, fact.text(), (a, b) -> a)));
-    said.forEach(
+                fact.origin()
+                    .place()
+                    .ifPresent(at -> factTextsByPlace.merge(at, fact.text(), (a, b) -> a)));
+    factTextsByPlace.forEach(
         (at, text) ->
-            where.add(
+            locations.add(
                 new Location(
                     at.toString(),
                     text,
                     at.line(),
-                    where.size() < FRAMES_MAX
+                    locations.size() < FRAMES_MAX
                         ? HighlightedSourceLine.of(at, request.sources())
                         : Optional.empty())));
     return new FindingCard(
@@ -279,7 +292,7 @@ public record HtmlPageModel(
         finding.confidence().word(),
         finding.environments().stream().map(Environment::name).toList(),
         request.gate().isNew(finding),
-        where,
+        locations,
         finding
             .counterexample()
             .map(
@@ -294,15 +307,20 @@ public record HtmlPageModel(
         group.findings().stream()
             .skip(1)
             .map(
-                it ->
+                repeat ->
                     new Row(
-                        it.places().stream().findFirst().map(SourceLocation::toString).orElse(""),
-                        it.what()))
+                        repeat.places().stream()
+                            .findFirst()
+                            .map(SourceLocation::toString)
+                            .orElse(""),
+                        repeat.what()))
             .toList(),
-        group.findings().stream().map(HtmlPageModel::searched).collect(Collectors.joining(" ")));
+        group.findings().stream()
+            .map(HtmlPageModel::searchableText)
+            .collect(Collectors.joining(" ")));
   }
 
-  private static String searched(Finding finding) {
+  private static String searchableText(Finding finding) {
     String places =
         finding.places().stream().map(SourceLocation::toString).collect(Collectors.joining(" "));
     return String.join(
@@ -312,15 +330,15 @@ public record HtmlPageModel(
 
   private static List<Accepted> accepted(Review review, List<ChecklistItem> items) {
     return review.accepted().stream()
-        .filter(a -> items.contains(a.finding().item()))
+        .filter(accepted -> items.contains(accepted.finding().item()))
         .map(
-            a ->
+            accepted ->
                 new Accepted(
-                    a.finding().rule(),
-                    a.finding().subject(),
-                    a.acceptance().because(),
-                    a.acceptance().owner(),
-                    a.acceptance().until().map(Object::toString).orElse("")))
+                    accepted.finding().rule(),
+                    accepted.finding().subject(),
+                    accepted.acceptance().because(),
+                    accepted.acceptance().owner(),
+                    accepted.acceptance().until().map(Object::toString).orElse("")))
         .toList();
   }
 
@@ -336,7 +354,7 @@ public record HtmlPageModel(
         decision.path(), decision.question() + " " + ValueFormat.waiting(decision) + ".");
   }
 
-  private static List<PassedCheck> tried(Review review, List<ChecklistItem> items) {
+  private static List<PassedCheck> passedChecks(Review review, List<ChecklistItem> items) {
     return review.modelChecks().stream()
         .filter(check -> items.contains(check.item()))
         .map(check -> new PassedCheck(check.rule(), check.subject(), check.claim(), bounds(check)))
@@ -353,8 +371,8 @@ public record HtmlPageModel(
   /** How many findings have a severity. */
   public long count(String severity) {
     return findings.stream()
-        .filter(f -> f.severity().equals(severity))
-        .mapToLong(f -> 1L + f.repeats().size())
+        .filter(finding -> finding.severity().equals(severity))
+        .mapToLong(finding -> 1L + finding.repeats().size())
         .sum();
   }
 
