@@ -23,8 +23,21 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The functions and the stores of one deployment, on one screen, for a person to confirm. */
+/**
+ * Prints the functions (what users do, such as "place an order") and the stores of one deployment
+ * on one screen, for a person to confirm.
+ */
 public final class StoreOverviewText {
+
+  private static final int OTHER_STORES_NAMED = 8;
+  private static final int FUNCTION_WIDTH_MAX = 30;
+  private static final int STORE_WIDTH_MAX = 24;
+  private static final int PRODUCT_WIDTH_MAX = 16;
+  private static final int ROLE_WIDTH_MAX = 13;
+
+  /** The width of the headings "product" and "members". */
+  private static final int COLUMN_WIDTH_MIN = 7;
+
   private static final int STORES_SHOWN = 8;
   private static final int UNREAD_SHOWN = 3;
 
@@ -36,27 +49,41 @@ public final class StoreOverviewText {
     if (review.designs().size() > 1) {
       text.paragraph(text.ink()::strong, 2, "Deployment " + design.environment());
     }
-    functions(UserFunctions.of(design), text);
+    printFunctions(UserFunctions.of(design), text);
     List<ReviewedStore> stores =
         ReviewedStore.all(List.of(design)).stream()
             .filter(it -> StoreRole.of(design, it.cluster()).isPresent())
             .toList();
-    int name = width(stores, ReviewedStore::id, 24);
-    int product = width(stores, it -> new StoreProductAndUsers(review, it).shortProduct(), 16);
-    int role = width(stores, StoreOverviewText::role, 13);
+    int nameWidth = columnWidth(stores, ReviewedStore::id, STORE_WIDTH_MAX);
+    int productWidth =
+        columnWidth(
+            stores, it -> new StoreProductAndUsers(review, it).shortProduct(), PRODUCT_WIDTH_MAX);
+    int roleWidth = columnWidth(stores, StoreOverviewText::role, ROLE_WIDTH_MAX);
     text.painted(
         text.ink()::faint,
-        line(name, role, product, "store", "role", "product", "members", "used by"));
+        tableRow(
+            nameWidth, roleWidth, productWidth, "store", "role", "product", "members", "used by"));
     for (ReviewedStore store : stores.subList(0, Math.min(STORES_SHOWN, stores.size()))) {
-      StoreProductAndUsers it = new StoreProductAndUsers(review, store);
+      StoreProductAndUsers productAndUsers = new StoreProductAndUsers(review, store);
       String members = store.analysis().members().value().map(Object::toString).orElse("?");
-      String start =
-          line(name, role, product, store.id(), role(store), it.shortProduct(), members, "");
-      text.line(start + users(it, text.columns() - WrappingTextBuilder.width(start)));
+      String leadingCells =
+          tableRow(
+              nameWidth,
+              roleWidth,
+              productWidth,
+              store.id(),
+              role(store),
+              productAndUsers.shortProduct(),
+              members,
+              "");
+      text.line(
+          leadingCells
+              + users(productAndUsers, text.columns() - WrappingTextBuilder.width(leadingCells)));
     }
     if (stores.size() > STORES_SHOWN) {
-      List<String> rest = stores.stream().skip(STORES_SHOWN).map(ReviewedStore::id).toList();
-      text.paragraph(2, "and " + SharedPhrases.some(rest, 8));
+      List<String> otherStoreIds =
+          stores.stream().skip(STORES_SHOWN).map(ReviewedStore::id).toList();
+      text.paragraph(2, "and " + SharedPhrases.some(otherStoreIds, OTHER_STORES_NAMED));
     }
     if (stores.isEmpty()) {
       text.paragraph(2, "No store was found.");
@@ -68,100 +95,108 @@ public final class StoreOverviewText {
   public static String unread(Review review, ReportRequest request) {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
     Design design = review.shownDesign();
-    unread(
+    printUnread(
         review.topology().unread().stream()
             .filter(
-                it ->
-                    !it.isLeftOut() && !review.topology().isForeign(it.at(), design.environment()))
+                input ->
+                    !input.isLeftOut()
+                        && !review.topology().isForeign(input.at(), design.environment()))
             .toList(),
         text);
     return text.toString();
   }
 
-  private static void functions(List<UserFunction> functions, WrappingTextBuilder text) {
+  private static void printFunctions(List<UserFunction> functions, WrappingTextBuilder text) {
     if (functions.isEmpty()) {
       text.paragraph(2, "No entry point for users was found.").blank();
       return;
     }
-    int name =
+    int nameWidth =
         Math.min(
-            30,
+            FUNCTION_WIDTH_MAX,
             Math.max(
-                8,
+                "function".length(),
                 functions.stream()
                     .mapToInt(it -> WrappingTextBuilder.width(it.name()))
                     .max()
                     .orElse(0)));
     text.painted(
-        text.ink()::faint, "    " + WrappingTextBuilder.cell("function", name) + "  covers");
+        text.ink()::faint, "    " + WrappingTextBuilder.cell("function", nameWidth) + "  covers");
     for (int i = 0; i < functions.size(); i++) {
-      String start = "  " + (i + 1) + " " + WrappingTextBuilder.cell(functions.get(i).name(), name);
-      int column = WrappingTextBuilder.width(start) + 2;
+      String numberAndName =
+          "  " + (i + 1) + " " + WrappingTextBuilder.cell(functions.get(i).name(), nameWidth);
+      int coversColumn = WrappingTextBuilder.width(numberAndName) + 2;
       List<String> covers = functions.get(i).covers();
       text.item(
-          start,
-          column,
-          fitting(covers, text.columns() - column).orElseGet(() -> first(covers, 1)));
+          numberAndName,
+          coversColumn,
+          fitting(covers, text.columns() - coversColumn).orElseGet(() -> firstNames(covers, 1)));
     }
     text.blank();
   }
 
-  /** A question mark stands for a guess. */
+  /** Returns the role of a store, with a question mark if it is a guess. */
   private static String role(ReviewedStore store) {
     StoreRole role = StoreRole.of(store.design(), store.cluster()).orElseThrow();
+    // A search engine that only holds derived data is called an index, not a cache.
     boolean isIndex = role == StoreRole.CACHE && store.cluster().type() == ComponentType.SEARCH;
     return (isIndex ? DeclaredStoreRole.INDEX.toString() : role.toString())
         + (StoreRole.isCertain(store.design(), store.cluster()) ? "" : "?");
   }
 
-  private static int width(
-      List<ReviewedStore> stores, Function<ReviewedStore, String> text, int max) {
+  private static int columnWidth(
+      List<ReviewedStore> stores, Function<ReviewedStore, String> cellText, int maxWidth) {
     return Math.min(
-        max,
+        maxWidth,
         Math.max(
-            7, stores.stream().map(text).mapToInt(WrappingTextBuilder::width).max().orElse(0)));
+            COLUMN_WIDTH_MIN,
+            stores.stream().map(cellText).mapToInt(WrappingTextBuilder::width).max().orElse(0)));
   }
 
-  private static String line(int name, int role, int product, String... cells) {
+  /** Aligns five cells: store, role, product, members and users. */
+  private static String tableRow(int nameWidth, int roleWidth, int productWidth, String... cells) {
     return "  "
-        + WrappingTextBuilder.cell(cells[0], name)
+        + WrappingTextBuilder.cell(cells[0], nameWidth)
         + "  "
-        + WrappingTextBuilder.cell(cells[1], role)
+        + WrappingTextBuilder.cell(cells[1], roleWidth)
         + "  "
-        + WrappingTextBuilder.cell(cells[2], product)
+        + WrappingTextBuilder.cell(cells[2], productWidth)
         + "  "
-        + WrappingTextBuilder.cell(cells[3], 7)
+        + WrappingTextBuilder.cell(cells[3], COLUMN_WIDTH_MIN)
         + "  "
         + cells[4];
   }
 
-  private static String users(StoreProductAndUsers it, int room) {
+  private static String users(StoreProductAndUsers productAndUsers, int availableWidth) {
     List<String> users =
-        Stream.concat(it.users().stream(), it.dependents().stream()).sorted().toList();
-    return fitting(users, room)
+        Stream.concat(productAndUsers.users().stream(), productAndUsers.dependents().stream())
+            .sorted()
+            .toList();
+    return fitting(users, availableWidth)
         .orElseGet(
             () ->
                 WrappingTextBuilder.cell(
                     users.isEmpty() ? "-" : ValueFormat.count(users.size(), "service"),
-                    Math.max(1, room)));
+                    Math.max(1, availableWidth)));
   }
 
   /** As many names as fit; empty if not even one does. */
-  private static Optional<String> fitting(List<String> names, int room) {
+  private static Optional<String> fitting(List<String> names, int availableWidth) {
     return IntStream.iterate(names.size(), shown -> shown > 0, shown -> shown - 1)
-        .mapToObj(shown -> first(names, shown))
-        .filter(text -> WrappingTextBuilder.width(text) <= room)
+        .mapToObj(shown -> firstNames(names, shown))
+        .filter(text -> WrappingTextBuilder.width(text) <= availableWidth)
         .findFirst();
   }
 
-  private static String first(List<String> names, int shown) {
+  /** Lists the first names and counts the others: {@code api, web +3}. */
+  private static String firstNames(List<String> names, int shown) {
     return shown >= names.size()
         ? String.join(", ", names)
         : String.join(", ", names.subList(0, shown)) + " +" + (names.size() - shown);
   }
 
   /** Each reason once, and first those that may hide a component. */
-  private static void unread(List<UnreadInput> unread, WrappingTextBuilder text) {
+  private static void printUnread(List<UnreadInput> unread, WrappingTextBuilder text) {
     if (unread.isEmpty()) {
       return;
     }
@@ -171,12 +206,14 @@ public final class StoreOverviewText {
             .collect(
                 Collectors.groupingBy(UnreadInput::why, LinkedHashMap::new, Collectors.toList()))
             .values();
-    String more = byReason.size() > UNREAD_SHOWN ? " (--topology lists all)" : "";
-    text.blank().painted(text.ink()::warn, "  Could not be read" + more + ":");
-    for (List<UnreadInput> equal : byReason.stream().limit(UNREAD_SHOWN).toList()) {
-      String others =
-          equal.size() > 1 ? " and " + ValueFormat.count(equal.size() - 1, "other place") : "";
-      text.item("  -", 4, equal.get(0).at() + others + ": " + equal.get(0).why());
+    String hint = byReason.size() > UNREAD_SHOWN ? " (--topology lists all)" : "";
+    text.blank().painted(text.ink()::warn, "  Could not be read" + hint + ":");
+    for (List<UnreadInput> sameReason : byReason.stream().limit(UNREAD_SHOWN).toList()) {
+      String otherPlaces =
+          sameReason.size() > 1
+              ? " and " + ValueFormat.count(sameReason.size() - 1, "other place")
+              : "";
+      text.item("  -", 4, sameReason.get(0).at() + otherPlaces + ": " + sameReason.get(0).why());
     }
   }
 }

@@ -5,26 +5,30 @@ import godmode.core.report.TextStyle;
 /** Colors text, or leaves it unchanged in plain style. */
 record TextColors(TextStyle style) {
   String strong(String text) {
-    return paint("1", text);
+    return withAnsiCode("1", text);
   }
 
   String bad(String text) {
-    return paint("31", text);
+    return withAnsiCode("31", text);
   }
 
   String warn(String text) {
-    return paint("33", text);
+    return withAnsiCode("33", text);
   }
 
   String good(String text) {
-    return paint("32", text);
+    return withAnsiCode("32", text);
   }
 
   String faint(String text) {
-    return paint("2", text);
+    return withAnsiCode("2", text);
   }
 
-  private String paint(String code, String text) {
+  /**
+   * Wraps text in an ANSI style, and resets the style after it. The codes are 1 for bold, 2 for
+   * faint, 31 for red, 32 for green and 33 for yellow.
+   */
+  private String withAnsiCode(String code, String text) {
     return style == TextStyle.ANSI && !text.isEmpty()
         ? "\u001b[" + code + "m" + text + "\u001b[0m"
         : text;

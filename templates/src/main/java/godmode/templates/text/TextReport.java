@@ -28,58 +28,63 @@ public final class TextReport implements ReportWriter {
   }
 
   @Override
-  public void write(Review all, ReportRequest request, Appendable out) throws IOException {
+  public void write(Review fullReview, ReportRequest request, Appendable out) throws IOException {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
-    ChangesText.print(all, request, text);
+    ChangesText.print(fullReview, request, text);
     // Known and hidden findings are only counted; those about changes were just printed.
     Review review =
-        all.withOnlyFindings(ChangeRow.otherFindings(request.gate().newFindings(all.findings())));
+        fullReview.withOnlyFindings(
+            ChangeRow.otherFindings(request.gate().newFindings(fullReview.findings())));
+    // If an interview has shown screens already, only its result is left to print.
     if (!request.shown().isEmpty() && !request.explained()) {
-      afterInterview(all, request, text);
+      printInterviewResult(fullReview, request, text);
       out.append(text.toString());
       return;
     }
     Optional<ShownSystem> system =
         request.asksFor(ReviewSection.FAILURES)
-            ? Optional.of(ShownSystem.of(all))
+            ? Optional.of(ShownSystem.of(fullReview))
             : Optional.empty();
-    boolean validated = request.asksFor(ReviewSection.VALIDATE);
+    boolean asksForValidation = request.asksFor(ReviewSection.VALIDATE);
     ReportedRisks risks =
-        validated || system.isPresent()
-            ? ReportedRisks.of(all, request, () -> system.orElseGet(() -> ShownSystem.of(all)))
+        asksForValidation || system.isPresent()
+            ? ReportedRisks.of(
+                fullReview, request, () -> system.orElseGet(() -> ShownSystem.of(fullReview)))
             : ReportedRisks.NONE;
     if (request.isWhole()) {
-      whole(review, request, text);
+      printWholeReport(review, request, text);
     }
-    String gap = "";
+    String separator = "";
     for (ReviewSection section : request.parts()) {
-      text.append(gap);
+      text.append(separator);
       switch (section) {
         case TOPOLOGY -> TopologyText.print(review, request, text);
-        case FAILURES -> failures(review, system.orElseThrow(), risks, request, text);
+        case FAILURES -> printFailures(review, system.orElseThrow(), risks, request, text);
         case VALIDATE ->
-            validated(review, system.isPresent() ? ReportedRisks.NONE : risks, request, text);
+            // The section about failures prints the risks itself.
+            printValidation(review, system.isPresent() ? ReportedRisks.NONE : risks, request, text);
         case CAP, CONSENSUS, LOCK, SHARD, CONSISTENCY, LEADER, PARTITION ->
             SectionText.print(SectionView.of(section, review), review, request, text);
       }
-      gap = "\n";
+      separator = "\n";
     }
     if (!request.isWhole() && !request.artifacts().isEmpty()) {
       text.blank().append(SessionSummary.of(review, request)).blank();
     }
     if (!request.artifacts().isEmpty()) {
-      RemainingText.print(all, request, text);
+      RemainingText.print(fullReview, request, text);
     }
-    hidden(all, request, text);
-    if (validated || request.isWhole()) {
+    printHiddenCount(fullReview, request, text);
+    if (asksForValidation || request.isWhole()) {
       FixText.count(review, request, text);
     }
-    if (request.isWhole() || (validated && request.explained())) {
-      VerdictLine.afterSummary(all, risks, request, text);
-    } else if (validated) {
-      VerdictLine.print(all, risks, request, text);
+    if (request.isWhole() || (asksForValidation && request.explained())) {
+      // These reports have printed the summary, which includes the verdict.
+      VerdictLine.afterSummary(fullReview, risks, request, text);
+    } else if (asksForValidation) {
+      VerdictLine.print(fullReview, risks, request, text);
     } else if (request.isFailuresOnly()) {
-      VerdictLine.afterFailures(all, request, text);
+      VerdictLine.afterFailures(fullReview, request, text);
     } else if (!request.isTopologyOnly()) {
       request
           .exit()
@@ -90,7 +95,7 @@ public final class TextReport implements ReportWriter {
   }
 
   /** After an interview: one screen with the result. */
-  private static void afterInterview(
+  private static void printInterviewResult(
       Review review, ReportRequest request, WrappingTextBuilder text) {
     if (request.asksFor(ReviewSection.TOPOLOGY)) {
       TopologyText.print(review, request, text);
@@ -99,20 +104,22 @@ public final class TextReport implements ReportWriter {
     InterviewResultText.print(review, request, text);
   }
 
-  private static void hidden(Review review, ReportRequest request, WrappingTextBuilder text) {
+  private static void printHiddenCount(
+      Review review, ReportRequest request, WrappingTextBuilder text) {
     if (!request.isTopologyOnly()) {
       SummaryLines.hidden(review, request)
           .ifPresent(it -> text.paragraph(text.ink()::faint, 0, it));
     }
   }
 
-  private static void failures(
+  private static void printFailures(
       Review review,
       ShownSystem system,
       ReportedRisks risks,
       ReportRequest request,
       WrappingTextBuilder text) {
     FailuresText.print(review, system, risks, request, text);
+    // Other sections mention the unread input themselves.
     List<String> unread = request.isFailuresOnly() ? UnreadSummary.lines(review) : List.of();
     if (!unread.isEmpty()) {
       text.paragraph(0, "Stores may be missing, because some input could not be read:");
@@ -120,11 +127,13 @@ public final class TextReport implements ReportWriter {
     }
   }
 
-  private static void whole(Review review, ReportRequest request, WrappingTextBuilder text) {
+  private static void printWholeReport(
+      Review review, ReportRequest request, WrappingTextBuilder text) {
     RequirementText.print(RequirementRow.of(review), text);
     TopologyText.print(review, request, text);
     text.blank();
-    judged(review, request, text);
+    printFindings(review, request, text);
+    // With --explain, the open decisions were printed with the findings.
     if (!request.explained() && !review.open().isEmpty()) {
       text.blank();
       OpenDecisionsText.brief(review.open(), request.legalValues(), text);
@@ -133,19 +142,19 @@ public final class TextReport implements ReportWriter {
     text.blank().append(SessionSummary.of(review, request)).blank();
   }
 
-  private static void validated(
+  private static void printValidation(
       Review review, ReportedRisks risks, ReportRequest request, WrappingTextBuilder text) {
     ReadFilesText.brief(review, request, text);
     if (request.explained()) {
       text.blank();
-      judged(review, request, text);
+      printFindings(review, request, text);
       if (!risks.rows().isEmpty()) {
         RisksText.print(risks, true, text.separated());
       }
       text.separated().append(SessionSummary.of(review, request)).blank();
       return;
     }
-    judged(review, request, text);
+    printFindings(review, request, text);
     if (!risks.shown(false).isEmpty()) {
       RisksText.print(risks, false, text.separated());
       text.blank();
@@ -155,8 +164,12 @@ public final class TextReport implements ReportWriter {
     }
   }
 
-  /** Findings; with their reasons also the checklist, open decisions, and what was undecided. */
-  private static void judged(Review review, ReportRequest request, WrappingTextBuilder text) {
+  /**
+   * Prints the findings. With {@code --explain}, it adds the checklist, the open decisions and the
+   * undecided rules.
+   */
+  private static void printFindings(
+      Review review, ReportRequest request, WrappingTextBuilder text) {
     FindingText.print(review.findings(), request, text);
     if (request.explained()) {
       text.append(review.findings().isEmpty() ? "" : "\n");
@@ -171,11 +184,12 @@ public final class TextReport implements ReportWriter {
         text.blank();
         UncheckedText.print(review.unchecked(), text);
       }
-      review.notices().forEach(notice -> notice(notice, text));
+      review.notices().forEach(notice -> printNotice(notice, text));
     }
   }
 
-  private static void notice(RunNotice notice, WrappingTextBuilder text) {
+  private static void printNotice(RunNotice notice, WrappingTextBuilder text) {
+    // The text starts in column 8, after the longer label "defect".
     text.blank().item(notice.defect() ? "defect" : "note", 8, notice.text());
   }
 }

@@ -14,31 +14,32 @@ import java.util.stream.Collectors;
  */
 final class UndecidedText {
   /** The number of subjects named for one missing fact; every other format names all. */
-  private static final int SUBJECTS = 6;
+  private static final int SUBJECTS_NAMED = 6;
 
-  /** The number of gaps printed for one rule. */
-  private static final int GAPS = 3;
+  /** The number of gaps printed for one rule. A gap is the set of facts that a subject lacks. */
+  private static final int GAPS_SHOWN = 3;
 
   private UndecidedText() {}
 
   static void print(List<UndecidedRuleResult> undecided, WrappingTextBuilder text) {
-    Map<String, Map<String, List<String>>> rules = new LinkedHashMap<>();
+    Map<String, Map<String, List<String>>> subjectsByRuleAndGap = new LinkedHashMap<>();
     for (UndecidedRuleResult row : undecided) {
-      String gaps =
+      String gapText =
           row.missing().stream()
               .filter(missing -> !missing.attribute().isDecision())
               .map(UndecidedText::gap)
               .collect(Collectors.joining("; "));
-      if (!gaps.isEmpty()) {
-        rules
+      if (!gapText.isEmpty()) {
+        subjectsByRuleAndGap
             .computeIfAbsent(row.rule(), rule -> new LinkedHashMap<>())
-            .computeIfAbsent(gaps, same -> new ArrayList<>())
+            .computeIfAbsent(gapText, unused -> new ArrayList<>())
             .add(row.subject());
       }
     }
-    if (!rules.isEmpty()) {
+    if (!subjectsByRuleAndGap.isEmpty()) {
       text.blank().heading("Undecided for want of a fact");
-      rules.forEach((rule, gaps) -> text.item("  " + rule, 4, rows(gaps)));
+      subjectsByRuleAndGap.forEach(
+          (rule, subjectsByGap) -> text.item("  " + rule, 4, rows(subjectsByGap)));
     }
   }
 
@@ -46,24 +47,24 @@ final class UndecidedText {
     return missing.attribute().name() + ", " + missing.why();
   }
 
-  private static String rows(Map<String, List<String>> gaps) {
-    String told =
-        gaps.entrySet().stream()
-            .limit(GAPS)
+  private static String rows(Map<String, List<String>> subjectsByGap) {
+    String shownText =
+        subjectsByGap.entrySet().stream()
+            .limit(GAPS_SHOWN)
             .map(gap -> subjects(gap.getValue()) + ": " + gap.getKey())
             .collect(Collectors.joining("; "));
-    int more = gaps.values().stream().skip(GAPS).mapToInt(List::size).sum();
-    return more == 0 ? told : told + "; and " + more + " more";
+    int hiddenCount = subjectsByGap.values().stream().skip(GAPS_SHOWN).mapToInt(List::size).sum();
+    return hiddenCount == 0 ? shownText : shownText + "; and " + hiddenCount + " more";
   }
 
   /** Naming a single remaining subject takes no more room than counting it. */
   private static String subjects(List<String> names) {
-    if (names.size() <= SUBJECTS + 1) {
+    if (names.size() <= SUBJECTS_NAMED + 1) {
       return String.join(", ", names);
     }
-    return String.join(", ", names.subList(0, SUBJECTS))
+    return String.join(", ", names.subList(0, SUBJECTS_NAMED))
         + " and "
-        + (names.size() - SUBJECTS)
+        + (names.size() - SUBJECTS_NAMED)
         + " more";
   }
 }

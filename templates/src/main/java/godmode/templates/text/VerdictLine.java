@@ -22,7 +22,8 @@ final class VerdictLine {
    */
   static void print(
       Review review, ReportedRisks risks, ReportRequest request, WrappingTextBuilder text) {
-    List<String> failures =
+    // Suggests --failures only if it has something to show that was not printed yet.
+    List<String> failuresOption =
         (review.failures().isEmpty() && risks.rows().isEmpty())
                 || request.asksFor(ReviewSection.FAILURES)
             ? List.of()
@@ -32,61 +33,67 @@ final class VerdictLine {
         !request.gate().newFindings(review.findings()).isEmpty()
             || !review.unchecked().isEmpty()
             || (showsVerdict && !review.open().isEmpty());
-    List<String> explain = hasMore ? List.of("--explain") : List.of();
+    List<String> explainOption = hasMore ? List.of("--explain") : List.of();
     String exit = request.exit().map(VerdictLine::brief).orElse("");
     if (!showsVerdict) {
-      List<String> both = Stream.concat(failures.stream(), explain.stream()).toList();
-      line(
+      List<String> options =
+          Stream.concat(failuresOption.stream(), explainOption.stream()).toList();
+      printLine(
           WrappingTextBuilder.Paint.NONE,
           "Result:",
           counts(review, risks, request) + exit,
-          both,
+          options,
           text);
-      established(review, text);
+      printEstablished(review, text);
       return;
     }
     if (!review.failures().isEmpty()) {
-      line(WrappingTextBuilder.Paint.NONE, "", SummaryLines.established(review), failures, text);
+      printLine(
+          WrappingTextBuilder.Paint.NONE,
+          "",
+          SummaryLines.established(review),
+          failuresOption,
+          text);
     }
-    line(
+    printLine(
         label -> label.replace(review.verdictWords(), SessionSummary.painted(review, text.ink())),
         "Verdict: " + review.verdictWords(),
         cause(review, request) + "(" + counts(review, risks, request) + ")" + exit,
-        explain,
+        explainOption,
         text);
   }
 
   /** Says why a verdict is bad although the run has nothing new to report. */
   private static String cause(Review review, ReportRequest request) {
-    int known = request.gate().known(review.findings()).size();
+    int knownCount = request.gate().known(review.findings()).size();
     if (review.verdict() == Verdict.NEEDS_REVISION
-        && known > 0
+        && knownCount > 0
         && request.gate().newFindings(review.findings()).isEmpty()) {
-      return "because of " + ValueFormat.count(known, "known finding") + " ";
+      return "because of " + ValueFormat.count(knownCount, "known finding") + " ";
     }
     return review.verdict() == Verdict.INCOMPLETE ? "because the review is incomplete " : "";
   }
 
   /** A line that ends with the options that show more. They are not split over two lines. */
-  private static void line(
+  private static void printLine(
       WrappingTextBuilder.Paint paint,
       String label,
       String text,
       List<String> options,
-      WrappingTextBuilder page) {
-    String more = "More: " + String.join(", ", options);
+      WrappingTextBuilder out) {
+    String optionsHint = "More: " + String.join(", ", options);
     String start = (label + " " + text + ".").strip();
-    boolean fits =
-        WrappingTextBuilder.lines(start + " " + more, page.columns())
-            == WrappingTextBuilder.lines(start, page.columns());
-    page.item(
+    boolean hintFitsOnLastLine =
+        WrappingTextBuilder.lines(start + " " + optionsHint, out.columns())
+            == WrappingTextBuilder.lines(start, out.columns());
+    out.item(
         paint,
         label,
         0,
         WrappingTextBuilder.Paint.NONE,
-        options.isEmpty() ? text : text + "." + (fits ? " " + more : ""));
-    if (!options.isEmpty() && !fits) {
-      page.paragraph(0, more);
+        options.isEmpty() ? text : text + "." + (hintFitsOnLastLine ? " " + optionsHint : ""));
+    if (!options.isEmpty() && !hintFitsOnLastLine) {
+      out.paragraph(0, optionsHint);
     }
   }
 
@@ -111,29 +118,33 @@ final class VerdictLine {
     String exit = request.exit().map(it -> "; exit code " + it.code() + ": " + it.why()).orElse("");
     text.paragraph(0, "Found: " + counts(review, risks, request) + exit + ".");
     if (request.asksFor(ReviewSection.VALIDATE) && !SummaryLines.showsVerdict(review, request)) {
-      established(review, text);
+      printEstablished(review, text);
     }
   }
 
-  private static void established(Review review, WrappingTextBuilder text) {
+  private static void printEstablished(Review review, WrappingTextBuilder text) {
     text.paragraph(text.ink()::strong, 0, SummaryLines.established(review) + ".");
   }
 
   private static String brief(ExitReason exit) {
+    // The reason is left out if the report shows it already.
     return ", exit " + exit.code() + (exit.shown() ? "" : ": " + exit.why());
   }
 
   private static String counts(Review review, ReportedRisks risks, ReportRequest request) {
-    boolean compared = request.gate().comparison().isPresent();
+    boolean hasComparison = request.gate().comparison().isPresent();
     String accepted =
         review.accepted().isEmpty() ? "" : ", " + review.accepted().size() + " accepted";
-    int gaps = review.unchecked().size();
-    String rest =
-        accepted + (gaps == 0 ? "" : ", " + ValueFormat.count(gaps, "part") + " not checked");
-    List<Finding> fresh = request.gate().newFindings(review.findings());
-    if (fresh.isEmpty()) {
-      return (compared ? "no new findings" : "no findings") + risks.caveat() + rest;
+    int uncheckedCount = review.unchecked().size();
+    String suffix =
+        accepted
+            + (uncheckedCount == 0
+                ? ""
+                : ", " + ValueFormat.count(uncheckedCount, "part") + " not checked");
+    List<Finding> newFindings = request.gate().newFindings(review.findings());
+    if (newFindings.isEmpty()) {
+      return (hasComparison ? "no new findings" : "no findings") + risks.caveat() + suffix;
     }
-    return (compared ? "new: " : "") + FindingText.severities(fresh) + rest;
+    return (hasComparison ? "new: " : "") + FindingText.severities(newFindings) + suffix;
   }
 }

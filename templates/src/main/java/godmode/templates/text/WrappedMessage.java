@@ -12,10 +12,10 @@ public final class WrappedMessage {
   }
 
   /**
-   * A text that hangs beside a label.
+   * Wraps a text that hangs beside a label.
    *
    * @param column where the text begins
-   * @param columns of the terminal
+   * @param columns the width of the terminal
    */
   public static String beside(String label, int column, String text, int columns) {
     return new WrappingTextBuilder(TextStyle.PLAIN, columns).item(label, column, text).toString();

@@ -28,12 +28,12 @@ final class WrappingTextBuilder {
     this.columns = Math.max(COLUMNS_MIN, Math.min(COLUMNS_MAX, columns));
   }
 
-  /** A page as it was asked for. */
+  /** Returns a builder with the style and the width of a request. */
   static WrappingTextBuilder of(ReportRequest request) {
     return new WrappingTextBuilder(request.style(), request.columns());
   }
 
-  /** How wide it is. */
+  /** Returns the width at which text wraps. */
   int columns() {
     return columns;
   }
@@ -95,17 +95,20 @@ final class WrappingTextBuilder {
   }
 
   /** A painted label and a painted paragraph that hangs beside it. */
-  WrappingTextBuilder item(Paint ofLabel, String label, int column, Paint ofText, String text) {
-    String first = UntrustedTextEscaper.line(label);
-    int gap = first.isBlank() ? 0 : 1;
-    int lead = Math.max(width(first) + gap, column);
-    String beside = " ".repeat(lead - width(first));
-    String before = first.isBlank() ? first : ofLabel.on(first);
-    for (String line : wrap(UntrustedTextEscaper.line(text), columns - lead, columns - column)) {
+  WrappingTextBuilder item(
+      Paint labelPaint, String label, int column, Paint textPaint, String text) {
+    String escapedLabel = UntrustedTextEscaper.line(label);
+    int gap = escapedLabel.isBlank() ? 0 : 1;
+    // A label that reaches beyond the column pushes only the first line to the right.
+    int firstLineIndent = Math.max(width(escapedLabel) + gap, column);
+    String padding = " ".repeat(firstLineIndent - width(escapedLabel));
+    String prefix = escapedLabel.isBlank() ? escapedLabel : labelPaint.on(escapedLabel);
+    for (String line :
+        wrap(UntrustedTextEscaper.line(text), columns - firstLineIndent, columns - column)) {
       String words = line.stripTrailing();
-      out.append(words.isEmpty() ? before : before + beside + ofText.on(words)).append('\n');
-      before = "";
-      beside = " ".repeat(column);
+      out.append(words.isEmpty() ? prefix : prefix + padding + textPaint.on(words)).append('\n');
+      prefix = "";
+      padding = " ".repeat(column);
     }
     return this;
   }
@@ -120,8 +123,8 @@ final class WrappingTextBuilder {
     return item(" ".repeat(indent), indent, text);
   }
 
-  WrappingTextBuilder append(String page) {
-    out.append(page);
+  WrappingTextBuilder append(String text) {
+    out.append(text);
     return this;
   }
 
@@ -130,32 +133,35 @@ final class WrappingTextBuilder {
     return wrap(UntrustedTextEscaper.line(text), columns, columns).size();
   }
 
-  private static List<String> wrap(String text, int firstRoom, int otherRoom) {
+  private static List<String> wrap(String text, int firstLineWidth, int otherLineWidth) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
-    int room = firstRoom;
+    int lineWidth = firstLineWidth;
     for (String word : text.split(" ", -1)) {
-      String space = " ";
-      for (String piece : pieces(word, Math.min(firstRoom, otherRoom))) {
-        if (line.length() > 0 && width(line) + space.length() + width(piece) > room) {
+      String separator = " ";
+      for (String piece : pieces(word, Math.min(firstLineWidth, otherLineWidth))) {
+        if (line.length() > 0 && width(line) + separator.length() + width(piece) > lineWidth) {
           lines.add(line.toString());
           line.setLength(0);
-          room = otherRoom;
+          lineWidth = otherLineWidth;
         }
         if (line.length() > 0) {
-          line.append(space);
+          line.append(separator);
         }
         line.append(piece);
-        space = "";
+        // The pieces of one word follow each other without a space.
+        separator = "";
       }
     }
     lines.add(line.toString());
     return lines;
   }
 
-  /** Alternatives that are too long for a line are broken behind a bar. */
-  private static String[] pieces(String word, int room) {
-    return width(word) <= room ? new String[] {word} : word.split("(?<=\\|)");
+  /**
+   * Splits a word such as {@code latest|any|stale} after each bar, if it is too long for a line.
+   */
+  private static String[] pieces(String word, int lineWidth) {
+    return width(word) <= lineWidth ? new String[] {word} : word.split("(?<=\\|)");
   }
 
   /** Columns on a terminal; East Asian characters and emoji take two. */
@@ -163,20 +169,23 @@ final class WrappingTextBuilder {
     return text.codePoints().map(WrappingTextBuilder::width).sum();
   }
 
-  private static int width(int c) {
-    if (c == 0x200d || Character.getType(c) == Character.NON_SPACING_MARK) {
+  private static int width(int codePoint) {
+    // The zero-width joiner and combining marks take no column.
+    if (codePoint == 0x200d || Character.getType(codePoint) == Character.NON_SPACING_MARK) {
       return 0;
     }
-    boolean wide =
-        (c >= 0x1100 && c <= 0x115f)
-            || (c >= 0x2e80 && c <= 0xa4cf)
-            || (c >= 0xac00 && c <= 0xd7a3)
-            || (c >= 0xf900 && c <= 0xfaff)
-            || (c >= 0xfe30 && c <= 0xfe6f)
-            || (c >= 0xff00 && c <= 0xff60)
-            || (c >= 0x1f300 && c <= 0x1faff)
-            || (c >= 0x20000 && c <= 0x3fffd);
-    return wide ? 2 : 1;
+    // In order: Hangul Jamo, CJK to Yi, Hangul syllables, CJK compatibility ideographs and forms,
+    // full-width forms, emoji, and the CJK extensions.
+    boolean isWide =
+        (codePoint >= 0x1100 && codePoint <= 0x115f)
+            || (codePoint >= 0x2e80 && codePoint <= 0xa4cf)
+            || (codePoint >= 0xac00 && codePoint <= 0xd7a3)
+            || (codePoint >= 0xf900 && codePoint <= 0xfaff)
+            || (codePoint >= 0xfe30 && codePoint <= 0xfe6f)
+            || (codePoint >= 0xff00 && codePoint <= 0xff60)
+            || (codePoint >= 0x1f300 && codePoint <= 0x1faff)
+            || (codePoint >= 0x20000 && codePoint <= 0x3fffd);
+    return isWide ? 2 : 1;
   }
 
   /** The end of a text, as wide as fits; the file's name says more than its first folder. */
@@ -185,12 +194,13 @@ final class WrappingTextBuilder {
     if (width(line) <= columns) {
       return line;
     }
-    int from = 0;
-    while (from < line.length() && width(line.substring(from)) + 1 > columns) {
-      from = line.offsetByCodePoints(from, 1);
+    int start = 0;
+    // One column is reserved for the ellipsis.
+    while (start < line.length() && width(line.substring(start)) + 1 > columns) {
+      start = line.offsetByCodePoints(start, 1);
     }
-    int folder = line.indexOf('/', from);
-    return "…" + line.substring(folder < 0 ? from : folder);
+    int nextSlash = line.indexOf('/', start);
+    return "…" + line.substring(nextSlash < 0 ? start : nextSlash);
   }
 
   /** Text padded to a width; longer text is cut. */

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The new findings as Checkstyle writes its own: by file, then by line. */
+/** Writes the new findings in Checkstyle's XML format, sorted by file and then by line. */
 @AutoService(ReportWriter.class)
 public final class CheckstyleReport implements ReportWriter {
   private record Located(SourceLocation at, Finding finding) {}
@@ -26,25 +26,27 @@ public final class CheckstyleReport implements ReportWriter {
 
   @Override
   public void write(Review review, ReportRequest request, Appendable out) throws IOException {
-    SortedMap<String, List<Located>> files = new TreeMap<>();
+    SortedMap<String, List<Located>> findingsByFile = new TreeMap<>();
     for (Finding finding : request.gate().newFindings(review.findings())) {
       SourceLocation at = FindingLocation.of(finding, review);
-      files.computeIfAbsent(at.file(), unused -> new ArrayList<>()).add(new Located(at, finding));
+      findingsByFile
+          .computeIfAbsent(at.file(), unused -> new ArrayList<>())
+          .add(new Located(at, finding));
     }
     XmlWriter xml = new XmlWriter();
     xml.open("checkstyle", "version", "4.3");
-    files.forEach(
-        (file, located) -> {
+    findingsByFile.forEach(
+        (file, findings) -> {
           xml.open("file", "name", UntrustedTextEscaper.line(file));
-          located.sort((a, b) -> a.at().compareTo(b.at()));
-          located.forEach(one -> error(xml, one));
+          findings.sort((a, b) -> a.at().compareTo(b.at()));
+          findings.forEach(located -> writeError(xml, located));
           xml.close();
         });
     xml.close();
     out.append(xml.document());
   }
 
-  private static void error(XmlWriter xml, Located located) {
+  private static void writeError(XmlWriter xml, Located located) {
     Finding finding = located.finding();
     xml.empty(
         "error",

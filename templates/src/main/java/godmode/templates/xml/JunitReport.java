@@ -37,9 +37,9 @@ public final class JunitReport implements ReportWriter {
         "name",
         "godmode " + UntrustedTextEscaper.line(review.system()),
         "tests",
-        sum(suites.stream().mapToLong(Suite::cases).sum()),
+        countText(suites.stream().mapToLong(Suite::cases).sum()),
         "failures",
-        sum(suites.stream().mapToLong(suite -> suite.failures(gate)).sum()),
+        countText(suites.stream().mapToLong(suite -> suite.failures(gate)).sum()),
         "errors",
         "0");
     suites.forEach(suite -> write(xml, suite, gate));
@@ -47,8 +47,8 @@ public final class JunitReport implements ReportWriter {
     out.append(xml.document());
   }
 
-  private static String sum(long n) {
-    return Long.toString(n);
+  private static String countText(long count) {
+    return Long.toString(count);
   }
 
   /** An item of the checklist with what speaks against it. */
@@ -60,6 +60,7 @@ public final class JunitReport implements ReportWriter {
           review.accepted().stream().filter(a -> a.finding().item() == row.item()).toList());
     }
 
+    /** Whether the item has no findings, so that it is reported as a single case. */
     boolean isBare() {
       return findings.isEmpty() && accepted.isEmpty();
     }
@@ -88,19 +89,19 @@ public final class JunitReport implements ReportWriter {
         "name",
         id,
         "tests",
-        sum(suite.cases()),
+        countText(suite.cases()),
         "failures",
-        sum(suite.failures(gate)),
+        countText(suite.failures(gate)),
         "errors",
         "0",
         "skipped",
-        sum(suite.skipped(gate)));
+        countText(suite.skipped(gate)));
     if (suite.isBare()) {
-      bare(xml, suite.row(), suite.passes());
+      writeItemWithoutFindings(xml, suite.row(), suite.passes());
     }
-    suite.findings().forEach(finding -> finding(xml, finding, gate));
+    suite.findings().forEach(finding -> writeFinding(xml, finding, gate));
     for (AcceptedFinding accepted : suite.accepted()) {
-      skipped(
+      writeSkipped(
           xml,
           accepted.finding(),
           "accepted: " + UntrustedTextEscaper.line(accepted.acceptance().because()));
@@ -108,7 +109,7 @@ public final class JunitReport implements ReportWriter {
     xml.close();
   }
 
-  private static void bare(XmlWriter xml, ChecklistRow row, boolean passes) {
+  private static void writeItemWithoutFindings(XmlWriter xml, ChecklistRow row, boolean passes) {
     String[] attributes = {"classname", "godmode." + row.item().id(), "name", row.item().title()};
     if (passes) {
       xml.empty("testcase", attributes);
@@ -122,7 +123,7 @@ public final class JunitReport implements ReportWriter {
     xml.close();
   }
 
-  private static void finding(XmlWriter xml, Finding finding, MergeGate gate) {
+  private static void writeFinding(XmlWriter xml, Finding finding, MergeGate gate) {
     if (!gate.blocks(finding)) {
       String why =
           !gate.isNew(finding)
@@ -130,10 +131,11 @@ public final class JunitReport implements ReportWriter {
               : gate.shows(finding)
                   ? "does not fail the build"
                   : "from a preview rule, which --preview switches on";
-      skipped(xml, finding, finding.severity().word() + ", " + why + ": " + line(finding.what()));
+      writeSkipped(
+          xml, finding, finding.severity().word() + ", " + why + ": " + line(finding.what()));
       return;
     }
-    open(xml, finding);
+    openTestCase(xml, finding);
     xml.text(
         "failure",
         String.join(
@@ -150,13 +152,13 @@ public final class JunitReport implements ReportWriter {
     xml.close();
   }
 
-  private static void skipped(XmlWriter xml, Finding finding, String message) {
-    open(xml, finding);
+  private static void writeSkipped(XmlWriter xml, Finding finding, String message) {
+    openTestCase(xml, finding);
     xml.empty("skipped", "message", message);
     xml.close();
   }
 
-  private static void open(XmlWriter xml, Finding finding) {
+  private static void openTestCase(XmlWriter xml, Finding finding) {
     String name = finding.rule() + ": " + line(finding.subject());
     xml.open("testcase", "classname", "godmode." + finding.item().id(), "name", name);
   }

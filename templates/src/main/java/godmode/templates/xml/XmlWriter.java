@@ -9,7 +9,7 @@ import java.util.Locale;
 final class XmlWriter {
   private final StringBuilder out =
       new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-  private final Deque<String> open = new ArrayDeque<>();
+  private final Deque<String> openElements = new ArrayDeque<>();
 
   /** An element without content; attributes as name and value in turn. */
   void empty(String name, String... attributes) {
@@ -24,11 +24,11 @@ final class XmlWriter {
   /** Opens an element; {@link #close} ends it. */
   void open(String name, String... attributes) {
     start(name, attributes).append(">\n");
-    open.push(name);
+    openElements.push(name);
   }
 
   void close() {
-    String name = open.pop();
+    String name = openElements.pop();
     indent().append("</" + name + ">\n");
   }
 
@@ -36,13 +36,14 @@ final class XmlWriter {
     indent().append('<').append(name);
     for (int i = 0; i < attributes.length; i += 2) {
       out.append(' ').append(attributes[i]).append("=\"");
+      // XML parsers turn a literal line break in an attribute into a space.
       out.append(escaped(attributes[i + 1]).replace("\n", "&#10;")).append('"');
     }
     return out;
   }
 
   private StringBuilder indent() {
-    return out.append("  ".repeat(open.size()));
+    return out.append("  ".repeat(openElements.size()));
   }
 
   /** The document. */
@@ -69,6 +70,7 @@ final class XmlWriter {
       case '<' -> escaped.append("&lt;");
       case '>' -> escaped.append("&gt;");
       case '"' -> escaped.append("&quot;");
+      // XML forbids these two noncharacters, even as references.
       case 0xfffe, 0xffff -> escaped.append(String.format(Locale.ROOT, "\\u%04x", c));
       default -> escaped.appendCodePoint(c);
     }
