@@ -92,7 +92,7 @@ final class FaultScheduleFile {
               nodes(target, 1),
               enumField(item, "way", Direction.values()));
       case "ring" -> new Fault.Ring(startTime, duration(item), nodes(target, 3));
-      // A crash without "for" has the duration 0.
+      // Without "for" the node never comes back, which the duration 0 expresses.
       case "crash" ->
           new Fault.Crash(
               startTime,

@@ -77,11 +77,11 @@ public final class TopologyJson {
     json.list(
         "unread",
         () -> {
-          for (UnreadInput gap : unread) {
+          for (UnreadInput input : unread) {
             json.item(
                 () -> {
-                  json.place(gap.at());
-                  json.text("why", gap.why());
+                  json.place(input.at());
+                  json.text("why", input.why());
                 });
           }
         });
@@ -102,6 +102,8 @@ public final class TopologyJson {
     json.texts("members", component.members());
     json.environments(component.environments());
     List<Environment> environments = component.environments();
+    // "attributes" holds those of the first environment; "byEnvironment" follows only if they
+    // differ.
     attributes(
         json,
         environments.isEmpty() ? Facts.none(component.id()) : component.facts(environments.get(0)));
@@ -118,7 +120,7 @@ public final class TopologyJson {
     evidence(json, component.detectionSites());
   }
 
-  /** What differs from environment to environment: one object each. */
+  /** Writes a component's facts in one environment, as an item of "byEnvironment". */
   private static void facts(JsonWriter json, Environment environment, Facts facts)
       throws IOException {
     json.text("environment", environment.name());
@@ -165,13 +167,14 @@ public final class TopologyJson {
   }
 
   private static void attributes(JsonWriter json, Facts facts) throws IOException {
-    List<Fact<?>> sorted = new ArrayList<>(facts.all());
-    sorted.sort(Comparator.comparing(fact -> fact.attribute().releasedName()));
+    List<Fact<?>> sortedFacts = new ArrayList<>(facts.all());
+    sortedFacts.sort(Comparator.comparing(fact -> fact.attribute().releasedName()));
     json.object(
         "attributes",
         () -> {
-          for (Fact<?> fact : sorted) {
+          for (Fact<?> fact : sortedFacts) {
             Optional<?> value = fact.value();
+            // The member count has a field of its own, "replicas".
             if (value.isPresent() && !fact.attribute().equals(Attributes.MEMBERS)) {
               json.value(fact.attribute().releasedName(), value.get());
             }
@@ -179,15 +182,16 @@ public final class TopologyJson {
         });
   }
 
-  private static void evidence(JsonWriter json, List<DetectionSite> sightings) throws IOException {
+  private static void evidence(JsonWriter json, List<DetectionSite> detectionSites)
+      throws IOException {
     json.list(
         "evidence",
         () -> {
-          for (DetectionSite sighting : sightings) {
+          for (DetectionSite site : detectionSites) {
             json.item(
                 () -> {
-                  json.place(sighting.at());
-                  json.text("detector", sighting.detector());
+                  json.place(site.at());
+                  json.text("detector", site.detector());
                 });
           }
         });

@@ -21,21 +21,21 @@ public final class SessionLog {
    * The row of a session, with its line end. Tabs, line ends and backslashes in values are escaped
    * with a backslash, so that one session is one line of ten columns.
    *
-   * @param at when the session ended; written in UTC, to the second
+   * @param endTime when the session ended; written in UTC, to the second
    */
-  public static String row(Review review, Instant at) {
-    ReviewHeadline head = ReviewHeadline.of(review);
+  public static String row(Review review, Instant endTime) {
+    ReviewHeadline headline = ReviewHeadline.of(review);
     return List.of(
-                at.truncatedTo(ChronoUnit.SECONDS).toString(),
-                head.system(),
-                head.topology(),
-                head.cap(),
-                head.consistency(),
-                head.consensus(),
-                head.sharding(),
-                head.partitionKey(),
-                head.conflicts(),
-                head.verdict())
+                endTime.truncatedTo(ChronoUnit.SECONDS).toString(),
+                headline.system(),
+                headline.topology(),
+                headline.cap(),
+                headline.consistency(),
+                headline.consensus(),
+                headline.sharding(),
+                headline.partitionKey(),
+                headline.conflicts(),
+                headline.verdict())
             .stream()
             .map(UntrustedTextEscaper::tsv)
             .collect(Collectors.joining("\t"))

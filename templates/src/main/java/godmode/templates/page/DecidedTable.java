@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the design record decides about functions and data, and whether the files meet it. */
+/**
+ * Builds the page's table of decisions: what the design record decides about functions and data,
+ * and whether the files meet it. A gap is a decision that they do not meet.
+ */
 final class DecidedTable {
   private static final String PARTITION = "data.*.partition";
 
@@ -91,6 +94,13 @@ final class DecidedTable {
                       : it)
           .toList();
 
+  /**
+   * The words for one field of the design record.
+   *
+   * @param field the record path, with {@code *} for the function or data class
+   * @param byValue the words for each value, where the key {@code *} is any other value and {@code
+   *     %s} stands for the value
+   */
   private record Phrase(String field, Map<String, String> byValue) {}
 
   /** One value of the design record, in words. */
@@ -109,14 +119,14 @@ final class DecidedTable {
       boolean isKept,
       String reason) {}
 
-  private final PageContext page;
+  private final PageContext context;
   private final DeclaredValues declared;
   private final List<Requirement> requirements;
 
-  DecidedTable(PageContext page) {
-    this.page = page;
-    this.declared = page.review().declared();
-    this.requirements = page.requirements();
+  DecidedTable(PageContext context) {
+    this.context = context;
+    this.declared = context.review().declared();
+    this.requirements = context.requirements();
   }
 
   /**
@@ -124,106 +134,118 @@ final class DecidedTable {
    * was accepted without a reason only repeats the rest of the page.
    */
   PageTable table(int rowsMax) {
-    Map<List<Object>, List<Subject>> alike = new LinkedHashMap<>();
+    Map<List<Object>, List<Subject>> subjectsByRowContent = new LinkedHashMap<>();
     Stream.of(system(), functions(), data())
         .flatMap(it -> it)
-        .filter(it -> !it.decisions().isEmpty() && (!it.isKept() || !it.reason().isBlank()))
+        .filter(
+            subject ->
+                !subject.decisions().isEmpty()
+                    && (!subject.isKept() || !subject.reason().isBlank()))
         .sorted(
             Comparator.comparing(
-                it -> it.decisions().stream().noneMatch(one -> gap(one).isPresent())))
+                subject ->
+                    subject.decisions().stream().noneMatch(decision -> gap(decision).isPresent())))
         .forEach(
-            it ->
-                alike
+            subject ->
+                subjectsByRowContent
                     .computeIfAbsent(
-                        List.of(it.isPhrase(), decisions(it).markdown(), it.reason()),
+                        List.of(
+                            subject.isPhrase(), decisions(subject).markdown(), subject.reason()),
                         unused -> new ArrayList<>())
-                    .add(it));
+                    .add(subject));
     return new PageTable(
             "about",
             List.of("decision", "why"),
-            alike.values().stream().limit(rowsMax).map(this::row).toList())
+            subjectsByRowContent.values().stream().limit(rowsMax).map(this::row).toList())
         .withoutEmptyEnd();
   }
 
   /** How many failures the system as a whole must survive. */
   private Stream<Subject> system() {
     String path = Attributes.SURVIVES_FAILURES.record();
-    String unit =
-        page.design()
+    String failureDomain =
+        context
+            .design()
             .fact(Attributes.SURVIVES_DOMAIN)
             .value()
             .orElse(FailureDomain.MEMBER)
             .toString()
             .toLowerCase(Locale.ROOT);
-    return page.design().fact(Attributes.SURVIVES_FAILURES).value().stream()
+    return context.design().fact(Attributes.SURVIVES_FAILURES).value().stream()
         .map(
             count ->
                 count == 0
                     ? "may be down"
-                    : "must survive the loss of " + SharedPhrases.count(count, unit))
+                    : "must survive the loss of " + SharedPhrases.count(count, failureDomain))
         .flatMap(
             words ->
                 declared
                     .at(path)
                     .map(it -> new Decision(path, words, it.origin().place()))
                     .stream())
-        .map(it -> new Subject(List.of("the system"), true, List.of(it), isKept(it), ""));
+        .map(
+            it ->
+                new Subject(List.of("the system"), true, List.of(it), isAcceptedProposal(it), ""));
   }
 
-  private boolean isKept(Decision decision) {
+  /** Whether people only accepted the proposed value, and the files still meet it. */
+  private boolean isAcceptedProposal(Decision decision) {
     return DecisionOrigin.of(declared, decision.path()) == DecisionOrigin.PROPOSAL
         && gap(decision).isEmpty();
   }
 
   /** A store with one member has no side to choose in a partition. */
-  private boolean isMoot(Decision decision, List<String> stores, String key) {
-    return decision.path().equals(DesignRecordKey.of(PARTITION, key))
+  private boolean isMoot(Decision decision, List<String> stores, String dataClass) {
+    return decision.path().equals(DesignRecordKey.of(PARTITION, dataClass))
         && gap(decision).isEmpty()
-        && page.stores().stream()
+        && context.stores().stream()
             .filter(it -> stores.contains(it.component()))
             .allMatch(it -> it.members().is(1));
   }
 
   private Stream<Subject> functions() {
-    return page.functions().stream()
+    return context.functions().stream()
         .map(
-            it ->
+            function ->
                 subject(
-                    List.of(it.name()),
-                    it.name(),
-                    TradeOffs.refusesForData(page, it) ? ABOUT_FUNCTIONS : ABOUT_OTHER_WORK,
+                    List.of(function.name()),
+                    function.name(),
+                    TradeOffs.refusesForData(context, function)
+                        ? ABOUT_FUNCTIONS
+                        : ABOUT_OTHER_WORK,
                     DeclaredFunction.BECAUSE));
   }
 
   private Stream<Subject> data() {
-    Map<String, List<String>> byClass = new LinkedHashMap<>();
-    for (StoreAnalysis store : page.stores()) {
-      byClass
+    Map<String, List<String>> storesByDataClass = new LinkedHashMap<>();
+    for (StoreAnalysis store : context.stores()) {
+      storesByDataClass
           .computeIfAbsent(((Cluster) store.subject()).dataClass(), unused -> new ArrayList<>())
           .add(store.component());
     }
-    return byClass.entrySet().stream()
+    return storesByDataClass.entrySet().stream()
         .map(it -> subject(it.getValue(), it.getKey(), ABOUT_DATA, "data.*.because"));
   }
 
   private Subject subject(
-      List<String> names, String key, List<Phrase> phrases, String reasonField) {
+      List<String> names, String recordKey, List<Phrase> phrases, String reasonField) {
     List<Decision> decisions =
         phrases.stream()
-            .flatMap(it -> decision(it, key).stream())
-            .filter(it -> !isMoot(it, names, key))
+            .flatMap(it -> decision(it, recordKey).stream())
+            .filter(it -> !isMoot(it, names, recordKey))
             .toList();
-    boolean isKept = decisions.stream().allMatch(this::isKept);
+    boolean isKept = decisions.stream().allMatch(this::isAcceptedProposal);
     return new Subject(
         names,
+        // The name of a function is a phrase, such as "place an order".
         reasonField.equals(DeclaredFunction.BECAUSE),
         decisions,
         isKept,
-        declared.text(DesignRecordKey.of(reasonField, key)).orElse(""));
+        declared.text(DesignRecordKey.of(reasonField, recordKey)).orElse(""));
   }
 
-  private Optional<Decision> decision(Phrase phrase, String key) {
-    String path = DesignRecordKey.of(phrase.field(), key);
+  private Optional<Decision> decision(Phrase phrase, String recordKey) {
+    String path = DesignRecordKey.of(phrase.field(), recordKey);
     return declared
         .at(path)
         .flatMap(
@@ -250,6 +272,10 @@ final class DecidedTable {
         .findFirst();
   }
 
+  /**
+   * Whether a function's promise to lose nothing is met. That check covers only crashes and
+   * restarts.
+   */
   private boolean isMetForCrashes(Decision decision) {
     return requirements.stream()
         .filter(
@@ -260,23 +286,23 @@ final class DecidedTable {
   }
 
   private Sentence about(Subject subject) {
-    return page.about(
+    return context.about(
         subject, subject.decisions().stream().flatMap(it -> it.at().stream()).toList());
   }
 
   private List<Optional<Statement>> row(List<Subject> group) {
-    Subject first = group.get(0);
+    Subject representative = group.get(0);
     List<String> names = group.stream().flatMap(it -> it.names().stream()).toList();
-    Sentence named =
-        first.isPhrase()
-            ? about(first).linked(String.join(", ", names))
-            : about(first).names(names);
+    Sentence nameCell =
+        representative.isPhrase()
+            ? about(representative).linked(String.join(", ", names))
+            : about(representative).names(names);
     return List.of(
-        Optional.of(named.cell()),
-        Optional.of(decisions(first)),
-        Optional.of(first.reason())
+        Optional.of(nameCell.cell()),
+        Optional.of(decisions(representative)),
+        Optional.of(representative.reason())
             .filter(it -> !it.isBlank())
-            .map(it -> about(first).text(it).cell()));
+            .map(it -> about(representative).text(it).cell()));
   }
 
   private Statement decisions(Subject subject) {

@@ -19,13 +19,14 @@ final class FixList {
   /** Further risks of one kind, or of one component, would hide the others. */
   private static final int ALIKE_MAX = 2;
 
+  /** How many entries unmet requirements, called gaps, may take. */
   private static final int GAPS_MAX = 2;
 
   /** These risks cite the definition of a component, and no setting that a gap could share. */
   private static final Set<Risk.Damage> OF_WHOLE_COMPONENT =
       EnumSet.of(Risk.Damage.NO_RESTART, Risk.Damage.NO_BACKUP_FOUND);
 
-  private final PageContext page;
+  private final PageContext context;
   private final List<Item> items = new ArrayList<>();
 
   /**
@@ -40,58 +41,66 @@ final class FixList {
    * What is broken today comes first, then what the design record requires. The greatest risk of
    * each kind comes before the second of any.
    */
-  FixList(PageContext page) {
-    this.page = page;
+  FixList(PageContext context) {
+    this.context = context;
+    // Risks that users notice come first, and among them those outside message handling code.
     List<Risk> risks =
-        page.risks().stream()
+        context.risks().stream()
             .filter(it -> !isPremature(it) && !isOfNotifications(it))
             .filter(it -> concernsUsers(it) || !it.isOutageOfComponent())
             .sorted(
                 Comparator.comparing((Risk it) -> !concernsUsers(it))
-                    .thenComparing(it -> isInMessageCode(page, it)))
+                    .thenComparing(it -> isInMessageCode(context, it)))
             .toList();
     risks.stream()
         .filter(it -> it.trigger() == Risk.Trigger.NONE)
         .forEach(it -> add(it, ALIKE_MAX));
-    int limit = items.size() + GAPS_MAX;
-    for (Requirement gap : page.gaps()) {
-      if (items.size() < limit && gap.change().isPresent()) {
-        page.risks().stream()
+    int maxItemCount = items.size() + GAPS_MAX;
+    for (Requirement gap : context.gaps()) {
+      if (items.size() < maxItemCount && gap.change().isPresent()) {
+        // A risk whose fix closes the gap is listed in its place.
+        context.risks().stream()
             .filter(it -> settles(it, gap))
             .findFirst()
             .ifPresentOrElse(this::add, () -> add(gap));
       }
     }
+    // Three passes, from strict to lenient, so that each kind gets an entry before any gets a
+    // second.
     risks.stream()
-        .filter(it -> concernsUsers(it) && !isInMessageCode(page, it))
+        .filter(it -> concernsUsers(it) && !isInMessageCode(context, it))
         .forEach(it -> add(it, isSevere(it) ? ALIKE_MAX : 1));
     risks.forEach(it -> add(it, 1));
     risks.forEach(it -> add(it, ALIKE_MAX));
   }
 
   /** Whether a risk lies in how a service sends or handles messages, and not in their broker. */
-  static boolean isInMessageCode(PageContext page, Risk risk) {
+  static boolean isInMessageCode(PageContext context, Risk risk) {
     return (risk.damage() == Risk.Damage.LOST_MESSAGES
             || risk.damage() == Risk.Damage.REPEATED_WORK)
-        && !page.isStore(risk.component());
+        && !context.isStore(risk.component());
   }
 
-  /** Whether two risks are that the same fault empties a store. */
-  static boolean emptiesAlike(PageContext page, Risk one, Risk other) {
-    return one.trigger() == other.trigger()
-        && Stream.of(one, other)
+  /**
+   * Whether both risks say that the same fault certainly empties a store, in the same words apart
+   * from the store's name.
+   */
+  static boolean emptiesAlike(PageContext context, Risk risk, Risk other) {
+    return risk.trigger() == other.trigger()
+        && Stream.of(risk, other)
             .allMatch(
                 it ->
                     it.damage() == Risk.Damage.ALL_DATA
                         && it.certain()
-                        && page.isStore(it.component()))
-        && one.text()
+                        && context.isStore(it.component()))
+        && risk.text()
             .headline()
-            .replace(one.component(), other.component())
+            .replace(risk.component(), other.component())
             .equals(other.text().headline());
   }
 
   private static boolean isSevere(Risk risk) {
+    // Damage is ordered from the worst, so this selects every loss of data or messages.
     return risk.damage().compareTo(Risk.Damage.LOST_MESSAGES) <= 0;
   }
 
@@ -100,16 +109,17 @@ final class FixList {
     return risk.components().isEmpty()
         || risk.components().stream()
             .limit(risk.isOutageOfComponent() ? 1 : Long.MAX_VALUE)
-            .anyMatch(id -> concernsUsers(page, id));
+            .anyMatch(id -> concernsUsers(context, id));
   }
 
   /** False for a service or a cache that no function is known to need, such as a tool. */
-  static boolean concernsUsers(PageContext page, String component) {
-    return page.functions().isEmpty()
-        || page.isNeeded(component)
-        || page.holdsRecords(component)
-        || page.analysis().graph().part(component).isPresent()
-        || page.design()
+  static boolean concernsUsers(PageContext context, String component) {
+    return context.functions().isEmpty()
+        || context.isNeeded(component)
+        || context.holdsRecords(component)
+        || context.analysis().graph().part(component).isPresent()
+        || context
+            .design()
             .cluster(component)
             .filter(store -> store.type() != ComponentType.CACHE)
             .isPresent();
@@ -117,75 +127,83 @@ final class FixList {
 
   /** A missed message whose handlers store nothing is rarely worth a change. */
   private boolean isOfNotifications(Risk risk) {
-    List<Delivery> paths =
-        page.analysis().deliveries().stream()
+    List<Delivery> deliveries =
+        context.analysis().deliveries().stream()
             .filter(it -> PageContext.isCauseOn(risk, it))
             .toList();
-    return !paths.isEmpty() && paths.stream().allMatch(Delivery::isNotification);
+    return !deliveries.isEmpty() && deliveries.stream().allMatch(Delivery::isNotification);
   }
 
   /** A store needs a volume before it needs replicas. */
   private boolean isPremature(Risk risk) {
     return risk.isOutageOfComponent()
-        && page.risks().stream()
-            .filter(it -> it.damage() == Risk.Damage.ALL_DATA && page.isStore(it.component()))
+        && context.risks().stream()
+            .filter(it -> it.damage() == Risk.Damage.ALL_DATA && context.isStore(it.component()))
             .anyMatch(it -> it.components().contains(risk.component()));
   }
 
   private void add(Risk risk, int alikeMax) {
-    if (count(it -> kind(it).equals(kind(risk))) < alikeMax
-        && count(it -> it.components().equals(risk.components())) < ALIKE_MAX) {
-      add(speakingFor(risk));
+    if (countEntries(it -> kind(it).equals(kind(risk))) < alikeMax
+        && countEntries(it -> it.components().equals(risk.components())) < ALIKE_MAX) {
+      add(representative(risk));
     }
   }
 
   /** Stores with one member share an entry, which is about one that is certainly needed. */
-  private Risk speakingFor(Risk risk) {
+  private Risk representative(Risk risk) {
     return risk.certain() || !isOfSingleStore(risk)
         ? risk
-        : page.risks().stream()
+        : context.risks().stream()
             .filter(it -> it.certain() && isOfSingleStore(it))
             .findFirst()
             .orElse(risk);
   }
 
+  /**
+   * The key under which risks count as alike: their damage, and whether an outage is of a store or
+   * another damage lies in message code.
+   */
   private List<Object> kind(Risk risk) {
     return List.of(
         risk.isOutageOfComponent() ? Risk.Damage.FULL_OUTAGE : risk.damage(),
-        risk.isOutageOfComponent() ? page.isStore(risk.component()) : isInMessageCode(page, risk));
+        risk.isOutageOfComponent()
+            ? context.isStore(risk.component())
+            : isInMessageCode(context, risk));
   }
 
-  private long count(Predicate<Risk> which) {
-    return items.stream().flatMap(it -> it.risks().stream().limit(1)).filter(which).count();
+  private long countEntries(Predicate<Risk> condition) {
+    return items.stream().flatMap(it -> it.risks().stream().limit(1)).filter(condition).count();
   }
 
   private void add(Risk risk) {
     if (isListed(risk)) {
       return;
     }
-    List<Risk> others =
-        page.risks().stream()
+    List<Risk> risksSharingEntry =
+        context.risks().stream()
             .filter(it -> !it.equals(risk) && !isListed(it))
             .filter(
                 it ->
-                    emptiesAlike(page, it, risk) || (isOfSingleStore(it) && isOfSingleStore(risk)))
+                    emptiesAlike(context, it, risk)
+                        || (isOfSingleStore(it) && isOfSingleStore(risk)))
             .toList();
     items.add(
         new Item(
-            new FixText(page).of(risk, others),
+            new FixText(context).of(risk, risksSharingEntry),
             risk.fix(),
-            Stream.concat(Stream.of(risk), others.stream()).toList()));
+            Stream.concat(Stream.of(risk), risksSharingEntry.stream()).toList()));
   }
 
   private boolean isListed(Risk risk) {
     return items.stream().anyMatch(it -> it.risks().contains(risk));
   }
 
+  /** Whether a risk is the outage of stores that have a single member, and matters to users. */
   private boolean isOfSingleStore(Risk risk) {
     return risk.isOutageOfComponent()
         && !isPremature(risk)
         && concernsUsers(risk)
-        && page.stores().stream()
+        && context.stores().stream()
             .filter(it -> it.members().is(1))
             .map(StoreAnalysis::component)
             .toList()
@@ -195,7 +213,7 @@ final class FixList {
   private void add(Requirement gap) {
     Fix fix = gap.change().orElseThrow();
     if (items.stream().noneMatch(it -> it.fix().action().equals(fix.action()))) {
-      items.add(new Item(new FixText(page).of(gap, fix), fix, List.of()));
+      items.add(new Item(new FixText(context).of(gap, fix), fix, List.of()));
     }
   }
 
@@ -205,6 +223,7 @@ final class FixList {
             .map(Fix::action)
             .filter(it -> it.contains(risk.fix().action()) || risk.fix().action().contains(it))
             .isPresent()
+        // The risk must also concern the gap's subject, unless it is about restoring data.
         || ((risk.components().contains(gap.subject()) || risk.damage() == Risk.Damage.NO_RESTORE)
             && !OF_WHOLE_COMPONENT.contains(risk.damage())
             && gap.evidence().stream().limit(1).anyMatch(risk.evidence()::contains));
@@ -222,7 +241,7 @@ final class FixList {
   /** How many risks the page leaves to the reports. */
   long omitted(int max) {
     List<Risk> shown = items.stream().limit(max).flatMap(it -> it.risks().stream()).toList();
-    return page.risks().stream().filter(it -> !shown.contains(it)).count();
+    return context.risks().stream().filter(it -> !shown.contains(it)).count();
   }
 
   /** The components that the shown fixes are about. */

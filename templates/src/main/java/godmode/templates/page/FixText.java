@@ -18,33 +18,39 @@ final class FixText {
   private static final int CHANNELS_MAX = 2;
   private static final int FURTHER_FIXES_MAX = 2;
 
-  private final PageContext page;
+  private final PageContext context;
 
-  FixText(PageContext page) {
-    this.page = page;
+  FixText(PageContext context) {
+    this.context = context;
   }
 
   Statement of(Requirement gap, Fix fix) {
     Sentence sentence =
-        page.about(gap, gap.evidence(), gap.subject())
-            .marking(page.components())
+        context
+            .about(gap, gap.evidence(), gap.subject())
+            .marking(context.components())
             .bold(gap.label() + " must " + gap.need() + ".")
+            // The final period is removed, because the citation comes before it.
             .prose(" " + gap.have().replaceFirst("\\.$", ""))
             .cited()
             .marking(List.of(gap.subject()))
             .prose(". " + fix.action());
-    return ended(sentence, fix);
+    return finish(sentence, fix);
   }
 
   /**
-   * @param others further stores that the same fault empties, or that have a single member
+   * Words the entry for a risk.
+   *
+   * @param relatedRisks those of further stores that the same fault empties, or that have a single
+   *     member
    */
-  Statement of(Risk risk, List<Risk> others) {
+  Statement of(Risk risk, List<Risk> relatedRisks) {
     RiskText text = risk.text();
     Sentence sentence =
-        page.about(risk, page.inFiles(risk.evidence(), risk.component()), risk.component())
+        context
+            .about(risk, context.inFiles(risk.evidence(), risk.component()), risk.component())
             .marking(mentioned(risk))
-            .bold(page.capitalized(text.headline()))
+            .bold(context.capitalized(text.headline()))
             .prose(text.cause().isEmpty() ? "" : ": " + text.cause())
             .cited();
     nameChannels(sentence, risk);
@@ -52,65 +58,78 @@ final class FixText {
         .text(isChoice(risk) ? ". If that is not acceptable: " : ". ")
         .prose(risk.fix().action())
         .text(precondition(risk));
-    List<String> further =
+    List<String> otherComponents =
         Stream.concat(
-                text.others().stream(), others.stream().flatMap(it -> it.components().stream()))
-            .filter(it -> !risk.isOutageOfComponent() || FixList.concernsUsers(page, it))
+                text.others().stream(),
+                relatedRisks.stream().flatMap(it -> it.components().stream()))
+            // The outage of a component that no function needs is not worth naming.
+            .filter(it -> !risk.isOutageOfComponent() || FixList.concernsUsers(context, it))
             .distinct()
             .toList();
-    if (!further.isEmpty()) {
-      nameFurther(sentence, risk, further);
+    if (!otherComponents.isEmpty()) {
+      nameOtherComponents(sentence, risk, otherComponents);
     }
+    // Stores that lose data alike can still need different fixes.
     if (risk.damage() == Risk.Damage.ALL_DATA) {
-      others.stream()
+      relatedRisks.stream()
           .filter(it -> !it.fix().action().equals(risk.fix().action()))
           .limit(FURTHER_FIXES_MAX)
           .forEach(
               it -> sentence.text(" For ").names(it.components()).prose(": " + it.fix().action()));
     }
-    return ended(sentence, risk.fix());
+    return finish(sentence, risk.fix());
   }
 
   /** Its own components, and the others whose names cannot be ordinary words. */
   private List<String> mentioned(Risk risk) {
     return Stream.concat(
             risk.components().stream(),
-            page.components().stream().filter(it -> !it.chars().allMatch(Character::isLetter)))
+            context.components().stream().filter(it -> !it.chars().allMatch(Character::isLetter)))
         .toList();
   }
 
   /** Replicas have a price, and only a requirement says that a system must pay it. */
   private boolean isChoice(Risk risk) {
     return risk.isOutageOfComponent()
-        && page.gaps().stream().noneMatch(requirement -> FixList.settles(risk, requirement));
+        && context.gaps().stream().noneMatch(requirement -> FixList.settles(risk, requirement));
   }
 
-  private static Statement ended(Sentence sentence, Fix fix) {
+  /**
+   * Ends the entry. A dagger refers to the footnote about fixes that need steps on a running
+   * system.
+   */
+  private static Statement finish(Sentence sentence, Fix fix) {
     return sentence.text(fix.steps().isEmpty() ? "" : " †").cell();
   }
 
-  /** They share the cause. What stops without them, and the details of their fix, may differ. */
-  private void nameFurther(Sentence sentence, Risk risk, List<String> further) {
-    boolean isOne = further.size() == 1;
+  /**
+   * Names the other components that share the cause. What stops without them, and the details of
+   * their fix, may differ.
+   */
+  private void nameOtherComponents(Sentence sentence, Risk risk, List<String> otherComponents) {
+    boolean isSingular = otherComponents.size() == 1;
     if (risk.isOutageOfComponent()) {
       sentence
           .text(" ")
-          .names(further)
-          .text(isOne ? " has" : " have")
-          .text(isSingle(further) ? " one instance, too." : " the same weakness.");
+          .names(otherComponents)
+          .text(isSingular ? " has" : " have")
+          .text(
+              areSingleMemberStores(otherComponents)
+                  ? " one instance, too."
+                  : " the same weakness.");
     } else if (risk.damage() == Risk.Damage.ALL_DATA) {
       sentence
           .text(" ")
-          .names(further)
-          .text(isOne ? " loses its data" : " lose their data")
+          .names(otherComponents)
+          .text(isSingular ? " loses its data" : " lose their data")
           .text(" then, too.");
     } else {
-      sentence.text(" The same cause was found in ").names(further).text(".");
+      sentence.text(" The same cause was found in ").names(otherComponents).text(".");
     }
   }
 
-  private boolean isSingle(List<String> components) {
-    return page.stores().stream()
+  private boolean areSingleMemberStores(List<String> components) {
+    return context.stores().stream()
         .filter(it -> it.members().is(1))
         .map(StoreAnalysis::component)
         .toList()
@@ -125,26 +144,27 @@ final class FixText {
             .filter(it -> !it.isEmpty())
             .distinct()
             .toList();
-    if (!channels.isEmpty() && !page.isStore(risk.component())) {
-      boolean isAll = channels.size() <= CHANNELS_MAX && !hasOtherPaths(risk, channels);
+    if (!channels.isEmpty() && !context.isStore(risk.component())) {
+      boolean namesAllChannels = channels.size() <= CHANNELS_MAX && !hasOtherPaths(risk, channels);
       sentence
-          .text(isAll ? ". This concerns " : ". This concerns, among others, ")
+          .text(namesAllChannels ? ". This concerns " : ". This concerns, among others, ")
           .text("messages on ")
           .names(channels.stream().limit(CHANNELS_MAX).toList());
     }
   }
 
   private boolean hasOtherPaths(Risk risk, List<String> channels) {
-    return page.analysis().deliveries().stream()
+    return context.analysis().deliveries().stream()
         .anyMatch(it -> PageContext.isCauseOn(risk, it) && !channels.contains(it.path().channel()));
   }
 
   private Stream<Delivery> citedPaths(Risk risk) {
-    return page.analysis().deliveries().stream()
+    return context.analysis().deliveries().stream()
         .filter(
             it -> PageContext.isCauseOn(risk, it) && citedCauses(risk, it).findAny().isPresent());
   }
 
+  /** The causes at the place that the entry cites, which is the risk's first evidence. */
   private static Stream<DeliveryCause> citedCauses(Risk risk, Delivery delivery) {
     return delivery.causes().stream()
         .filter(it -> it.at().equals(risk.evidence().stream().findFirst()));
@@ -160,9 +180,9 @@ final class FixText {
                     it.hazard() == Hazard.SENT_BEFORE_COMMIT
                         || it.hazard() == Hazard.SENT_AFTER_COMMIT);
     boolean usesMongoDb =
-        page.design().clusters().stream()
+        context.design().clusters().stream()
             .filter(store -> store.technology().map(Technology::id).equals(Optional.of("mongodb")))
-            .flatMap(store -> page.design().linksTo(store.id()).stream())
+            .flatMap(store -> context.design().linksTo(store.id()).stream())
             .anyMatch(it -> it.source().equals(risk.component()));
     return needsOutbox && usesMongoDb ? " In MongoDB, transactions need a replica set." : "";
   }

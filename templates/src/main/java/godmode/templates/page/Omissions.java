@@ -15,55 +15,62 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What belongs to the deployment and is missing from the page. */
+/**
+ * Words the warnings about parts that belong to the deployment but are missing from the page, such
+ * as a chart whose source is in another repository.
+ */
 final class Omissions {
-  private static final int FIRST_MAX = 2;
+  private static final int MAJOR_GAPS_MAX = 2;
 
   /**
    * @param isMajor whether the application or its main data may be in what is missing
    */
   private record Gap(Statement statement, boolean isMajor) {}
 
-  private final PageContext page;
+  private final PageContext context;
   private final List<Gap> gaps = new ArrayList<>();
 
-  Omissions(PageContext page) {
-    this.page = page;
+  Omissions(PageContext context) {
+    this.context = context;
     Map<Omission.Kind, List<Omission>> byKind = new EnumMap<>(Omission.Kind.class);
-    page.deployment().stream()
+    context.deployment().stream()
         .flatMap(it -> it.omissions().stream())
-        .filter(it -> !page.isForeign(it.at()))
+        .filter(it -> !context.isForeign(it.at()))
         .forEach(it -> byKind.computeIfAbsent(it.kind(), unused -> new ArrayList<>()).add(it));
     storesElsewhere().ifPresent(gaps::add);
-    byKind.values().forEach(same -> gap(same).ifPresent(gaps::add));
+    byKind.values().forEach(omissions -> gap(omissions).ifPresent(gaps::add));
   }
 
   /** What readers must know before they trust the rest of the page. */
   List<Statement> first() {
-    return gaps.stream().filter(Gap::isMajor).map(Gap::statement).limit(FIRST_MAX).toList();
+    return gaps.stream().filter(Gap::isMajor).map(Gap::statement).limit(MAJOR_GAPS_MAX).toList();
   }
 
-  /** The others. */
+  /** The warnings that {@link #first} does not return. */
   List<Statement> rest() {
     List<Statement> first = first();
     return gaps.stream().map(Gap::statement).filter(it -> !first.contains(it)).toList();
   }
 
-  /** Empty if the design has what these omissions could hold. */
-  private Optional<Gap> gap(List<Omission> same) {
-    List<String> names = same.stream().map(Omission::name).distinct().toList();
-    Omission first = same.get(0);
-    Sentence sentence = page.about(first, List.of(first.at()));
-    boolean isOne = names.size() == 1;
+  /**
+   * The warning about omissions of one kind. It is empty if the design already has what they could
+   * contain.
+   */
+  private Optional<Gap> gap(List<Omission> omissions) {
+    List<String> names = omissions.stream().map(Omission::name).distinct().toList();
+    Omission first = omissions.get(0);
+    Sentence sentence = context.about(first, List.of(first.at()));
+    boolean isSingular = names.size() == 1;
     boolean lacksApplication =
-        page.functions().isEmpty()
-            && page.design().services().stream()
-                .noneMatch(it -> page.isDeployed(it) && it.type() == ComponentType.SERVICE);
+        context.functions().isEmpty()
+            && context.design().services().stream()
+                .noneMatch(it -> context.isDeployed(it) && it.type() == ComponentType.SERVICE);
     return switch (first.kind()) {
-      case MODULE -> Optional.of(new Gap(elsewhere(sentence, "", names), true));
+      case MODULE -> Optional.of(new Gap(sourceElsewhere(sentence, "", names), true));
       case APPLICATION ->
-          Optional.of(new Gap(elsewhere(sentence, "the Argo CD application", names), true));
-      case CHART -> Optional.of(new Gap(elsewhere(sentence, "the chart", names), lacksApplication));
+          Optional.of(new Gap(sourceElsewhere(sentence, "the Argo CD application", names), true));
+      case CHART ->
+          Optional.of(new Gap(sourceElsewhere(sentence, "the chart", names), lacksApplication));
       case UNSUPPORTED_STORE ->
           Optional.of(
               new Gap(
@@ -75,8 +82,8 @@ final class Omissions {
                       .end(),
                   true));
       case SWITCHED_OFF ->
-          unless(
-              has(ComponentType.DATABASE),
+          gapUnless(
+              hasComponentOfType(ComponentType.DATABASE),
               sentence
                   .text("The variable values in these files switch off ")
                   .names(names)
@@ -86,21 +93,22 @@ final class Omissions {
                   .text(" file"),
               true);
       case MACHINE ->
-          unless(
+          gapUnless(
               !lacksApplication,
               sentence.text("This page does not show what runs on ").names(names).cited(),
               true);
       case CLUSTER ->
-          unless(
+          gapUnless(
               !lacksApplication,
               sentence
                   .text(
-                      "No application was found for the Kubernetes cluster" + (isOne ? " " : "s "))
+                      "No application was found for the Kubernetes cluster"
+                          + (isSingular ? " " : "s "))
                   .names(names)
                   .cited(),
               true);
       case KAFKA_ADDRESS ->
-          unless(
+          gapUnless(
               !hasDeployedKafkaClient(),
               sentence
                   .text("The only Kafka address found in the settings of the services is ")
@@ -109,36 +117,43 @@ final class Omissions {
                   .text(", which does not lead to another container; this page assumes that they")
                   .text(" reach the broker"),
               true);
-      case MAIL_CLIENT -> unless(has(ComponentType.MAIL), client(sentence, "mail server"), false);
+      case MAIL_CLIENT ->
+          gapUnless(
+              hasComponentOfType(ComponentType.MAIL),
+              clientOfMissingServer(sentence, "mail server"),
+              false);
       case OBJECT_STORE_CLIENT ->
-          unless(has(ComponentType.OBJECT_STORE), client(sentence, "object store"), false);
+          gapUnless(
+              hasComponentOfType(ComponentType.OBJECT_STORE),
+              clientOfMissingServer(sentence, "object store"),
+              false);
     };
   }
 
-  private static Statement elsewhere(Sentence sentence, String noun, List<String> names) {
-    boolean isOne = names.size() == 1;
+  private static Statement sourceElsewhere(Sentence sentence, String noun, List<String> names) {
+    boolean isSingular = names.size() == 1;
     return sentence
-        .text("The " + (isOne ? "source of " : "sources of "))
-        .text(noun.isEmpty() ? "" : noun + (isOne ? " " : "s "))
+        .text("The " + (isSingular ? "source of " : "sources of "))
+        .text(noun.isEmpty() ? "" : noun + (isSingular ? " " : "s "))
         .names(names)
         .cited()
-        .text((isOne ? " is" : " are") + " not in this repository, so parts may be missing")
+        .text((isSingular ? " is" : " are") + " not in this repository, so parts may be missing")
         .end();
   }
 
-  private static Sentence client(Sentence sentence, String server) {
+  private static Sentence clientOfMissingServer(Sentence sentence, String server) {
     return sentence
         .text("The code can use an external " + server)
         .cited()
         .text(", which is not shown");
   }
 
-  private static Optional<Gap> unless(boolean isCovered, Sentence sentence, boolean isMajor) {
+  private static Optional<Gap> gapUnless(boolean isCovered, Sentence sentence, boolean isMajor) {
     return isCovered ? Optional.empty() : Optional.of(new Gap(sentence.end(), isMajor));
   }
 
-  private boolean has(ComponentType type) {
-    return page.analysis().graph().nodes().stream()
+  private boolean hasComponentOfType(ComponentType type) {
+    return context.analysis().graph().nodes().stream()
         .anyMatch(
             it ->
                 (it instanceof Cluster store && store.type() == type)
@@ -147,7 +162,7 @@ final class Omissions {
 
   /** The product of a store of another deployment, or else its name. */
   private String product(String store) {
-    return page.review().designs().stream()
+    return context.review().designs().stream()
         .flatMap(it -> it.cluster(store).flatMap(Cluster::technology).stream())
         .map(Technology::name)
         .findFirst()
@@ -155,38 +170,39 @@ final class Omissions {
   }
 
   private boolean hasDeployedKafkaClient() {
-    return page.review().topology().of(page.design().environment()).connections().stream()
-        .filter(it -> page.design().service(it.source()).filter(page::isDeployed).isPresent())
-        .flatMap(it -> page.design().cluster(it.target()).stream())
-        .anyMatch(store -> store.runs("kafka") && page.isDeployed(store));
+    return context.review().topology().of(context.design().environment()).connections().stream()
+        .filter(it -> context.design().service(it.source()).filter(context::isDeployed).isPresent())
+        .flatMap(it -> context.design().cluster(it.target()).stream())
+        .anyMatch(store -> store.runs("kafka") && context.isDeployed(store));
   }
 
   /** The stores that its services use in other deployments, where this one has none of the kind. */
   private Optional<Gap> storesElsewhere() {
-    Topology whole = page.review().topology();
-    Map<String, Connection> byProduct = new LinkedHashMap<>();
-    for (Connection connection : whole.connections()) {
-      if (page.design().service(connection.source()).filter(page::isDeployed).isPresent()
-          && page.analysis().graph().node(connection.target()).isEmpty()) {
-        whole
+    Topology topology = context.review().topology();
+    Map<String, Connection> connectionsByProduct = new LinkedHashMap<>();
+    for (Connection connection : topology.connections()) {
+      if (context.design().service(connection.source()).filter(context::isDeployed).isPresent()
+          && context.analysis().graph().node(connection.target()).isEmpty()) {
+        topology
             .component(connection.target())
             .filter(it -> it.type() == ComponentType.DATABASE || it.type() == ComponentType.BROKER)
-            .filter(it -> !has(it.type()))
-            .ifPresent(it -> byProduct.putIfAbsent(product(it.id()), connection));
+            .filter(it -> !hasComponentOfType(it.type()))
+            .ifPresent(it -> connectionsByProduct.putIfAbsent(product(it.id()), connection));
       }
     }
-    return byProduct.values().stream()
+    return connectionsByProduct.values().stream()
         .findFirst()
         .map(
-            first ->
+            connection ->
                 new Gap(
-                    page.about(first, page.definition(first.source()))
+                    context
+                        .about(connection, context.definition(connection.source()))
                         .text(
                             "The services can use "
-                                + SharedPhrases.list(List.copyOf(byProduct.keySet())))
-                        .text(byProduct.size() == 1 ? ", which is" : ", which are")
+                                + SharedPhrases.list(List.copyOf(connectionsByProduct.keySet())))
+                        .text(connectionsByProduct.size() == 1 ? ", which is" : ", which are")
                         .text(" not shown: godmode found no server or address in this deployment")
                         .end(),
-                    !has(ComponentType.DATABASE)));
+                    !hasComponentOfType(ComponentType.DATABASE)));
   }
 }

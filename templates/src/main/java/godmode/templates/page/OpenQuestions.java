@@ -29,21 +29,24 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What only people can tell, and what the page leaves out. */
+/**
+ * Words the last parts of the page: the questions that only people can answer, and the notes on
+ * what the page leaves out.
+ */
 final class OpenQuestions {
   private static final int EXAMPLES_MAX = 2;
   private static final int DISMISSED_MAX = 3;
 
-  private final PageContext page;
+  private final PageContext context;
 
   private final List<FunctionBehavior> partlyUnknown;
 
   /**
    * @param partlyUnknown the functions that may need more than the table of outages says
    */
-  OpenQuestions(PageContext page, List<FunctionBehavior> partlyUnknown) {
+  OpenQuestions(PageContext context, List<FunctionBehavior> partlyUnknown) {
     this.partlyUnknown = partlyUnknown;
-    this.page = page;
+    this.context = context;
   }
 
   /** The most important first. */
@@ -64,11 +67,13 @@ final class OpenQuestions {
 
   /** Without functions, the page cannot say what users lose. */
   private Optional<Statement> unknownFunctions() {
-    return page.deployment()
-        .filter(it -> page.functions().isEmpty() && !it.files().isEmpty())
+    return context
+        .deployment()
+        .filter(it -> context.functions().isEmpty() && !it.files().isEmpty())
         .map(
             it ->
-                page.about(it, page.files())
+                context
+                    .about(it, context.files())
                     .text(
                         "What do users do with this system? No function was found, so this page shows only what happens to its components")
                     .end());
@@ -78,26 +83,28 @@ final class OpenQuestions {
     return partlyUnknown.stream()
         .findFirst()
         .map(
-            first ->
-                page.about(first, page.definition(first.function()))
+            behavior ->
+                context
+                    .about(behavior, context.definition(behavior.function()))
                     .text(
                         "What else is needed for "
-                            + page.names(partlyUnknown, "these functions")
+                            + context.names(partlyUnknown, "these functions")
                             + "? Not all calls could be followed")
                     .end());
   }
 
   /** A script or a setting may make backups, but nothing shows that it runs. */
   private Optional<Statement> unknownBackups() {
-    return page.analysis().recovery().stream()
+    return context.analysis().recovery().stream()
         .filter(it -> it.backup() == StoreRecovery.Backup.NOT_FOUND)
         .flatMap(
             store ->
                 store.methods().stream()
                     .filter(it -> it.mode() == Precaution.Mode.UNKNOWN)
                     .map(
-                        it ->
-                            page.about(it, List.of(it.at()))
+                        method ->
+                            context
+                                .about(method, List.of(method.at()))
                                 .text("Is ")
                                 .code(store.component())
                                 .text(" backed up regularly")
@@ -108,54 +115,65 @@ final class OpenQuestions {
   }
 
   private Optional<Statement> undecided() {
-    List<UserFunction> functions =
-        page.functions().stream()
+    List<UserFunction> undecidedFunctions =
+        context.functions().stream()
             .map(FunctionBehavior::function)
             .filter(it -> it.promise().equals(FunctionPromise.NONE))
             .toList();
-    boolean isAll = functions.size() == page.functions().size() && functions.size() > 1;
+    boolean areAllUndecided =
+        undecidedFunctions.size() == context.functions().size() && undecidedFunctions.size() > 1;
     String names =
-        isAll
+        areAllUndecided
             ? "these functions"
-            : SharedPhrases.list(functions.stream().map(it -> '"' + it.name() + '"').toList());
-    return functions.stream()
+            : SharedPhrases.list(
+                undecidedFunctions.stream().map(it -> '"' + it.name() + '"').toList());
+    return undecidedFunctions.stream()
         .findFirst()
         .map(
-            first ->
-                page.about(first, page.definition(first))
+            function ->
+                context
+                    .about(function, context.definition(function))
                     .text("May " + names + " stop, or lose work?")
                     .cell());
   }
 
   /** The caller of the uncertain edge that stops the most functions, with all its such edges. */
   private Optional<Statement> unknownEdges() {
-    Map<String, List<ComponentNeed>> byCaller = new LinkedHashMap<>();
-    for (FunctionBehavior function : page.functions()) {
+    Map<String, List<ComponentNeed>> uncertainNeedsByCaller = new LinkedHashMap<>();
+    for (FunctionBehavior function : context.functions()) {
       for (ComponentNeed need : function.needs()) {
         Step caller = need.step().previous();
+        // Only the first uncertain step of a chain is asked about. Work goes on while tokens are
+        // valid, and a service's need of its database is not in doubt.
         if (!need.certain()
             && caller != null
             && caller.certain()
             && need.effect() == ComponentNeed.Effect.STOPS
             && !need.isForTokens()
             && !isDatabase(need.component())) {
-          byCaller.computeIfAbsent(caller.component(), unused -> new ArrayList<>()).add(need);
+          uncertainNeedsByCaller
+              .computeIfAbsent(caller.component(), unused -> new ArrayList<>())
+              .add(need);
         }
       }
     }
-    return byCaller.entrySet().stream()
+    return uncertainNeedsByCaller.entrySet().stream()
         .max(Comparator.comparingInt(it -> it.getValue().size()))
         .map(
-            it -> {
-              ComponentNeed first = it.getValue().get(0);
-              return page.about(first, first.step().evidence(), first.component())
+            callerAndNeeds -> {
+              ComponentNeed firstNeed = callerAndNeeds.getValue().get(0);
+              return context
+                  .about(firstNeed, firstNeed.step().evidence(), firstNeed.component())
                   .text("Can ")
-                  .code(it.getKey())
+                  .code(callerAndNeeds.getKey())
                   .text(" answer without ")
                   .names(
-                      it.getValue().stream().map(ComponentNeed::component).distinct().toList(),
+                      callerAndNeeds.getValue().stream()
+                          .map(ComponentNeed::component)
+                          .distinct()
+                          .toList(),
                       "or")
-                  .text(remaining(it.getValue()))
+                  .text(functionsClause(callerAndNeeds.getValue()))
                   .cited()
                   .text("?")
                   .cell();
@@ -163,27 +181,31 @@ final class OpenQuestions {
   }
 
   /** Names the functions that have these needs, if the need of another one is settled. */
-  private String remaining(List<ComponentNeed> open) {
+  private String functionsClause(List<ComponentNeed> uncertainNeeds) {
     boolean isPartlySettled =
-        page.functions().stream()
-            .flatMap(it -> it.need(open.get(0).component()).stream())
+        context.functions().stream()
+            .flatMap(it -> it.need(uncertainNeeds.get(0).component()).stream())
             .anyMatch(ComponentNeed::certain);
     List<FunctionBehavior> functions =
-        page.functions().stream().filter(it -> !Collections.disjoint(it.needs(), open)).toList();
-    return isPartlySettled ? " for " + page.names(functions) : "";
+        context.functions().stream()
+            .filter(it -> !Collections.disjoint(it.needs(), uncertainNeeds))
+            .toList();
+    return isPartlySettled ? " for " + context.names(functions) : "";
   }
 
   /** Whether people have said of every function that it does not need a component. */
   private boolean isDenied(String component) {
-    return !page.functions().isEmpty()
-        && page.functions().stream()
+    return !context.functions().isEmpty()
+        && context.functions().stream()
             .map(it -> it.function().answers())
+            // A complete answer lists all needs, so it denies every other component.
             .allMatch(it -> it.isComplete() || it.denies(component));
   }
 
   /** Nobody doubts that a service needs its database; only its routes are not known. */
   private boolean isDatabase(String component) {
-    return page.design()
+    return context
+        .design()
         .cluster(component)
         .filter(store -> store.type() == ComponentType.DATABASE)
         .isPresent();
@@ -191,15 +213,16 @@ final class OpenQuestions {
 
   /** A gateway whose routes lead to no function may stand before all of them. */
   private Optional<Statement> unknownRoutes() {
-    return page.design().services().stream()
-        .filter(it -> it.type() == ComponentType.GATEWAY && page.isDeployed(it))
-        .filter(it -> !page.isNeeded(it.id()) && !isDenied(it.id()))
+    return context.design().services().stream()
+        .filter(it -> it.type() == ComponentType.GATEWAY && context.isDeployed(it))
+        .filter(it -> !context.isNeeded(it.id()) && !isDenied(it.id()))
         .findFirst()
         .map(
-            it ->
-                page.about(it, page.definition(it.id()))
+            gateway ->
+                context
+                    .about(gateway, context.definition(gateway.id()))
                     .text("Which functions stop without ")
-                    .code(it.id())
+                    .code(gateway.id())
                     .text("? No route from it to them was found")
                     .end());
   }
@@ -207,16 +230,18 @@ final class OpenQuestions {
   /** Stores of record to which no connection was found, so that a dash may hide an outage. */
   private Optional<Statement> unknownUsers() {
     List<StoreAnalysis> stores =
-        page.stores().stream()
-            .filter(it -> page.holdsRecords(it.component()))
-            .filter(it -> page.analysis().graph().usesOf(it.component()).isEmpty())
-            .filter(it -> !page.isNeeded(it.component()) && !isDenied(it.component()))
+        context.stores().stream()
+            .filter(it -> context.holdsRecords(it.component()))
+            .filter(it -> context.analysis().graph().usesOf(it.component()).isEmpty())
+            .filter(it -> !context.isNeeded(it.component()) && !isDenied(it.component()))
             .toList();
     return stores.stream()
         .findFirst()
         .map(
-            first ->
-                page.about((Cluster) first.subject(), page.definition(first.component()))
+            firstStore ->
+                context
+                    .about(
+                        (Cluster) firstStore.subject(), context.definition(firstStore.component()))
                     .text("What stops without ")
                     .names(stores.stream().map(StoreAnalysis::component).toList(), "or")
                     .text("? No client was found")
@@ -225,13 +250,14 @@ final class OpenQuestions {
 
   /** Code for a broker that the files do not start may be unused, or use one elsewhere. */
   private Optional<Statement> unknownBroker() {
-    return MessagePath.withoutBroker(page.design()).stream()
+    return MessagePath.withoutBroker(context.design()).stream()
         .flatMap(it -> it.ends().stream())
-        .filter(it -> page.isNeeded(it.handler().owner()) && !page.isForeign(it.at()))
+        .filter(it -> context.isNeeded(it.handler().owner()) && !context.isForeign(it.at()))
         .findFirst()
         .map(
             end ->
-                page.about(end, List.of(end.at()))
+                context
+                    .about(end, List.of(end.at()))
                     .text("Does ")
                     .code(end.handler().owner())
                     .text(" use its client for ")
@@ -244,17 +270,22 @@ final class OpenQuestions {
   /** Stores whose address is known, but not how they are run, if their users have a say in that. */
   private Optional<Statement> unknownStores() {
     List<StoreAnalysis> stores =
-        page.stores().stream()
+        context.stores().stream()
             .filter(
-                it -> FaultDescription.of(it, Fault.MEMBER).filter(d -> !d.isUnknown()).isEmpty())
+                it ->
+                    FaultDescription.of(it, Fault.MEMBER)
+                        .filter(description -> !description.isUnknown())
+                        .isEmpty())
             .filter(it -> !PageContext.isServerless(it))
             .filter(it -> ((Cluster) it.subject()).type() != ComponentType.OBJECT_STORE)
             .toList();
     return stores.stream()
         .findFirst()
         .map(
-            first ->
-                page.about((Cluster) first.subject(), page.definition(first.component()))
+            firstStore ->
+                context
+                    .about(
+                        (Cluster) firstStore.subject(), context.definition(firstStore.component()))
                     .text(stores.size() == 1 ? "Does " : "Do ")
                     .names(stores.stream().map(StoreAnalysis::component).toList())
                     .text(" have replicas that can take over")
@@ -266,15 +297,16 @@ final class OpenQuestions {
   /**
    * The deployed components about whose outage the page is silent, and the monitoring.
    *
-   * @param shown those that it tells of
+   * @param shownIds those that it tells of
    */
-  List<Statement> otherComponents(Set<String> shown) {
+  List<Statement> otherComponents(Set<String> shownIds) {
     Map<Boolean, List<RuleSubject>> byTelemetry =
-        page.analysis().graph().nodes().stream()
-            .filter(it -> !shown.contains(it.id()) && page.isDeployed(it))
+        context.analysis().graph().nodes().stream()
+            .filter(it -> !shownIds.contains(it.id()) && context.isDeployed(it))
             .filter(it -> !isAnsweredForAll(it.id()))
+            // Stores are named first, in case the list is cut.
             .sorted(Comparator.comparing(it -> !FailureModel.holdsState(it)))
-            .collect(Collectors.partitioningBy(it -> page.isTelemetry(it.id())));
+            .collect(Collectors.partitioningBy(it -> context.isTelemetry(it.id())));
     return Stream.of(
             leftOut(byTelemetry.getOrDefault(false, List.of()), "What users lose without ", "or"),
             leftOut(
@@ -286,8 +318,8 @@ final class OpenQuestions {
   }
 
   private boolean isAnsweredForAll(String component) {
-    return !page.functions().isEmpty()
-        && page.functions().stream()
+    return !context.functions().isEmpty()
+        && context.functions().stream()
             .allMatch(it -> it.function().answers().outcome(component).isPresent());
   }
 
@@ -296,8 +328,9 @@ final class OpenQuestions {
     return components.stream()
         .findFirst()
         .map(
-            first ->
-                page.about((Record) first, page.definition(first.id()))
+            firstComponent ->
+                context
+                    .about((Record) firstComponent, context.definition(firstComponent.id()))
                     .text(opening)
                     .names(components.stream().map(RuleSubject::id).toList(), conjunction)
                     .end());
@@ -305,30 +338,33 @@ final class OpenQuestions {
 
   /** The risks that people have ruled out, with their reasons. */
   List<Statement> dismissed() {
-    return DismissedRisk.allOf(page.review().declared()).stream()
+    return DismissedRisk.allOf(context.review().declared()).stream()
         .limit(DISMISSED_MAX)
         .map(
-            it ->
-                page.about(it, it.places())
+            risk ->
+                context
+                    .about(risk, risk.places())
                     .text("The risk ")
-                    .code(it.id())
+                    .code(risk.id())
                     .text(", which ")
                     .linked("the design record")
-                    .text(" rules out: " + it.because().replaceFirst("\\.$", ""))
+                    .text(" rules out: " + risk.because().replaceFirst("\\.$", ""))
                     .end())
         .toList();
   }
 
+  /** A note about files that could not be read and may define more components. */
   Optional<Statement> unread() {
     List<UnreadInput> unread =
-        page.review().topology().unread().stream()
-            .filter(it -> !it.isDetail() && !it.isLeftOut() && !page.isForeign(it.at()))
+        context.review().topology().unread().stream()
+            .filter(it -> !it.isDetail() && !it.isLeftOut() && !context.isForeign(it.at()))
             .toList();
     return unread.stream()
         .findFirst()
         .map(
-            first ->
-                page.about(first, List.of(first.at()))
+            firstUnread ->
+                context
+                    .about(firstUnread, List.of(firstUnread.at()))
                     .text("What godmode could not read")
                     .text(unread.size() == 1 ? " at " : ", for example at ")
                     .place()

@@ -28,9 +28,13 @@ final class OutageTable {
   /** People on call look for a name here, so lists are longer than in sentences. */
   private static final int NAMES_MAX = 8;
 
-  private final PageContext page;
+  private final PageContext context;
   private final List<FunctionBehavior> functions;
-  private final List<List<String>> groups;
+
+  /**
+   * The ids of components with identical cells, which share a row; the most harmful group first.
+   */
+  private final List<List<String>> componentGroups;
 
   /** A column of the folded table. */
   private enum Column {
@@ -56,33 +60,37 @@ final class OutageTable {
     }
   }
 
-  OutageTable(PageContext page) {
-    this.page = page.naming(NAMES_MAX);
-    this.functions = page.functions();
-    Map<List<String>, List<String>> alike = new LinkedHashMap<>();
+  OutageTable(PageContext context) {
+    this.context = context.naming(NAMES_MAX);
+    this.functions = context.functions();
+    Map<List<String>, List<String>> idsByCells = new LinkedHashMap<>();
     functions.stream()
-        .flatMap(it -> page.needs(it).stream())
+        .flatMap(it -> context.needs(it).stream())
         .map(ComponentNeed::component)
         .distinct()
-        .forEach(id -> alike.computeIfAbsent(cells(id), unused -> new ArrayList<>()).add(id));
-    this.groups =
-        alike.values().stream()
+        .forEach(id -> idsByCells.computeIfAbsent(cells(id), unused -> new ArrayList<>()).add(id));
+    this.componentGroups =
+        idsByCells.values().stream()
             .sorted(Comparator.comparingInt(group -> -harm(group.get(0))))
             .toList();
   }
 
   /** All that it is about, the most harmful first. */
   List<String> components() {
-    return groups.stream().flatMap(List::stream).toList();
+    return componentGroups.stream().flatMap(List::stream).toList();
   }
 
   private List<String> cells(String component) {
     return functions.stream().map(it -> cell(it, component).markdown()).toList();
   }
 
+  /**
+   * A weight that only orders the rows: the worse and the more certain the effects on all
+   * functions, the higher.
+   */
   private int harm(String component) {
     return functions.stream()
-        .flatMap(it -> page.need(it, component).stream())
+        .flatMap(it -> context.need(it, component).stream())
         .mapToInt(
             it ->
                 switch (it.effect()) {
@@ -94,13 +102,14 @@ final class OutageTable {
         .sum();
   }
 
+  /** Whether the need is unknown, or is only a guess that the page does not state. */
   private boolean isUnknown(FunctionBehavior function, String component) {
     return function.isUnknown(component)
-        || (function.need(component).isPresent() && page.need(function, component).isEmpty());
+        || (function.need(component).isPresent() && context.need(function, component).isEmpty());
   }
 
   private long unknownCells(FunctionBehavior function) {
-    return groups.stream().filter(it -> isUnknown(function, it.get(0))).count();
+    return componentGroups.stream().filter(it -> isUnknown(function, it.get(0))).count();
   }
 
   /** The functions that may need more than the table says. */
@@ -109,16 +118,17 @@ final class OutageTable {
   }
 
   private boolean isFolded(int rowsMax) {
-    long unknown = functions.stream().mapToLong(this::unknownCells).sum();
-    return groups.size() > rowsMax
+    long unknownCellCount = functions.stream().mapToLong(this::unknownCells).sum();
+    // A matrix is of little use if more than a third of its cells are unknown.
+    return componentGroups.size() > rowsMax
         || functions.size() > COLUMNS_MAX
-        || 3 * unknown > (long) groups.size() * functions.size();
+        || 3 * unknownCellCount > (long) componentGroups.size() * functions.size();
   }
 
   Legend legend(int rowsMax) {
     boolean isMatrix = !isFolded(rowsMax);
     return new Legend(
-        functions.stream().flatMap(it -> page.needs(it).stream()).anyMatch(it -> !it.certain()),
+        functions.stream().flatMap(it -> context.needs(it).stream()).anyMatch(it -> !it.certain()),
         isMatrix
             && functions.stream()
                 .anyMatch(
@@ -134,9 +144,11 @@ final class OutageTable {
   }
 
   private PageTable matrix() {
-    List<List<Optional<Statement>>> rows = new ArrayList<>(groups.stream().map(this::row).toList());
+    List<List<Optional<Statement>>> rows =
+        new ArrayList<>(componentGroups.stream().map(this::row).toList());
     Stream.of(Fault.NODE, Fault.ZONE)
-        .filter(it -> page.analysis().faults().contains(it) && !page.isOnOneHost())
+        .filter(it -> context.analysis().faults().contains(it) && !context.isOnOneHost())
+        // The row for a zone is left out if it would repeat that for a node.
         .filter(it -> it == Fault.NODE || !effects(it).equals(effects(Fault.NODE)))
         .flatMap(it -> row(it).stream())
         .forEach(rows::add);
@@ -145,29 +157,33 @@ final class OutageTable {
   }
 
   private List<Optional<Statement>> row(List<String> group) {
-    String first = group.get(0);
-    ComponentNeed any =
-        functions.stream().flatMap(it -> it.need(first).stream()).findFirst().orElseThrow();
-    Statement names = page.about(any, page.definition(first), first).names(group, "or").cell();
-    return Stream.concat(Stream.of(names), functions.stream().map(it -> cell(it, first)))
+    String firstId = group.get(0);
+    ComponentNeed citedNeed =
+        functions.stream().flatMap(it -> it.need(firstId).stream()).findFirst().orElseThrow();
+    Statement names =
+        context.about(citedNeed, context.definition(firstId), firstId).names(group, "or").cell();
+    return Stream.concat(Stream.of(names), functions.stream().map(it -> cell(it, firstId)))
         .map(Optional::of)
         .toList();
   }
 
   /** Where only settings are known, a missing connection is no evidence. */
   private Statement cell(FunctionBehavior function, String component) {
-    return page.need(function, component)
+    return context
+        .need(function, component)
         .map(need -> cell(function.function(), need))
         .orElseGet(
             () ->
-                page.about(function, page.definition(function.function()))
+                context
+                    .about(function, context.definition(function.function()))
                     .text(isUnknown(function, component) ? "?" : "–")
                     .cell());
   }
 
   private Statement cell(UserFunction function, ComponentNeed need) {
-    Sentence cell = page.about(need, need.step().evidence(), need.component());
+    Sentence cell = context.about(need, need.step().evidence(), need.component());
     String words = ImpactWords.outcome(need, function.isBackgroundWork());
+    // Effects are ordered from the mildest, so this selects LOST and STOPS.
     boolean isSevere = need.certain() && need.effect().compareTo(ComponentNeed.Effect.LOST) >= 0;
     String extent = ImpactWords.extent(need);
     return (isSevere ? cell.bold(words) : cell.text(words))
@@ -191,9 +207,9 @@ final class OutageTable {
         .findFirst()
         .filter(unused -> Set.copyOf(effects(fault)).size() > 1)
         .map(
-            any ->
+            citedImpact ->
                 Stream.concat(
-                        Stream.of(about(any).text("one " + fault + ", at worst").cell()),
+                        Stream.of(about(citedImpact).text("one " + fault + ", at worst").cell()),
                         IntStream.range(0, impacts.size())
                             .mapToObj(i -> cell(functions.get(i), impacts.get(i))))
                     .map(Optional::of)
@@ -201,40 +217,45 @@ final class OutageTable {
   }
 
   private Statement cell(FunctionBehavior function, Impact impact) {
+    // "Works" can be trusted only if the function's calls were traced.
     return impact.effect() == Impact.Effect.WORKS
-        ? page.about(impact, page.definition(function.function()))
+        ? context
+            .about(impact, context.definition(function.function()))
             .text(function.isTraced() ? ImpactWords.label(impact.effect(), true) : "?")
             .cell()
         : about(impact).text(ImpactWords.label(impact.effect(), impact.certain())).cell();
   }
 
   private Sentence about(Impact impact) {
-    return page.about(impact, impact.evidence(), impact.component());
+    return context.about(impact, impact.evidence(), impact.component());
   }
 
   private PageTable folded(int rowsMax) {
-    List<FunctionBehavior> shown =
-        functions.stream().filter(it -> !page.needs(it).isEmpty()).limit(rowsMax).toList();
+    List<FunctionBehavior> shownFunctions =
+        functions.stream().filter(it -> !context.needs(it).isEmpty()).limit(rowsMax).toList();
     List<Column> columns =
-        shown.stream()
-            .flatMap(it -> page.needs(it).stream())
+        shownFunctions.stream()
+            .flatMap(it -> context.needs(it).stream())
             .map(Column::of)
             .distinct()
             .sorted()
             .toList();
-    List<ComponentNeed> common =
-        functions.size() > 2 && shown.size() == functions.size() ? common() : List.of();
-    Set<String> inCommon =
-        common.stream().map(ComponentNeed::component).collect(Collectors.toSet());
+    // A row "every function" pays off only for three or more, and is true only if all are shown.
+    List<ComponentNeed> commonNeeds =
+        functions.size() > 2 && shownFunctions.size() == functions.size() ? common() : List.of();
+    Set<String> commonComponents =
+        commonNeeds.stream().map(ComponentNeed::component).collect(Collectors.toSet());
     List<List<Optional<Statement>>> rows = new ArrayList<>();
-    if (!common.isEmpty()) {
-      rows.add(row(functions.get(0), "every function", common, columns));
+    if (!commonNeeds.isEmpty()) {
+      rows.add(row(functions.get(0), "every function", commonNeeds, columns));
     }
-    for (FunctionBehavior function : shown) {
-      List<ComponentNeed> own =
-          page.needs(function).stream().filter(it -> !inCommon.contains(it.component())).toList();
-      if (!own.isEmpty()) {
-        rows.add(row(function, function.name(), own, columns));
+    for (FunctionBehavior function : shownFunctions) {
+      List<ComponentNeed> specificNeeds =
+          context.needs(function).stream()
+              .filter(it -> !commonComponents.contains(it.component()))
+              .toList();
+      if (!specificNeeds.isEmpty()) {
+        rows.add(row(function, function.name(), specificNeeds, columns));
       }
     }
     return new PageTable("function", columns.stream().map(it -> it.head).toList(), rows);
@@ -242,14 +263,15 @@ final class OutageTable {
 
   /** The needs that all functions have in the same way. */
   private List<ComponentNeed> common() {
-    return page.needs(functions.get(0)).stream()
+    return context.needs(functions.get(0)).stream()
         .filter(it -> Set.copyOf(cells(it.component())).size() == 1)
         .toList();
   }
 
   private List<Optional<Statement>> row(
       FunctionBehavior function, String label, List<ComponentNeed> needs, List<Column> columns) {
-    Statement name = page.about(function, page.definition(function.function())).text(label).cell();
+    Statement name =
+        context.about(function, context.definition(function.function())).text(label).cell();
     return Stream.concat(
             Stream.of(Optional.of(name)), columns.stream().map(it -> cell(function, needs, it)))
         .toList();
@@ -257,9 +279,9 @@ final class OutageTable {
 
   /** Components share a part of the cell if the same words stand before them. */
   private Optional<Statement> cell(
-      FunctionBehavior function, List<ComponentNeed> all, Column column) {
+      FunctionBehavior function, List<ComponentNeed> allNeeds, Column column) {
     List<ComponentNeed> needs =
-        all.stream()
+        allNeeds.stream()
             .filter(it -> Column.of(it) == column)
             .sorted(
                 Comparator.comparing(ComponentNeed::effect)
@@ -278,10 +300,11 @@ final class OutageTable {
       byOpening.computeIfAbsent(opening, unused -> new ArrayList<>()).add(need.component());
     }
     Sentence cell =
-        page.about(needs.get(0), needs.get(0).step().evidence(), needs.get(0).component());
+        context.about(needs.get(0), needs.get(0).step().evidence(), needs.get(0).component());
     String separator = "";
-    for (Map.Entry<String, List<String>> same : byOpening.entrySet()) {
-      cell.text(separator + same.getKey()).names(same.getValue(), "or");
+    for (Map.Entry<String, List<String>> openingAndComponents : byOpening.entrySet()) {
+      cell.text(separator + openingAndComponents.getKey())
+          .names(openingAndComponents.getValue(), "or");
       separator = "; ";
     }
     return Optional.of(cell.cell());

@@ -10,14 +10,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What the CAP analysis prints: one deployment, and what its users lose.
+ * The content of the CAP analysis, a one-page report on one deployment and on what its users lose
+ * in a failure.
  *
  * @param subject which files it describes; none for a plan
  * @param isAnswered whether the design record holds any decision that it shows
  * @param missing the parts without which it may mislead
  * @param diagram without text if there is nothing to connect
+ * @param notes the notes on the table of outages
  * @param otherRisks how many risks it leaves to the reports
  * @param needsSteps whether a fix needs steps on a running system
+ * @param sound what the design already does well
+ * @param omissions what the page leaves out, apart from {@code missing}
  */
 public record Page(
     String system,
@@ -41,7 +45,7 @@ public record Page(
   /** The most words of a page for a small system, with its tables and its diagram. */
   private static final int WORDS_MAX = 600;
 
-  private static final int SMALL_SYSTEM = 10;
+  private static final int SMALL_SYSTEM_COMPONENTS = 10;
   private static final int WORDS_PER_FURTHER_COMPONENT = 20;
   private static final int FURTHER_WORDS_MAX = 200;
 
@@ -57,7 +61,8 @@ public record Page(
   /** How much each section shows; {@code names} is the length of a list within a sentence. */
   private record Detail(int fixes, int rows, int stores, int notes, int nodes, int names) {}
 
-  private static final List<Detail> MOST_FIRST =
+  /** The levels to try, from the most detailed to the shortest. */
+  private static final List<Detail> DETAIL_LEVELS =
       List.of(
           new Detail(5, 14, 6, 4, 16, 6),
           new Detail(4, 14, 4, 3, 16, 6),
@@ -72,39 +77,42 @@ public record Page(
   /**
    * The most detailed page that fits, or else the shortest.
    *
-   * @param up the way from the page to the reviewed directory
+   * @param pathToRoot the way from the page to the reviewed directory
    */
-  public static Page of(Review review, String up) {
-    PageContext context = new PageContext(review, up);
-    return MOST_FIRST.stream()
+  public static Page of(Review review, String pathToRoot) {
+    PageContext context = new PageContext(review, pathToRoot);
+    return DETAIL_LEVELS.stream()
         .map(it -> of(context, it))
         .filter(it -> it.words() <= wordsMax(review))
         .findFirst()
-        .orElseGet(() -> of(context, MOST_FIRST.get(MOST_FIRST.size() - 1)));
+        .orElseGet(() -> of(context, DETAIL_LEVELS.get(DETAIL_LEVELS.size() - 1)));
   }
 
   /** How long the page may be. It grows a little for more than ten components. */
   public static int wordsMax(Review review) {
-    int further =
-        Math.max(0, ShownSystem.of(review).analysis().graph().nodes().size() - SMALL_SYSTEM);
-    return WORDS_MAX + Math.min(FURTHER_WORDS_MAX, further * WORDS_PER_FURTHER_COMPONENT);
+    int extraComponents =
+        Math.max(
+            0, ShownSystem.of(review).analysis().graph().nodes().size() - SMALL_SYSTEM_COMPONENTS);
+    return WORDS_MAX + Math.min(FURTHER_WORDS_MAX, extraComponents * WORDS_PER_FURTHER_COMPONENT);
   }
 
-  private static Page of(PageContext whole, Detail detail) {
-    PageContext context = whole.naming(detail.names());
+  private static Page of(PageContext baseContext, Detail detail) {
+    PageContext context = baseContext.naming(detail.names());
     Scope scope = new Scope(context);
-    OutageTable outages = new OutageTable(whole.naming(2 * detail.names()));
+    OutageTable outages = new OutageTable(baseContext.naming(2 * detail.names()));
     StoreTable stores = new StoreTable(context);
     FixList fixes = new FixList(context);
-    OpenQuestions open = new OpenQuestions(context, outages.partlyUnknown());
+    OpenQuestions openQuestions = new OpenQuestions(context, outages.partlyUnknown());
     List<String> shownStores = stores.components(detail.stores());
-    Set<String> shown = new HashSet<>(outages.components());
-    boolean hasTable = !shown.isEmpty();
+    Set<String> shownComponents = new HashSet<>(outages.components());
+    boolean hasTable = !shownComponents.isEmpty();
     Stream.concat(shownStores.stream(), fixes.components(detail.fixes()).stream())
+        // If there is a table of outages, a component counts as shown only in it. Shared parts,
+        // such as a NAT gateway, are the exception.
         .filter(it -> !hasTable || context.analysis().graph().part(it).isPresent())
-        .forEach(shown::add);
+        .forEach(shownComponents::add);
     TableNotes notes = new TableNotes(context);
-    shown.addAll(notes.neededAtStart());
+    shownComponents.addAll(notes.neededAtStart());
     PageTable decided = new DecidedTable(context).table(detail.rows());
     Omissions omissions = new Omissions(context);
     return new Page(
@@ -125,13 +133,14 @@ public record Page(
         fixes.needsSteps(detail.fixes()),
         new SoundParts(context, shownStores).statements().stream().limit(detail.notes()).toList(),
         decided,
-        open.questions().stream().limit(detail.notes()).toList(),
+        openQuestions.questions().stream().limit(detail.notes()).toList(),
         Stream.of(
                 omissions.rest().stream(),
-                open.otherComponents(shown).stream(),
-                open.dismissed().stream(),
+                openQuestions.otherComponents(shownComponents).stream(),
+                openQuestions.dismissed().stream(),
                 scope.otherDeployments().stream(),
-                open.unread().filter(unused -> omissions.first().isEmpty()).stream())
+                // The major omissions at the top already warn that parts are missing.
+                openQuestions.unread().filter(unused -> omissions.first().isEmpty()).stream())
             .flatMap(it -> it)
             .toList());
   }

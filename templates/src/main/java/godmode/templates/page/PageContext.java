@@ -28,26 +28,32 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The deployment that a page describes, and the start of each of its sentences. */
+/**
+ * What all sections of a page share: the deployment that it describes, queries about it, and the
+ * {@code about} methods, which start a sentence that cites its evidence.
+ */
 final class PageContext {
   private final Review review;
   private final SystemAnalysis analysis;
   private final List<Requirement> requirements;
-  private final String up;
+
+  /** The relative path from the page to the reviewed directory, for links. */
+  private final String pathToRoot;
+
   private final int namesMax;
   private final ShortNames shortNames;
 
   /**
-   * @param up the way from the page to the reviewed directory
+   * @param pathToRoot the way from the page to the reviewed directory
    */
-  PageContext(Review review, String up) {
+  PageContext(Review review, String pathToRoot) {
     this.review = review;
     this.analysis = ShownSystem.of(review).analysis();
     this.requirements =
         Requirements.of(review).stream()
             .filter(requirement -> requirement.environment().equals(analysis.environment()))
             .toList();
-    this.up = up;
+    this.pathToRoot = pathToRoot;
     this.namesMax = Integer.MAX_VALUE;
     this.shortNames =
         new ShortNames(
@@ -55,12 +61,12 @@ final class PageContext {
             design().clusters().stream().map(Cluster::id).toList());
   }
 
-  private PageContext(PageContext other, int namesMax) {
-    this.review = other.review;
-    this.analysis = other.analysis;
-    this.requirements = other.requirements;
-    this.up = other.up;
-    this.shortNames = other.shortNames;
+  private PageContext(PageContext original, int namesMax) {
+    this.review = original.review;
+    this.analysis = original.analysis;
+    this.requirements = original.requirements;
+    this.pathToRoot = original.pathToRoot;
+    this.shortNames = original.shortNames;
     this.namesMax = namesMax;
   }
 
@@ -89,7 +95,7 @@ final class PageContext {
     return FunctionBehavior.allOf(design());
   }
 
-  /** Those of this deployment, the worst first. */
+  /** The requirements of this deployment, the worst first. */
   List<Requirement> requirements() {
     return requirements;
   }
@@ -137,23 +143,25 @@ final class PageContext {
   }
 
   /** Functions in a sentence, in quotes because their names are phrases. */
-  String names(List<FunctionBehavior> some) {
-    return names(some, "every function");
+  String names(List<FunctionBehavior> selectedFunctions) {
+    return names(selectedFunctions, "every function");
   }
 
   /**
-   * @param all what stands for all functions of the page
+   * @param phraseForAll what stands for all functions of the page
    */
-  String names(List<FunctionBehavior> some, String all) {
-    return some.size() > 1 && some.size() == functions().size()
-        ? all
-        : SharedPhrases.some(some.stream().map(it -> '"' + it.name() + '"').toList(), namesMax - 1);
+  String names(List<FunctionBehavior> selectedFunctions, String phraseForAll) {
+    return selectedFunctions.size() > 1 && selectedFunctions.size() == functions().size()
+        ? phraseForAll
+        : SharedPhrases.some(
+            selectedFunctions.stream().map(it -> '"' + it.name() + '"').toList(), namesMax - 1);
   }
 
   /** A clause as the start of a sentence. A component or a setting keeps its spelling. */
   String capitalized(String clause) {
-    String first = clause.split(" ", 2)[0];
-    return first.chars().allMatch(Character::isLowerCase) && analysis.graph().node(first).isEmpty()
+    String firstWord = clause.split(" ", 2)[0];
+    return firstWord.chars().allMatch(Character::isLowerCase)
+            && analysis.graph().node(firstWord).isEmpty()
         ? SharedPhrases.capitalized(clause)
         : clause;
   }
@@ -239,50 +247,53 @@ final class PageContext {
 
   /** Starts a sentence about a fact that these places show. */
   Sentence about(Record fact, List<SourceLocation> places) {
-    return new Sentence(fact, places, up, namesMax, shortNames, this::isStore);
+    return new Sentence(fact, places, pathToRoot, namesMax, shortNames, this::isStore);
   }
 
   /** The same, for a fact that may have no place but the definition of its component. */
   Sentence about(Record fact, List<SourceLocation> places, String component) {
-    List<SourceLocation> own = places.stream().filter(it -> !isForeign(it)).toList();
-    return about(fact, own.isEmpty() ? definition(component) : own);
+    List<SourceLocation> placesInDeployment = places.stream().filter(it -> !isForeign(it)).toList();
+    return about(fact, placesInDeployment.isEmpty() ? definition(component) : placesInDeployment);
   }
 
   /** These places, after the definition of the component if the first is only the design record. */
   List<SourceLocation> inFiles(List<SourceLocation> places, String component) {
-    boolean isDeclared =
+    boolean startsInDesignRecord =
         !places.isEmpty()
             && review.declared().all().values().stream()
                 .flatMap(it -> it.origin().place().stream())
                 .anyMatch(it -> it.file().equals(places.get(0).file()));
-    return isDeclared
+    return startsInDesignRecord
         ? Stream.concat(definition(component).stream(), places.stream()).toList()
         : places;
   }
 
   /** Where the files of this deployment define a component or shared part. */
   List<SourceLocation> definition(String component) {
-    Stream<SourceLocation> installed =
+    Stream<SourceLocation> installationPlaces =
         design().installationsOf(component).stream()
             .filter(it -> !it.hasOnlyPrecautions())
             .map(Installation::at);
-    Stream<SourceLocation> detected =
+    Stream<SourceLocation> detectionPlaces =
         review.topology().of(design().environment()).component(component).stream()
             .flatMap(it -> it.detectionSites().stream())
             .map(DetectionSite::at)
             .sorted(CitedLocationChooser.FIRST);
-    Stream<SourceLocation> ofFacts =
+    Stream<SourceLocation> factPlaces =
         analysis.graph().node(component).stream()
             .flatMap(it -> it.facts().all().stream())
             .flatMap(it -> it.origins().stream())
             .flatMap(it -> it.place().stream());
-    return Stream.of(installed, detected, ofFacts).flatMap(it -> it).limit(1).toList();
+    return Stream.of(installationPlaces, detectionPlaces, factPlaces)
+        .flatMap(it -> it)
+        .limit(1)
+        .toList();
   }
 
   /** Where the work of a function begins. */
   List<SourceLocation> definition(UserFunction function) {
-    List<SourceLocation> entries =
+    List<SourceLocation> entryPlaces =
         function.starts().stream().flatMap(it -> it.evidence().stream()).limit(1).toList();
-    return entries.isEmpty() ? definition(function.starts().get(0).handler()) : entries;
+    return entryPlaces.isEmpty() ? definition(function.starts().get(0).handler()) : entryPlaces;
   }
 }

@@ -19,13 +19,14 @@ public record PageTable(String title, List<String> heads, List<List<Optional<Sta
 
   /** The same without its last column, if that says nothing. */
   PageTable withoutEmptyEnd() {
-    int last = heads.size();
-    return rows.stream().anyMatch(it -> it.get(last).isPresent())
+    // A row also has a cell for the title column, so it is one longer than the heads.
+    int lastColumn = heads.size();
+    return rows.stream().anyMatch(it -> it.get(lastColumn).isPresent())
         ? this
         : new PageTable(
             title,
-            heads.subList(0, last - 1),
-            rows.stream().map(it -> it.subList(0, last)).toList());
+            heads.subList(0, lastColumn - 1),
+            rows.stream().map(it -> it.subList(0, lastColumn)).toList());
   }
 
   Stream<Statement> statements() {

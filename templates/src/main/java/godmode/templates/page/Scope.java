@@ -14,44 +14,47 @@ import java.util.stream.Collectors;
 final class Scope {
   private static final int PATHS_MAX = 3;
 
-  private final PageContext page;
-  private final List<Deployment> others;
+  private final PageContext context;
+  private final List<Deployment> siblingDeployments;
 
-  Scope(PageContext page) {
-    this.page = page;
-    this.others =
-        page.review().offeredDesigns().stream()
-            .flatMap(it -> page.review().topology().deployment(it.environment()).stream())
+  Scope(PageContext context) {
+    this.context = context;
+    this.siblingDeployments =
+        context.review().offeredDesigns().stream()
+            .flatMap(it -> context.review().topology().deployment(it.environment()).stream())
             .filter(it -> !it.files().isEmpty())
-            .filter(it -> !it.environment().equals(page.design().environment()))
+            .filter(it -> !it.environment().equals(context.design().environment()))
             .toList();
   }
 
   /** Empty if only source code or a plan describes the system. */
   Optional<Statement> subject() {
-    return page.deployment().filter(it -> !it.files().isEmpty()).map(this::subject);
+    return context.deployment().filter(it -> !it.files().isEmpty()).map(this::subject);
   }
 
-  private Statement subject(Deployment own) {
-    Sentence sentence = page.about(own, page.files()).text("Describes ");
-    Environment name = own.environment().base();
+  private Statement subject(Deployment deployment) {
+    Sentence sentence = context.about(deployment, context.files()).text("Describes ");
+    Environment name = deployment.environment().base();
     boolean sharesFiles =
-        others.stream().anyMatch(it -> !Collections.disjoint(it.files(), own.files()));
+        siblingDeployments.stream()
+            .anyMatch(it -> !Collections.disjoint(it.files(), deployment.files()));
+    // The name is needed if the files also define another deployment. Otherwise it is left out for
+    // development and Compose.
     if (!name.equals(Environment.DEFAULT)
-        && (sharesFiles || (!name.isForDevelopment() && !page.isOnOneHost()))) {
+        && (sharesFiles || (!name.isForDevelopment() && !context.isOnOneHost()))) {
       sentence.text("the deployment ").code(name.name()).text(", defined in ");
-    } else if (own.files().size() > PATHS_MAX) {
+    } else if (deployment.files().size() > PATHS_MAX) {
       sentence.text("one deployment, defined in ");
     }
-    List<List<String>> groups = groups(own.files());
-    int shown = Math.min(groups.size(), PATHS_MAX);
-    for (int i = 0; i < shown; i++) {
+    List<List<String>> groups = groups(deployment.files());
+    int shownCount = Math.min(groups.size(), PATHS_MAX);
+    for (int i = 0; i < shownCount; i++) {
       List<String> group = groups.get(i);
       sentence
           .text(i == 0 ? "" : i == groups.size() - 1 ? " and " : ", ")
           .file(commonFolder(group));
     }
-    return sentence.text(groups.size() > shown ? " and elsewhere" : "").end();
+    return sentence.text(groups.size() > shownCount ? " and elsewhere" : "").end();
   }
 
   /** Many paths are grouped by their top folder, the largest group first. */
@@ -81,31 +84,35 @@ final class Scope {
   }
 
   Optional<Statement> otherDeployments() {
-    return page.deployment()
-        .filter(own -> !labels(own).isEmpty())
+    return context
+        .deployment()
+        .filter(deployment -> !labels(deployment).isEmpty())
         .map(
-            own ->
-                page.about(own, page.files())
+            deployment ->
+                context
+                    .about(deployment, context.files())
                     .text("Other configurations: ")
-                    .names(labels(own))
+                    .names(labels(deployment))
                     .end());
   }
 
-  private List<String> labels(Deployment own) {
-    return others.stream()
-        .filter(it -> !page.isOnOneHost() || !own.files().containsAll(it.files()))
-        .map(it -> label(it, own))
+  private List<String> labels(Deployment deployment) {
+    return siblingDeployments.stream()
+        // A subset of this deployment's Compose files is not another configuration.
+        .filter(it -> !context.isOnOneHost() || !deployment.files().containsAll(it.files()))
+        .map(it -> label(it, deployment))
         .filter(it -> !it.equals(Environment.DEFAULT.name()))
         .distinct()
         .toList();
   }
 
   /** The one path that sets another deployment apart, or else its name. */
-  private static String label(Deployment other, Deployment own) {
-    List<String> paths = other.files().stream().filter(it -> !own.files().contains(it)).toList();
+  private static String label(Deployment other, Deployment deployment) {
+    List<String> distinguishingPaths =
+        other.files().stream().filter(it -> !deployment.files().contains(it)).toList();
     boolean hasName = !other.environment().base().equals(Environment.DEFAULT);
-    return paths.isEmpty() || (paths.size() > 1 && hasName)
+    return distinguishingPaths.isEmpty() || (distinguishingPaths.size() > 1 && hasName)
         ? other.environment().name()
-        : paths.get(0);
+        : distinguishingPaths.get(0);
   }
 }
