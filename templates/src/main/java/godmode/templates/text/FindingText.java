@@ -25,23 +25,25 @@ import java.util.stream.Collectors;
 
 /** Prints a finding: problem, location, reason, fix and reference. */
 final class FindingText {
-  private static final int COLUMN = 9;
+
+  /** The column at which the text after a label such as "why" begins. */
+  private static final int TEXT_COLUMN = 9;
 
   /** More lines of source would hide what is said about them. */
-  private static final int FRAMES = 3;
+  private static final int EXCERPTS_MAX = 3;
 
   /**
    * The number of components in a group that are shown with their location, and the number of
    * locations per finding. The others are only named.
    */
-  private static final int SHOWN = 6;
+  private static final int SHOWN_MAX = 6;
 
   private final SourceLines sources;
-  private final WrappingTextBuilder page;
+  private final WrappingTextBuilder output;
 
   private FindingText(SourceLines sources, WrappingTextBuilder text) {
     this.sources = sources;
-    this.page = text;
+    this.output = text;
   }
 
   /** Headlines, or every finding with its evidence and reason where the request asks for that. */
@@ -57,20 +59,21 @@ final class FindingText {
    * All findings, those that say the same about several subjects as one. Each rule explains its
    * counterexample once.
    */
-  static void print(List<Finding> findings, SourceLines sources, WrappingTextBuilder page) {
-    String gap = "";
-    FindingText text = new FindingText(sources, page);
-    Set<String> stories = new HashSet<>();
-    Set<String> told = new HashSet<>();
+  static void print(List<Finding> findings, SourceLines sources, WrappingTextBuilder output) {
+    String separator = "";
+    FindingText printer = new FindingText(sources, output);
+    Set<String> rulesWithCounterexample = new HashSet<>();
+    Set<String> printedReasons = new HashSet<>();
     for (FindingGroup group : FindingGroup.of(findings)) {
-      page.append(gap);
-      boolean again = !told.add(group.first().rule() + "\n" + group.first().because());
+      output.append(separator);
+      boolean isReasonRepeated =
+          !printedReasons.add(group.first().rule() + "\n" + group.first().because());
       if (group.isSingle()) {
-        text.one(group.first(), again, stories);
+        printer.printSingle(group.first(), isReasonRepeated, rulesWithCounterexample);
       } else {
-        text.several(group, again, stories);
+        printer.printGroup(group, isReasonRepeated, rulesWithCounterexample);
       }
-      gap = "\n";
+      separator = "\n";
     }
   }
 
@@ -92,58 +95,62 @@ final class FindingText {
   }
 
   private static String count(List<Finding> findings, Severity severity) {
-    long n = findings.stream().filter(finding -> finding.severity() == severity).count();
-    if (n == 0) {
+    long count = findings.stream().filter(finding -> finding.severity() == severity).count();
+    if (count == 0) {
       return "";
     }
-    return severity == Severity.INFO ? n + " info" : ValueFormat.count(n, severity.word());
+    return severity == Severity.INFO ? count + " info" : ValueFormat.count(count, severity.word());
   }
 
-  private void one(Finding finding, boolean told, Set<String> stories) {
-    head(finding, finding.subject());
-    page.paragraph(2, finding.what());
+  private void printSingle(
+      Finding finding, boolean isReasonRepeated, Set<String> rulesWithCounterexample) {
+    printHeading(finding, finding.subject());
+    output.paragraph(2, finding.what());
     environments(finding);
-    grounds(finding, COLUMN);
-    item("why", told ? "As above." : finding.because());
+    printSupportingFacts(finding, TEXT_COLUMN);
+    item("why", isReasonRepeated ? "As above." : finding.because());
     item("fix", finding.fix());
-    how(List.of(finding), stories);
-    see(finding);
+    printCounterexample(List.of(finding), rulesWithCounterexample);
+    printReferences(finding);
   }
 
   /** Prints the first counterexample, unless the rule already had one printed. */
-  private void how(List<Finding> findings, Set<String> stories) {
-    Optional<Finding> shown =
+  private void printCounterexample(List<Finding> findings, Set<String> rulesWithCounterexample) {
+    Optional<Finding> withCounterexample =
         findings.stream().filter(finding -> finding.counterexample().isPresent()).findFirst();
-    if (shown.isPresent() && stories.add(shown.get().rule())) {
-      CounterexampleText.print(shown.get().counterexample().orElseThrow(), "  how", COLUMN, page);
+    if (withCounterexample.isPresent()
+        && rulesWithCounterexample.add(withCounterexample.get().rule())) {
+      CounterexampleText.print(
+          withCounterexample.get().counterexample().orElseThrow(), "  how", TEXT_COLUMN, output);
     }
   }
 
-  private void several(FindingGroup group, boolean told, Set<String> stories) {
+  private void printGroup(
+      FindingGroup group, boolean isReasonRepeated, Set<String> rulesWithCounterexample) {
     Finding first = group.first();
-    head(first, group.findings().size() + " times");
+    printHeading(first, group.findings().size() + " times");
     environments(first);
     List<FindingGroup> components = FindingGroup.byComponent(group.findings());
     List<FindingGroup> shown = shown(components);
     for (FindingGroup component : shown) {
-      page.paragraph(2, component.first().what() + component.repetition());
-      page.paragraph(page.ink()::faint, 4, places(component.first()));
+      output.paragraph(2, component.first().what() + component.repetition());
+      output.paragraph(output.ink()::faint, 4, places(component.first()));
       if (component.equals(shown.get(0))) {
-        firstPlace(first).ifPresent(at -> frame(first, at));
+        firstPlace(first).ifPresent(at -> printExcerpt(first, at));
       }
-      repeated(component);
+      printFurtherFindings(component);
     }
-    names(
+    printSubjectsOnly(
         components.stream()
             .skip(shown.size())
-            .flatMap(other -> other.findings().stream())
+            .flatMap(component -> component.findings().stream())
             .toList());
-    if (told) {
-      page.item(
-          page.ink()::faint,
+    if (isReasonRepeated) {
+      output.item(
+          output.ink()::faint,
           "  see",
-          COLUMN,
-          page.ink()::faint,
+          TEXT_COLUMN,
+          output.ink()::faint,
           "above, or godmode explain " + first.rule());
       return;
     }
@@ -152,38 +159,42 @@ final class FindingText {
       item("fix", first.fix() + " The others likewise.");
     } else {
       shown.stream()
-          .flatMap(one -> one.findings().stream())
+          .flatMap(component -> component.findings().stream())
           .map(Finding::fix)
           .distinct()
-          .limit(SHOWN + 1)
+          .limit(SHOWN_MAX + 1)
           .forEach(fix -> item("fix", fix));
     }
-    how(group.findings(), stories);
-    see(first);
+    printCounterexample(group.findings(), rulesWithCounterexample);
+    printReferences(first);
   }
 
-  /** All of a small group; a last one alone would take no more room than to name it. */
-  private static List<FindingGroup> shown(List<FindingGroup> all) {
-    return all.subList(0, all.size() > SHOWN + 1 ? SHOWN : all.size());
+  /**
+   * The components to show. One beyond the limit is shown too, as naming it would take as much
+   * room.
+   */
+  private static List<FindingGroup> shown(List<FindingGroup> components) {
+    return components.subList(0, components.size() > SHOWN_MAX + 1 ? SHOWN_MAX : components.size());
   }
 
   /** Names the further findings of a component, the first of them with their places. */
-  private void repeated(FindingGroup component) {
-    List<String> others = new ArrayList<>();
+  private void printFurtherFindings(FindingGroup component) {
+    List<String> descriptions = new ArrayList<>();
     for (Finding other : component.findings().subList(1, component.findings().size())) {
-      Optional<SourceLocation> place = firstPlace(other).filter(unused -> others.size() < SHOWN);
-      others.add(other.subject() + place.map(at -> " (" + at + ")").orElse(""));
+      Optional<SourceLocation> place =
+          firstPlace(other).filter(unused -> descriptions.size() < SHOWN_MAX);
+      descriptions.add(other.subject() + place.map(at -> " (" + at + ")").orElse(""));
     }
-    if (!others.isEmpty()) {
-      page.paragraph(page.ink()::faint, 4, "also: " + String.join(", ", others));
+    if (!descriptions.isEmpty()) {
+      output.paragraph(output.ink()::faint, 4, "also: " + String.join(", ", descriptions));
     }
   }
 
-  private void names(List<Finding> others) {
+  private void printSubjectsOnly(List<Finding> others) {
     if (!others.isEmpty()) {
       String subjects =
           others.stream().map(Finding::subject).distinct().collect(Collectors.joining(", "));
-      page.paragraph(2, "and " + others.size() + " more: " + subjects);
+      output.paragraph(2, "and " + others.size() + " more: " + subjects);
     }
   }
 
@@ -192,8 +203,9 @@ final class FindingText {
     if (places.isEmpty()) {
       return "at no place in a file";
     }
-    int more = places.size() - 1;
-    return places.get(0) + (more == 0 ? "" : " and " + ValueFormat.count(more, "more place"));
+    int otherCount = places.size() - 1;
+    return places.get(0)
+        + (otherCount == 0 ? "" : " and " + ValueFormat.count(otherCount, "more place"));
   }
 
   private void environments(Finding finding) {
@@ -202,41 +214,42 @@ final class FindingText {
     }
   }
 
-  private void see(Finding finding) {
-    String simulate =
+  private void printReferences(Finding finding) {
+    String simulateCommand =
         finding.counterexample().map(counterexample -> ReplayCommands.search(finding)).orElse("");
-    WrappingTextBuilder.Paint faint = page.ink()::faint;
-    page.item(faint, "  see", COLUMN, faint, "godmode explain " + finding.rule());
-    if (!simulate.isEmpty()) {
-      page.item(faint, "", COLUMN, faint, simulate);
+    WrappingTextBuilder.Paint faint = output.ink()::faint;
+    output.item(faint, "  see", TEXT_COLUMN, faint, "godmode explain " + finding.rule());
+    if (!simulateCommand.isEmpty()) {
+      output.item(faint, "", TEXT_COLUMN, faint, simulateCommand);
     }
   }
 
   private void item(String label, String text) {
-    page.item(page.ink()::faint, "  " + label, COLUMN, WrappingTextBuilder.Paint.NONE, text);
+    output.item(
+        output.ink()::faint, "  " + label, TEXT_COLUMN, WrappingTextBuilder.Paint.NONE, text);
   }
 
-  private void head(Finding finding, String subject) {
-    TextColors colors = page.ink();
+  private void printHeading(Finding finding, String subject) {
+    TextColors colors = output.ink();
     String severity = finding.severity().word();
     String rule = UntrustedTextEscaper.line(finding.rule());
-    String about = UntrustedTextEscaper.line(subject);
-    String right = "confidence: " + finding.confidence().word();
-    int used =
+    String subjectText = UntrustedTextEscaper.line(subject);
+    String confidenceText = "confidence: " + finding.confidence().word();
+    int leftWidth =
         severity.length()
             + 2
             + WrappingTextBuilder.width(rule)
             + 2
-            + WrappingTextBuilder.width(about);
-    int gap = Math.max(2, page.columns() - used - right.length());
-    page.raw(
-        paint(finding.severity(), page).on(severity)
+            + WrappingTextBuilder.width(subjectText);
+    int gap = Math.max(2, output.columns() - leftWidth - confidenceText.length());
+    output.raw(
+        paint(finding.severity(), output).on(severity)
             + "  "
             + colors.strong(rule)
             + "  "
-            + about
+            + subjectText
             + " ".repeat(gap)
-            + colors.faint(right));
+            + colors.faint(confidenceText));
   }
 
   static WrappingTextBuilder.Paint paint(Severity severity, WrappingTextBuilder text) {
@@ -256,32 +269,45 @@ final class FindingText {
   }
 
   /** What the finding rests on; below each of the first places, the line that stands there. */
-  private void grounds(Finding finding, int column) {
-    Map<Row, Set<String>> rows = new LinkedHashMap<>();
+  private void printSupportingFacts(Finding finding, int column) {
+    Map<Row, Set<String>> originsByRow = new LinkedHashMap<>();
     for (SupportingFact fact : finding.supportingFacts()) {
-      rows.computeIfAbsent(
+      originsByRow
+          .computeIfAbsent(
               new Row(fact.origin().place(), fact.text()), row -> new LinkedHashSet<>())
           .add(fact.origin().label());
     }
-    List<Row> all = List.copyOf(rows.keySet());
-    List<Row> shown = all.subList(0, all.size() > SHOWN + 1 ? SHOWN : all.size());
-    int places =
+    List<Row> rows = List.copyOf(originsByRow.keySet());
+    // One row beyond the limit takes no more room than the line that would count it.
+    List<Row> shown = rows.subList(0, rows.size() > SHOWN_MAX + 1 ? SHOWN_MAX : rows.size());
+    int placeWidth =
         shown.stream().mapToInt(row -> WrappingTextBuilder.width(row.where())).max().orElse(0);
-    int facts =
+    int factWidth =
         shown.stream().mapToInt(row -> WrappingTextBuilder.width(row.text())).max().orElse(0);
-    Map<Row, SourceLocation> frames = frames(shown);
+    Map<Row, SourceLocation> excerptsByRow = chooseExcerpts(shown);
     String label = "  where";
     for (Row row : shown) {
-      ground(label, column, row, "(" + String.join(", ", rows.get(row)) + ")", places, facts);
+      printFact(
+          label,
+          column,
+          row,
+          "(" + String.join(", ", originsByRow.get(row)) + ")",
+          placeWidth,
+          factWidth);
       label = "";
-      SourceLocation at = frames.get(row);
+      SourceLocation at = excerptsByRow.get(row);
       if (at != null) {
-        frame(finding, at);
+        printExcerpt(finding, at);
       }
     }
-    if (shown.size() < all.size()) {
-      int more = all.size() - shown.size();
-      page.item(page.ink()::faint, "", column, page.ink()::faint, "and " + more + " more places");
+    if (shown.size() < rows.size()) {
+      int omittedCount = rows.size() - shown.size();
+      output.item(
+          output.ink()::faint,
+          "",
+          column,
+          output.ink()::faint,
+          "and " + omittedCount + " more places");
     }
   }
 
@@ -289,49 +315,54 @@ final class FindingText {
    * The rows below which the line is shown: the first of each fact, and no line twice. A fact that
    * stands in five files looks much the same in each.
    */
-  private static Map<Row, SourceLocation> frames(List<Row> rows) {
-    Map<Row, SourceLocation> frames = new LinkedHashMap<>();
-    Set<String> facts = new HashSet<>();
-    Set<String> lines = new HashSet<>();
+  private static Map<Row, SourceLocation> chooseExcerpts(List<Row> rows) {
+    Map<Row, SourceLocation> excerptsByRow = new LinkedHashMap<>();
+    Set<String> shownFacts = new HashSet<>();
+    Set<String> shownPlaces = new HashSet<>();
     for (Row row : rows) {
       if (row.at().isPresent()
-          && frames.size() < FRAMES
-          && facts.add(row.text())
-          && lines.add(row.where())) {
-        frames.put(row, row.at().get());
+          && excerptsByRow.size() < EXCERPTS_MAX
+          && shownFacts.add(row.text())
+          && shownPlaces.add(row.where())) {
+        excerptsByRow.put(row, row.at().get());
       }
     }
-    return frames;
+    return excerptsByRow;
   }
 
-  private void frame(Finding finding, SourceLocation at) {
-    SourceExcerptText.print(at, sources, COLUMN, paint(finding.severity(), page), page);
+  private void printExcerpt(Finding finding, SourceLocation at) {
+    SourceExcerptText.print(at, sources, TEXT_COLUMN, paint(finding.severity(), output), output);
   }
 
   /** On one line where it fits; else the place stands alone, with what it says below it. */
-  private void ground(String label, int column, Row row, String who, int places, int facts) {
-    WrappingTextBuilder.Paint faint = page.ink()::faint;
+  private void printFact(
+      String label, int column, Row row, String origins, int placeWidth, int factWidth) {
+    WrappingTextBuilder.Paint faint = output.ink()::faint;
     if (row.where().isEmpty()) {
-      page.item(faint, label, column, WrappingTextBuilder.Paint.NONE, row.text() + "  " + who);
+      output.item(
+          faint, label, column, WrappingTextBuilder.Paint.NONE, row.text() + "  " + origins);
       return;
     }
     String fact =
         row.text()
-            + " ".repeat(Math.max(0, facts - WrappingTextBuilder.width(row.text())))
+            + " ".repeat(Math.max(0, factWidth - WrappingTextBuilder.width(row.text())))
             + "  "
-            + who;
-    if (column + places + 2 + facts + 2 + WrappingTextBuilder.width(who) <= page.columns()) {
-      String gap = " ".repeat(Math.max(0, places - WrappingTextBuilder.width(row.where())) + 2);
-      page.item(faint, label, column, WrappingTextBuilder.Paint.NONE, row.where() + gap + fact);
+            + origins;
+    if (column + placeWidth + 2 + factWidth + 2 + WrappingTextBuilder.width(origins)
+        <= output.columns()) {
+      String gap = " ".repeat(Math.max(0, placeWidth - WrappingTextBuilder.width(row.where())) + 2);
+      output.item(faint, label, column, WrappingTextBuilder.Paint.NONE, row.where() + gap + fact);
       return;
     }
-    page.item(faint, label, column, WrappingTextBuilder.Paint.NONE, row.where());
-    page.paragraph(column + 2, row.text() + "  " + who);
+    output.item(faint, label, column, WrappingTextBuilder.Paint.NONE, row.where());
+    output.paragraph(column + 2, row.text() + "  " + origins);
   }
 
   /** The first place that a finding points at. */
   static Optional<SourceLocation> firstPlace(Finding finding) {
-    return finding.supportingFacts().stream().flatMap(g -> g.origin().place().stream()).findFirst();
+    return finding.supportingFacts().stream()
+        .flatMap(fact -> fact.origin().place().stream())
+        .findFirst();
   }
 
   static String words(List<Environment> environments) {

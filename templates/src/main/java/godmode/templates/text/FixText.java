@@ -35,9 +35,9 @@ public final class FixText {
     diff.lines()
         .forEach(line -> out.append("    ").append(UntrustedTextEscaper.line(line)).append('\n'));
     patch.effectTexts().forEach(it -> out.append(wrap("  Effect: ", it + ".", request)));
-    List<String> others = patch.alsoResolved().stream().map(Finding::rule).distinct().toList();
-    if (!others.isEmpty()) {
-      out.append(wrap("  Also resolves: ", String.join(", ", others), request));
+    List<String> otherRules = patch.alsoResolved().stream().map(Finding::rule).distinct().toList();
+    if (!otherRules.isEmpty()) {
+      out.append(wrap("  Also resolves: ", String.join(", ", otherRules), request));
     }
     out.append(
         switch (fix.applicability()) {
@@ -63,9 +63,9 @@ public final class FixText {
 
   /** Why an edit was left out, and which options include it. */
   public static String withheld(
-      Finding finding, boolean isRisk, Fix.Applicability needs, ReportRequest request) {
+      Finding finding, boolean isRisk, Fix.Applicability applicability, ReportRequest request) {
     String reason =
-        needs == Fix.Applicability.NEEDS_DECISION
+        applicability == Fix.Applicability.NEEDS_DECISION
             ? "its edit needs a decision; "
                 + (isRisk ? "take it at the prompt" : "add --unsafe --rule " + finding.rule())
             : "its edit needs steps on a running system; add --unsafe";
@@ -75,20 +75,23 @@ public final class FixText {
 
   /** A paragraph whose further lines are indented. */
   public static String wrap(String label, String text, ReportRequest request) {
+    // Further lines align with the text of a numbered step ("    1. "), or else hang below the
+    // label.
     int indent =
         label.isEmpty()
             ? 0
             : label.matches(" *\\d+\\. ") ? label.length() : label.startsWith(" ") ? 4 : 2;
     StringBuilder out = new StringBuilder(label);
     int lineStart = 0;
-    String gap = "";
+    String separator = "";
     for (String word : UntrustedTextEscaper.line(text).split(" ", -1)) {
-      if (!gap.isEmpty() && out.length() - lineStart + 1 + word.length() > request.columns()) {
+      if (!separator.isEmpty()
+          && out.length() - lineStart + 1 + word.length() > request.columns()) {
         lineStart = out.append('\n').length();
-        gap = " ".repeat(indent);
+        separator = " ".repeat(indent);
       }
-      out.append(gap).append(word);
-      gap = " ";
+      out.append(separator).append(word);
+      separator = " ";
     }
     return out.append('\n').toString();
   }

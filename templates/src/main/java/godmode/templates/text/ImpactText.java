@@ -11,7 +11,7 @@ import java.util.List;
 final class ImpactText {
   private static final int INDENT = 4;
 
-  /** A limit that --explain lifts. */
+  /** The number of components shown without {@code --explain}. */
   private static final int COMPONENT_ROWS_MAX = 4;
 
   /** The paths of a row with --explain; JSON has the others. */
@@ -19,29 +19,32 @@ final class ImpactText {
 
   private ImpactText() {}
 
-  static void print(ShownSystem system, boolean complete, WrappingTextBuilder text) {
-    List<ImpactRow> components = system.components(complete);
-    List<ImpactRow> faults = system.faults(complete);
+  static void print(ShownSystem system, boolean isComplete, WrappingTextBuilder text) {
+    List<ImpactRow> components = system.components(isComplete);
+    List<ImpactRow> faults = system.faults(isComplete);
     if (components.isEmpty() && faults.isEmpty()) {
       return;
     }
-    int shown = complete ? components.size() : Math.min(components.size(), COMPONENT_ROWS_MAX);
-    int more = components.size() - shown;
+    int shownCount =
+        isComplete ? components.size() : Math.min(components.size(), COMPONENT_ROWS_MAX);
+    int omittedCount = components.size() - shownCount;
     text.item(
         text.ink()::strong,
         system.titled("What users lose"),
         0,
         text.ink()::faint,
-        more == 0 ? "" : "(--explain has " + ValueFormat.count(more, "more case") + ")");
-    components.subList(0, shown).forEach(row -> row(row, complete, text));
-    faults.forEach(row -> row(row, complete, text));
+        omittedCount == 0
+            ? ""
+            : "(--explain has " + ValueFormat.count(omittedCount, "more case") + ")");
+    components.subList(0, shownCount).forEach(row -> row(row, isComplete, text));
+    faults.forEach(row -> row(row, isComplete, text));
     system.analysis().notes().forEach(note -> text.paragraph(text.ink()::faint, 0, note));
     text.blank();
   }
 
-  private static void row(ImpactRow row, boolean complete, WrappingTextBuilder text) {
+  private static void row(ImpactRow row, boolean isComplete, WrappingTextBuilder text) {
     text.item("  If", INDENT, row.when() + ": " + row.effects());
-    if (complete) {
+    if (isComplete) {
       List<String> paths = row.paths();
       paths.stream()
           .limit(PATHS_MAX)

@@ -14,24 +14,24 @@ public final class InterviewOpeningLine {
 
   /** The system and how much of it was found. */
   public static String brief(Review review, ReportRequest request) {
-    long services =
+    long serviceCount =
         review.shownDesign().services().stream().filter(it -> it.type().answersRequests()).count();
-    long stores =
+    long storeCount =
         ReviewedStore.all(List.of(review.shownDesign())).stream()
             .filter(it -> StoreRole.of(it.design(), it.cluster()).isPresent())
             .count();
-    int deployments = ChosenDeployment.candidates(review.designs()).size();
-    int files = request.filesRead().orElse(0);
+    int deploymentCount = ChosenDeployment.candidates(review.designs()).size();
+    int fileCount = request.filesRead().orElse(0);
     return WrappingTextBuilder.of(request)
         .heading(
             review.system()
                 + ": "
-                + (deployments > 1
-                    ? ValueFormat.count(deployments, "deployment")
-                    : ValueFormat.count(services, "service")
+                + (deploymentCount > 1
+                    ? ValueFormat.count(deploymentCount, "deployment")
+                    : ValueFormat.count(serviceCount, "service")
                         + " and "
-                        + ValueFormat.count(stores, "store"))
-                + (files == 0 ? "" : ", found in " + ValueFormat.count(files, "file")))
+                        + ValueFormat.count(storeCount, "store"))
+                + (fileCount == 0 ? "" : ", found in " + ValueFormat.count(fileCount, "file")))
         .toString();
   }
 }

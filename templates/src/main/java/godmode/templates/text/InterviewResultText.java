@@ -20,7 +20,7 @@ final class InterviewResultText {
     RisksText.brief(ReportedRisks.of(review, request, () -> ShownSystem.of(review)), text);
     text.append(SessionSummary.of(review, request)).blank();
     RemainingText.print(review, request, text);
-    long broken =
+    long brokenCount =
         rows.stream()
             .filter(row -> row.first().status() == Requirement.Status.BROKEN)
             .mapToLong(row -> row.subjects().size())
@@ -33,12 +33,14 @@ final class InterviewResultText {
                 "Exit code "
                     + exit.code()
                     + ": "
-                    + (exit.code() == 1 && broken > 0 ? unmet(broken) : exit.why())
+                    // Code 1 means that the design fails, and broken requirements explain that
+                    // best.
+                    + (exit.code() == 1 && brokenCount > 0 ? unmet(brokenCount) : exit.why())
                     + ".")
         .ifPresent(line -> text.paragraph(0, line).blank());
   }
 
-  private static String unmet(long rows) {
-    return rows == 1 ? "1 requirement is not met" : rows + " requirements are not met";
+  private static String unmet(long count) {
+    return count == 1 ? "1 requirement is not met" : count + " requirements are not met";
   }
 }

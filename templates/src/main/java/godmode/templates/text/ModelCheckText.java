@@ -25,21 +25,21 @@ public final class ModelCheckText {
    */
   public static String of(ModelCheckRun simulation, String command, ReportRequest request) {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
-    Environment in = simulation.environment();
+    Environment environment = simulation.environment();
     text.heading(
         simulation.rule()
             + (simulation.subject().isEmpty() ? "" : " on " + simulation.subject())
-            + (in.equals(Environment.DEFAULT) ? "" : " in " + in.name()));
-    new ModelCheckText(text, command).end(simulation.end());
+            + (environment.equals(Environment.DEFAULT) ? "" : " in " + environment.name()));
+    new ModelCheckText(text, command).printResult(simulation.end());
     return text.toString();
   }
 
-  private WrappingTextBuilder end(CounterexampleSearchResult result) {
+  private WrappingTextBuilder printResult(CounterexampleSearchResult result) {
     return result.<WrappingTextBuilder>match(
-        this::found, this::exhausted, this::spent, none -> text.line(none.why()));
+        this::found, this::exhausted, this::spent, notModeled -> text.line(notModeled.why()));
   }
 
-  private void asked(String claim, List<String> bounds) {
+  private void printClaim(String claim, List<String> bounds) {
     text.paragraph(2, claim);
     text.paragraph(text.ink()::faint, 2, "tried: " + String.join(", ", bounds));
     text.blank();
@@ -47,7 +47,7 @@ public final class ModelCheckText {
 
   private WrappingTextBuilder found(CounterexampleSearchResult.Found found) {
     Counterexample counterexample = found.counterexample();
-    asked(counterexample.claim(), counterexample.bounds());
+    printClaim(counterexample.claim(), counterexample.bounds());
     int number = 0;
     for (Counterexample.Step step : counterexample.steps()) {
       number++;
@@ -69,24 +69,24 @@ public final class ModelCheckText {
     return text.paragraph(text.ink()::faint, 0, command + " --replay " + counterexample.token());
   }
 
-  private WrappingTextBuilder exhausted(CounterexampleSearchResult.Exhausted all) {
-    asked(all.claim(), all.bounds());
+  private WrappingTextBuilder exhausted(CounterexampleSearchResult.Exhausted exhausted) {
+    printClaim(exhausted.claim(), exhausted.bounds());
     text.paragraph(
         0,
         "Holds: every schedule within these bounds was tried, "
-            + count(all.states())
+            + count(exhausted.states())
             + ", and none goes wrong.");
     text.paragraph(
         0,
-        all.reached().isEmpty()
+        exhausted.reached().isEmpty()
             ? "But nothing of what the claim is about happens in any of them: it is empty here."
-            : "In some of them " + String.join("; in some ", all.reached()) + ".");
+            : "In some of them " + String.join("; in some ", exhausted.reached()) + ".");
     return text.paragraph(
         text.ink()::faint, 0, "It says nothing of what is outside the bounds, or of the code.");
   }
 
   private WrappingTextBuilder spent(CounterexampleSearchResult.BudgetSpent unfinished) {
-    asked(unfinished.claim(), unfinished.bounds());
+    printClaim(unfinished.claim(), unfinished.bounds());
     return text.paragraph(
         0,
         "Not decided: "

@@ -18,11 +18,12 @@ public final class NewDesignSummaryText {
     }
     WrappingTextBuilder text =
         WrappingTextBuilder.of(request).blank().heading("Settings that the plan needs");
+    // The widest name of a store, up to 20 columns, plus its indentation and a gap.
     int column =
         Math.min(
                 20, settings.keySet().stream().mapToInt(WrappingTextBuilder::width).max().orElse(0))
             + 4;
-    settings.forEach((store, needed) -> text.item("  " + store, column, needed));
+    settings.forEach((store, storeSettings) -> text.item("  " + store, column, storeSettings));
     text.blank();
     if (commands.isEmpty()) {
       return text.paragraph(

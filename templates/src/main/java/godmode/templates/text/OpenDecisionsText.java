@@ -9,30 +9,31 @@ import java.util.stream.Collectors;
 /** The decisions that are missing, and how to make them. */
 public final class OpenDecisionsText {
   /** The number of open decisions shown in a full report, in the order in which to answer them. */
-  private static final int FIRST = 3;
+  private static final int SHOWN_MAX = 3;
 
   private OpenDecisionsText() {}
 
   /** The decisions that a whole review shows. */
   public static List<OpenDecision> first(List<OpenDecision> open) {
-    return open.subList(0, open.size() > FIRST + 1 ? FIRST : open.size());
+    // One decision beyond the limit takes no more room than the line that would count it.
+    return open.subList(0, open.size() > SHOWN_MAX + 1 ? SHOWN_MAX : open.size());
   }
 
   /** The first of them, and where the rest is listed. */
   static void brief(
       List<OpenDecision> open, AllowedDecisionValues legalValues, WrappingTextBuilder text) {
-    List<OpenDecision> first = first(open);
-    if (first.size() == open.size()) {
+    List<OpenDecision> shown = first(open);
+    if (shown.size() == open.size()) {
       print(open, legalValues, text);
       return;
     }
     heading(open, text);
-    each(first, legalValues, text);
+    printDecisions(shown, legalValues, text);
     text.item(
         "  …",
         4,
         open.size()
-            - first.size()
+            - shown.size()
             + " more. 'godmode distributed' asks them one by one, --cap and the other parts list"
             + " theirs, and --format json has them all under 'open'.");
   }
@@ -40,7 +41,7 @@ public final class OpenDecisionsText {
   static void print(
       List<OpenDecision> open, AllowedDecisionValues legalValues, WrappingTextBuilder text) {
     heading(open, text);
-    each(open, legalValues, text);
+    printDecisions(open, legalValues, text);
   }
 
   private static void heading(List<OpenDecision> open, WrappingTextBuilder text) {
@@ -51,7 +52,7 @@ public final class OpenDecisionsText {
         "answer at a terminal with 'godmode distributed', or with --set, or with --answers FILE");
   }
 
-  private static void each(
+  private static void printDecisions(
       List<OpenDecision> open, AllowedDecisionValues legalValues, WrappingTextBuilder text) {
     for (OpenDecision decision : open) {
       text.item("  ?", 4, decision.question());
@@ -65,10 +66,11 @@ public final class OpenDecisionsText {
     }
   }
 
-  private static String values(List<String> legal) {
-    return legal.isEmpty()
+  private static String values(List<String> legalValues) {
+    return legalValues.isEmpty()
         ? "…"
-        : legal.stream()
+        : legalValues.stream()
+            // This answer takes a duration, so it is shown with an example.
             .map(value -> value.equals(AnswerChoices.STALE) ? "'" + value + " 5s'" : value)
             .collect(Collectors.joining("|"));
   }

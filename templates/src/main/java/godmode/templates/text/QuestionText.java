@@ -29,10 +29,15 @@ public final class QuestionText {
   private static final int INDENT = 4;
 
   /** Room for a file and a line. */
-  private static final int PLACE = 24;
+  private static final int PLACE_WIDTH = 24;
 
   /** So many different lists of answers are explained; more do not fit on a screen. */
   private static final int LISTS_SHOWN = 2;
+
+  private static final int RECOMMENDATIONS_SHOWN = 3;
+
+  /** A longer proposal would leave too little room to type. */
+  private static final int PROMPT_PROPOSAL_MAX = 24;
 
   private QuestionText() {}
 
@@ -47,9 +52,12 @@ public final class QuestionText {
             + Math.max(progress.number(), progress.about())
             + "]";
     text.blank();
-    List<String> today = question.consequences().today();
+    List<String> currentBehavior = question.consequences().today();
     Optional<String> function = FunctionQuestions.functionOf(question);
-    boolean leads = !today.isEmpty() && question.topic() != QuestionTopic.EXPERIMENTS;
+    // If the current behavior is known, it is described first, and the question follows it.
+    boolean isBehaviorFirst =
+        !currentBehavior.isEmpty() && question.topic() != QuestionTopic.EXPERIMENTS;
+    // A question outside the numbered sequence gets no counter.
     if (progress.number() == 0) {
       text.paragraph(colors::strong, 2, question.sentence());
     } else {
@@ -58,65 +66,74 @@ public final class QuestionText {
           label,
           label.length() + 1,
           colors::strong,
-          leads
+          isBehaviorFirst
               ? "What a failure does" + function.map(it -> " to '" + it + "'").orElse("") + " today"
               : question.sentence());
     }
     if (!progress.remark().isEmpty()) {
       text.paragraph(colors::warn, INDENT, progress.remark());
     }
-    seen(question.detected(), text);
-    today.forEach(sentence -> text.item("    -", INDENT + 2, sentence));
+    printFacts(question.detected(), text);
+    currentBehavior.forEach(sentence -> text.item("    -", INDENT + 2, sentence));
     if (function.isPresent()) {
       text.paragraph(
           colors::good,
           INDENT,
           "If you know better, correct this first. " + FunctionQuestions.HOW_TO_CORRECT);
     }
-    if (leads) {
+    if (isBehaviorFirst) {
       text.paragraph(colors::strong, INDENT, question.sentence());
     }
     return text.toString();
   }
 
   /** What was seen, each fact once, with the first place that says it. */
-  private static void seen(List<SupportingFact> grounds, WrappingTextBuilder page) {
-    Map<String, List<SourceLocation>> places = new LinkedHashMap<>();
-    for (SupportingFact ground : grounds) {
-      List<SourceLocation> at = places.computeIfAbsent(ground.text(), text -> new ArrayList<>());
-      ground.origin().place().filter(place -> !at.contains(place)).ifPresent(at::add);
+  private static void printFacts(List<SupportingFact> facts, WrappingTextBuilder output) {
+    Map<String, List<SourceLocation>> placesByFact = new LinkedHashMap<>();
+    for (SupportingFact supportingFact : facts) {
+      List<SourceLocation> factPlaces =
+          placesByFact.computeIfAbsent(supportingFact.text(), text -> new ArrayList<>());
+      supportingFact
+          .origin()
+          .place()
+          .filter(place -> !factPlaces.contains(place))
+          .ifPresent(factPlaces::add);
     }
-    int shown = places.size() == FACTS_SHOWN + 1 ? places.size() : FACTS_SHOWN;
-    int room = page.columns() - INDENT - PLACE - 2;
+    // One fact beyond the limit takes no more room than the line that would count it.
+    int shownCount = placesByFact.size() == FACTS_SHOWN + 1 ? placesByFact.size() : FACTS_SHOWN;
+    int roomForFact = output.columns() - INDENT - PLACE_WIDTH - 2;
     int widest =
         Math.min(
-            room,
-            places.keySet().stream()
-                .limit(shown)
+            roomForFact,
+            placesByFact.keySet().stream()
+                .limit(shownCount)
                 .mapToInt(WrappingTextBuilder::width)
                 .max()
                 .orElse(0));
-    places.entrySet().stream()
-        .limit(shown)
+    placesByFact.entrySet().stream()
+        .limit(shownCount)
         .forEach(
             fact -> {
               String text =
                   " ".repeat(INDENT) + WrappingTextBuilder.cell(fact.getKey(), widest) + "  ";
-              int rest = page.columns() - WrappingTextBuilder.width(text);
-              page.painted(page.ink()::faint, text + first(fact.getValue(), rest));
+              int roomForPlace = output.columns() - WrappingTextBuilder.width(text);
+              output.painted(output.ink()::faint, text + firstPlace(fact.getValue(), roomForPlace));
             });
-    if (places.size() > shown) {
-      page.paragraph(page.ink()::faint, INDENT, "and " + (places.size() - shown) + " more");
+    if (placesByFact.size() > shownCount) {
+      output.paragraph(
+          output.ink()::faint, INDENT, "and " + (placesByFact.size() - shownCount) + " more");
     }
   }
 
-  private static String first(List<SourceLocation> places, int room) {
+  private static String firstPlace(List<SourceLocation> places, int room) {
     if (places.isEmpty()) {
       return "";
     }
-    String more = places.size() > 1 ? " and " + (places.size() - 1) + " more" : "";
-    return WrappingTextBuilder.tail(places.get(0).toString(), Math.max(12, room - more.length()))
-        + more;
+    String moreSuffix = places.size() > 1 ? " and " + (places.size() - 1) + " more" : "";
+    // At least 12 columns remain, for the end of the file name and the line.
+    return WrappingTextBuilder.tail(
+            places.get(0).toString(), Math.max(12, room - moreSuffix.length()))
+        + moreSuffix;
   }
 
   /** A question within a screen that asks several. */
@@ -128,9 +145,9 @@ public final class QuestionText {
   }
 
   private static String indented(String text, ReportRequest request) {
-    WrappingTextBuilder page = WrappingTextBuilder.of(request);
-    page.paragraph(page.ink()::strong, INDENT, text);
-    return page.toString();
+    WrappingTextBuilder output = WrappingTextBuilder.of(request);
+    output.paragraph(output.ink()::strong, INDENT, text);
+    return output.toString();
   }
 
   /**
@@ -164,9 +181,9 @@ public final class QuestionText {
   private static String choice(
       int number, String value, String label, int widest, boolean numbered, ReportRequest request) {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
-    String count = numbered ? (number > 9 ? "" : " ") + number + " " : "";
-    String before = " ".repeat(numbered ? INDENT - 1 : INDENT) + count + value;
-    text.item(before, INDENT + count.length() + widest + 1, label);
+    String numberText = numbered ? (number > 9 ? "" : " ") + number + " " : "";
+    String labelText = " ".repeat(numbered ? INDENT - 1 : INDENT) + numberText + value;
+    text.item(labelText, INDENT + numberText.length() + widest + 1, label);
     return text.toString().stripTrailing();
   }
 
@@ -201,25 +218,25 @@ public final class QuestionText {
    * @param column where values begin, counted from the label
    */
   public record Row(String label, String value, int column) {
-    private String item(String before, ReportRequest request) {
+    private String item(String prefix, ReportRequest request) {
       WrappingTextBuilder text = WrappingTextBuilder.of(request);
-      String name = before + WrappingTextBuilder.cell(label, column);
-      text.item(name, before.length() + column + 2, value);
+      String name = prefix + WrappingTextBuilder.cell(label, column);
+      text.item(name, prefix.length() + column + 2, value);
       return text.toString();
     }
   }
 
   /** The lines of a form: what each field says now. */
   public static List<Row> rows(
-      List<QuestionField> fields, Map<String, String> given, ReportRequest request) {
+      List<QuestionField> fields, Map<String, String> answersByPath, ReportRequest request) {
     int widest =
         fields.stream().mapToInt(field -> WrappingTextBuilder.width(field.label())).max().orElse(0);
     int column = Math.min(widest, request.columns() / 3);
     List<Row> rows = new ArrayList<>();
     for (QuestionField field : fields) {
-      String now = given.getOrDefault(field.path(), "");
-      String none = field.mayStayEmpty() ? "-" : "?";
-      rows.add(new Row(field.label(), now.isEmpty() ? none : now, column));
+      String answer = answersByPath.getOrDefault(field.path(), "");
+      String placeholder = field.mayStayEmpty() ? "-" : "?";
+      rows.add(new Row(field.label(), answer.isEmpty() ? placeholder : answer, column));
     }
     return rows;
   }
@@ -255,7 +272,7 @@ public final class QuestionText {
           .map(QuestionField::choices)
           .distinct()
           .limit(LISTS_SHOWN)
-          .forEach(choices -> meaning(choices, text));
+          .forEach(choices -> printChoices(choices, text));
     }
     if (!question.rules().isEmpty()) {
       text.paragraph(
@@ -266,14 +283,15 @@ public final class QuestionText {
               + question.rules().get(0)
               + "' shows how.");
     }
-    String more = question.fields().size() > 1 ? ", and so on" : "";
+    String moreSuffix = question.fields().size() > 1 ? ", and so on" : "";
     text.paragraph(
-        INDENT, "Stored in the design record as " + question.fields().get(0).path() + more + ".");
+        INDENT,
+        "Stored in the design record as " + question.fields().get(0).path() + moreSuffix + ".");
     text.paragraph(INDENT, "< back, q finish now, Ctrl-D skip, Ctrl-C quit.");
     return text.toString();
   }
 
-  private static void meaning(List<AnswerChoice> choices, WrappingTextBuilder text) {
+  private static void printChoices(List<AnswerChoice> choices, WrappingTextBuilder text) {
     int widest =
         choices.stream().mapToInt(it -> WrappingTextBuilder.width(it.value())).max().orElse(0);
     for (AnswerChoice choice : choices) {
@@ -288,17 +306,19 @@ public final class QuestionText {
     text.paragraph(INDENT, recommendation.because());
     recommendation
         .rejected()
-        .forEach(other -> text.item("    not", INDENT + 4, other.what() + ": " + other.why()));
+        .forEach(
+            alternative ->
+                text.item("    not", INDENT + 4, alternative.what() + ": " + alternative.why()));
     text.item("    see", INDENT + 4, String.join("; ", recommendation.sources()));
     return text.toString();
   }
 
   /** What follows from an answer: what to do, and the first thing that was rejected. */
-  public static String follows(List<Recommendation> all, ReportRequest request) {
+  public static String follows(List<Recommendation> recommendations, ReportRequest request) {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
-    int shown = 0;
-    for (Recommendation recommendation : all) {
-      if (shown < 3) {
+    int count = 0;
+    for (Recommendation recommendation : recommendations) {
+      if (count < RECOMMENDATIONS_SHOWN) {
         text.item(
             text.ink()::good,
             "    Recommended:",
@@ -308,18 +328,19 @@ public final class QuestionText {
         recommendation.rejected().stream()
             .findFirst()
             .ifPresent(
-                other ->
+                alternative ->
                     text.item(
                         text.ink()::faint,
                         "    Rejected:",
                         INDENT + 13,
                         text.ink()::faint,
-                        other.what() + ": " + other.why()));
+                        alternative.what() + ": " + alternative.why()));
       }
-      shown++;
+      count++;
     }
-    if (shown > 3) {
-      text.paragraph(text.ink()::faint, INDENT, "and " + (shown - 3) + " more like it");
+    if (count > RECOMMENDATIONS_SHOWN) {
+      text.paragraph(
+          text.ink()::faint, INDENT, "and " + (count - RECOMMENDATIONS_SHOWN) + " more like it");
     }
     return text.toString();
   }
@@ -330,21 +351,21 @@ public final class QuestionText {
     text.blank();
     text.paragraph(text.ink()::strong, INDENT, "Design status");
     int widest = aspects.stream().mapToInt(it -> it.name().length()).max().orElse(0);
-    for (Aspect it : aspects) {
-      WrappingTextBuilder.Paint ink =
-          switch (it.state()) {
+    for (Aspect aspect : aspects) {
+      WrappingTextBuilder.Paint paint =
+          switch (aspect.state()) {
             case KEEP -> text.ink()::good;
             case OPEN -> text.ink()::faint;
             case DISCARD, CRASH -> text.ink()::warn;
           };
-      String state = String.format(Locale.ROOT, "    %-13s  ", word(it.state()));
-      String name = String.format(Locale.ROOT, "%-" + widest + "s  ", it.name());
+      String state = String.format(Locale.ROOT, "    %-13s  ", word(aspect.state()));
+      String name = String.format(Locale.ROOT, "%-" + widest + "s  ", aspect.name());
       text.item(
-          ink,
+          paint,
           (state + name).stripTrailing(),
           state.length() + name.length(),
           WrappingTextBuilder.Paint.NONE,
-          it.because());
+          aspect.because());
     }
     return text.toString();
   }
@@ -361,15 +382,18 @@ public final class QuestionText {
   /** What stands before the cursor. */
   public static String prompt(Optional<String> proposal) {
     return "    "
-        + proposal.filter(it -> it.length() <= 24).map(it -> "[" + it + "] ").orElse("")
+        + proposal
+            .filter(it -> it.length() <= PROMPT_PROPOSAL_MAX)
+            .map(it -> "[" + it + "] ")
+            .orElse("")
         + "> ";
   }
 
   /** A remark between questions, such as why an answer was refused. */
   public static String remark(String text, ReportRequest request) {
-    WrappingTextBuilder page = WrappingTextBuilder.of(request);
-    page.paragraph(page.ink()::warn, INDENT, text);
-    return page.toString();
+    WrappingTextBuilder output = WrappingTextBuilder.of(request);
+    output.paragraph(output.ink()::warn, INDENT, text);
+    return output.toString();
   }
 
   /** A line of the conversation outside a question. */

@@ -13,16 +13,17 @@ final class ReadFilesText {
 
   /** How many files were read, and what was not checked. */
   static void print(Review review, ReportRequest request, WrappingTextBuilder text) {
-    long files = places(review.topology()).map(SourceLocation::file).distinct().count();
-    String shown =
-        ValueFormat.count(files, "file")
-            + (files == 1 ? " describes" : " describe")
+    long describingFileCount =
+        places(review.topology()).map(SourceLocation::file).distinct().count();
+    String sentence =
+        ValueFormat.count(describingFileCount, "file")
+            + (describingFileCount == 1 ? " describes" : " describe")
             + " the system.";
     text.paragraph(
         0,
         request.filesRead().isPresent()
-            ? "Read " + ValueFormat.count(request.filesRead().getAsInt(), "file") + "; " + shown
-            : shown);
+            ? "Read " + ValueFormat.count(request.filesRead().getAsInt(), "file") + "; " + sentence
+            : sentence);
     UncheckedText.brief(review.unchecked(), text);
   }
 
@@ -50,7 +51,7 @@ final class ReadFilesText {
             topology.connections().stream().flatMap(c -> c.detectionSites().stream()),
             topology.topics().stream().flatMap(t -> t.detectionSites().stream()),
             topology.guards().stream().flatMap(g -> g.detectionSites().stream()))
-        .flatMap(sightings -> sightings)
-        .map(sighting -> sighting.at());
+        .flatMap(sites -> sites)
+        .map(site -> site.at());
   }
 }

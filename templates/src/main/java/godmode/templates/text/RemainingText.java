@@ -30,31 +30,33 @@ final class RemainingText {
   private static final int NAMES_SHOWN = 4;
 
   private final Review review;
-  private final WrappingTextBuilder page;
+  private final WrappingTextBuilder output;
 
   private RemainingText(Review review, WrappingTextBuilder text) {
     this.review = review;
-    this.page = text;
+    this.output = text;
   }
 
   /**
+   * Prints the steps that remain.
+   *
    * @param review with all findings, since hidden and known ones count for the verdict
    */
-  static void print(Review review, ReportRequest request, WrappingTextBuilder page) {
+  static void print(Review review, ReportRequest request, WrappingTextBuilder output) {
     if (review.verdict() == Verdict.SOUND || review.isDefective()) {
       return;
     }
-    page.heading("Left for SOUND");
-    RemainingText text = new RemainingText(review, page);
-    text.requirements();
-    text.findings(request);
-    text.decisions();
-    text.unchecked();
-    page.blank();
+    output.heading("Left for SOUND");
+    RemainingText printer = new RemainingText(review, output);
+    printer.requirements();
+    printer.findings(request);
+    printer.decisions();
+    printer.unchecked();
+    output.blank();
   }
 
-  private void step(String what, String command) {
-    page.item("-", 2, what + ":").line("    " + command);
+  private void step(String action, String command) {
+    output.item("-", 2, action + ":").line("    " + command);
   }
 
   /** No command meets a requirement, so these steps name none. */
@@ -62,11 +64,11 @@ final class RemainingText {
     List<RequirementRow> rows = RequirementRow.of(review);
     String gaps = counts(rows, Requirement.Status::isGap);
     if (!gaps.isEmpty()) {
-      page.item("-", 2, "Change the system, or require less in the design record: " + gaps + ".");
+      output.item("-", 2, "Change the system, or require less in the design record: " + gaps + ".");
     }
     String unknown = counts(rows, Requirement.Status.UNKNOWN::equals);
     if (!unknown.isEmpty()) {
-      page.item(
+      output.item(
           "-", 2, "Add the missing facts to the files or the design record: " + unknown + ".");
     }
   }
@@ -87,7 +89,8 @@ final class RemainingText {
   }
 
   private void findings(ReportRequest request) {
-    Set<String> ofRequirements =
+    // The findings of these rules are already counted among the requirements.
+    Set<String> requirementRules =
         Rules.classes().stream()
             .filter(RequirementRule.class::isInstance)
             .map(Rules::name)
@@ -96,12 +99,13 @@ final class RemainingText {
         review.findings().stream()
             .filter(
                 it ->
-                    it.severity().atLeast(Severity.WARNING) && !ofRequirements.contains(it.rule()))
+                    it.severity().atLeast(Severity.WARNING)
+                        && !requirementRules.contains(it.rule()))
             .toList();
     List<Finding> automatic = blocking.stream().filter(request.fixes()::hasEdit).toList();
     List<Finding> manual = blocking.stream().filter(it -> !automatic.contains(it)).toList();
     if (!automatic.isEmpty()) {
-      step("Fix " + rules(automatic), "godmode fix" + preview(automatic, request));
+      step("Fix " + rules(automatic), "godmode fix" + previewOption(automatic, request));
     }
     if (!manual.isEmpty()) {
       step(
@@ -110,11 +114,12 @@ final class RemainingText {
               + ", or accept "
               + (manual.size() == 1 ? "it" : "them")
               + " in .godmode/accepted.yaml",
-          "godmode distributed --validate" + preview(manual, request));
+          "godmode distributed --validate" + previewOption(manual, request));
     }
   }
 
-  private static String preview(List<Finding> findings, ReportRequest request) {
+  /** The commands see the findings of preview rules only with this option. */
+  private static String previewOption(List<Finding> findings, ReportRequest request) {
     return findings.stream().allMatch(request.gate()::shows) ? "" : " --preview";
   }
 
@@ -139,6 +144,7 @@ final class RemainingText {
           "godmode distributed");
     }
     Design design = review.design();
+    // The system has functions, but the design record requires nothing of any of them.
     if (!design.functions().isEmpty()
         && design.operations().isEmpty()
         && design.functions().stream().allMatch(it -> it.promise().equals(FunctionPromise.NONE))) {
@@ -147,31 +153,39 @@ final class RemainingText {
   }
 
   private void unchecked() {
-    List<UncheckedPart> own = review.unchecked().stream().filter(this::isOwn).toList();
-    List<UncheckedPart> parts = own.isEmpty() ? review.unchecked() : own;
+    List<UncheckedPart> inShownDeployment =
+        review.unchecked().stream().filter(this::isInShownDeployment).toList();
+    // The shown deployment comes first; the others follow once it is done.
+    List<UncheckedPart> parts =
+        inShownDeployment.isEmpty() ? review.unchecked() : inShownDeployment;
     List<String> names = parts.stream().flatMap(it -> it.name().stream()).distinct().toList();
     if (!names.isEmpty()) {
       List<String> aspects =
           parts.stream()
               .filter(it -> it.name().isPresent())
+              // A part without a subject is a file that could not be read.
               .map(it -> it.subject().isEmpty() ? "unread files" : it.what())
               .distinct()
               .toList();
-      String all =
+      // --set replaces the list, so it must repeat the names that are already recorded.
+      String reviewedNames =
           String.join(
               ",",
               Stream.concat(review.declared().list(UncheckedPart.REVIEWED).stream(), names.stream())
                   .toList());
       step(
           "Check what godmode could not "
-              + (own.isEmpty() ? "in the other deployments (" : "(")
+              + (inShownDeployment.isEmpty() ? "in the other deployments (" : "(")
               + SharedPhrases.some(aspects, NAMES_SHOWN)
               + "), and record that",
-          "godmode distributed --cap --set " + shellWord(UncheckedPart.REVIEWED + "=" + all));
+          "godmode distributed --cap --set "
+              + shellWord(UncheckedPart.REVIEWED + "=" + reviewedNames));
     }
     if (parts.size() < review.unchecked().size()) {
-      page.item("-", 2, "Then do the same for the other deployments; that run prints the command.");
+      output.item(
+          "-", 2, "Then do the same for the other deployments; that run prints the command.");
     }
+    // A part without a name cannot be recorded as reviewed.
     if (review.design().functions().isEmpty()
         && parts.stream().anyMatch(it -> it.name().isEmpty())) {
       step(
@@ -180,12 +194,12 @@ final class RemainingText {
     } else {
       parts.stream()
           .filter(it -> it.name().isEmpty())
-          .forEach(it -> page.item("-", 2, SharedPhrases.capitalized(it.reason())));
+          .forEach(it -> output.item("-", 2, SharedPhrases.capitalized(it.reason())));
     }
   }
 
   /** Whether it belongs to the deployment that the documents describe. */
-  private boolean isOwn(UncheckedPart part) {
+  private boolean isInShownDeployment(UncheckedPart part) {
     Design design = review.shownDesign();
     return part.subject().isEmpty()
         ? part.at().filter(it -> review.topology().isForeign(it, design.environment())).isEmpty()
@@ -193,6 +207,7 @@ final class RemainingText {
   }
 
   private static String shellWord(String word) {
+    // Quotes the word unless it holds only characters that a shell does not interpret.
     return word.matches("[\\w./=,:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

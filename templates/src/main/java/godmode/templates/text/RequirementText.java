@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 
 /** Need, have and change for each requirement, at a terminal. */
 final class RequirementText {
-  private static final int COLUMN = 14;
-  private static final int SHOWN = 3;
-  private static final int DETAIL = COLUMN + 8;
+  private static final int TEXT_COLUMN = 14;
+  private static final int UNMET_SHOWN = 3;
+  private static final int DETAIL_COLUMN = TEXT_COLUMN + 8;
 
   private RequirementText() {}
 
@@ -34,13 +34,13 @@ final class RequirementText {
       text.item(
           paint(status, text),
           label,
-          COLUMN,
+          TEXT_COLUMN,
           WrappingTextBuilder.Paint.NONE,
           row.need() + " [" + row.source().words() + "]");
       String place = row.evidence().stream().findFirst().map(at -> " (" + at + ")").orElse("");
-      text.item(" ".repeat(COLUMN) + "have", DETAIL, row.have() + place);
+      text.item(" ".repeat(TEXT_COLUMN) + "have", DETAIL_COLUMN, row.have() + place);
       if (!row.change().isEmpty()) {
-        text.item(" ".repeat(COLUMN) + "change", DETAIL, row.change());
+        text.item(" ".repeat(TEXT_COLUMN) + "change", DETAIL_COLUMN, row.change());
       }
     }
     text.blank();
@@ -48,15 +48,15 @@ final class RequirementText {
 
   /** Whether they are met; of the others, the worst with their first step. */
   static void brief(List<RequirementRow> rows, WrappingTextBuilder text) {
-    int all = count(rows, status -> true);
-    int met = count(rows, Requirement.Status.MET::equals);
-    if (all == met) {
+    int totalCount = count(rows, status -> true);
+    int metCount = count(rows, Requirement.Status.MET::equals);
+    if (totalCount == metCount) {
       text.heading(
-              switch (all) {
+              switch (totalCount) {
                 case 0 -> "The design record has no requirement that files could miss.";
                 case 1 -> "The requirement is met.";
                 case 2 -> "Both requirements are met.";
-                default -> "All " + all + " requirements are met.";
+                default -> "All " + totalCount + " requirements are met.";
               })
           .blank();
       return;
@@ -68,17 +68,17 @@ final class RequirementText {
             .collect(Collectors.joining(", ", "Requirements: ", "")));
     List<RequirementRow> unmet =
         rows.stream().filter(it -> it.first().status() != Requirement.Status.MET).toList();
-    for (RequirementRow row : unmet.subList(0, Math.min(SHOWN, unmet.size()))) {
+    for (RequirementRow row : unmet.subList(0, Math.min(UNMET_SHOWN, unmet.size()))) {
       Requirement.Status status = row.first().status();
       text.item(
           paint(status, text),
           "  " + status.word(),
-          COLUMN,
+          TEXT_COLUMN,
           WrappingTextBuilder.Paint.NONE,
           row.need());
-      text.paragraph(COLUMN, row.first().change().map(Fix::firstSentence).orElse(row.have()));
+      text.paragraph(TEXT_COLUMN, row.first().change().map(Fix::firstSentence).orElse(row.have()));
     }
-    if (unmet.size() > SHOWN) {
+    if (unmet.size() > UNMET_SHOWN) {
       text.paragraph(text.ink()::faint, 2, "'godmode distributed --cap --no-input' lists all.");
     }
     text.blank();
@@ -113,17 +113,17 @@ final class RequirementText {
     text.heading("When something fails");
     for (ReviewedStore store : stores) {
       text.paragraph(2, store.id() + store.size().map(size -> " (" + size + ")").orElse(""));
-      Map<String, List<String>> conditions = new LinkedHashMap<>();
+      Map<String, List<String>> conditionsByEffect = new LinkedHashMap<>();
       store
           .scenarios()
           .forEach(
-              it ->
-                  conditions
-                      .computeIfAbsent(it.effect(), unused -> new ArrayList<>())
-                      .add(it.condition()));
-      conditions.forEach(
-          (effect, all) ->
-              text.item("    If", 7, SharedPhrases.alternatives(all) + ", " + effect + "."));
+              scenario ->
+                  conditionsByEffect
+                      .computeIfAbsent(scenario.effect(), unused -> new ArrayList<>())
+                      .add(scenario.condition()));
+      conditionsByEffect.forEach(
+          (effect, conditions) ->
+              text.item("    If", 7, SharedPhrases.alternatives(conditions) + ", " + effect + "."));
     }
     text.blank();
   }

@@ -12,9 +12,9 @@ final class RisksText {
   private RisksText() {}
 
   /** Prints the greatest risks, or all of them with their steps if it is complete. */
-  static void print(ReportedRisks risks, boolean complete, WrappingTextBuilder text) {
+  static void print(ReportedRisks risks, boolean isComplete, WrappingTextBuilder text) {
     List<RiskRow> rows = risks.rows();
-    List<RiskRow> shown = risks.shown(complete);
+    List<RiskRow> shown = risks.shown(isComplete);
     if (shown.isEmpty()) {
       return;
     }
@@ -27,7 +27,7 @@ final class RisksText {
             ? "(" + shown.size() + " of " + rows.size() + "; --explain lists all)"
             : "");
     for (int i = 0; i < shown.size(); i++) {
-      row(i + 1, shown.get(i), complete, text);
+      row(i + 1, shown.get(i), isComplete, text);
     }
   }
 
@@ -46,20 +46,22 @@ final class RisksText {
     text.blank();
   }
 
-  private static void row(int rank, RiskRow row, boolean complete, WrappingTextBuilder text) {
+  private static void row(int rank, RiskRow row, boolean isComplete, WrappingTextBuilder text) {
     String label = rank + ".";
     int indent = Math.max(INDENT, label.length() + 1);
     if (row.finding().isPresent()) {
       Finding finding = row.finding().get();
-      boolean isSame = finding.what().equals(row.risk().message());
+      boolean repeatsMessage = finding.what().equals(row.risk().message());
       text.item(
           label,
           indent,
-          (isSame ? finding.subject() : row.text()) + ": see the finding " + finding.rule());
+          (repeatsMessage ? finding.subject() : row.text())
+              + ": see the finding "
+              + finding.rule());
       return;
     }
     text.item(label, indent, row.text() + row.at().map(at -> " (" + at + ")").orElse(""));
-    String fix = complete ? row.risk().fix().text() : row.briefFix();
+    String fix = isComplete ? row.risk().fix().text() : row.briefFix();
     if (!fix.isBlank()) {
       text.paragraph(indent, "Fix: " + fix);
     }

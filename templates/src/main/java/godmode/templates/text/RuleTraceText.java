@@ -56,7 +56,7 @@ public final class RuleTraceText {
   }
 
   private static void outcome(RuleOutcome outcome, StringBuilder out) {
-    String given =
+    String verdictText =
         outcome.match(
             holds -> "did not fire, because " + UntrustedTextEscaper.line(holds.because()),
             violated ->
@@ -68,27 +68,29 @@ public final class RuleTraceText {
             undecided -> "could not be judged",
             notApplicable ->
                 "does not apply: " + UntrustedTextEscaper.line(notApplicable.because()));
-    out.append(given).append('\n');
-    List<SupportingFact> grounds =
+    out.append(verdictText).append('\n');
+    List<SupportingFact> supportingFacts =
         outcome.match(
             holds -> holds.grounds(),
             violated -> violated.grounds(),
             undecided -> List.<SupportingFact>of(),
             notApplicable -> List.<SupportingFact>of());
-    for (SupportingFact fact : grounds) {
-      String at = fact.origin().place().map(place -> place + "  ").orElse("");
-      out.append("  " + UntrustedTextEscaper.line(at + fact.text()))
+    for (SupportingFact fact : supportingFacts) {
+      String placePrefix = fact.origin().place().map(place -> place + "  ").orElse("");
+      out.append("  " + UntrustedTextEscaper.line(placePrefix + fact.text()))
           .append("  (" + UntrustedTextEscaper.line(fact.origin().label()) + ")\n");
     }
     if (outcome instanceof RuleOutcome.Undecided undecided) {
       undecided
           .missing()
           .forEach(
-              gap ->
+              missingFact ->
                   out.append("  not known: ")
                       .append(
-                          gap.attribute().name() + " of " + UntrustedTextEscaper.line(gap.owner()))
-                      .append(" (" + UntrustedTextEscaper.line(gap.why()) + ")\n"));
+                          missingFact.attribute().name()
+                              + " of "
+                              + UntrustedTextEscaper.line(missingFact.owner()))
+                      .append(" (" + UntrustedTextEscaper.line(missingFact.why()) + ")\n"));
     }
   }
 }

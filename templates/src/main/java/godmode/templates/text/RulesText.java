@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** The list of rules, for a terminal and for the manual. */
 public final class RulesText {
-  private static final int ITEM = 30;
+  private static final int CHECKLIST_ITEM_COLUMN = 30;
 
   private RulesText() {}
 
@@ -22,20 +22,21 @@ public final class RulesText {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
     for (Rule rule : rules) {
       RuleMetadata metadata = Rules.metadata(rule);
-      text.labelled(text.ink()::strong, Rules.name(rule), ITEM, metadata.item().id());
+      text.labelled(
+          text.ink()::strong, Rules.name(rule), CHECKLIST_ITEM_COLUMN, metadata.item().id());
       Stability stability = Rules.stability(Rules.name(rule));
       text.paragraph(
           2,
           metadata.title() + (stability == Stability.STABLE ? "" : " (" + stability.word() + ")"));
-      String reads = reads(rule);
-      if (!reads.isEmpty()) {
-        text.item(text.ink()::faint, "  reads", 9, text.ink()::faint, reads);
+      String inputNames = inputNames(rule);
+      if (!inputNames.isEmpty()) {
+        text.item(text.ink()::faint, "  reads", 9, text.ink()::faint, inputNames);
       }
     }
     return text.toString();
   }
 
-  private static String reads(Rule rule) throws IOException {
+  private static String inputNames(Rule rule) throws IOException {
     return RuleInputs.of(rule).stream()
         .map(attribute -> attribute.name() + (attribute.isDecision() ? " (asked)" : ""))
         .collect(Collectors.joining(", "));
@@ -60,6 +61,7 @@ public final class RulesText {
               Rules.stability(name).word(),
               metadata.item().id(),
               Arrays.stream(metadata.sources())
+                  // Sources may also be plain citations, which cannot be linked.
                   .filter(source -> source.matches("https://\\S+"))
                   .findFirst()
                   .map(source -> "[source](" + source + ")")

@@ -13,6 +13,10 @@ import java.util.List;
 
 /** Prints one section of a review: its facts with evidence, checklist items and open decisions. */
 final class SectionText {
+
+  /** Facts are padded to this width, so that their sources line up. */
+  private static final int FACT_WIDTH = 34;
+
   private SectionText() {}
 
   static void print(
@@ -25,14 +29,14 @@ final class SectionText {
     if (view.facts().isEmpty()) {
       text.paragraph(2, "Neither the files nor the design record say anything about it.");
     }
-    boolean several = review.designs().size() > 1;
-    String subject = "";
+    boolean hasSeveralEnvironments = review.designs().size() > 1;
+    String currentSubject = "";
     for (SectionView.Row row : view.facts()) {
-      if (!row.fact().subject().equals(subject)) {
-        subject = row.fact().subject();
-        text.line("  " + subject);
+      if (!row.fact().subject().equals(currentSubject)) {
+        currentSubject = row.fact().subject();
+        text.line("  " + currentSubject);
       }
-      fact(row, several, text);
+      fact(row, hasSeveralEnvironments, text);
     }
     text.blank();
     ChecklistText.print(view.checklist(), text);
@@ -66,12 +70,14 @@ final class SectionText {
     }
   }
 
-  private static void fact(SectionView.Row row, boolean several, WrappingTextBuilder text) {
+  private static void fact(
+      SectionView.Row row, boolean hasSeveralEnvironments, WrappingTextBuilder text) {
     FactRow fact = row.fact();
-    String who = fact.label().isEmpty() ? "" : "(" + fact.label() + ")";
-    String source = fact.at().map(at -> at + " " + who).orElse(who);
-    String in = several ? "  in " + FindingText.words(row.environments()) : "";
-    int gap = Math.max(0, 34 - WrappingTextBuilder.width(fact.text()));
-    text.item("    ", 4, fact.text() + " ".repeat(gap) + "  " + source + in);
+    String origin = fact.label().isEmpty() ? "" : "(" + fact.label() + ")";
+    String source = fact.at().map(at -> at + " " + origin).orElse(origin);
+    String environmentSuffix =
+        hasSeveralEnvironments ? "  in " + FindingText.words(row.environments()) : "";
+    int gap = Math.max(0, FACT_WIDTH - WrappingTextBuilder.width(fact.text()));
+    text.item("    ", 4, fact.text() + " ".repeat(gap) + "  " + source + environmentSuffix);
   }
 }

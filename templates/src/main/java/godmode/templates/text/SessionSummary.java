@@ -20,14 +20,16 @@ import java.util.stream.Stream;
 
 /** The block at the end of a session, and the commit message that is suggested and never run. */
 public final class SessionSummary {
-  private static final String CONSISTENCY = "data\\..*\\.reads|operations\\..*\\.consistency";
+
+  /** Matches paths of the design record such as {@code data.orders.reads}. */
+  private static final String CONSISTENCY_PATHS = "data\\..*\\.reads|operations\\..*\\.consistency";
 
   /** The fields that people decide, with a pattern for their paths in the design record. */
   private static final List<Map.Entry<String, String>> FIELDS =
       List.of(
           Map.entry("topology", "system\\.topology"),
           Map.entry("CAP choice", "data\\..*\\.partition"),
-          Map.entry("consistency", CONSISTENCY),
+          Map.entry("consistency", CONSISTENCY_PATHS),
           Map.entry("consensus", "consensus\\.protocol"),
           Map.entry("sharding", "sharding\\.strategy"),
           Map.entry("conflict resolution", "data\\..*\\.conflicts\\.strategy"));
@@ -36,42 +38,43 @@ public final class SessionSummary {
 
   /** The block. */
   public static String of(Review review, ReportRequest request) {
-    ReviewHeadline head = ReviewHeadline.of(review);
+    ReviewHeadline headline = ReviewHeadline.of(review);
     String operations =
-        head.operations() == 0
+        headline.operations() == 0
             ? ""
-            : " (" + ValueFormat.count(head.operations(), "operation") + " documented)";
+            : " (" + ValueFormat.count(headline.operations(), "operation") + " documented)";
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
-    field(text, "DISTRIBUTED SYSTEM: " + head.system());
-    line(text, "Topology", head.topology(), "Nodes", head.nodes());
+    field(text, "DISTRIBUTED SYSTEM: " + headline.system());
+    line(text, "Topology", headline.topology(), "Nodes", headline.nodes());
     String pacelc =
-        isSaid(head.pacelc()) && !head.pacelc().equals(ReviewHeadline.UNKNOWN)
-            ? " | PACELC: " + head.pacelc()
+        hasValue(headline.pacelc()) && !headline.pacelc().equals(ReviewHeadline.UNKNOWN)
+            ? " | PACELC: " + headline.pacelc()
             : "";
-    field(text, "CAP choice: " + choice(head.cap(), review) + unknownFunctions(review) + pacelc);
+    field(
+        text, "CAP choice: " + choice(headline.cap(), review) + unknownFunctions(review) + pacelc);
     String level =
         ConsistencyRequirement.of(review)
-            .filter(unused -> !head.consistency().equals(ReviewHeadline.CONTRADICTION))
+            .filter(unused -> !headline.consistency().equals(ReviewHeadline.CONTRADICTION))
             .map(ConsistencyRequirement::phrase)
-            .orElseGet(() -> withoutLevel(head, review));
+            .orElseGet(() -> withoutLevel(headline, review));
     field(text, "Consistency: " + level + operations);
-    line(text, "Consensus", head.consensus(), "Quorum", head.quorum());
-    line(text, "Sharding", head.sharding(), "Partition key", head.partitionKey());
-    line(text, "Conflict resolution", head.conflicts(), "");
-    line(text, "Leader election", head.leader(), "Fencing", head.fencing());
+    line(text, "Consensus", headline.consensus(), "Quorum", headline.quorum());
+    line(text, "Sharding", headline.sharding(), "Partition key", headline.partitionKey());
+    line(text, "Conflict resolution", headline.conflicts(), "");
+    line(text, "Leader election", headline.leader(), "Fencing", headline.fencing());
     text.raw(
         "Verdict: "
             + painted(review, text.ink())
             + " ("
-            + head.passed()
+            + headline.passed()
             + "/"
-            + head.applicable()
+            + headline.applicable()
             + " checks)");
     if (!request.artifacts().isEmpty()) {
-      field(text, "Artifacts: " + String.join(", ", folded(request.artifacts())));
+      field(text, "Artifacts: " + String.join(", ", folderSummaries(request.artifacts())));
     }
     List<String> proposals = new ArrayList<>(proposals(review.declared()));
-    if (!isSaid(head.consistency())) {
+    if (!hasValue(headline.consistency())) {
       proposals.remove("consistency");
     }
     if (!proposals.isEmpty()) {
@@ -82,15 +85,17 @@ public final class SessionSummary {
   }
 
   /** A line of the block, whose continuation is indented. */
-  private static void field(WrappingTextBuilder page, String text) {
+  private static void field(WrappingTextBuilder output, String text) {
     String[] words = text.split(" ", 2);
-    page.item(words[0], 2, words[1]);
+    output.item(words[0], 2, words[1]);
   }
 
   /** A level is undecided only while a question about it is open. */
-  private static String withoutLevel(ReviewHeadline head, Review review) {
-    boolean isOpen = review.open().stream().anyMatch(it -> it.path().matches(CONSISTENCY));
-    return isOpen || isSaid(head.consistency()) ? head.consistency() : "no level is required";
+  private static String withoutLevel(ReviewHeadline headline, Review review) {
+    boolean isOpen = review.open().stream().anyMatch(it -> it.path().matches(CONSISTENCY_PATHS));
+    return isOpen || hasValue(headline.consistency())
+        ? headline.consistency()
+        : "no level is required";
   }
 
   /** The fields of the summary that rest on a proposal which was accepted as it was. */
@@ -107,28 +112,32 @@ public final class SessionSummary {
         .toList();
   }
 
-  private static void line(WrappingTextBuilder text, String label, String value, String after) {
-    if (isSaid(value)) {
-      field(text, label + ": " + value + after);
+  private static void line(WrappingTextBuilder text, String label, String value, String suffix) {
+    if (hasValue(value)) {
+      field(text, label + ": " + value + suffix);
     }
   }
 
   /** Two values on one line; what nobody decided, or what does not apply, is left out. */
   private static void line(
-      WrappingTextBuilder text, String first, String value, String second, String otherValue) {
-    List<String> given = new ArrayList<>();
-    if (isSaid(value)) {
-      given.add(first + ": " + value);
+      WrappingTextBuilder text,
+      String firstLabel,
+      String firstValue,
+      String secondLabel,
+      String secondValue) {
+    List<String> parts = new ArrayList<>();
+    if (hasValue(firstValue)) {
+      parts.add(firstLabel + ": " + firstValue);
     }
-    if (isSaid(otherValue)) {
-      given.add(second + ": " + otherValue);
+    if (hasValue(secondValue)) {
+      parts.add(secondLabel + ": " + secondValue);
     }
-    if (!given.isEmpty()) {
-      field(text, String.join(" | ", given));
+    if (!parts.isEmpty()) {
+      field(text, String.join(" | ", parts));
     }
   }
 
-  private static boolean isSaid(String value) {
+  private static boolean hasValue(String value) {
     return !value.equals(ReviewHeadline.NOT_DECIDED) && !value.equals(ReviewHeadline.NONE);
   }
 
@@ -158,11 +167,12 @@ public final class SessionSummary {
 
   private static List<String> outermost(List<String> folders) {
     return folders.stream()
-        .filter(one -> folders.stream().noneMatch(other -> one.startsWith(other + "/")))
+        .filter(folder -> folders.stream().noneMatch(other -> folder.startsWith(other + "/")))
         .toList();
   }
 
   private static String quoted(String message) {
+    // Escapes the four characters that a shell interprets between double quotes.
     return "\"" + message.replaceAll("([\"\\\\$`])", "\\\\$1") + "\"";
   }
 
@@ -183,12 +193,12 @@ public final class SessionSummary {
   }
 
   /** Each folder once, with the number of its files. */
-  private static List<String> folded(List<String> paths) {
-    Map<String, Integer> files = new LinkedHashMap<>();
+  private static List<String> folderSummaries(List<String> paths) {
+    Map<String, Integer> fileCountsByFolder = new LinkedHashMap<>();
     for (String path : paths) {
-      files.merge(path.substring(0, path.lastIndexOf('/') + 1), 1, Integer::sum);
+      fileCountsByFolder.merge(path.substring(0, path.lastIndexOf('/') + 1), 1, Integer::sum);
     }
-    return files.entrySet().stream()
+    return fileCountsByFolder.entrySet().stream()
         .map(folder -> folder.getKey() + " (" + ValueFormat.count(folder.getValue(), "file") + ")")
         .toList();
   }
@@ -211,27 +221,28 @@ public final class SessionSummary {
    * decided or does not apply is left out, and so is a verdict that is not final.
    */
   public static String commitMessage(Review review) {
-    ReviewHeadline head = ReviewHeadline.of(review);
+    ReviewHeadline headline = ReviewHeadline.of(review);
     String decided =
         Stream.of(
+                // A level is named only if the system meets it.
                 ConsistencyRequirement.of(review)
                         .filter(it -> it.status() == Requirement.Status.MET)
                         .isPresent()
-                    ? head.consistency()
+                    ? headline.consistency()
                     : ReviewHeadline.NONE,
-                head.consensus(),
-                shards(head.shards()),
-                review.verdict() == Verdict.SOUND ? head.verdict() : ReviewHeadline.NONE)
-            .filter(SessionSummary::isSaid)
+                headline.consensus(),
+                shards(headline.shards()),
+                review.verdict() == Verdict.SOUND ? headline.verdict() : ReviewHeadline.NONE)
+            .filter(SessionSummary::hasValue)
             .collect(Collectors.joining(", "));
     return UntrustedTextEscaper.line(
-        "distributed: " + head.system() + (decided.isEmpty() ? "" : " -- " + decided));
+        "distributed: " + headline.system() + (decided.isEmpty() ? "" : " -- " + decided));
   }
 
-  private static String shards(String n) {
-    if (n.equals(ReviewHeadline.NONE)) {
-      return n;
+  private static String shards(String shardCount) {
+    if (shardCount.equals(ReviewHeadline.NONE)) {
+      return shardCount;
     }
-    return n + (n.equals("1") ? " shard" : " shards");
+    return shardCount + (shardCount.equals("1") ? " shard" : " shards");
   }
 }

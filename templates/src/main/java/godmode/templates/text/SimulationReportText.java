@@ -18,29 +18,29 @@ public final class SimulationReportText {
   private static final String BARS = " ▁▂▃▄▅▆▇█";
   private static final int NAME_COLUMNS = 32;
 
-  private final WrappingTextBuilder page;
+  private final WrappingTextBuilder output;
 
   private SimulationReportText(WrappingTextBuilder text) {
-    this.page = text;
+    this.output = text;
   }
 
   /** The summary of all runs. */
   public static String summary(SimulationReport report, ReportRequest request) {
-    WrappingTextBuilder page = WrappingTextBuilder.of(request);
-    SimulationReportText text = new SimulationReportText(page);
-    text.heading(report);
-    report.first().ifPresent(text::failure);
-    text.distributions(report);
-    return page.toString();
+    WrappingTextBuilder output = WrappingTextBuilder.of(request);
+    SimulationReportText printer = new SimulationReportText(output);
+    printer.heading(report);
+    report.first().ifPresent(printer::failure);
+    printer.distributions(report);
+    return output.toString();
   }
 
   /** What happened in one run, line by line. */
   public static String timeline(SimulationReport report, ReportRequest request) {
-    WrappingTextBuilder page = WrappingTextBuilder.of(request);
-    SimulationReportText text = new SimulationReportText(page);
-    text.heading(report);
-    text.lines(report.timeline());
-    return page.toString();
+    WrappingTextBuilder output = WrappingTextBuilder.of(request);
+    SimulationReportText printer = new SimulationReportText(output);
+    printer.heading(report);
+    printer.lines(report.timeline());
+    return output.toString();
   }
 
   /** The faults of one run, as a file for {@code --schedule}. */
@@ -53,10 +53,12 @@ public final class SimulationReportText {
   }
 
   private void heading(SimulationReport report) {
-    page.heading(report.protocol() + ": " + report.about());
-    page.paragraph(page.ink()::faint, 2, String.join(", ", report.given()));
-    report.mutant().ifPresent(what -> page.paragraph(page.ink()::warn, 2, "mutant: " + what));
-    page.blank();
+    output.heading(report.protocol() + ": " + report.about());
+    output.paragraph(output.ink()::faint, 2, String.join(", ", report.given()));
+    report
+        .mutant()
+        .ifPresent(mutant -> output.paragraph(output.ink()::warn, 2, "mutant: " + mutant));
+    output.blank();
     String runs =
         String.format(
             Locale.ROOT,
@@ -68,36 +70,36 @@ public final class SimulationReportText {
     if (report.runs() < report.requestedRuns()) {
       runs += String.format(Locale.ROOT, "; stopped, %,d were asked for", report.requestedRuns());
     }
-    page.paragraph(0, runs + ".");
-    String checked = String.join(", ", report.properties());
+    output.paragraph(0, runs + ".");
+    String propertyNames = String.join(", ", report.properties());
     if (report.failedRuns() == 0) {
-      page.paragraph(0, "Held in every run: " + checked + ".");
-      page.paragraph(
-          page.ink()::faint, 0, "Other orders of events were not tried; it proves nothing.");
+      output.paragraph(0, "Held in every run: " + propertyNames + ".");
+      output.paragraph(
+          output.ink()::faint, 0, "Other orders of events were not tried; it proves nothing.");
       report
           .mutant()
           .ifPresent(
-              what ->
-                  page.paragraph(
-                      page.ink()::warn,
+              mutant ->
+                  output.paragraph(
+                      output.ink()::warn,
                       0,
                       "These runs did not meet what the mutant gets wrong: try more of them"
                           + " (--runs), other faults, or other numbers (--with)."));
     } else {
-      page.paragraph(
-          page.ink()::bad,
+      output.paragraph(
+          output.ink()::bad,
           0,
           String.format(
               Locale.ROOT, "Goes wrong in %,d of %,d runs.", report.failedRuns(), report.runs()));
-      page.paragraph(0, "Checked: " + checked + ".");
+      output.paragraph(0, "Checked: " + propertyNames + ".");
     }
-    page.blank();
+    output.blank();
   }
 
   private void failure(Failure failure) {
-    page.heading("The first run that goes wrong has seed " + failure.seed());
+    output.heading("The first run that goes wrong has seed " + failure.seed());
     for (Violated violated : failure.violations()) {
-      page.paragraph(
+      output.paragraph(
           2,
           violated.property()
               + ", at "
@@ -105,7 +107,7 @@ public final class SimulationReportText {
               + " ms: "
               + violated.what());
     }
-    page.paragraph(
+    output.paragraph(
         2,
         failure.needed().isEmpty()
             ? "It goes wrong without any of its " + failure.faults() + " faults, too."
@@ -116,32 +118,32 @@ public final class SimulationReportText {
                 + " enough"
                 + (failure.isFewest() ? "; no fewer are:" : ":"));
     if (!failure.needed().isEmpty()) {
-      page.line("  faults:");
-      failure.needed().forEach(line -> page.line("    - " + line));
+      output.line("  faults:");
+      failure.needed().forEach(line -> output.line("    - " + line));
     }
-    page.paragraph(page.ink()::faint, 2, failure.command());
-    page.blank();
+    output.paragraph(output.ink()::faint, 2, failure.command());
+    output.blank();
   }
 
   private void distributions(SimulationReport report) {
     if (report.distributions().isEmpty()) {
       return;
     }
-    page.line(
+    output.line(
         WrappingTextBuilder.cell("", NAME_COLUMNS)
             + String.format(Locale.ROOT, "%10s %10s %10s %10s", "p10", "p50", "p90", "most"));
     for (Distribution distribution : report.distributions()) {
-      page.line(
+      output.line(
           WrappingTextBuilder.cell(distribution.name(), NAME_COLUMNS)
-              + right(distribution.p10(), distribution)
+              + rightAligned(distribution.p10(), distribution)
               + " "
-              + right(distribution.p50(), distribution)
+              + rightAligned(distribution.p50(), distribution)
               + " "
-              + right(distribution.p90(), distribution)
+              + rightAligned(distribution.p90(), distribution)
               + " "
-              + right(distribution.max(), distribution));
+              + rightAligned(distribution.max(), distribution));
       if (distribution.max() > distribution.min()) {
-        page.line(
+        output.line(
             String.format(
                 Locale.ROOT,
                 "  %10s |%s| %-10s %,d values%s",
@@ -154,15 +156,16 @@ public final class SimulationReportText {
     }
   }
 
-  private static String right(long value, Distribution of) {
-    return String.format(Locale.ROOT, "%10s", DurationFormat.value(value, of.isTime()));
+  private static String rightAligned(long value, Distribution distribution) {
+    return String.format(Locale.ROOT, "%10s", DurationFormat.value(value, distribution.isTime()));
   }
 
   private static String bars(List<Integer> counts) {
-    int most = Math.max(1, Collections.max(counts));
+    int maxCount = Math.max(1, Collections.max(counts));
     StringBuilder bars = new StringBuilder();
     for (int count : counts) {
-      int height = (int) (((long) count * (BARS.length() - 1) + most - 1) / most);
+      // Rounds up, so that a bucket with any value has a visible bar.
+      int height = (int) (((long) count * (BARS.length() - 1) + maxCount - 1) / maxCount);
       bars.append(BARS.charAt(height));
     }
     return bars.toString();
@@ -170,36 +173,36 @@ public final class SimulationReportText {
 
   private void lines(EventTimeline timeline) {
     if (!timeline.isWhole()) {
-      page.paragraph(page.ink()::faint, 0, "Earlier messages are left out.");
+      output.paragraph(output.ink()::faint, 0, "Earlier messages are left out.");
     }
-    page.line(String.format(Locale.ROOT, "%12s", "ms"));
+    output.line(String.format(Locale.ROOT, "%12s", "ms"));
     for (Event event : timeline.events()) {
-      page.item(
+      output.item(
           WrappingTextBuilder.Paint.NONE,
           String.format(Locale.ROOT, "%12s", DurationFormat.moment(event.at())),
           14,
           event.kind() == Kind.VIOLATION
-              ? page.ink()::bad
-              : event.kind() == Kind.FAULT ? page.ink()::warn : WrappingTextBuilder.Paint.NONE,
-          told(timeline, event));
+              ? output.ink()::bad
+              : event.kind() == Kind.FAULT ? output.ink()::warn : WrappingTextBuilder.Paint.NONE,
+          describe(timeline, event));
     }
   }
 
-  private static String told(EventTimeline timeline, Event event) {
-    String who = timeline.nodes().get(event.node());
-    String whom = timeline.nodes().get(event.to());
+  private static String describe(EventTimeline timeline, Event event) {
+    String node = timeline.nodes().get(event.node());
+    String recipient = timeline.nodes().get(event.to());
     return switch (event.kind()) {
       case MESSAGE ->
-          who
+          node
               + " -> "
-              + whom
+              + recipient
               + "  "
               + event.text()
               + "  ("
               + DurationFormat.length(event.arrives() - event.at())
               + ")";
-      case LOST -> who + " -x " + whom + "  " + event.text() + "  (lost)";
-      case CHANGE -> who + " " + event.text();
+      case LOST -> node + " -x " + recipient + "  " + event.text() + "  (lost)";
+      case CHANGE -> node + " " + event.text();
       case FAULT -> "fault " + event.text();
       case VIOLATION -> event.text();
     };

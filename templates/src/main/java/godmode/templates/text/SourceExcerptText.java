@@ -11,20 +11,23 @@ import java.util.List;
  * are masked, and a long line is cut to the part around the span.
  */
 final class SourceExcerptText {
-  /** What stands at a character is a few words; a longer underline says less. */
+
+  /** A location points at a few words, so a longer underline would say less. */
   private static final int UNDERLINE_MAX = 40;
 
   /** Between a source line and what is said beside it. */
   private static final String GAP = "   ";
 
+  /** The display text of each character of the line. */
   private final List<String> cells;
-  private final int from;
-  private final int to;
 
-  private SourceExcerptText(HighlightedSourceLine frame) {
-    this.cells = frame.cells();
-    this.from = frame.from();
-    this.to = frame.to();
+  private final int highlightStart;
+  private final int highlightEnd;
+
+  private SourceExcerptText(HighlightedSourceLine sourceLine) {
+    this.cells = sourceLine.cells();
+    this.highlightStart = sourceLine.from();
+    this.highlightEnd = sourceLine.to();
   }
 
   /**
@@ -39,7 +42,8 @@ final class SourceExcerptText {
       WrappingTextBuilder.Paint mark,
       WrappingTextBuilder text) {
     HighlightedSourceLine.of(at, sources)
-        .ifPresent(frame -> new SourceExcerptText(frame).print(at.line(), gutter, mark, text));
+        .ifPresent(
+            sourceLine -> new SourceExcerptText(sourceLine).print(at.line(), gutter, mark, text));
   }
 
   /**
@@ -56,30 +60,32 @@ final class SourceExcerptText {
       String note,
       WrappingTextBuilder text) {
     return HighlightedSourceLine.of(at, sources)
-        .map(frame -> new SourceExcerptText(frame).line(indent, mark, note, text))
+        .map(sourceLine -> new SourceExcerptText(sourceLine).line(indent, mark, note, text))
         .orElse(false);
   }
 
   private boolean line(
-      int indent, WrappingTextBuilder.Paint mark, String note, WrappingTextBuilder page) {
-    int room = page.columns() - indent - 2;
-    boolean whole = width(0, cells.size()) <= room;
-    int first = whole ? 0 : windowStart(room);
-    int last = whole ? cells.size() : windowEnd(first, room);
-    int end = Math.max(from, Math.min(to, last));
-    String text = UntrustedTextEscaper.line(note);
-    boolean beside =
-        whole && width(0, last) + GAP.length() + WrappingTextBuilder.width(text) <= room;
-    page.raw(
+      int indent, WrappingTextBuilder.Paint mark, String note, WrappingTextBuilder output) {
+    // The bar and the space after it take two columns.
+    int room = output.columns() - indent - 2;
+    boolean fitsWhole = width(0, cells.size()) <= room;
+    int firstCell = fitsWhole ? 0 : windowStart(room);
+    int endCell = fitsWhole ? cells.size() : windowEnd(firstCell, room);
+    int markedEnd = Math.max(highlightStart, Math.min(highlightEnd, endCell));
+    String escapedNote = UntrustedTextEscaper.line(note);
+    boolean noteFits =
+        fitsWhole
+            && width(0, endCell) + GAP.length() + WrappingTextBuilder.width(escapedNote) <= room;
+    output.raw(
         " ".repeat(indent)
-            + page.ink().faint("|")
-            + (first > 0 ? " …" : " ")
-            + text(first, from)
-            + (from < end ? mark.on(text(from, end)) : "")
-            + text(end, last)
-            + (last < cells.size() ? "…" : "")
-            + (beside ? GAP + text : ""));
-    return beside;
+            + output.ink().faint("|")
+            + (firstCell > 0 ? " …" : " ")
+            + text(firstCell, highlightStart)
+            + (highlightStart < markedEnd ? mark.on(text(highlightStart, markedEnd)) : "")
+            + text(markedEnd, endCell)
+            + (endCell < cells.size() ? "…" : "")
+            + (noteFits ? GAP + escapedNote : ""));
+    return noteFits;
   }
 
   private String text(int start, int end) {
@@ -87,54 +93,56 @@ final class SourceExcerptText {
   }
 
   private void print(
-      int number, int gutter, WrappingTextBuilder.Paint mark, WrappingTextBuilder text) {
+      int lineNumber, int gutter, WrappingTextBuilder.Paint mark, WrappingTextBuilder text) {
     int room = text.columns() - gutter - 2;
-    int first = 0;
-    int last = cells.size();
-    if (width(0, last) > room) {
-      first = windowStart(room);
-      last = windowEnd(first, room);
+    int firstCell = 0;
+    int endCell = cells.size();
+    if (width(0, endCell) > room) {
+      firstCell = windowStart(room);
+      endCell = windowEnd(firstCell, room);
     }
-    String cut = first > 0 ? "…" : "";
-    String shown = cut + String.join("", cells.subList(first, last));
+    String ellipsis = firstCell > 0 ? "…" : "";
+    String shownText = ellipsis + String.join("", cells.subList(firstCell, endCell));
     WrappingTextBuilder.Paint faint = text.ink()::faint;
-    String margin = Integer.toString(number) + " ";
+    String margin = Integer.toString(lineNumber) + " ";
     String bar = faint.on(" ".repeat(Math.max(0, gutter - margin.length())) + margin + "|");
-    text.raw(bar + " " + shown + (last < cells.size() ? "…" : ""));
-    int until = Math.max(from + 1, Math.min(to, last));
-    int before = cut.length() + width(first, from);
-    int carets = Math.max(1, Math.min(UNDERLINE_MAX, width(from, until)));
+    text.raw(bar + " " + shownText + (endCell < cells.size() ? "…" : ""));
+    int markedEnd = Math.max(highlightStart + 1, Math.min(highlightEnd, endCell));
+    int caretIndent = ellipsis.length() + width(firstCell, highlightStart);
+    int carets = Math.max(1, Math.min(UNDERLINE_MAX, width(highlightStart, markedEnd)));
     text.raw(
         faint.on(" ".repeat(Math.max(gutter, margin.length())) + "|")
             + " "
-            + " ".repeat(before)
+            + " ".repeat(caretIndent)
             + mark.on("^".repeat(carets)));
   }
 
   /** Where what is shown of a long line begins: as near the front as the place allows. */
   private int windowStart(int room) {
-    int marked = Math.min(width(from, to), UNDERLINE_MAX);
-    if (width(0, from) + marked + 1 <= room) {
+    int markedWidth = Math.min(width(highlightStart, highlightEnd), UNDERLINE_MAX);
+    // One column is kept for the ellipsis.
+    if (width(0, highlightStart) + markedWidth + 1 <= room) {
       return 0;
     }
-    int start = from;
-    int before = Math.max(0, (room - marked) / 2);
-    while (start > 0 && width(start - 1, from) + 1 <= before) {
+    int start = highlightStart;
+    int roomBefore = Math.max(0, (room - markedWidth) / 2);
+    while (start > 0 && width(start - 1, highlightStart) + 1 <= roomBefore) {
       start--;
     }
     return start;
   }
 
   /** Where it ends, with an ellipsis on both sides where something is left out. */
-  private int windowEnd(int first, int room) {
-    int cut = first > 0 ? 1 : 0;
-    int end = first;
-    int used = cut;
-    while (end < cells.size() && used + WrappingTextBuilder.width(cells.get(end)) + 1 <= room) {
-      used += WrappingTextBuilder.width(cells.get(end));
+  private int windowEnd(int firstCell, int room) {
+    int ellipsisWidth = firstCell > 0 ? 1 : 0;
+    int end = firstCell;
+    int usedWidth = ellipsisWidth;
+    while (end < cells.size()
+        && usedWidth + WrappingTextBuilder.width(cells.get(end)) + 1 <= room) {
+      usedWidth += WrappingTextBuilder.width(cells.get(end));
       end++;
     }
-    return Math.max(end, from + 1);
+    return Math.max(end, highlightStart + 1);
   }
 
   private int width(int start, int end) {
