@@ -7,7 +7,10 @@ import godmode.core.vocabulary.PartitionChoice;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What the design record promises about the data of a store. No entry is no promise. */
+/**
+ * Reads what the design record promises about the data of a store. A missing entry promises
+ * nothing.
+ */
 public final class DeclaredGuarantees {
   private DeclaredGuarantees() {}
 

@@ -15,10 +15,10 @@ public final class DisposableStores {
 
   /** Lowers a warning about such a store to a remark. */
   public static Severity lower(Severity severity, RuleSubject store, Design design) {
-    boolean disposable =
+    boolean isDisposable =
         store.fact(Attribute.setting("storage", "type")).value().equals(Optional.of("ephemeral"))
             && !design.environment().isProduction()
             && design.linksTo(store.id()).isEmpty();
-    return disposable && severity == Severity.WARNING ? Severity.INFO : severity;
+    return isDisposable && severity == Severity.WARNING ? Severity.INFO : severity;
   }
 }

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where facts come from. Their values are read through {@link godmode.core.review.ConsultedFacts}.
+ * Tells where a fact comes from: a file, a person, or a vendor's default. Rules read the values
+ * through {@link godmode.core.review.ConsultedFacts}.
  */
 public final class FactOriginChecks {
   private FactOriginChecks() {}
@@ -50,7 +51,7 @@ public final class FactOriginChecks {
                 origin instanceof FactOrigin.Declared || origin instanceof FactOrigin.Answered);
   }
 
-  /** The written fact whose value sorts first; of equal ones, the earlier. */
+  /** Returns the written fact whose value sorts first; of equal ones, the first in the list. */
   public static <T> Optional<Fact<T>> firstWritten(List<Fact<T>> facts, Comparator<T> order) {
     return facts.stream()
         .filter(FactOriginChecks::isWritten)

@@ -17,6 +17,7 @@ public interface FailureModelRule extends Rule.OfWorkload {
   @Override
   default RuleOutcome judge(RuleSubject workload, Design design) {
     boolean replicates = ProductLookup.of(workload).flatMap(Technology::replication).isPresent();
+    // A product that replicates data counts as a store, even where it is deployed like a service.
     return workload instanceof Cluster || replicates
         ? ConsultedFacts.judge(facts -> judge(FailureModel.of(design, workload), design, facts))
         : RuleOutcome.notApplicable("%s is no store", workload.id());

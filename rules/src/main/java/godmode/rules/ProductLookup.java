@@ -10,7 +10,7 @@ import java.util.Optional;
 public final class ProductLookup {
   private ProductLookup() {}
 
-  /** Its entry in the catalog. */
+  /** Returns the catalog entry of the product that a workload runs. */
   public static Optional<Technology> of(RuleSubject workload) {
     if (workload instanceof Cluster cluster) {
       return cluster.technology();
@@ -23,7 +23,7 @@ public final class ProductLookup {
     return of(workload).filter(product -> product.id().equals(id)).isPresent();
   }
 
-  /** Its name for a sentence. */
+  /** Returns the product's name for use in a sentence. */
   public static String name(RuleSubject workload) {
     return of(workload).map(Technology::name).orElse("the product");
   }

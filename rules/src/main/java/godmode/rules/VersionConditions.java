@@ -12,11 +12,11 @@ public final class VersionConditions {
   /**
    * Whether the version is in a range. An unknown version is assumed to be outside of it.
    *
-   * @param otherwise that assumption, as a clause
+   * @param assumption a clause that states this assumption in the finding
    */
   public static boolean isIn(
-      VersionRange range, RuleSubject store, ConsultedFacts facts, String otherwise) {
-    String version = facts.assume(store.fact(Attributes.VERSION), "", otherwise);
+      VersionRange range, RuleSubject store, ConsultedFacts facts, String assumption) {
+    String version = facts.assume(store.fact(Attributes.VERSION), "", assumption);
     return VersionRange.isVersion(version) && range.includes(version);
   }
 }

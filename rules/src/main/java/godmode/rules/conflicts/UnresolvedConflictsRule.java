@@ -44,6 +44,7 @@ public final class UnresolvedConflictsRule implements Rule.OfCluster {
     if (!design.classification().isDistributed()) {
       return notApplicable("%s is not distributed", design.id());
     }
+    // An internal store of another product needs no decision, but is judged if the record has one.
     if (design.internalStoreReason(store).isPresent()
         && store.fact(Attributes.PARTITION).isAbsent()) {
       return notApplicable("%s", design.internalStoreReason(store).orElseThrow());
@@ -55,12 +56,12 @@ public final class UnresolvedConflictsRule implements Rule.OfCluster {
     }
     PartitionChoice partition = facts.require(store.fact(Attributes.PARTITION));
     return partition == PartitionChoice.SERVE
-        ? byStrategy(store, facts.require(store.fact(Attributes.CONFLICTS)))
+        ? judgeStrategy(store, facts.require(store.fact(Attributes.CONFLICTS)))
         : notApplicable(
             "%s does not accept writes on both sides of a partition: %s", store.id(), partition);
   }
 
-  private static RuleOutcome byStrategy(Cluster store, ConflictStrategy strategy) {
+  private static RuleOutcome judgeStrategy(Cluster store, ConflictStrategy strategy) {
     return switch (strategy) {
       case NONE -> unresolved(store, strategy);
       case LAST_WRITER_WINS ->

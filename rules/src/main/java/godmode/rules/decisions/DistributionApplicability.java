@@ -15,11 +15,14 @@ import godmode.core.vocabulary.PartitionChoice;
 import java.util.Optional;
 import java.util.Set;
 
-/** To which designs and clusters the questions of distribution apply. */
+/**
+ * Decides which designs and clusters need decisions about distribution, such as their behavior in a
+ * partition.
+ */
 final class DistributionApplicability {
   private DistributionApplicability() {}
 
-  /** Why a design needs no decision; empty if it does. */
+  /** Returns the outcome "not applicable" if a design needs no decision; empty if it needs one. */
   static Optional<RuleOutcome> outside(Design design) {
     return design.classification().isDistributed()
         ? Optional.empty()
@@ -28,20 +31,26 @@ final class DistributionApplicability {
                 "%s is not distributed: %s", design.id(), design.classification().because()));
   }
 
-  /** Why a cluster needs no decision; empty if it does. */
+  /** Returns the outcome "not applicable" if a cluster needs no decision; empty if it needs one. */
   static Optional<RuleOutcome> outside(Cluster cluster, Design design) {
     return cluster.type().keepsState()
         ? outside(design)
-            .or(() -> design.internalStoreReason(cluster).map(why -> notApplicable("%s", why)))
+            .or(
+                () ->
+                    design.internalStoreReason(cluster).map(reason -> notApplicable("%s", reason)))
         : Optional.of(notApplicable("%s is stateless", cluster.id()));
   }
 
-  /** Whether a cluster may have two sides: it keeps state, and is not known to be one member. */
+  /**
+   * Whether a partition may split a cluster: it keeps state, and is not known to have one member.
+   */
   static boolean mayHaveTwoSides(Cluster cluster) {
     return cluster.type().keepsState() && !isSingle(cluster);
   }
 
-  /** One member has no decisions to make. Where the number is unknown, they are asked. */
+  /**
+   * Whether a cluster is known to have one member. If the number is unknown, decisions are needed.
+   */
   static boolean isSingle(Cluster cluster) {
     return cluster.fact(Attributes.MEMBERS).value().equals(Optional.of(1));
   }
@@ -58,11 +67,12 @@ final class DistributionApplicability {
   static Optional<String> consensus(Cluster cluster) {
     return cluster
         .technology()
-        .filter(known -> cluster.type() != ComponentType.BROKER)
-        .filter(known -> known.quorum("members").or(() -> known.quorum("copies")).isPresent())
+        .filter(product -> cluster.type() != ComponentType.BROKER)
+        // The quorum must be one of members or of replicas, not of a separate group of voters.
+        .filter(product -> product.quorum("members").or(() -> product.quorum("copies")).isPresent())
         .flatMap(Technology::consensus)
-        .filter(DistributionApplicability::agrees)
-        .map(known -> known.protocol().word());
+        .filter(DistributionApplicability::reachesAgreement)
+        .map(profile -> profile.protocol().word());
   }
 
   /** Whether its product runs a protocol that the design record can name. */
@@ -77,7 +87,7 @@ final class DistributionApplicability {
         .isPresent();
   }
 
-  private static boolean agrees(ConsensusProfile consensus) {
+  private static boolean reachesAgreement(ConsensusProfile consensus) {
     return switch (consensus.protocol()) {
       case RAFT, ZAB, PAXOS, VIRTUAL_SYNCHRONY, MAJORITY_VOTING -> true;
       case PRIMARY_BACKUP, GOSSIP, DELEGATED, MANAGED, NONE -> false;

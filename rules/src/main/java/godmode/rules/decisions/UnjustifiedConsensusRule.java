@@ -43,38 +43,41 @@ public final class UnjustifiedConsensusRule implements Rule.OfDesign {
   }
 
   private static RuleOutcome judge(Design design, ConsultedFacts facts) {
-    List<Cluster> stores =
+    List<Cluster> replicatedStores =
         design.clusters().stream().filter(DistributionApplicability::mayHaveTwoSides).toList();
-    Optional<Cluster> deciding = stores.stream().filter(store -> decides(store, facts)).findFirst();
+    Optional<Cluster> storeWithConsensus =
+        replicatedStores.stream().filter(store -> needsConsensus(store, facts)).findFirst();
     Fact<ConsensusChoice> protocol = design.fact(Attributes.CONSENSUS_PROTOCOL);
     Fact<String> reason = design.fact(Attributes.CONSENSUS_BECAUSE);
-    if (deciding.isEmpty()
+    // The question is asked only if a store runs a protocol that the record can name, but an answer
+    // that is given anyway is checked.
+    if (storeWithConsensus.isEmpty()
         || (protocol.isAbsent()
-            && stores.stream().noneMatch(DistributionApplicability::hasProtocol))) {
+            && replicatedStores.stream().noneMatch(DistributionApplicability::hasProtocol))) {
       return notApplicable("no store of %s runs a consensus protocol", design.id());
     }
     facts.requireAll(protocol, reason);
     ConsensusChoice choice = facts.require(protocol);
     if (choice == ConsensusChoice.NONE) {
-      return none(deciding.get(), facts);
+      return missingProtocol(storeWithConsensus.get(), facts);
     }
     return PlaceholderAnswers.isPlaceholder(facts.require(reason))
-        ? unjustified(deciding.get(), choice)
+        ? unjustified(storeWithConsensus.get(), choice)
         : holds("%s: %s", choice, facts.require(reason));
   }
 
   /** Whether a cluster runs consensus, has voters, or must stop on the minority side. */
-  private static boolean decides(Cluster cluster, ConsultedFacts facts) {
+  private static boolean needsConsensus(Cluster cluster, ConsultedFacts facts) {
     Fact<Integer> voters = cluster.fact(Attributes.VOTERS);
     return DistributionApplicability.consensus(cluster).isPresent()
         || (FactOriginChecks.isWritten(voters) && facts.consult(voters) > 1)
         || DistributionApplicability.chooses(cluster, PartitionChoice.REFUSE, facts);
   }
 
-  private static RuleOutcome none(Cluster cluster, ConsultedFacts facts) {
-    String what =
+  private static RuleOutcome missingProtocol(Cluster cluster, ConsultedFacts facts) {
+    String whyNeeded =
         DistributionApplicability.consensus(cluster)
-            .map(runs -> "runs " + runs)
+            .map(protocol -> "runs " + protocol)
             .orElse(
                 DistributionApplicability.chooses(cluster, PartitionChoice.REFUSE, facts)
                     ? "must stop on the minority side of a partition"
@@ -83,7 +86,7 @@ public final class UnjustifiedConsensusRule implements Rule.OfDesign {
             Severity.WARNING,
             "the design record names no consensus protocol, but %s %s",
             cluster.id(),
-            what)
+            whyNeeded)
         .because(
             "In a partition, both sides must agree on which one continues, without contact to each"
                 + " other. A consensus protocol guarantees this; timeouts and scripts can decide"

@@ -25,11 +25,11 @@ import java.util.Optional;
 public final class UnmetFunctionPromiseRule implements Rule.OfFunction, RequirementRule {
   @Override
   public RuleOutcome judge(DeclaredFunction function, Design design) {
-    Optional<RuleOutcome> compared =
+    Optional<RuleOutcome> comparisonOutcome =
         new FunctionRequirements(design, function)
             .outcome()
             .filter(it -> !(it instanceof RuleOutcome.NotApplicable));
-    return compared.orElseGet(
+    return comparisonOutcome.orElseGet(
         () ->
             function.promise().equals(FunctionPromise.NONE)
                 ? RuleOutcome.notApplicable(

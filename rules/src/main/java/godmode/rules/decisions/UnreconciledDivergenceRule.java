@@ -44,24 +44,26 @@ public final class UnreconciledDivergenceRule implements Rule.OfDesign {
         design.clusters().stream().filter(DistributionApplicability::mayHaveTwoSides).toList();
     for (Cluster store : stores) {
       if (DistributionApplicability.chooses(store, PartitionChoice.SERVE, facts)) {
-        return byPlan(store, facts.require(design.fact(Attributes.PARTITION_AFTER)));
+        return judgePlan(store, facts.require(design.fact(Attributes.PARTITION_AFTER)));
       }
     }
+    // A store without a decision may yet serve both sides, so the rule is undecided until all have
+    // one.
     stores.stream()
         .filter(store -> design.internalStoreReason(store).isEmpty())
         .forEach(store -> facts.require(store.fact(Attributes.PARTITION)));
     return notApplicable("no store of %s accepts writes on both sides of a partition", design.id());
   }
 
-  private static RuleOutcome byPlan(Cluster store, String after) {
-    if (!PlaceholderAnswers.isPlaceholder(after)) {
-      return holds("%s", after);
+  private static RuleOutcome judgePlan(Cluster store, String reconciliationPlan) {
+    if (!PlaceholderAnswers.isPlaceholder(reconciliationPlan)) {
+      return holds("%s", reconciliationPlan);
     }
     return violated(
             Severity.WARNING,
             "%s can stay inconsistent after a partition: no reconciliation planned (after = '%s')",
             store.id(),
-            after)
+            reconciliationPlan)
         .because(
             "Replicas that accepted different writes stay different until they are compared. Items"
                 + " that are never read are never repaired, and deleted items can reappear.")

@@ -22,7 +22,7 @@ import godmode.rules.DeclaredGuarantees;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks which consistency an operation needs, and flags more than its data can give. */
+/** Asks which consistency an operation needs, and flags a level that its stores cannot provide. */
 @AutoService(Rule.class)
 @RuleMetadata(
     title = "consistency of an operation is missing or not achievable",
@@ -46,17 +46,19 @@ public final class UnstatedConsistencyRule implements Rule.OfOperation {
   private static RuleOutcome judge(
       BusinessOperation operation, Design design, ConsultedFacts facts) {
     ConsistencyLevel level = facts.require(operation.fact(Attributes.CONSISTENCY));
+    // Only linearizability is ruled out by stale reads or by serving both sides of a partition.
     if (level == ConsistencyLevel.LINEARIZABLE && !operation.dataClass().isEmpty()) {
       for (Cluster store : design.clusters()) {
         if (store.dataClass().equals(operation.dataClass())) {
           Fact<String> reads = store.fact(Attributes.READS);
           Fact<PartitionChoice> partition = store.fact(Attributes.PARTITION);
           if (DeclaredGuarantees.staleReads(store, facts).isPresent()) {
-            return cannot(operation, level, "its reads may be stale", reads);
+            return unachievable(operation, level, "its reads may be stale", reads);
           }
           if (DistributionApplicability.chooses(store, PartitionChoice.SERVE, facts)
               && DistributionApplicability.mayHaveTwoSides(store)) {
-            return cannot(operation, level, "both sides of a partition accept requests", partition);
+            return unachievable(
+                operation, level, "both sides of a partition accept requests", partition);
           }
         }
       }
@@ -64,15 +66,15 @@ public final class UnstatedConsistencyRule implements Rule.OfOperation {
     return holds("%s is %s", operation.id(), level);
   }
 
-  private static RuleOutcome cannot(
-      BusinessOperation operation, ConsistencyLevel level, String why, Fact<?> ground) {
+  private static RuleOutcome unachievable(
+      BusinessOperation operation, ConsistencyLevel level, String reason, Fact<?> conflictingFact) {
     return violated(
             Severity.ERROR,
             "%s cannot be %s on %s: %s",
             operation.id(),
             level,
             operation.dataClass(),
-            why)
+            reason)
         .because(
             "An operation is only as consistent as the weakest store it uses. If it reads stale"
                 + " data, it can make a wrong decision, however carefully it writes.")
@@ -82,21 +84,22 @@ public final class UnstatedConsistencyRule implements Rule.OfOperation {
                         + operation.id()
                         + " its own data class with 'reads: latest' and 'partition: refuse'.")
                 .or("Or declare a consistency that " + operation.dataClass() + " can provide."),
-            ground);
+            conflictingFact);
   }
 
   /** Where no store of an operation has replicas, there is no level to choose. */
   private static Optional<RuleOutcome> withoutChoice(BusinessOperation operation, Design design) {
     List<Cluster> stores =
+        // An operation without a data class may use any store.
         design.clusters().stream()
             .filter(
                 store ->
                     operation.dataClass().isEmpty()
                         || store.dataClass().equals(operation.dataClass()))
             .toList();
-    boolean single =
+    boolean hasNoReplicas =
         !stores.isEmpty() && stores.stream().noneMatch(DistributionApplicability::mayHaveTwoSides);
-    return single && operation.fact(Attributes.CONSISTENCY).isAbsent()
+    return hasNoReplicas && operation.fact(Attributes.CONSISTENCY).isAbsent()
         ? Optional.of(holds("the data of %s has no replicas that could disagree", operation.id()))
         : Optional.empty();
   }

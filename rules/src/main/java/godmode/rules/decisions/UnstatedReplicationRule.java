@@ -45,6 +45,7 @@ public final class UnstatedReplicationRule implements Rule.OfCluster {
     }
     Fact<Integer> members = store.fact(Attributes.MEMBERS);
     Fact<ReplicationStyle> style = store.fact(Attributes.REPLICATION_STYLE);
+    // There is no need to ask if the product or the files determine the style.
     if (style.isAbsent()) {
       Optional<String> protocol = DistributionApplicability.consensus(store);
       if (protocol.isPresent()) {
@@ -57,18 +58,18 @@ public final class UnstatedReplicationRule implements Rule.OfCluster {
       }
       facts.requireAll(members, style);
     }
-    ReplicationStyle declared = facts.require(style);
-    return declared == ReplicationStyle.SINGLE_COPY
-        ? notSingle(store, facts.require(members))
-        : holds("%s", declared);
+    ReplicationStyle declaredStyle = facts.require(style);
+    return declaredStyle == ReplicationStyle.SINGLE_COPY
+        ? singleCopyContradicted(store, facts.require(members))
+        : holds("%s", declaredStyle);
   }
 
-  private static RuleOutcome notSingle(Cluster store, int members) {
+  private static RuleOutcome singleCopyContradicted(Cluster store, int memberCount) {
     return violated(
             Severity.WARNING,
             "%s is declared as a single copy but has %d members",
             store.id(),
-            members)
+            memberCount)
         .because(
             "If the other members hold replicas, the design does not say how they are replicated"
                 + " and what a failover loses. If they do not, losing one member still loses data.")

@@ -40,12 +40,13 @@ public final class UnstatedTradeOffRule implements Rule.OfCluster {
   @Override
   public RuleOutcome judge(Cluster store, Design design) {
     return DistributionApplicability.outside(store, design)
-        .map(exempt -> volunteered(store, design).orElse(exempt))
-        .orElseGet(() -> ConsultedFacts.judge(facts -> decided(store, design, facts)));
+        .map(exemption -> contradictionInOptionalAnswers(store, design).orElse(exemption))
+        .orElseGet(() -> ConsultedFacts.judge(facts -> judgeDecision(store, design, facts)));
   }
 
   /** Answers that were not required must not contradict each other either. */
-  private static Optional<RuleOutcome> volunteered(Cluster store, Design design) {
+  private static Optional<RuleOutcome> contradictionInOptionalAnswers(
+      Cluster store, Design design) {
     return store.declared().get(Attributes.PARTITION).isAbsent()
         ? Optional.empty()
         : contradiction(store, design);
@@ -54,10 +55,10 @@ public final class UnstatedTradeOffRule implements Rule.OfCluster {
   private static Optional<RuleOutcome> contradiction(Cluster store, Design design) {
     return SystemConsistency.of(design, store)
         .contradiction()
-        .map(found -> impossible(store, found));
+        .map(conflict -> impossible(store, conflict));
   }
 
-  private static RuleOutcome decided(Cluster store, Design design, ConsultedFacts facts) {
+  private static RuleOutcome judgeDecision(Cluster store, Design design, ConsultedFacts facts) {
     if (DistributionApplicability.isSingle(store)) {
       return holds("%s has one member, so no partition can separate replicas", store.id());
     }
@@ -65,41 +66,54 @@ public final class UnstatedTradeOffRule implements Rule.OfCluster {
       return holds("the members of %s do not replicate data", store.id());
     }
     facts.requireAll(store.fact(Attributes.READS), store.fact(Attributes.PARTITION));
-    return contradiction(store, design).orElseGet(() -> consistent(store, facts));
+    return contradiction(store, design).orElseGet(() -> judgeConsistentAnswers(store, facts));
   }
 
-  private static RuleOutcome consistent(Cluster store, ConsultedFacts facts) {
+  private static RuleOutcome judgeConsistentAnswers(Cluster store, ConsultedFacts facts) {
     String reads = facts.require(store.fact(Attributes.READS));
     PartitionChoice partition = facts.require(store.fact(Attributes.PARTITION));
     Fact<Integer> members = store.fact(Attributes.MEMBERS);
-    boolean several = FactOriginChecks.isWritten(members) && facts.consult(members) > 1;
-    if (several && partition == PartitionChoice.SINGLE_COPY) {
-      return notSingle(store, facts.require(members));
+    boolean hasSeveralMembers = FactOriginChecks.isWritten(members) && facts.consult(members) > 1;
+    if (hasSeveralMembers && partition == PartitionChoice.SINGLE_COPY) {
+      return singleCopyContradicted(store, facts.require(members));
     }
-    String otherwise =
-        several && !reads.equals("latest")
+    // The choice between latency and consistency ("else" in PACELC) exists only if reads may be
+    // stale.
+    String normalOperationClause =
+        hasSeveralMembers && !reads.equals("latest")
             ? ", otherwise " + facts.require(store.fact(Attributes.ELSE))
             : "";
-    return holds("%s: reads %s, during a partition %s%s", store.id(), reads, partition, otherwise);
+    return holds(
+        "%s: reads %s, during a partition %s%s",
+        store.id(), reads, partition, normalOperationClause);
   }
 
-  private static RuleOutcome impossible(Cluster store, ConflictingAnswers found) {
-    boolean both = found.paths().size() > 1;
-    String data = "'data." + store.dataClass();
-    String choice =
-        " to keep reads consistent, or " + data + ".reads: any' to keep both sides available.";
+  private static RuleOutcome impossible(Cluster store, ConflictingAnswers conflict) {
+    boolean hasTwoConflictingAnswers = conflict.paths().size() > 1;
+    String quotedPathPrefix = "'data." + store.dataClass();
+    String alternative =
+        " to keep reads consistent, or "
+            + quotedPathPrefix
+            + ".reads: any' to keep both sides available.";
     return violated(
-            both ? Severity.ERROR : Severity.WARNING, "%s", found.why().replaceFirst("\\.$", ""))
-        .because(String.join(" ", found.run()))
-        .fix(Fix.needsDecision("Set " + data + ".partition: refuse'" + (both ? choice : ".")));
+            hasTwoConflictingAnswers ? Severity.ERROR : Severity.WARNING,
+            "%s",
+            conflict.why().replaceFirst("\\.$", ""))
+        .because(String.join(" ", conflict.run()))
+        .fix(
+            Fix.needsDecision(
+                "Set "
+                    + quotedPathPrefix
+                    + ".partition: refuse'"
+                    + (hasTwoConflictingAnswers ? alternative : ".")));
   }
 
-  private static RuleOutcome notSingle(Cluster store, int members) {
+  private static RuleOutcome singleCopyContradicted(Cluster store, int memberCount) {
     return violated(
             Severity.WARNING,
             "%s is declared as a single copy but has %d members",
             store.id(),
-            members)
+            memberCount)
         .because(
             "The members can lose contact with each other. Without a decision, the defaults of the"
                 + " product determine what they do then.")

@@ -13,12 +13,15 @@ import java.util.Optional;
 final class ConsensusClusters {
   private ConsensusClusters() {}
 
-  /** Clusters whose members are one group of voters; brokers vote by version and queue type. */
+  /**
+   * Returns the clusters whose members form one group of voters. Brokers are left out, because
+   * their use of consensus depends on version and queue type.
+   */
   static List<Cluster> of(Design design) {
     return design.clusters().stream().filter(cluster -> protocol(cluster).isPresent()).toList();
   }
 
-  /** Those of them that use a named protocol, such as Raft. */
+  /** Returns the voting clusters that use a named protocol, such as Raft, and not plain voting. */
   static List<Cluster> named(Design design) {
 
     return of(design).stream()
@@ -32,14 +35,14 @@ final class ConsensusClusters {
   static Optional<ConsensusProtocol> protocol(Cluster cluster) {
     return cluster
         .technology()
-        .filter(known -> cluster.type() != ComponentType.BROKER)
-        .filter(known -> known.quorum("members").isPresent())
+        .filter(product -> cluster.type() != ComponentType.BROKER)
+        .filter(product -> product.quorum("members").isPresent())
         .flatMap(Technology::consensus)
-        .filter(ConsensusClusters::agrees)
+        .filter(ConsensusClusters::usesMajority)
         .map(ConsensusProfile::protocol);
   }
 
-  private static boolean agrees(ConsensusProfile consensus) {
+  private static boolean usesMajority(ConsensusProfile consensus) {
     return switch (consensus.protocol()) {
       case RAFT, ZAB, PAXOS, MAJORITY_VOTING -> true;
       case VIRTUAL_SYNCHRONY, PRIMARY_BACKUP, GOSSIP, DELEGATED, MANAGED, NONE -> false;

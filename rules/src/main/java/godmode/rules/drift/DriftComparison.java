@@ -19,15 +19,25 @@ import godmode.rules.Plural;
 final class DriftComparison {
   private DriftComparison() {}
 
-  /** Compares a number that the record promises with the one that the repository shows. */
+  /**
+   * Compares a number that the record promises with the one that the repository shows.
+   *
+   * @param noun what is counted, in the singular, such as "replica"
+   * @param explanation why a difference matters, for the finding
+   */
   static RuleOutcome ofNumbers(
-      Cluster cluster, Design design, Attribute<Integer> attribute, String noun, String why) {
+      Cluster cluster,
+      Design design,
+      Attribute<Integer> attribute,
+      String noun,
+      String explanation) {
     Fact<Integer> declared = cluster.declared().get(attribute);
     if (declared.isAbsent()) {
       return notApplicable(
           "the design record does not say how many %ss %s has", noun, cluster.id());
     }
     Fact<Integer> detected = cluster.detected().get(attribute);
+    // Every cluster has members, so a missing count leaves the rule undecided instead.
     if (detected.isAbsent() && !attribute.equals(Attributes.MEMBERS)) {
       return notApplicable("the repository does not set how many %ss %s has", noun, cluster.id());
     }
@@ -43,12 +53,13 @@ final class DriftComparison {
                       cluster.id(),
                       Plural.of(deployed, noun),
                       recorded)
-                  .because(why)
-                  .fix(restore(cluster, noun, recorded, deployed));
+                  .because(explanation)
+                  .fix(restoreRecordedNumber(cluster, noun, recorded, deployed));
         });
   }
 
-  private static Fix restore(Cluster cluster, String noun, int recorded, int deployed) {
+  private static Fix restoreRecordedNumber(
+      Cluster cluster, String noun, int recorded, int deployed) {
     return Fix.needsDecision(
             "Change " + cluster.id() + " to " + Plural.of(recorded, noun) + ".",
             recorded > deployed
@@ -64,7 +75,10 @@ final class DriftComparison {
         : outdated(cluster, design);
   }
 
-  /** The severity of a record that describes another system than the one that runs. */
+  /**
+   * Returns the severity of an outdated record. Development and single-host setups are expected to
+   * differ from it.
+   */
   static Severity outdated(Cluster cluster, Design design) {
     return design.environment().isForDevelopment() || cluster.onOneHost()
         ? Severity.INFO

@@ -43,28 +43,29 @@ public final class DriftedProtocolRule implements Rule.OfDesign {
     if (recorded == ConsensusChoice.NONE) {
       return notApplicable("the design record of %s names no protocol", design.id());
     }
-    List<Cluster> voting = ConsensusClusters.named(design);
-    if (voting.isEmpty()) {
+    List<Cluster> votingClusters = ConsensusClusters.named(design);
+    if (votingClusters.isEmpty()) {
       // An unknown product may run any protocol.
       design.clusters().stream()
           .filter(cluster -> cluster.technology().isEmpty())
           .forEach(cluster -> facts.require(cluster.detected().get(Attributes.TECHNOLOGY)));
       return notApplicable("the repository of %s deploys no cluster that votes", design.id());
     }
-    Cluster first = voting.get(0);
-    facts.require(first.detected().get(Attributes.TECHNOLOGY));
-    for (Cluster cluster : voting) {
-      ConsensusProtocol runs = ConsensusClusters.protocol(cluster).orElseThrow();
-      if (familyOf(recorded) == runs) {
-        return holds("%s runs %s, as in the design record", cluster.id(), runs.word());
+    Cluster firstCluster = votingClusters.get(0);
+    facts.require(firstCluster.detected().get(Attributes.TECHNOLOGY));
+    // The record names one protocol for the whole system, so one matching cluster is enough.
+    for (Cluster cluster : votingClusters) {
+      ConsensusProtocol protocol = ConsensusClusters.protocol(cluster).orElseThrow();
+      if (familyOf(recorded) == protocol) {
+        return holds("%s runs %s, as in the design record", cluster.id(), protocol.word());
       }
     }
-    String runs = ConsensusClusters.protocol(first).orElseThrow().word();
+    String deployedProtocol = ConsensusClusters.protocol(firstCluster).orElseThrow().word();
     return violated(
-            DriftComparison.outdated(first, design),
+            DriftComparison.outdated(firstCluster, design),
             "%s runs %s, but the design record names %s",
-            first.id(),
-            runs,
+            firstCluster.id(),
+            deployedProtocol,
             recorded)
         .because(
             "Protocols give different guarantees for reads, leader changes and membership changes."
@@ -72,7 +73,7 @@ public final class DriftedProtocolRule implements Rule.OfDesign {
         .fix(
             Fix.needsDecision(
                     "Set 'protocol: "
-                        + runs
+                        + deployedProtocol
                         + "' under 'consensus' in the design record and update the reasons.")
                 .or("Or migrate to a product that uses " + recorded + "."));
   }

@@ -51,16 +51,18 @@ public final class DriftedReplicationRule implements Rule.OfCluster {
       return holds("%s, as in the design record", deployed);
     }
     boolean losesMore = deployed == ReplicationMode.ASYNCHRONOUS;
-    Severity outdated = DriftComparison.outdated(store, design);
-    Fix restore =
+    Severity outdatedSeverity = DriftComparison.outdated(store, design);
+    Fix restoreRecordedMode =
         losesMore
             ? FailoverFixes.replicateSynchronously(store)
             : Fix.needsDecision(
                 "Make the replication of "
                     + store.id()
                     + " asynchronous, if a failover may lose the latest writes.");
+    // Losing more data than the record allows is an error, except where a difference is only a
+    // remark.
     return violated(
-            losesMore && outdated == Severity.WARNING ? Severity.ERROR : outdated,
+            losesMore && outdatedSeverity == Severity.WARNING ? Severity.ERROR : outdatedSeverity,
             "%s replicates %sly in the repository but %sly in the design record",
             store.id(),
             deployed,
@@ -72,7 +74,7 @@ public final class DriftedReplicationRule implements Rule.OfCluster {
                 : "Every write waits for a replica, so writes stop while no replica responds. The"
                     + " design record does not expect this.")
         .fix(
-            restore.or(
+            restoreRecordedMode.or(
                 "Or review the decision and set 'mode: " + deployed + "' in the design record."));
   }
 }

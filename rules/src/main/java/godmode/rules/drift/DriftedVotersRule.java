@@ -45,28 +45,29 @@ public final class DriftedVotersRule implements Rule.OfDesign {
       return notApplicable(
           "the design record of %s does not set the number of voters", design.id());
     }
-    List<Cluster> voting = ConsensusClusters.of(design);
-    if (voting.isEmpty()) {
+    List<Cluster> votingClusters = ConsensusClusters.of(design);
+    if (votingClusters.isEmpty()) {
       return notApplicable("the repository of %s deploys no cluster that votes", design.id());
     }
-    if (voting.size() > 1) {
+    if (votingClusters.size() > 1) {
       return notApplicable(
           "%d clusters vote in %s, and 'consensus.members' does not name one",
-          voting.size(), design.id());
+          votingClusters.size(), design.id());
     }
-    Cluster cluster = voting.get(0);
+    Cluster cluster = votingClusters.get(0);
     Facts detected = cluster.detected();
     int recorded = facts.require(declared);
+    // Unless the files name the voters separately, every member votes.
     int deployed =
         facts.require(
             FactOriginChecks.either(
                 detected.get(Attributes.VOTERS), detected.get(Attributes.MEMBERS)));
     return recorded == deployed
         ? holds("%d voters in %s, as in the design record", deployed, cluster.id())
-        : differ(cluster, design, recorded, deployed);
+        : mismatch(cluster, design, recorded, deployed);
   }
 
-  private static RuleOutcome differ(Cluster cluster, Design design, int recorded, int deployed) {
+  private static RuleOutcome mismatch(Cluster cluster, Design design, int recorded, int deployed) {
     return violated(
             DriftComparison.severity(recorded, deployed, cluster, design),
             "%s has %s in the repository but %d in the design record",

@@ -51,47 +51,51 @@ public final class UnresolvedNameRule implements Rule.OfDesign {
   }
 
   private static RuleOutcome unresolved(Design design, String names) {
-    List<String> all = List.of(names.split(", ", -1));
-    Optional<String> near = all.stream().flatMap(name -> near(name, design).stream()).findFirst();
+    List<String> unknownNames = List.of(names.split(", ", -1));
+    Optional<String> similarName =
+        unknownNames.stream().flatMap(name -> findSimilarName(name, design).stream()).findFirst();
+    // A similar name suggests a typo; without one, the store may simply run elsewhere.
     return violated(
-            near.isPresent() ? Severity.WARNING : Severity.INFO,
+            similarName.isPresent() ? Severity.WARNING : Severity.INFO,
             "the design record mentions %s, not found in the repository",
             names)
         .because(
             "Decisions recorded under this name have no effect, so the intended store is reviewed"
                 + " without them.")
         .fix(
-            near.isPresent()
-                ? Fix.of("Did you mean " + near.get() + "? Use the name from the files.")
+            similarName.isPresent()
+                ? Fix.of("Did you mean " + similarName.get() + "? Use the name from the files.")
                 : Fix.needsDecision(
                         "Rename "
-                            + all.get(0)
+                            + unknownNames.get(0)
                             + " to the name used in the files, or remove it if the store no longer exists.")
                     .or("Or accept this finding if the store runs elsewhere."));
   }
 
-  private static Optional<String> near(String name, Design design) {
+  private static Optional<String> findSimilarName(String name, Design design) {
     return Stream.concat(design.clusters().stream(), design.services().stream())
         .map(RuleSubject::id)
+        // Very short names are all within the distance of each other.
         .filter(id -> Math.min(id.length(), name.length()) > MAX_DISTANCE + 1)
-        .filter(id -> distance(id, name) <= MAX_DISTANCE)
+        .filter(id -> editDistance(id, name) <= MAX_DISTANCE)
         .findFirst();
   }
 
-  private static int distance(String a, String b) {
-    int[] row = new int[b.length() + 1];
-    for (int j = 0; j <= b.length(); j++) {
+  /** Returns the Levenshtein distance, computed with one row of the matrix at a time. */
+  private static int editDistance(String source, String target) {
+    int[] row = new int[target.length() + 1];
+    for (int j = 0; j <= target.length(); j++) {
       row[j] = j;
     }
-    for (int i = 1; i <= a.length(); i++) {
+    for (int i = 1; i <= source.length(); i++) {
       int diagonal = row[0];
       row[0] = i;
-      for (int j = 1; j <= b.length(); j++) {
-        int changed = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+      for (int j = 1; j <= target.length(); j++) {
+        int substitutionCost = diagonal + (source.charAt(i - 1) == target.charAt(j - 1) ? 0 : 1);
         diagonal = row[j];
-        row[j] = Math.min(changed, 1 + Math.min(row[j], row[j - 1]));
+        row[j] = Math.min(substitutionCost, 1 + Math.min(row[j], row[j - 1]));
       }
     }
-    return row[b.length()];
+    return row[target.length()];
   }
 }

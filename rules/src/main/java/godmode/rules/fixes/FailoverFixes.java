@@ -49,40 +49,44 @@ public final class FailoverFixes {
   /** Lets a client wait for replication. That blocks it if the store has no replica to spare. */
   public static Fix waitForReplicas(DependencyLink client, StoreAnalysis store) {
     Fact<WriteAcknowledgment> acks = client.fact(Attributes.ACKNOWLEDGED_BY);
-    boolean kafka = ProductLookup.runs(store.subject(), "kafka");
+    boolean isKafka = ProductLookup.runs(store.subject(), "kafka");
+    // The only other store with such a client setting is MongoDB.
     String action =
-        kafka
+        isKafka
             ? "Set "
                 + acks.key().orElse("acks")
                 + "=all in the producer of "
                 + client.source()
                 + "."
             : "Set w=majority in the connection string of " + client.source() + ".";
+    // Kafka needs a replica beyond its minimum. A MongoDB majority has no spare with an arbiter or
+    // with two members.
     boolean hasSpare =
-        kafka
-            ? !store.replication().copiesNeeded().matches(n -> n > 1)
-                || store.replication().spareCopies().matches(n -> n > 0)
+        isKafka
+            ? !store.replication().copiesNeeded().matches(needed -> needed > 1)
+                || store.replication().spareCopies().matches(spare -> spare > 0)
             : store.subject().fact(Attributes.ARBITERS).isAbsent() && !store.members().is(2);
     Fix fix =
         hasSpare
             ? Fix.of(action)
             : Fix.of(action).making(EditKind.WAIT_FOR_REPLICAS, store.subject());
-    return fix.changing(acks, kafka ? WriteAcknowledgment.ALL : WriteAcknowledgment.MAJORITY);
+    return fix.changing(acks, isKafka ? WriteAcknowledgment.ALL : WriteAcknowledgment.MAJORITY);
   }
 
   /** Adds a spare standby to a store whose commits wait for all of them. */
-  public static Fix spareStandby(RuleSubject store, int waitedFor, int standbys) {
+  public static Fix spareStandby(RuleSubject store, int awaitedStandbys, int standbyCount) {
+    // The two further members are the primary and one spare standby.
     Fix fix =
-        Fix.of("Run " + (waitedFor + 2) + " members of " + store.id() + ".")
+        Fix.of("Run " + (awaitedStandbys + 2) + " members of " + store.id() + ".")
             .making(EditKind.ADD_SPARE_STANDBY, store)
             .or(
-                standbys > 1
-                    ? "Or wait for only " + Plural.of(standbys - 1, "standby") + "."
+                standbyCount > 1
+                    ? "Or wait for only " + Plural.of(standbyCount - 1, "standby") + "."
                     : "Or turn off synchronous replication (in PostgreSQL, with an empty"
                         + " synchronous_standby_names); a failover can then lose commits.");
     // The operator makes a new instance a standby; elsewhere it would be one more primary.
     return ProductLookup.runs(store, "cloudnativepg")
-        ? fix.changing(store.fact(Attributes.MEMBERS), waitedFor + 2)
+        ? fix.changing(store.fact(Attributes.MEMBERS), awaitedStandbys + 2)
         : fix;
   }
 }

@@ -19,19 +19,28 @@ public final class KafkaFixes {
 
   private KafkaFixes() {}
 
-  /** Lowers min.insync.replicas of a broker or of one of its topics. */
+  /**
+   * Lowers min.insync.replicas of a broker or of one of its topics.
+   *
+   * @param owner the broker or the topic that has the setting
+   */
   public static Fix lowerMinimum(
-      RuleSubject owner, Cluster broker, Fact<Integer> minimum, int value) {
-    String where = owner instanceof MessageChannel ? " on the topic " + owner.id() : "";
-    return Fix.of("Set " + minimumKey(minimum) + "=" + value + where + ".")
-        .making(EditKind.REQUIRE_FEWER_COPIES, broker, values(owner, broker, value))
-        .changing(minimum, value);
+      RuleSubject owner, Cluster broker, Fact<Integer> minimum, int newMinimum) {
+    String topicPhrase = owner instanceof MessageChannel ? " on the topic " + owner.id() : "";
+    return Fix.of("Set " + minimumKey(minimum) + "=" + newMinimum + topicPhrase + ".")
+        .making(EditKind.REQUIRE_FEWER_COPIES, broker, stepValues(owner, broker, newMinimum))
+        .changing(minimum, newMinimum);
   }
 
-  /** Raises min.insync.replicas of a broker to 2, for which its topics need a spare replica. */
+  /**
+   * Raises min.insync.replicas of a broker to 2, for which its topics need a spare replica.
+   *
+   * @param copies the current replication factor
+   * @param where a phrase that follows the setting and says where to set it; may be empty
+   */
   public static Fix raiseMinimum(Cluster broker, Fact<Integer> minimum, int copies, String where) {
     String setting = minimumKey(minimum) + "=2" + where + ".";
-    boolean eligibleLeaders =
+    boolean hasEligibleLeaders =
         broker
             .fact(Attributes.VERSION)
             .value()
@@ -39,23 +48,23 @@ public final class KafkaFixes {
             .filter(ELIGIBLE_LEADERS::includes)
             .isPresent();
     String caveat =
-        eligibleLeaders
+        hasEligibleLeaders
             ? ""
             : " Before Kafka 4.1, records are still lost if the last in-sync replica returns with"
                 + " an empty disk.";
-    int replicas = replicasForTwoAcknowledgments(broker);
+    int neededReplicas = replicasForTwoAcknowledgments(broker);
     String action =
-        copies >= replicas
+        copies >= neededReplicas
             ? "Set "
-            : "Use " + replicas + " replicas on " + replicas + " brokers, and set ";
+            : "Use " + neededReplicas + " replicas on " + neededReplicas + " brokers, and set ";
     Fix fix = Fix.of(action + setting + zoneAdvice(broker) + caveat);
-    return (copies < replicas ? withReplicas(fix, broker) : fix)
-        .making(EditKind.REQUIRE_MORE_COPIES, broker, values(broker, broker, 2))
+    return (copies < neededReplicas ? withReplicas(fix, broker) : fix)
+        .making(EditKind.REQUIRE_MORE_COPIES, broker, stepValues(broker, broker, 2))
         .changing(minimum, 2);
   }
 
   /** Gives topics 3 replicas, or 4 in two zones, of which a write needs 2. */
-  public static Fix threeReplicas(RuleSubject owner, Cluster broker, int minimum) {
+  public static Fix threeReplicas(RuleSubject owner, Cluster broker, int currentMinimum) {
     int replicas = replicasForTwoAcknowledgments(broker);
     String action =
         "Use a replication factor of "
@@ -65,10 +74,11 @@ public final class KafkaFixes {
     Fix fix =
         withReplicas(Fix.of(action), broker)
             .changing(owner.fact(Attributes.REPLICATION_FACTOR), replicas);
-    EditKind kind = minimum < 2 ? EditKind.REQUIRE_MORE_COPIES : EditKind.REQUIRE_FEWER_COPIES;
-    return minimum == 2
+    EditKind kind =
+        currentMinimum < 2 ? EditKind.REQUIRE_MORE_COPIES : EditKind.REQUIRE_FEWER_COPIES;
+    return currentMinimum == 2
         ? fix
-        : fix.making(kind, broker, values(owner, broker, 2))
+        : fix.making(kind, broker, stepValues(owner, broker, 2))
             .changing(owner.fact(Attributes.MIN_INSYNC_REPLICAS), 2);
   }
 
@@ -97,10 +107,13 @@ public final class KafkaFixes {
         : "";
   }
 
+  /** Adds the steps for more replicas, after those for more brokers if there are too few. */
   private static Fix withReplicas(Fix fix, Cluster broker) {
-    boolean hasBrokers =
+    boolean hasEnoughBrokers =
         broker.fact(Attributes.MEMBERS).value().orElse(0) >= replicasForTwoAcknowledgments(broker);
-    return (hasBrokers ? fix : fix.making(EditKind.ADD_BROKERS, broker, values(broker, broker, 2)))
+    return (hasEnoughBrokers
+            ? fix
+            : fix.making(EditKind.ADD_BROKERS, broker, stepValues(broker, broker, 2)))
         .making(EditKind.ADD_COPIES, broker);
   }
 
@@ -108,8 +121,11 @@ public final class KafkaFixes {
     return minimum.key().orElse("min.insync.replicas");
   }
 
-  /** What the steps name: the replicas, the new minimum, and whose minimum it is. */
-  private static Map<String, String> values(RuleSubject owner, Cluster broker, int minimum) {
+  /**
+   * Returns the values for the placeholders in the steps: the number of replicas, the new minimum,
+   * and the arguments of kafka-configs that select its owner.
+   */
+  private static Map<String, String> stepValues(RuleSubject owner, Cluster broker, int minimum) {
     return Map.of(
         "copies", String.valueOf(replicasForTwoAcknowledgments(broker)),
         "acks", String.valueOf(minimum),

@@ -20,14 +20,14 @@ public final class LimitFixes {
             "Reduce the pools until all instances together open at most "
                 + budget.usable()
                 + " connections, including the extra instances of a rolling update."
-                + overflows(budget),
+                + overflowAdvice(budget),
             "Check how many connections each instance uses at its peak; beyond the size of the"
                 + " pool, requests wait.");
-    return edited(fix, budget.adjustments());
+    return withChanges(fix, budget.adjustments());
   }
 
   /** A smaller size alone does not shrink a pool enough if it may overflow. */
-  private static String overflows(ConnectionBudget budget) {
+  private static String overflowAdvice(ConnectionBudget budget) {
     return budget.adjustments().stream()
         .flatMap(
             pool ->
@@ -43,33 +43,41 @@ public final class LimitFixes {
         .collect(Collectors.joining());
   }
 
-  /** Names the new values. A limit that its provider fixes leaves a decision. */
+  /**
+   * Returns a fix that names the new values. If a provider fixes one of the limits, the fix needs a
+   * decision.
+   */
   public static Fix adjust(List<Adjustment> adjustments) {
     String action = adjustments.stream().map(LimitFixes::sentence).collect(Collectors.joining(" "));
     return adjustments.stream().anyMatch(it -> isFixed(it.bound()))
         ? Fix.needsDecision(action)
-        : edited(Fix.of(action), adjustments);
+        : withChanges(Fix.of(action), adjustments);
   }
 
+  /** Whether a limit has no setting by which it could be changed. */
   private static boolean isFixed(Bound bound) {
     return bound.setting().isEmpty() && bound.source() instanceof Bound.OfLimit;
   }
 
   private static String sentence(Adjustment adjustment) {
     Bound bound = adjustment.bound();
-    String words = bound.words(adjustment.amount());
+    String readableAmount = bound.words(adjustment.amount());
     if (isFixed(bound)) {
       return "The limit of " + bound.program() + " cannot be changed, so change the other side.";
     }
+    // A grace period belongs to the workload, and not to the platform that enforces it.
     String holder = bound.kind() == Limit.Kind.GRACE_PERIOD ? bound.owner() : bound.program();
-    String spelled = bound.spelled(adjustment.amount());
-    boolean showsUnit = !bound.kind().isDuration() || spelled.equals(words.replace(" ", ""));
+    String settingValue = bound.spelled(adjustment.amount());
+    // A duration without a unit, such as 30000, is followed by its readable form.
+    boolean showsUnit =
+        !bound.kind().isDuration() || settingValue.equals(readableAmount.replace(" ", ""));
     return "Set %s of %s to %s%s."
-        .formatted(bound.setting(), holder, spelled, showsUnit ? "" : " (" + words + ")");
+        .formatted(
+            bound.setting(), holder, settingValue, showsUnit ? "" : " (" + readableAmount + ")");
   }
 
   /** Only all changes together end a conflict, so the fix gets either all or none. */
-  private static Fix edited(Fix fix, List<Adjustment> adjustments) {
+  private static Fix withChanges(Fix fix, List<Adjustment> adjustments) {
     Optional<Fix> edited = Optional.of(fix);
     for (Adjustment adjustment : adjustments) {
       edited = edited.flatMap(it -> adjustment.bound().changedBy(it, adjustment.amount()));

@@ -9,11 +9,18 @@ import godmode.core.review.Fix;
 import godmode.rules.Plural;
 import godmode.rules.ProductLookup;
 
-/** Changes to the voters of a cluster. Products store their membership, so files do not set it. */
+/**
+ * Changes to the voters of a cluster. Products store their membership, so editing the files is not
+ * enough.
+ */
 public final class MembershipFixes {
   private MembershipFixes() {}
 
-  /** Adds voters to reach a size. */
+  /**
+   * Adds voters to reach a size.
+   *
+   * @param noun what the product calls a voter, in the singular
+   */
   public static Fix grow(RuleSubject cluster, int size, String noun) {
     String failures = Plural.of(Majority.tolerates(size), "failure");
     String action =
@@ -21,22 +28,24 @@ public final class MembershipFixes {
     Fix fix = Fix.of(action).making(EditKind.ADD_VOTERS, cluster);
     Fact<Integer> voters = cluster.fact(Attributes.VOTERS);
     Fact<Integer> peers = cluster.fact(Attributes.PEERS);
+    // With a separate group of voters, as Kafka's controllers are, more members are not more
+    // voters.
     if (!voters.isAbsent() || ProductLookup.runs(cluster, "kafka")) {
-      return fix; // more members are not more voters
+      return fix;
     }
     Fix grown = fix.changing(cluster.fact(Attributes.MEMBERS), size);
     return peers.isAbsent() ? grown : grown.changing(peers, size);
   }
 
   /** Makes a configured member list and the deployment agree. */
-  public static Fix reconcile(RuleSubject cluster, int listed, int running) {
+  public static Fix reconcile(RuleSubject cluster, int listedCount, int runningCount) {
     return Fix.needsDecision(
-            "List " + Plural.of(running, "member") + ", or deploy " + listed + ".",
+            "List " + Plural.of(runningCount, "member") + ", or deploy " + listedCount + ".",
             "Ask the cluster which members it has registered, and take a backup."
-                + (listed > running
+                + (listedCount > runningCount
                     ? " To keep the list, start the missing members; the next step shortens it."
                     : ""))
-        .making(listed > running ? EditKind.REMOVE_VOTERS : EditKind.ADD_VOTERS, cluster);
+        .making(listedCount > runningCount ? EditKind.REMOVE_VOTERS : EditKind.ADD_VOTERS, cluster);
   }
 
   /** Replaces the arbiters of a MongoDB replica set. */

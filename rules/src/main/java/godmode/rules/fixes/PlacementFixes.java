@@ -18,7 +18,10 @@ public final class PlacementFixes {
 
   private PlacementFixes() {}
 
-  /** Any change to the pod template replaces the pods, and with them data that has no volume. */
+  /**
+   * Returns a fix that changes the pod template. That replaces the pods, and with them any data
+   * that has no volume.
+   */
   public static Fix podChange(StoreAnalysis store, String action) {
     return Fix.of(action).making(EditKind.CHANGE_CONTAINER, store.subject());
   }
@@ -31,9 +34,11 @@ public final class PlacementFixes {
   }
 
   /** Keeps members on different nodes. */
-  public static Fix spreadOverNodes(RuleSubject store, SpreadStrictness current, int members) {
+  public static Fix spreadOverNodes(
+      RuleSubject store, SpreadStrictness currentStrictness, int memberCount) {
     String action;
-    boolean antiAffinity = false;
+    boolean addsAntiAffinity = false;
+    // Swarm has no anti-affinity, and members that are pinned to a node would ignore it.
     if (store.fact(Attributes.ORCHESTRATOR).value().equals(Optional.of(Orchestrator.SWARM))
         || store
             .fact(Attributes.NODE_SPREAD)
@@ -43,38 +48,42 @@ public final class PlacementFixes {
     } else if (isOnContainerService(store)) {
       action =
           "Keep the members on different hosts; on ECS with EC2, add a distinctInstance placement constraint.";
-    } else if (current == SpreadStrictness.REQUIRED) {
-      action = "Set minDomains: " + members + " in the constraint on kubernetes.io/hostname.";
+    } else if (currentStrictness == SpreadStrictness.REQUIRED) {
+      // A required constraint without minDomains still allows all members on one node if there is
+      // no other.
+      action = "Set minDomains: " + memberCount + " in the constraint on kubernetes.io/hostname.";
     } else {
       action = "Require a podAntiAffinity on kubernetes.io/hostname that selects the members.";
-      antiAffinity = true;
+      addsAntiAffinity = true;
     }
     Fix fix =
         Fix.of(action)
-            .making(EditKind.SPREAD_OVER_NODES, store, Map.of("members", String.valueOf(members)));
-    return antiAffinity ? fix.changing(store.fact(Attributes.NODE_SPREAD), "required") : fix;
+            .making(
+                EditKind.SPREAD_OVER_NODES, store, Map.of("members", String.valueOf(memberCount)));
+    return addsAntiAffinity ? fix.changing(store.fact(Attributes.NODE_SPREAD), "required") : fix;
   }
 
   /** Spreads members where there are nodes for it. That never leaves a pod pending. */
-  public static Fix preferOtherNodes(StoreAnalysis store, int members) {
-    Fix required = spreadOverNodes(store.subject(), SpreadStrictness.NONE, members);
-    return required.changes().isEmpty()
-        ? required
+  public static Fix preferOtherNodes(StoreAnalysis store, int memberCount) {
+    Fix requiredSpread = spreadOverNodes(store.subject(), SpreadStrictness.NONE, memberCount);
+    // Only the anti-affinity comes with a change, and only it has a preferred form.
+    return requiredSpread.changes().isEmpty()
+        ? requiredSpread
         : podChange(
                 store,
                 "Add a preferred podAntiAffinity on kubernetes.io/hostname that selects the members.")
-            .or("Or require it, if at least " + members + " nodes can run them.")
+            .or("Or require it, if at least " + memberCount + " nodes can run them.")
             .changing(store.subject().fact(Attributes.NODE_SPREAD), "preferred");
   }
 
   /** Keeps members in three zones. */
   public static Fix spreadOverZones(RuleSubject store) {
-    String how =
+    String kubernetesHint =
         store.isManaged() || isOnContainerService(store)
             ? "."
             : "; in Kubernetes, with a topologySpreadConstraint on"
                 + " topology.kubernetes.io/zone (maxSkew: 1, minDomains: 3, DoNotSchedule).";
-    return Fix.of("Spread " + store.id() + " over 3 zones" + how)
+    return Fix.of("Spread " + store.id() + " over 3 zones" + kubernetesHint)
         .making(EditKind.SPREAD_OVER_ZONES, store);
   }
 

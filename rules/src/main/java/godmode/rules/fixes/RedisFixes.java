@@ -12,7 +12,10 @@ import java.util.Map;
 public final class RedisFixes {
   private RedisFixes() {}
 
-  /** With only one replica, the setting would block that replica after its promotion. */
+  /**
+   * Makes an isolated primary reject writes. It asks for 2 replicas, because with only one, the
+   * setting would block that replica after its promotion.
+   */
   static Fix fence(RuleSubject redis) {
     String key = SettingKeys.of(redis.fact(Attributes.MIN_REPLICAS_TO_WRITE), redis);
     return Fix.of(
@@ -26,11 +29,14 @@ public final class RedisFixes {
 
   /** Sets the quorum of running Sentinels, which rewrite their own configuration file. */
   public static Fix sentinelQuorum(Cluster redis, int quorum) {
-    Fact<Integer> current = redis.fact(Attributes.SENTINEL_QUORUM);
+    Fact<Integer> currentQuorum = redis.fact(Attributes.SENTINEL_QUORUM);
     return Fix.of(
-            "Set the quorum to " + quorum + current.key().map(" in "::concat).orElse("") + ".")
+            "Set the quorum to "
+                + quorum
+                + currentQuorum.key().map(" in "::concat).orElse("")
+                + ".")
         .making(EditKind.SET_SENTINEL_QUORUM, redis, Map.of("quorum", String.valueOf(quorum)))
-        .changing(current, quorum);
+        .changing(currentQuorum, quorum);
   }
 
   /** Adds Sentinels. */
@@ -41,6 +47,7 @@ public final class RedisFixes {
             .making(EditKind.SET_SENTINEL_QUORUM, redis, Map.of("quorum", "2"))
             .changing(redis.fact(Attributes.SENTINELS), 3);
     Fact<Integer> quorum = redis.fact(Attributes.SENTINEL_QUORUM);
+    // An unknown quorum has no value that an edit could replace.
     return quorum.value().orElse(2) == 2 ? fix : fix.changing(quorum, 2);
   }
 }

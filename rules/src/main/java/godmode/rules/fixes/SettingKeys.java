@@ -5,7 +5,7 @@ import godmode.core.design.RuleSubject;
 import godmode.core.fact.Fact;
 import godmode.rules.ProductLookup;
 
-/** The names under which people know their settings. */
+/** Finds the name under which users know a setting, for the text of a fix. */
 public final class SettingKeys {
   private SettingKeys() {}
 

@@ -25,13 +25,13 @@ public final class StorageFixes {
   /** Mounts a volume where there is none. It starts empty. */
   public static Fix addVolume(StoreAnalysis store) {
     RuleSubject subject = store.subject();
-    boolean docker =
+    boolean runsOnDocker =
         store.isOnOneHost()
             || subject
                 .fact(Attributes.ORCHESTRATOR)
                 .value()
                 .equals(Optional.of(Orchestrator.SWARM));
-    String volume = docker ? "a named volume" : "a PersistentVolumeClaim";
+    String volume = runsOnDocker ? "a named volume" : "a PersistentVolumeClaim";
     if (PlacementFixes.isOnContainerService(subject)) {
       volume = "a network volume that outlives the container";
     }
@@ -54,12 +54,12 @@ public final class StorageFixes {
   }
 
   /** Makes a store keep more copies of each item, in the way that its product does that. */
-  public static Fix raiseFactor(RuleSubject store, int value) {
+  public static Fix raiseFactor(RuleSubject store, int newFactor) {
     Fact<Integer> factor = store.fact(Attributes.REPLICATION_FACTOR);
     String product = ProductLookup.of(store).map(Technology::id).orElse("");
     return switch (product) {
       case "kafka" ->
-          KafkaFixes.raiseFactor(store, SettingKeys.of(factor, store), List.of(factor), value);
+          KafkaFixes.raiseFactor(store, SettingKeys.of(factor, store), List.of(factor), newFactor);
       case "minio" ->
           Fix.needsDecision(
                   "Move "
@@ -72,27 +72,28 @@ public final class StorageFixes {
       default ->
           (store.isManaged()
                   ? Fix.of("Give each shard of " + store.id() + " a replica.")
-                  : addCopies(store, product, value))
+                  : addCopies(store, product, newFactor))
               .making(EditKind.ADD_COPIES, store);
     };
   }
 
-  private static Fix addCopies(RuleSubject store, String product, int value) {
+  private static Fix addCopies(RuleSubject store, String product, int newFactor) {
     Fact<Integer> factor = store.fact(Attributes.REPLICATION_FACTOR);
     Optional<String> key =
         factor.isAbsent()
             ? factorSetting(store)
             : Optional.of(OPERATOR_FIELDS.getOrDefault(product, SettingKeys.of(factor, store)));
-    String members = "Run at least " + value + " members of " + store.id();
+    String runMembersPhrase = "Run at least " + newFactor + " members of " + store.id();
     if (key.isEmpty()) {
-      return Fix.of(members + " that each keep a copy.");
+      return Fix.of(runMembersPhrase + " that each keep a copy.");
     }
     // Where the files do not give the factor, it may be high enough and only lack the members.
     if (factor.isAbsent()) {
-      return Fix.of(members + ", with " + key.get() + " at " + value + " or more.");
+      return Fix.of(runMembersPhrase + ", with " + key.get() + " at " + newFactor + " or more.");
     }
-    return Fix.of("Set " + key.get() + " to " + value + ", on at least " + value + " members.")
-        .changing(factor, value);
+    return Fix.of(
+            "Set " + key.get() + " to " + newFactor + ", on at least " + newFactor + " members.")
+        .changing(factor, newFactor);
   }
 
   /** The server setting that gives the number of copies, if the product has one. */

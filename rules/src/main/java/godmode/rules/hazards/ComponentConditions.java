@@ -8,7 +8,12 @@ import godmode.core.review.SupportingFact;
 import java.util.List;
 import java.util.Optional;
 
-/** Evaluates conditions on the facts of a component: its size, version, storage and use. */
+/**
+ * Evaluates those conditions of a catalog hazard (a known harmful configuration of a product) that
+ * are about the facts of a component: its size, version, storage and use.
+ *
+ * @param evidence collects the facts that were used or are missing, for the finding
+ */
 record ComponentConditions(
     EffectiveSettings settings, NeighborConditions neighbors, EvaluationEvidence evidence) {
 
@@ -23,6 +28,7 @@ record ComponentConditions(
           case "voters" -> settings.voters().map(String::valueOf);
           default -> fact(name).value().map(String::valueOf);
         };
+    // "Written" asks only whether there is a value; the operand is true or false.
     if (condition.operator() == Operator.WRITTEN) {
       return ThreeValuedTruth.of(value.isPresent() == Boolean.parseBoolean(condition.operand()));
     }
@@ -44,10 +50,11 @@ record ComponentConditions(
   ThreeValuedTruth missing(String name) {
     Fact<?> fact = fact(name);
     MissingFact missing = MissingFact.among(List.of(fact)).get(0);
+    // If no file mentions the fact, asking for it is only a guess; an unreadable one is a real gap.
     return fact.isAbsent() ? evidence.speculative(missing) : evidence.unknown(missing);
   }
 
-  /** The fact of that name, or the one that its value is derived from. */
+  /** Returns the fact of that name. Without a separate number of voters, every member votes. */
   private Fact<?> fact(String name) {
     Fact<?> fact = settings.fact(name);
     return fact.isAbsent() && name.equals("voters") ? settings.fact("members") : fact;

@@ -7,7 +7,10 @@ import godmode.core.review.MissingFact;
 import java.util.List;
 import java.util.Optional;
 
-/** Evaluates conditions on the settings of one component, and records the evidence. */
+/**
+ * Evaluates the conditions of a catalog hazard (a known harmful configuration of a product) on the
+ * settings of one component, and records the evidence.
+ */
 record ConditionEvaluator(
     EffectiveSettings settings, ComponentConditions component, EvaluationEvidence evidence) {
 
@@ -19,10 +22,10 @@ record ConditionEvaluator(
     SettingValues values = settings.of(key);
     values.known().stream().findFirst().ifPresent(value -> evidence.show(key, value.text()));
     if (condition.operator() == Operator.WRITTEN) {
-      return written(condition, values);
+      return evaluateWritten(condition, values);
     }
     if (values.known().isEmpty()) {
-      return values.missing().map(evidence::unknown).orElseGet(() -> unset(condition));
+      return values.missing().map(evidence::unknown).orElseGet(() -> evaluateUnset(condition));
     }
     ThreeValuedTruth truth =
         switch (condition.operator()) {
@@ -40,18 +43,25 @@ record ConditionEvaluator(
         .orElse(truth);
   }
 
-  private ThreeValuedTruth unset(HazardCondition condition) {
+  /**
+   * Evaluates a condition on a setting without any value, which contains nothing and equals
+   * nothing.
+   */
+  private ThreeValuedTruth evaluateUnset(HazardCondition condition) {
     return ThreeValuedTruth.of(condition.operator() == Operator.EXCLUDES);
   }
 
-  private ThreeValuedTruth written(HazardCondition condition, SettingValues values) {
-    boolean written = settings.isWritten(condition.subject());
+  /**
+   * Evaluates whether a file sets the setting. That none does is unknown while a file is unread.
+   */
+  private ThreeValuedTruth evaluateWritten(HazardCondition condition, SettingValues values) {
+    boolean isWritten = settings.isWritten(condition.subject());
     if (Boolean.parseBoolean(condition.operand())) {
       values.known().forEach(evidence::add);
-      return ThreeValuedTruth.of(written);
+      return ThreeValuedTruth.of(isWritten);
     }
     evidence.add(settings.configuration());
-    return written
+    return isWritten
         ? ThreeValuedTruth.FALSE
         : settings.unread(condition.subject()).map(evidence::unknown).orElse(ThreeValuedTruth.TRUE);
   }
@@ -73,40 +83,47 @@ record ConditionEvaluator(
     return result;
   }
 
-  /** A value that is written once applies to all members; otherwise each place is one member. */
+  /**
+   * Evaluates whether a flag is on for at most so many members. A value that is written once
+   * applies to all members; otherwise each place is one member.
+   */
   private ThreeValuedTruth onAtMost(HazardCondition condition, SettingValues values) {
-    List<SettingValues.Value> on =
+    List<SettingValues.Value> enabledValues =
         values.known().stream()
             .filter(it -> BooleanSettingParser.of(it.text()).orElse(false))
             .toList();
-    if (on.isEmpty()) {
+    if (enabledValues.isEmpty()) {
       return ThreeValuedTruth.FALSE;
     }
-    on.forEach(evidence::add);
-    Optional<Integer> count =
-        values.isOnce() ? settings.members() : Optional.of(SettingValues.places(on));
-    count.ifPresent(n -> evidence.show(condition.subject(), "" + n));
-    return count.map(n -> compare("" + n, condition)).orElseGet(() -> component.missing("members"));
+    enabledValues.forEach(evidence::add);
+    Optional<Integer> enabledMembers =
+        values.isOnce() ? settings.members() : Optional.of(SettingValues.places(enabledValues));
+    enabledMembers.ifPresent(count -> evidence.show(condition.subject(), "" + count));
+    return enabledMembers
+        .map(count -> compare("" + count, condition))
+        .orElseGet(() -> component.missing("members"));
   }
 
   /** The operand is a constant, another setting, {@code members} or {@code majority}. */
   private ThreeValuedTruth compare(String value, HazardCondition condition) {
-    String name = condition.operand();
-    if (name.equals("members") || name.equals("majority")) {
-      Optional<Integer> n = name.equals("members") ? settings.members() : settings.majority();
-      return n.map(it -> compare(value, condition, List.of("" + it)))
+    String operand = condition.operand();
+    if (operand.equals("members") || operand.equals("majority")) {
+      Optional<Integer> threshold =
+          operand.equals("members") ? settings.members() : settings.majority();
+      return threshold
+          .map(it -> compare(value, condition, List.of("" + it)))
           .orElseGet(() -> component.missing("members"));
     }
-    if (!condition.operator().isComparison() || settings.technology().setting(name).isEmpty()) {
+    if (!condition.operator().isComparison() || settings.technology().setting(operand).isEmpty()) {
       return compare(value, condition, condition.operands());
     }
-    SettingValues other = settings.of(name);
-    if (other.missing().isPresent() || other.known().isEmpty()) {
-      return other.missing().map(evidence::unknown).orElse(ThreeValuedTruth.FALSE);
+    SettingValues otherSetting = settings.of(operand);
+    if (otherSetting.missing().isPresent() || otherSetting.known().isEmpty()) {
+      return otherSetting.missing().map(evidence::unknown).orElse(ThreeValuedTruth.FALSE);
     }
-    other.known().forEach(evidence::add);
-    evidence.show(name, other.known().get(0).text());
-    return compare(value, condition, List.of(other.known().get(0).text()));
+    otherSetting.known().forEach(evidence::add);
+    evidence.show(operand, otherSetting.known().get(0).text());
+    return compare(value, condition, List.of(otherSetting.known().get(0).text()));
   }
 
   private ThreeValuedTruth compare(String value, HazardCondition condition, List<String> operands) {

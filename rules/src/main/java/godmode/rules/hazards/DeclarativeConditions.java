@@ -13,7 +13,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Evaluates the conditions that all declarative rules share. */
+/**
+ * The shared implementation of the rules that the catalog defines as data. It delegates to the
+ * definition that {@link #rule} returns.
+ */
 interface DeclarativeConditions extends DataDefinedRule {
   DeclarativeRule rule();
 
