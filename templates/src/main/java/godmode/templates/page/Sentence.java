@@ -10,7 +10,10 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Builds the text of a {@link Statement}. All text that is added is escaped. */
+/**
+ * Builds the Markdown of a {@link Statement}, which is a sentence or table cell of the CAP
+ * analysis. All text that is added is escaped.
+ */
 final class Sentence {
   /**
    * Text that can stand between backticks, where nothing can be escaped. It cannot end a table cell
@@ -22,23 +25,28 @@ final class Sentence {
   private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|[/$]?\\w(?:[\\w.:/@=-]*\\w)?");
 
   private final Record fact;
+
+  /** The locations of the evidence; links lead to the first. */
   private final List<SourceLocation> places;
-  private final String up;
+
+  private final String pathToRoot;
   private final int namesMax;
   private final ShortNames shortNames;
   private final Predicate<String> isStore;
   private final StringBuilder markdown = new StringBuilder();
-  private Collection<String> components = List.of();
+  private Collection<String> componentsShownAsCode = List.of();
 
   /**
-   * @param up the way from the page to the reviewed directory
-   * @param namesMax the length from which a list of names is cut
-   * @param isStore tells the names that a list keeps if it is cut
+   * Starts a sentence about a fact.
+   *
+   * @param pathToRoot the relative path from the page to the reviewed directory
+   * @param namesMax the length above which a list of names is cut
+   * @param isStore identifies stores, which a cut list shows first
    */
   Sentence(
       Record fact,
       List<SourceLocation> places,
-      String up,
+      String pathToRoot,
       int namesMax,
       ShortNames shortNames,
       Predicate<String> isStore) {
@@ -47,7 +55,7 @@ final class Sentence {
     this.namesMax = namesMax;
     this.fact = fact;
     this.places = places;
-    this.up = up;
+    this.pathToRoot = pathToRoot;
   }
 
   Sentence text(String text) {
@@ -62,11 +70,12 @@ final class Sentence {
   /** Text of a rule or the catalog, in which backticks mark code. */
   Sentence prose(String text) {
     String[] parts = text.split("`", -1);
+    // An even number of parts means that a backtick is unmatched.
     if (parts.length % 2 == 0) {
       return text(text);
     }
     for (int i = 0; i < parts.length; i += 2) {
-      marked(parts[i]);
+      appendMarkingComponents(parts[i]);
       if (i + 1 < parts.length) {
         code(parts[i + 1]);
       }
@@ -76,34 +85,35 @@ final class Sentence {
 
   /** From here on, prose and bold text show these names as code, as lists of names do. */
   Sentence marking(Collection<String> ids) {
-    components = ids;
+    componentsShownAsCode = ids;
     return this;
   }
 
-  private void marked(String text) {
+  private void appendMarkingComponents(String text) {
     int start = 0;
     for (MatchResult word : WORD.matcher(text).results().toList()) {
-      if (components.contains(word.group())) {
-        part(text.substring(start, word.start())).code(word.group());
+      if (componentsShownAsCode.contains(word.group())) {
+        textIfNotEmpty(text.substring(start, word.start())).code(word.group());
         start = word.end();
       }
     }
-    part(text.substring(start));
+    textIfNotEmpty(text.substring(start));
   }
 
-  private Sentence part(String text) {
+  private Sentence textIfNotEmpty(String text) {
     return text.isEmpty() ? this : text(text);
   }
 
   Sentence bold(String text) {
     markdown.append("**");
-    marked(text.strip());
+    appendMarkingComponents(text.strip());
     markdown.append("**");
     return this;
   }
 
-  Sentence code(String written) {
-    String text = shortNames.of(written);
+  Sentence code(String name) {
+    String text = shortNames.of(name);
+    // A component that is described in words instead of by its id is not set as code.
     if (!SharedPhrases.component(text).equals(text)) {
       return text(SharedPhrases.component(text));
     }
@@ -119,21 +129,21 @@ final class Sentence {
     return names(names, "and");
   }
 
-  Sentence names(List<String> all, String conjunction) {
-    int shown = all.size() <= namesMax ? all.size() : namesMax - 1;
+  Sentence names(List<String> allNames, String conjunction) {
+    int shownCount = allNames.size() <= namesMax ? allNames.size() : namesMax - 1;
     List<String> names =
-        shown == all.size()
-            ? all
-            : all.stream().sorted(Comparator.comparing(it -> !isStore.test(it))).toList();
-    for (int i = 0; i < shown; i++) {
+        shownCount == allNames.size()
+            ? allNames
+            : allNames.stream().sorted(Comparator.comparing(it -> !isStore.test(it))).toList();
+    for (int i = 0; i < shownCount; i++) {
       text(i == 0 ? "" : i == names.size() - 1 ? " " + conjunction + " " : ", ").code(names.get(i));
     }
-    return shown == names.size()
+    return shownCount == names.size()
         ? this
-        : text(" " + conjunction + " " + (names.size() - shown) + " more");
+        : text(" " + conjunction + " " + (names.size() - shownCount) + " more");
   }
 
-  /** Text that leads to the first place. */
+  /** Adds text that links to the first piece of evidence. */
   Sentence linked(String text) {
     if (places.isEmpty()) {
       return text(text);
@@ -149,16 +159,16 @@ final class Sentence {
 
   private Sentence link(String text, String target) {
     markdown.append('[').append(UntrustedTextEscaper.markdown(text)).append("](");
-    markdown.append(up).append(target).append(')');
+    markdown.append(pathToRoot).append(target).append(')');
     return this;
   }
 
-  /** The first place in parentheses, without its folder. */
+  /** Adds the location of the first piece of evidence in parentheses, if there is one. */
   Sentence cited() {
     return places.isEmpty() ? this : text(" (").place().text(")");
   }
 
-  /** The first place, without its folder. */
+  /** Adds a link such as {@code compose.yaml:12} to the first piece of evidence. */
   Sentence place() {
     SourceLocation place = places.get(0);
     return linked(place.file().substring(place.file().lastIndexOf('/') + 1) + ":" + place.line());

@@ -27,32 +27,38 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What positive evidence shows to be safe, the most valuable first. */
+/**
+ * Writes the statements of the CAP analysis about what the files prove to be safe, such as a store
+ * that survives the loss of a zone. The most valuable come first.
+ */
 final class SoundParts {
-  private static final Set<Orchestrator> CONTAINERS =
+  private static final Set<Orchestrator> CONTAINER_PLATFORMS =
       EnumSet.of(Orchestrator.COMPOSE, Orchestrator.SWARM, Orchestrator.KUBERNETES);
 
   private final PageContext page;
 
-  private final List<String> described;
+  private final List<String> storesInTable;
 
   /**
-   * @param described the stores whose failures a table already shows
+   * @param storesInTable the stores whose failures a table already shows
    */
-  SoundParts(PageContext page, List<String> described) {
-    this.described = described;
+  SoundParts(PageContext page, List<String> storesInTable) {
+    this.storesInTable = storesInTable;
     this.page = page;
   }
 
   List<Statement> statements() {
-    List<StoreAnalysis> inZones = surviving(Fault.ZONE);
-    List<StoreAnalysis> replicated =
-        surviving(Fault.MEMBER).stream().filter(it -> !isAmong(it, inZones)).toList();
+    List<StoreAnalysis> survivingZoneLoss = surviving(Fault.ZONE);
+    List<StoreAnalysis> survivingOnlyMemberLoss =
+        surviving(Fault.MEMBER).stream().filter(it -> !isAmong(it, survivingZoneLoss)).toList();
     return Stream.of(
-            ofStores(
-                inZones, Fault.ZONE, "survives the loss of a zone", "survive the loss of a zone"),
-            ofStores(
-                replicated,
+            storesStatement(
+                survivingZoneLoss,
+                Fault.ZONE,
+                "survives the loss of a zone",
+                "survive the loss of a zone"),
+            storesStatement(
+                survivingOnlyMemberLoss,
                 Fault.MEMBER,
                 "survives the loss of an instance",
                 "survive the loss of an instance"),
@@ -61,8 +67,8 @@ final class SoundParts {
             backups(StoreRecovery.Backup.PERIODIC),
             deliveries(Guarantee.EFFECTIVELY_ONCE, " safe to repeat"),
             deliveries(Guarantee.AT_LEAST_ONCE, " delivered at least once"),
-            ofStores(
-                onVolumes(),
+            storesStatement(
+                databasesOnVolumes(),
                 Fault.RESTART,
                 "keeps its data on a volume",
                 "keep their data on volumes"))
@@ -81,6 +87,7 @@ final class SoundParts {
   private Optional<Statement> replicatedServices() {
     List<Service> services =
         page.design().services().stream()
+            // Several instances on one Compose host all fail with that host.
             .filter(it -> page.isNeeded(it.id()) && page.isDeployed(it) && !page.isOnOneHost())
             .filter(
                 it -> it.fact(Attributes.MEMBERS).value().filter(count -> count > 1).isPresent())
@@ -109,23 +116,28 @@ final class SoundParts {
 
   private List<StoreAnalysis> surviving(Fault fault) {
     return page.stores().stream()
+        // A store with one member has no replica to credit.
         .filter(it -> page.isNeeded(it.component()) && !it.members().is(1))
-        .filter(it -> !described.contains(it.component()) && !PageContext.isServerless(it))
+        // It is no news that a serverless store such as S3 survives.
+        .filter(it -> !storesInTable.contains(it.component()) && !PageContext.isServerless(it))
         .filter(it -> isHarmless(it, fault))
         .toList();
   }
 
-  /** A broker's disk holds only what its clients send as persistent, so it proves nothing. */
-  private List<StoreAnalysis> onVolumes() {
+  /**
+   * Returns the databases in containers whose data survives a restart. Brokers are left out,
+   * because their disks hold only what clients send as persistent.
+   */
+  private List<StoreAnalysis> databasesOnVolumes() {
     return page.stores().stream()
         .filter(
-            it ->
-                it.subject() instanceof Cluster store
+            analysis ->
+                analysis.subject() instanceof Cluster store
                     && !store.isManaged()
                     && store
                         .fact(Attributes.ORCHESTRATOR)
                         .value()
-                        .filter(CONTAINERS::contains)
+                        .filter(CONTAINER_PLATFORMS::contains)
                         .isPresent()
                     && store.type() == ComponentType.DATABASE)
         .filter(it -> it.storage().matches(Storage::survivesRestart))
@@ -140,9 +152,12 @@ final class SoundParts {
         .isPresent();
   }
 
-  /** A volume is no comfort if the store, or a client that drops its tables, loses the data. */
+  /**
+   * Whether the store or one of its clients has a risk of losing all data, even a dismissed one. A
+   * volume does not help against a client that drops its tables.
+   */
   private boolean isAtRisk(String store) {
-    List<String> involved =
+    List<String> storeAndClients =
         Stream.concat(
                 Stream.of(store), page.design().linksTo(store).stream().map(DependencyLink::source))
             .toList();
@@ -151,11 +166,11 @@ final class SoundParts {
                 .filter(it -> it.damage() == Risk.Damage.ALL_DATA)
                 .map(Risk::components),
             DismissedRisk.allOf(page.review().declared()).stream().map(DismissedRisk::components))
-        .anyMatch(it -> !Collections.disjoint(it, involved));
+        .anyMatch(it -> !Collections.disjoint(it, storeAndClients));
   }
 
-  private Optional<Statement> ofStores(
-      List<StoreAnalysis> stores, Fault fault, String ofOne, String ofSeveral) {
+  private Optional<Statement> storesStatement(
+      List<StoreAnalysis> stores, Fault fault, String singularPredicate, String pluralPredicate) {
     return stores.stream()
         .findFirst()
         .map(
@@ -163,7 +178,7 @@ final class SoundParts {
               FailureOutcome outcome = first.outcome(fault).orElseThrow();
               return page.about(outcome, outcome.evidence(), first.component())
                   .names(stores.stream().map(StoreAnalysis::component).toList())
-                  .text(" " + (stores.size() == 1 ? ofOne : ofSeveral))
+                  .text(" " + (stores.size() == 1 ? singularPredicate : pluralPredicate))
                   .cited()
                   .end();
             });
@@ -182,6 +197,7 @@ final class SoundParts {
                   stores.stream()
                       .map(it -> it.made().isEmpty() ? "" : it.made().get(0).retention())
                       .collect(Collectors.toSet());
+              // One sentence covers all stores, so it names a retention only if they share it.
               String retention = retentions.size() == 1 ? retentions.iterator().next() : "";
               return page.about(first, first.evidence(), first.component())
                   .names(stores.stream().map(StoreRecovery::component).toList())
@@ -198,23 +214,26 @@ final class SoundParts {
 
   /** The channels on which all paths are known from end to end, and have this guarantee. */
   private Optional<Statement> deliveries(Guarantee guarantee, String predicate) {
-    List<Delivery> all = page.analysis().deliveries();
-    List<Delivery> sound =
-        all.stream()
+    List<Delivery> allDeliveries = page.analysis().deliveries();
+    List<Delivery> soundDeliveries =
+        allDeliveries.stream()
             .filter(it -> !it.path().channel().isEmpty() && it.notFound().isEmpty())
             .filter(
-                it ->
-                    all.stream()
-                        .filter(other -> other.path().channel().equals(it.path().channel()))
-                        .allMatch(other -> other.guarantee() == guarantee))
+                delivery ->
+                    allDeliveries.stream()
+                        .filter(
+                            sameChannel ->
+                                sameChannel.path().channel().equals(delivery.path().channel()))
+                        .allMatch(sameChannel -> sameChannel.guarantee() == guarantee))
             .toList();
-    return sound.stream()
+    return soundDeliveries.stream()
         .findFirst()
         .map(
             first ->
                 page.about(first, first.path().ends().stream().map(ChannelEnd::at).toList())
                     .text("Messages on ")
-                    .names(sound.stream().map(it -> it.path().channel()).distinct().toList())
+                    .names(
+                        soundDeliveries.stream().map(it -> it.path().channel()).distinct().toList())
                     .text(" are" + predicate)
                     .cited()
                     .end());

@@ -17,40 +17,47 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What failures do inside the stores about which the table of outages is silent: those with
- * replicas, and those that no function is known to need. Equal rows and columns are folded.
+ * Builds the table of what each fault does inside a store. It covers the stores that the table of
+ * outages does not explain: those with replicas, and those that no function is known to need. Equal
+ * rows and equal columns are merged.
  */
 final class StoreTable {
   private final PageContext page;
   private final List<Fault> faults;
+
+  /** The rows: each holds the stores with the same product and the same outcomes. */
   private final List<List<StoreAnalysis>> groups;
 
   StoreTable(PageContext page) {
     this.page = page;
     List<StoreAnalysis> stores =
         page.stores().stream()
-            .filter(it -> cell(it, Fault.MEMBER).isPresent() && isTelling(it))
+            .filter(it -> knownOutcome(it, Fault.MEMBER).isPresent() && isWorthARow(it))
+            // Stores of record come first, because the table may be cut.
             .sorted(Comparator.comparing(it -> !page.holdsRecords(it.component())))
             .toList();
     boolean hasZones = page.analysis().faults().contains(Fault.ZONE) && !page.isOnOneHost();
     this.faults =
         Stream.of(Fault.MEMBER, Fault.ZONE, Fault.PARTITION)
             .filter(it -> it != Fault.ZONE || hasZones)
-            .filter(it -> stores.stream().anyMatch(store -> cell(store, it).isPresent()))
+            .filter(it -> stores.stream().anyMatch(store -> knownOutcome(store, it).isPresent()))
             .toList();
-    Map<List<Object>, List<StoreAnalysis>> alike = new LinkedHashMap<>();
+    Map<List<Object>, List<StoreAnalysis>> storesByProductAndEffects = new LinkedHashMap<>();
     for (StoreAnalysis store : stores) {
-      alike
+      storesByProductAndEffects
           .computeIfAbsent(
               List.of(product(store), faults.stream().map(it -> effect(store, it)).toList()),
               unused -> new ArrayList<>())
           .add(store);
     }
-    this.groups = List.copyOf(alike.values());
+    this.groups = List.copyOf(storesByProductAndEffects.values());
   }
 
-  /** Nobody needs to be told that a single container stops when it fails, or that S3 does not. */
-  private boolean isTelling(StoreAnalysis store) {
+  /**
+   * Leaves out the obvious: that a single container stops when it fails, and that S3 does not.
+   * Without known functions there is no table of outages, so these stores are listed too.
+   */
+  private boolean isWorthARow(StoreAnalysis store) {
     if (PageContext.isServerless(store)) {
       return page.functions().isEmpty();
     }
@@ -62,7 +69,7 @@ final class StoreTable {
     return store.members().value().filter(it -> it > 1).isPresent();
   }
 
-  /** Those in a table of this length. */
+  /** Returns the stores that a table with this many rows shows. */
   List<String> components(int rowsMax) {
     return groups.stream()
         .limit(rowsMax)
@@ -72,22 +79,22 @@ final class StoreTable {
   }
 
   PageTable table(int rowsMax) {
-    List<List<StoreAnalysis>> shown = groups.stream().limit(rowsMax).toList();
-    Map<List<String>, List<Fault>> alike = new LinkedHashMap<>();
+    List<List<StoreAnalysis>> shownGroups = groups.stream().limit(rowsMax).toList();
+    Map<List<String>, List<Fault>> faultsByEffects = new LinkedHashMap<>();
     for (Fault fault : faults) {
-      List<String> effects = shown.stream().map(it -> effect(it.get(0), fault)).toList();
+      List<String> effects = shownGroups.stream().map(it -> effect(it.get(0), fault)).toList();
       if (effects.stream().anyMatch(it -> !it.isEmpty())) {
-        alike.computeIfAbsent(effects, unused -> new ArrayList<>()).add(fault);
+        faultsByEffects.computeIfAbsent(effects, unused -> new ArrayList<>()).add(fault);
       }
     }
-    List<Fault> columns = alike.values().stream().map(it -> it.get(0)).toList();
+    List<Fault> columns = faultsByEffects.values().stream().map(it -> it.get(0)).toList();
     return new PageTable(
         "store",
-        alike.values().stream().map(StoreTable::head).toList(),
-        shown.stream().map(group -> row(group, columns)).toList());
+        faultsByEffects.values().stream().map(StoreTable::columnHeading).toList(),
+        shownGroups.stream().map(group -> row(group, columns)).toList());
   }
 
-  private static String head(List<Fault> faults) {
+  private static String columnHeading(List<Fault> faults) {
     return "if "
         + SharedPhrases.joined(
             faults.stream().map(it -> FaultWords.of(it).title()).toList(), " or ");
@@ -107,11 +114,11 @@ final class StoreTable {
     String previous = "";
     for (Fault fault : columns) {
       String effect = effect(first, fault);
-      String words = effect.equals(previous) ? "the same" : effect;
+      String cellText = effect.equals(previous) ? "the same" : effect;
       row.add(
-          cell(first, fault)
+          knownOutcome(first, fault)
               .map(it -> page.about(it.outcome(), it.outcome().evidence(), first.component()))
-              .map(it -> it.text(words).cell()));
+              .map(it -> it.text(cellText).cell()));
       previous = effect;
     }
     return row;
@@ -123,11 +130,17 @@ final class StoreTable {
 
   /** Empty if it is unknown, or the fault does not apply. */
   private String effect(StoreAnalysis store, Fault fault) {
-    return cell(store, fault).map(it -> it.effect(forWhom(store, fault))).orElse("");
+    return knownOutcome(store, fault)
+        .map(it -> it.effect(clientRestriction(store, fault)))
+        .orElse("");
   }
 
-  /** A store that goes on helps only the clients that reach the members that do. */
-  private String forWhom(StoreAnalysis store, Fault fault) {
+  /**
+   * Returns the words that restrict a good outcome to the clients that can reach a surviving
+   * member.
+   */
+  private String clientRestriction(StoreAnalysis store, Fault fault) {
+    // The provider's endpoint leads every client to a working member.
     if (store.subject().isManaged() || PageContext.isServerless(store)) {
       return "";
     }
@@ -135,18 +148,20 @@ final class StoreTable {
       boolean hasVoters = store.replication().voters().matches(it -> it > 1);
       return hasVoters ? " on the majority side" : " on one side";
     }
-    List<Optional<Integer>> known =
+    List<Optional<Integer>> membersKnownByClients =
         page.design().linksTo(store.component()).stream()
             .map(it -> it.fact(Attributes.KNOWN_MEMBERS).value())
             .toList();
     // Compose gives each member a name of its own, and no address that leads to a live one.
-    boolean mayKnowOne =
-        known.contains(Optional.of(1))
-            || (store.isOnOneHost() && (known.isEmpty() || known.contains(Optional.empty())));
-    return mayKnowOne ? " only for clients that know another member" : "";
+    boolean clientMayKnowOnlyOneMember =
+        membersKnownByClients.contains(Optional.of(1))
+            || (store.isOnOneHost()
+                && (membersKnownByClients.isEmpty()
+                    || membersKnownByClients.contains(Optional.empty())));
+    return clientMayKnowOnlyOneMember ? " only for clients that know another member" : "";
   }
 
-  private static Optional<FaultDescription> cell(StoreAnalysis store, Fault fault) {
+  private static Optional<FaultDescription> knownOutcome(StoreAnalysis store, Fault fault) {
     return FaultDescription.of(store, fault).filter(it -> !it.isUnknown());
   }
 }

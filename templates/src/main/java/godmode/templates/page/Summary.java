@@ -17,7 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The opening of the page: what is broken, what users can lose, and what stops them. */
+/**
+ * Writes the opening of the CAP analysis: what is broken, what users can lose, and what stops them.
+ * A function is something that users do, such as "place an order". A gap is a requirement that is
+ * broken or at risk.
+ */
 final class Summary {
   private static final int WEAK_POINTS_MAX = 3;
   private static final int FUNCTIONS_MAX = 3;
@@ -36,7 +40,7 @@ final class Summary {
             widestOutage(),
             oneHost(),
             smallestFault(),
-            restores())
+            missingBackups())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -46,6 +50,7 @@ final class Summary {
   }
 
   private Optional<Statement> brokenToday() {
+    // A risk without a trigger needs no fault: it does its damage already.
     return page.risks().stream()
         .filter(it -> it.trigger() == Risk.Trigger.NONE && it.certain())
         .findFirst()
@@ -76,38 +81,41 @@ final class Summary {
   }
 
   /**
-   * The greatest risk to stored data, unless the worst gap tells of it. The files do not show how
-   * much a single message matters, so a cause in one handler opens no page.
+   * Returns the greatest risk if it damages data and the worst gap does not cover it. Risks in the
+   * code of one handler are skipped, because the files do not show how much a single message
+   * matters.
    */
   private Optional<Risk> worstLoss() {
     return page.risks().stream()
         .filter(it -> it.trigger() != Risk.Trigger.NONE && !FixList.isInMessageCode(page, it))
         .limit(1)
+        // Damages are ordered from worst to least, and those before an outage concern data.
         .filter(it -> it.damage().compareTo(Risk.Damage.FULL_OUTAGE) < 0)
         .filter(it -> it.damage() != Risk.Damage.LOST_MESSAGES || it.certain())
+        // A loss of data counts only in a store of record, or in one that a function needs.
         .filter(
-            it ->
-                it.damage().compareTo(Risk.Damage.LOST_MESSAGES) > 0
-                    || it.components().stream()
+            risk ->
+                risk.damage().compareTo(Risk.Damage.LOST_MESSAGES) > 0
+                    || risk.components().stream()
                         .anyMatch(id -> page.holdsRecords(id) || page.isNeeded(id)))
         .findFirst()
         .filter(it -> page.gaps().stream().limit(1).noneMatch(gap -> FixList.settles(it, gap)));
   }
 
   private Statement loss(Risk risk) {
-    boolean isOfBackups = risk.damage() == Risk.Damage.NO_RESTORE;
+    boolean isAboutBackups = risk.damage() == Risk.Damage.NO_RESTORE;
     String cause = risk.text().cause();
-    List<String> alike = alike(risk);
+    List<String> similarStores = storesEmptiedAlike(risk);
     return about(risk)
         .prose(page.capitalized(risk.text().headline()))
-        .prose(isOfBackups && !cause.isEmpty() ? ": " + cause : "")
-        .text(alike.isEmpty() ? "" : alike.size() == 1 ? ". So does " : ". So do ")
-        .names(alike)
+        .prose(isAboutBackups && !cause.isEmpty() ? ": " + cause : "")
+        .text(similarStores.isEmpty() ? "" : similarStores.size() == 1 ? ". So does " : ". So do ")
+        .names(similarStores)
         .end();
   }
 
   /** The other stores that an ordinary fault empties in the same way. */
-  private List<String> alike(Risk risk) {
+  private List<String> storesEmptiedAlike(Risk risk) {
     return page.risks().stream()
         .filter(it -> it.damage() == Risk.Damage.ALL_DATA)
         .filter(it -> it.equals(risk) || FixList.emptiesAlike(page, it, risk))
@@ -123,41 +131,48 @@ final class Summary {
         .filter(it -> it.trigger() != Risk.Trigger.NONE && !FixList.isInMessageCode(page, it))
         .findFirst()
         .filter(
-            it ->
-                it.damage() == Risk.Damage.FULL_OUTAGE || it.damage() == Risk.Damage.PARTIAL_OUTAGE)
+            risk ->
+                risk.damage() == Risk.Damage.FULL_OUTAGE
+                    || risk.damage() == Risk.Damage.PARTIAL_OUTAGE)
         .filter(
             unused ->
                 page.gaps().isEmpty() && smallestFault().isEmpty() && widestOutage().isEmpty())
         .map(
-            it ->
-                about(it)
-                    .prose(page.capitalized(it.text().headline()))
-                    .prose(it.text().cause().isEmpty() ? "" : ": " + it.text().cause())
+            risk ->
+                about(risk)
+                    .prose(page.capitalized(risk.text().headline()))
+                    .prose(risk.text().cause().isEmpty() ? "" : ": " + risk.text().cause())
                     .end());
   }
 
   /** The components whose outage certainly stops the most functions. */
   private Optional<Statement> widestOutage() {
-    Map<List<String>, List<String>> byStopped = new LinkedHashMap<>();
+    Map<List<String>, List<String>> componentsByStoppedFunctions = new LinkedHashMap<>();
     page.functions().stream()
         .flatMap(it -> page.needs(it).stream())
         .map(ComponentNeed::component)
         .distinct()
         .forEach(
             id ->
-                byStopped
+                componentsByStoppedFunctions
                     .computeIfAbsent(
                         stoppedBy(id).stream().map(FunctionBehavior::name).toList(),
                         unused -> new ArrayList<>())
                     .add(id));
-    return byStopped.entrySet().stream()
-        .filter(it -> it.getKey().size() > 1 || isOfOnlyFunction(it.getKey(), it.getValue()))
+    return componentsByStoppedFunctions.entrySet().stream()
+        .filter(
+            it ->
+                it.getKey().size() > 1
+                    || stopsOnlyFunctionWithDependencies(it.getKey(), it.getValue()))
         .max(Comparator.comparingInt(it -> it.getKey().size()))
         .map(it -> outage(it.getValue()));
   }
 
-  /** That a function stops with its own service is not worth a sentence. */
-  private boolean isOfOnlyFunction(List<String> stopped, List<String> components) {
+  /**
+   * Whether several components stop the system's only function. That it stops with its own service
+   * alone is not worth a sentence.
+   */
+  private boolean stopsOnlyFunctionWithDependencies(List<String> stopped, List<String> components) {
     return page.functions().size() == 1 && !stopped.isEmpty() && components.size() > 1;
   }
 
@@ -167,28 +182,36 @@ final class Summary {
         stopped.stream()
             .flatMap(it -> components.stream().flatMap(id -> it.need(id).stream()))
             .toList();
-    boolean isWhole = needs.stream().allMatch(it -> it.extent() == ComponentNeed.Extent.ALL);
+    boolean stopsCompletely =
+        needs.stream().allMatch(it -> it.extent() == ComponentNeed.Extent.ALL);
     return page.about(needs.get(0), needs.get(0).step().evidence(), components.get(0))
         .text("An outage of ")
         .names(components, "or")
-        .text(" stops " + names(stopped) + (isWhole ? "" : ", at least in part"))
+        .text(
+            " stops " + describeFunctions(stopped) + (stopsCompletely ? "" : ", at least in part"))
         .end();
   }
 
-  /** The table has the names of many functions, and the system may have more than it shows. */
-  private String names(List<FunctionBehavior> some) {
-    int all = page.functions().size();
-    return some.size() > FUNCTIONS_MAX && some.size() < all
-        ? some.size() + " of the " + all + " functions below"
-        : page.names(some, "every function below");
+  /**
+   * Names the functions, or counts them if they are many. It says "below" because the system may
+   * have more functions than the table shows.
+   */
+  private String describeFunctions(List<FunctionBehavior> functions) {
+    int totalCount = page.functions().size();
+    return functions.size() > FUNCTIONS_MAX && functions.size() < totalCount
+        ? functions.size() + " of the " + totalCount + " functions below"
+        : page.names(functions, "every function below");
   }
 
   private List<FunctionBehavior> stoppedBy(String component) {
     return page.functions().stream()
         .filter(
-            it ->
-                it.need(component)
+            function ->
+                function
+                    .need(component)
                     .filter(need -> need.certain() && need.effect() == ComponentNeed.Effect.STOPS)
+                    // Services cache the keys of a token issuer, so its outage stops nothing at
+                    // once.
                     .filter(need -> !need.isForTokens())
                     .isPresent())
         .toList();
@@ -208,6 +231,7 @@ final class Summary {
   /** The smaller of a node and a zone whose loss certainly stops a function. */
   private Optional<Statement> smallestFault() {
     return Stream.of(Fault.NODE, Fault.ZONE)
+        // On a single host, the sentence about Compose already says this.
         .filter(unused -> !page.isOnOneHost())
         .flatMap(it -> stoppedBy(it).stream())
         .findFirst();
@@ -228,7 +252,7 @@ final class Summary {
         .map(
             first ->
                 page.about(first, first.evidence(), first.component())
-                    .text("The loss of one " + fault + " can stop " + names(stopped))
+                    .text("The loss of one " + fault + " can stop " + describeFunctions(stopped))
                     .text(". Weak points include ")
                     .names(
                         impacts.stream()
@@ -240,25 +264,27 @@ final class Summary {
   }
 
   /** Whether the sentence about the worst gap or the greatest loss is about a missing backup. */
-  private boolean tellsOfBackups() {
-    Stream<Risk> ofGap =
+  private boolean alreadyMentionsBackups() {
+    Stream<Risk> risksOfWorstGap =
         page.risks().stream()
             .filter(it -> page.gaps().stream().limit(1).anyMatch(gap -> FixList.settles(it, gap)));
-    return Stream.concat(ofGap, worstLoss().stream())
+    return Stream.concat(risksOfWorstGap, worstLoss().stream())
         .anyMatch(it -> it.damage() == Risk.Damage.NO_RESTORE);
   }
 
-  private Optional<Statement> restores() {
+  /** States that no store has a backup. */
+  private Optional<Statement> missingBackups() {
     List<StoreRecovery> stores = page.analysis().recovery();
     return stores.stream()
         .findFirst()
         .filter(unused -> stores.stream().allMatch(it -> it.made().isEmpty()))
+        // A backup setting with an unknown value may be switched on.
         .filter(
             unused ->
                 stores.stream()
                     .flatMap(it -> it.methods().stream())
                     .noneMatch(it -> it.mode() == Precaution.Mode.UNKNOWN))
-        .filter(unused -> !tellsOfBackups())
+        .filter(unused -> !alreadyMentionsBackups())
         .map(
             first ->
                 page.about(first, first.evidence(), first.component())

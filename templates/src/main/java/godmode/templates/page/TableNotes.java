@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What the table of outages rests on besides the files, and what has no row in it. */
+/**
+ * Writes the notes below the table of outages: which rows include answers from the design record,
+ * and which components have no row because services need them only at startup.
+ */
 final class TableNotes {
   private static final Set<ComponentType> READ_AT_START =
       EnumSet.of(ComponentType.CONFIG_SERVER, ComponentType.DISCOVERY);
@@ -22,21 +25,21 @@ final class TableNotes {
   }
 
   List<Statement> statements() {
-    return Stream.of(answers(), start()).flatMap(Optional::stream).toList();
+    return Stream.of(answersNote(), startupNote()).flatMap(Optional::stream).toList();
   }
 
-  private Optional<Statement> answers() {
-    List<FunctionBehavior> answered =
+  private Optional<Statement> answersNote() {
+    List<FunctionBehavior> functionsWithAnswers =
         page.functions().stream()
             .filter(it -> !it.function().answers().places().isEmpty())
             .toList();
-    return answered.stream()
+    return functionsWithAnswers.stream()
         .findFirst()
         .map(it -> it.function().answers())
         .map(
             first ->
                 page.about(first, first.places())
-                    .text("For " + page.names(answered) + ", the table includes ")
+                    .text("For " + page.names(functionsWithAnswers) + ", the table includes ")
                     .linked("answers from the design record")
                     .end());
   }
@@ -46,9 +49,9 @@ final class TableNotes {
         .filter(it -> it.type() == EdgeType.STARTUP)
         .filter(it -> page.isNeeded(it.source()) && !page.isNeeded(it.target()))
         .filter(
-            it ->
+            edge ->
                 page.design()
-                    .service(it.target())
+                    .service(edge.target())
                     .filter(target -> READ_AT_START.contains(target.type()))
                     .isPresent())
         .toList();
@@ -59,7 +62,7 @@ final class TableNotes {
     return startEdges().stream().map(Edge::target).distinct().toList();
   }
 
-  private Optional<Statement> start() {
+  private Optional<Statement> startupNote() {
     return startEdges().stream()
         .findFirst()
         .map(

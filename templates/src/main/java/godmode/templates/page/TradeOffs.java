@@ -18,8 +18,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The CAP choices of the functions, with one statement for those that choose alike. Every function
- * is in one group, and a choice names the dependency that proves it.
+ * Writes the CAP choice of each function (something that users do, such as "place an order"), with
+ * one statement for the functions that choose alike. A statement names the dependencies that prove
+ * the choice.
  */
 final class TradeOffs {
   /** The table of outages has all dependencies, so the choice needs only its best examples. */
@@ -32,13 +33,29 @@ final class TradeOffs {
 
   /** What a function does if it cannot reach what it needs. */
   private enum Choice {
+
+    /** Requests fail without a store of data (CP). */
     REFUSES,
+
+    /** Requests fail without a dependency that gains them no consistency, such as a cache. */
     STOPS,
+
+    /** Requests are still answered (AP). */
     GOES_ON,
+
+    /** Queued work is retried until it succeeds. */
     CATCHES_UP,
+
+    /** Queued work that keeps failing moves to an error queue. */
     SETS_ASIDE,
+
+    /** Queued work can be lost. */
     LOSES,
+
+    /** No caller waits, and the fate of failed work is unknown. */
     IN_BACKGROUND,
+
+    /** The function has no dependencies. */
     ALONE,
     UNKNOWN
   }
@@ -51,13 +68,15 @@ final class TradeOffs {
     if (page.functions().stream().noneMatch(it -> it.tradeOff().hasDependencies())) {
       return List.of();
     }
-    Map<Choice, List<FunctionBehavior>> alike = new EnumMap<>(Choice.class);
+    Map<Choice, List<FunctionBehavior>> functionsByChoice = new EnumMap<>(Choice.class);
     page.functions()
-        .forEach(it -> alike.computeIfAbsent(choice(it), unused -> new ArrayList<>()).add(it));
+        .forEach(
+            it ->
+                functionsByChoice.computeIfAbsent(choice(it), unused -> new ArrayList<>()).add(it));
     return Stream.of(
-            alike.entrySet().stream().map(it -> statement(it.getKey(), it.getValue())),
+            functionsByChoice.entrySet().stream().map(it -> statement(it.getKey(), it.getValue())),
             new StaleAnswers(page).statement().stream(),
-            repeats().stream())
+            duplicatesStatement().stream())
         .flatMap(it -> it)
         .toList();
   }
@@ -68,39 +87,41 @@ final class TradeOffs {
         functions.stream().map(it -> '"' + it.name() + '"').toList(), " " + conjunction + " ");
   }
 
-  /** That a request waits for nothing can only be seen in its code. */
+  /** Classifies a function. */
   private Choice choice(FunctionBehavior function) {
     TradeOff tradeOff = function.tradeOff();
     if (tradeOff.caller() == TradeOff.Caller.NONE) {
-      return tradeOff.awaited().isEmpty() ? ofQueuedWork(function) : Choice.IN_BACKGROUND;
+      return tradeOff.awaited().isEmpty() ? choiceOfQueuedWork(function) : Choice.IN_BACKGROUND;
     }
     if (!tradeOff.hasDependencies()) {
-      boolean isKnown =
+      boolean areAllNeedsKnown =
           page.analysis().graph().nodes().stream().noneMatch(it -> function.isUnknown(it.id()));
-      return isKnown ? Choice.ALONE : Choice.UNKNOWN;
+      return areAllNeedsKnown ? Choice.ALONE : Choice.UNKNOWN;
     }
-    if (proof(function).isEmpty()) {
+    if (provingNeeds(function).isEmpty()) {
       return Choice.UNKNOWN;
     }
     if (tradeOff.awaited().isEmpty()) {
+      // Only its traced code can show that a request waits for nothing.
       return function.isTraced() ? Choice.GOES_ON : Choice.UNKNOWN;
     }
     return refusesForData(page, function) ? Choice.REFUSES : Choice.STOPS;
   }
 
   /**
-   * Whether its requests wait for a store of data. One that only needs a broker, a cache or its own
-   * back end fails without them, too, but gains no consistency from that.
+   * Whether a function's requests wait for a store of data. A function that only needs a broker, a
+   * cache or its own back end also fails without them, but gains no consistency from that.
    */
   static boolean refusesForData(PageContext page, FunctionBehavior function) {
     return function.tradeOff().caller() == TradeOff.Caller.WAITS
         && function.tradeOff().awaited().stream()
+            // Services cache the keys of a token issuer, so requests do not wait for it.
             .filter(it -> it.certain() && !it.isForTokens())
             .flatMap(it -> page.design().cluster(it.component()).stream())
             .anyMatch(store -> !COPIES_AND_QUEUES.contains(store.type()));
   }
 
-  private static Choice ofQueuedWork(FunctionBehavior function) {
+  private static Choice choiceOfQueuedWork(FunctionBehavior function) {
     return function.tradeOff().deferred().stream()
         .filter(ComponentNeed::certain)
         .map(ComponentNeed::effect)
@@ -115,7 +136,10 @@ final class TradeOffs {
         .orElse(Choice.IN_BACKGROUND);
   }
 
-  /** That needs the code of its messages, and nothing that may give one up. */
+  /**
+   * Whether the code of all its consumers is known to retry, and no outage does worse than delay
+   * its work.
+   */
   private static boolean catchesUp(FunctionBehavior function) {
     return !function.deliveries().isEmpty()
         && function.deliveries().stream()
@@ -124,19 +148,22 @@ final class TradeOffs {
             .allMatch(it -> it.effect().compareTo(ComponentNeed.Effect.LATE) <= 0);
   }
 
-  /** The certain needs that decide the most of the function, and of these the stores of record. */
-  private List<ComponentNeed> proof(FunctionBehavior function) {
+  /**
+   * Returns the certain needs that best prove the choice: first those that affect the whole
+   * function, then databases.
+   */
+  private List<ComponentNeed> provingNeeds(FunctionBehavior function) {
     TradeOff tradeOff = function.tradeOff();
-    List<ComponentNeed> certain =
+    List<ComponentNeed> certainNeeds =
         (tradeOff.awaited().isEmpty() ? tradeOff.deferred() : tradeOff.awaited())
             .stream().filter(it -> it.certain() && !it.isForTokens()).toList();
-    Comparator<ComponentNeed> order =
+    Comparator<ComponentNeed> strongestFirst =
         Comparator.comparing((ComponentNeed it) -> it.extent() != ComponentNeed.Extent.ALL)
             .thenComparing(it -> !isDatabase(it.component()))
             .thenComparing(ComponentNeed::extent);
-    return certain.stream()
-        .min(order)
-        .map(best -> certain.stream().filter(it -> order.compare(it, best) == 0))
+    return certainNeeds.stream()
+        .min(strongestFirst)
+        .map(best -> certainNeeds.stream().filter(it -> strongestFirst.compare(it, best) == 0))
         .orElse(Stream.empty())
         .limit(DEPENDENCIES_SHOWN)
         .sorted(Comparator.comparing(ComponentNeed::component))
@@ -153,18 +180,21 @@ final class TradeOffs {
   private Statement statement(Choice choice, List<FunctionBehavior> functions) {
     FunctionBehavior first = functions.get(0);
     Sentence sentence =
-        proof(first).stream()
+        provingNeeds(first).stream()
             .findFirst()
             .map(it -> page.about(first.tradeOff(), it.step().evidence(), it.component()))
             .orElseGet(() -> page.about(first.tradeOff(), page.definition(first.function())));
     String names = ": " + names(functions, "and") + ". ";
     return (switch (choice) {
           case REFUSES ->
-              divergent(
-                  without(sentence.bold("Requests fail if cut off (CP)"), functions), functions);
-          case STOPS -> without(sentence.bold("Stops if cut off"), functions);
+              appendDivergenceCaveat(
+                  appendFunctionsAndProof(
+                      sentence.bold("Requests fail if cut off (CP)"), functions),
+                  functions);
+          case STOPS -> appendFunctionsAndProof(sentence.bold("Stops if cut off"), functions);
           case GOES_ON ->
-              without(sentence.bold("Requests are answered if cut off (AP)"), functions);
+              appendFunctionsAndProof(
+                  sentence.bold("Requests are answered if cut off (AP)"), functions);
           case CATCHES_UP ->
               sentence
                   .bold("Catches up (AP/EL)")
@@ -191,19 +221,20 @@ final class TradeOffs {
   }
 
   /** Adds the functions, each with the dependencies that prove its choice. */
-  private Sentence without(Sentence sentence, List<FunctionBehavior> functions) {
-    Map<List<Object>, List<FunctionBehavior>> alike = new LinkedHashMap<>();
+  private Sentence appendFunctionsAndProof(Sentence sentence, List<FunctionBehavior> functions) {
+    Map<List<Object>, List<FunctionBehavior>> functionsByProof = new LinkedHashMap<>();
     for (FunctionBehavior function : functions) {
-      List<ComponentNeed> proof = proof(function);
-      alike
+      List<ComponentNeed> proof = provingNeeds(function);
+      functionsByProof
           .computeIfAbsent(
               List.of(components(proof), proof.get(0).extent()), unused -> new ArrayList<>())
           .add(function);
     }
     String separator = ": ";
-    for (List<FunctionBehavior> group : alike.values()) {
-      List<ComponentNeed> proof = proof(group.get(0));
+    for (List<FunctionBehavior> group : functionsByProof.values()) {
+      List<ComponentNeed> proof = provingNeeds(group.get(0));
       sentence.text(separator + names(group, "and") + " without ").names(components(proof), "or");
+      // The extent says how many requests fail, so it applies only if they wait.
       if (!group.get(0).tradeOff().awaited().isEmpty()) {
         sentence.text(
             switch (proof.get(0).extent()) {
@@ -221,13 +252,17 @@ final class TradeOffs {
     return needs.stream().map(ComponentNeed::component).toList();
   }
 
-  private static Sentence divergent(Sentence sentence, List<FunctionBehavior> functions) {
+  /** Qualifies a CP statement if a needed store can itself accept conflicting writes. */
+  private static Sentence appendDivergenceCaveat(
+      Sentence sentence, List<FunctionBehavior> functions) {
     List<String> stores =
         functions.stream()
             .flatMap(
-                it ->
-                    it.tradeOff().divergent().stream()
-                        .filter(store -> it.need(store).filter(ComponentNeed::certain).isPresent()))
+                function ->
+                    function.tradeOff().divergent().stream()
+                        .filter(
+                            store ->
+                                function.need(store).filter(ComponentNeed::certain).isPresent()))
             .distinct()
             .toList();
     return stores.isEmpty()
@@ -235,7 +270,7 @@ final class TradeOffs {
         : sentence.text(". But ").names(stores).text(" can accept conflicting writes (AP)");
   }
 
-  private Optional<Statement> repeats() {
+  private Optional<Statement> duplicatesStatement() {
     List<FunctionBehavior> functions =
         page.functions().stream().filter(it -> !it.repeats().isEmpty()).toList();
     return functions.stream()

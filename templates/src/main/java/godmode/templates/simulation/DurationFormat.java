@@ -4,13 +4,13 @@ import java.util.Locale;
 
 /** Formats the durations and numbers of a run for display. */
 public final class DurationFormat {
-  private static final double MILLI = 1e6;
+  private static final double NANOS_PER_MILLI = 1e6;
 
   private DurationFormat() {}
 
   /** A length of time: 3.21 ms, or 1.204 s. */
   public static String length(long nanos) {
-    double millis = nanos / MILLI;
+    double millis = nanos / NANOS_PER_MILLI;
     return millis >= 1_000
         ? String.format(Locale.ROOT, "%.3f s", millis / 1_000)
         : String.format(Locale.ROOT, "%.2f ms", millis);
@@ -18,7 +18,7 @@ public final class DurationFormat {
 
   /** A moment: milliseconds from the beginning. */
   public static String moment(long nanos) {
-    return String.format(Locale.ROOT, "%.3f", nanos / MILLI);
+    return String.format(Locale.ROOT, "%.3f", nanos / NANOS_PER_MILLI);
   }
 
   /** A value of a distribution. */

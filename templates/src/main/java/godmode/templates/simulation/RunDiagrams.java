@@ -19,34 +19,37 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** One run as a picture: a Mermaid sequence diagram, and an SVG with time from top to bottom. */
+/**
+ * Draws one simulation run as a Mermaid sequence diagram, or as an SVG with time running from top
+ * to bottom. Sizes are in pixels.
+ */
 public final class RunDiagrams {
   private static final int STEPS_MAX = 60;
-  private static final int COLUMN = 130;
-  private static final int TOP = 96;
+  private static final int COLUMN_WIDTH = 130;
+  private static final int HEADER_HEIGHT = 96;
   private static final int VIOLATIONS_MAX = 2;
-  private static final int ROW = 18;
-  private static final int WORDS_MAX = 48;
-  private static final int BAR = 24;
+  private static final int ROW_HEIGHT = 18;
+  private static final int LABEL_LENGTH_MAX = 48;
+  private static final int BAR_WIDTH = 24;
   private static final int BAR_HEIGHT = 60;
-  private static final int CHART = 110;
+  private static final int CHART_HEIGHT = 110;
 
-  private static final FreemarkerTemplateLoader SVG =
+  private static final FreemarkerTemplateLoader SVG_TEMPLATES =
       new FreemarkerTemplateLoader(RunDiagrams.class, XMLOutputFormat.INSTANCE);
-  private static final FreemarkerTemplateLoader PLAIN =
+  private static final FreemarkerTemplateLoader PLAIN_TEMPLATES =
       new FreemarkerTemplateLoader(RunDiagrams.class, UndefinedOutputFormat.INSTANCE);
 
   private RunDiagrams() {}
 
-  /** The last steps of a run, without what was left out of the timeline before. */
-  private static List<Event> shown(EventTimeline timeline) {
-    List<Event> all = timeline.events();
-    return all.subList(Math.max(0, all.size() - STEPS_MAX), all.size());
+  /** Returns the last events of a run, which are the ones that lead to its result. */
+  private static List<Event> lastEvents(EventTimeline timeline) {
+    List<Event> events = timeline.events();
+    return events.subList(Math.max(0, events.size() - STEPS_MAX), events.size());
   }
 
-  private static List<Integer> nodes(List<Event> shown) {
+  private static List<Integer> involvedNodes(List<Event> events) {
     Set<Integer> nodes = new LinkedHashSet<>();
-    shown.forEach(
+    events.forEach(
         event -> {
           nodes.add(event.node());
           nodes.add(event.to());
@@ -59,10 +62,10 @@ public final class RunDiagrams {
   /** A Mermaid sequence diagram. */
   public static String mermaid(SimulationReport report) {
     EventTimeline timeline = report.timeline();
-    List<Event> shown = shown(timeline);
-    List<Integer> nodes = nodes(shown);
+    List<Event> events = lastEvents(timeline);
+    List<Integer> nodes = involvedNodes(events);
     List<Map<String, Object>> steps = new ArrayList<>();
-    for (Event event : shown) {
+    for (Event event : events) {
       Map<String, Object> step = new LinkedHashMap<>();
       step.put("kind", event.kind().name());
       step.put("from", "p" + event.node());
@@ -72,57 +75,59 @@ public final class RunDiagrams {
           UntrustedTextEscaper.mermaid(DurationFormat.moment(event.at()) + " ms: " + event.text()));
       steps.add(step);
     }
-    List<Map<String, Object>> people = new ArrayList<>();
+    List<Map<String, Object>> participants = new ArrayList<>();
     for (int node : nodes) {
-      people.add(
+      participants.add(
           Map.of(
               "id", "p" + node, "name", UntrustedTextEscaper.mermaid(timeline.nodes().get(node))));
     }
-    return PLAIN.render("sequence.ftl", Map.of("nodes", people, "steps", steps));
+    return PLAIN_TEMPLATES.render("sequence.ftl", Map.of("nodes", participants, "steps", steps));
   }
 
   /** An SVG: a line for each node, messages between them, and charts of what was measured. */
   public static String svg(SimulationReport report) {
     EventTimeline timeline = report.timeline();
-    List<Event> shown = shown(timeline);
-    List<Integer> nodes = nodes(shown);
+    List<Event> events = lastEvents(timeline);
+    List<Integer> nodes = involvedNodes(events);
     List<Long> times = new ArrayList<>();
-    for (Event event : shown) {
+    for (Event event : events) {
       times.add(event.at());
       times.add(event.arrives());
     }
-    List<Long> rows = times.stream().distinct().sorted().toList();
+    // Each distinct time gets one row, so the axis shows the order and not the duration.
+    List<Long> rowTimes = times.stream().distinct().sorted().toList();
     List<Map<String, Object>> columns = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
       columns.add(
           Map.of("x", x(i), "name", UntrustedTextEscaper.line(timeline.nodes().get(nodes.get(i)))));
     }
     List<Map<String, Object>> marks = new ArrayList<>();
-    for (Event event : shown) {
-      Map<String, Object> mark = mark(event, nodes, rows);
-      boolean again = marks.stream().anyMatch(other -> isSame("y1", other, mark));
-      mark.put("time", again ? "" : DurationFormat.moment(event.at()));
-      if (!isJoined(marks, mark)) {
+    for (Event event : events) {
+      Map<String, Object> mark = mark(event, nodes, rowTimes);
+      boolean isTimeAlreadyLabeled =
+          marks.stream().anyMatch(earlier -> isSame("y1", earlier, mark));
+      mark.put("time", isTimeAlreadyLabeled ? "" : DurationFormat.moment(event.at()));
+      if (!mergeIntoExistingLabel(marks, mark)) {
         marks.add(mark);
       }
     }
-    int bottom = TOP + (rows.size() + 1) * ROW;
-    Map<String, Object> facts = new LinkedHashMap<>();
-    facts.put("title", UntrustedTextEscaper.line(report.protocol() + ": " + report.about()));
-    facts.put("given", UntrustedTextEscaper.line(String.join(", ", report.given())));
-    facts.put(
+    int bottom = HEADER_HEIGHT + (rowTimes.size() + 1) * ROW_HEIGHT;
+    Map<String, Object> model = new LinkedHashMap<>();
+    model.put("title", UntrustedTextEscaper.line(report.protocol() + ": " + report.about()));
+    model.put("given", UntrustedTextEscaper.line(String.join(", ", report.given())));
+    model.put(
         "violations",
-        shown.stream()
+        events.stream()
             .filter(event -> event.kind() == Kind.VIOLATION)
             .map(event -> UntrustedTextEscaper.line(event.text()))
             .limit(VIOLATIONS_MAX)
             .toList());
-    facts.put("columns", columns);
-    facts.put("marks", marks);
-    facts.put("top", TOP);
-    facts.put("bottom", bottom);
-    List<Map<String, Object>> charts = charts(report, bottom + 2 * ROW);
-    List<String> fixed =
+    model.put("columns", columns);
+    model.put("marks", marks);
+    model.put("top", HEADER_HEIGHT);
+    model.put("bottom", bottom);
+    List<Map<String, Object>> charts = charts(report, bottom + 2 * ROW_HEIGHT);
+    List<String> constantMeasures =
         report.distributions().stream()
             .filter(distribution -> distribution.min() == distribution.max())
             .map(
@@ -131,29 +136,35 @@ public final class RunDiagrams {
                         + ": always "
                         + DurationFormat.value(distribution.max(), distribution.isTime()))
             .toList();
-    int end = bottom + 2 * ROW + charts.size() * CHART;
-    facts.put("charts", charts);
-    facts.put("fixed", fixed);
-    facts.put("row", ROW);
-    facts.put("end", end + ROW);
-    facts.put("width", Math.max(x(nodes.size()) + COLUMN, 2 * COLUMN + 20 * BAR));
-    facts.put("height", end + (fixed.size() + 1) * ROW);
-    return SVG.render("space-time.ftl", facts);
+    int chartsBottom = bottom + 2 * ROW_HEIGHT + charts.size() * CHART_HEIGHT;
+    model.put("charts", charts);
+    model.put("fixed", constantMeasures);
+    model.put("row", ROW_HEIGHT);
+    model.put("end", chartsBottom + ROW_HEIGHT);
+    // The picture must also be wide enough for a histogram of 20 bars.
+    model.put("width", Math.max(x(nodes.size()) + COLUMN_WIDTH, 2 * COLUMN_WIDTH + 20 * BAR_WIDTH));
+    model.put("height", chartsBottom + (constantMeasures.size() + 1) * ROW_HEIGHT);
+    return SVG_TEMPLATES.render("space-time.ftl", model);
   }
 
-  private static boolean isSame(String field, Map<String, Object> one, Map<String, Object> other) {
-    return Objects.equals(one.get(field), other.get(field));
+  private static boolean isSame(
+      String field, Map<String, Object> first, Map<String, Object> second) {
+    return Objects.equals(first.get(field), second.get(field));
   }
 
-  /** Labels at the same position are placed side by side. */
-  private static boolean isJoined(List<Map<String, Object>> marks, Map<String, Object> mark) {
-    for (Map<String, Object> other : marks) {
+  /**
+   * Appends the mark's label to one at the same position, which it would otherwise overlap. Returns
+   * whether it did.
+   */
+  private static boolean mergeIntoExistingLabel(
+      List<Map<String, Object>> marks, Map<String, Object> mark) {
+    for (Map<String, Object> existing : marks) {
       if (!"".equals(mark.get("text"))
-          && !"".equals(other.get("text"))
-          && isSame("x1", other, mark)
-          && isSame("y1", other, mark)) {
-        other.put("text", other.get("text") + "; " + mark.get("text"));
-        other.put("whole", other.get("whole") + "; " + mark.get("whole"));
+          && !"".equals(existing.get("text"))
+          && isSame("x1", existing, mark)
+          && isSame("y1", existing, mark)) {
+        existing.put("text", existing.get("text") + "; " + mark.get("text"));
+        existing.put("whole", existing.get("whole") + "; " + mark.get("whole"));
         return true;
       }
     }
@@ -161,25 +172,29 @@ public final class RunDiagrams {
   }
 
   private static int x(int column) {
-    return COLUMN + column * COLUMN;
+    return COLUMN_WIDTH + column * COLUMN_WIDTH;
   }
 
-  private static int y(long time, List<Long> rows) {
-    return TOP + (Collections.binarySearch(rows, time) + 1) * ROW;
+  private static int y(long time, List<Long> rowTimes) {
+    return HEADER_HEIGHT + (Collections.binarySearch(rowTimes, time) + 1) * ROW_HEIGHT;
   }
 
-  private static Map<String, Object> mark(Event event, List<Integer> nodes, List<Long> rows) {
+  private static Map<String, Object> mark(Event event, List<Integer> nodes, List<Long> rowTimes) {
     Map<String, Object> mark = new LinkedHashMap<>();
     mark.put("kind", event.kind().name().toLowerCase(Locale.ROOT));
-    int from = x(nodes.indexOf(event.node()));
-    int to = x(nodes.indexOf(event.to()));
-    mark.put("x1", from);
-    mark.put("y1", y(event.at(), rows));
-    mark.put("x2", event.kind() == Kind.LOST ? (from + to) / 2 : to);
+    int fromX = x(nodes.indexOf(event.node()));
+    int toX = x(nodes.indexOf(event.to()));
+    mark.put("x1", fromX);
+    mark.put("y1", y(event.at(), rowTimes));
+    // The arrow of a lost message ends halfway.
+    mark.put("x2", event.kind() == Kind.LOST ? (fromX + toX) / 2 : toX);
     mark.put(
-        "y2", event.kind() == Kind.LOST ? y(event.at(), rows) + ROW / 2 : y(event.arrives(), rows));
-    boolean isTold = event.kind() == Kind.CHANGE || event.kind() == Kind.FAULT;
-    mark.put("text", isTold ? UntrustedTextEscaper.clipped(event.text(), WORDS_MAX) : "");
+        "y2",
+        event.kind() == Kind.LOST
+            ? y(event.at(), rowTimes) + ROW_HEIGHT / 2
+            : y(event.arrives(), rowTimes));
+    boolean hasLabel = event.kind() == Kind.CHANGE || event.kind() == Kind.FAULT;
+    mark.put("text", hasLabel ? UntrustedTextEscaper.clipped(event.text(), LABEL_LENGTH_MAX) : "");
     mark.put("whole", UntrustedTextEscaper.line(event.text()));
     return mark;
   }
@@ -188,36 +203,38 @@ public final class RunDiagrams {
     List<Map<String, Object>> charts = new ArrayList<>();
     int y = top;
     for (Distribution distribution : report.distributions()) {
+      // A measure that never varies is printed as a line of text instead.
       if (distribution.min() == distribution.max()) {
         continue;
       }
-      int most = Math.max(1, Collections.max(distribution.histogram()));
+      int largestCount = Math.max(1, Collections.max(distribution.histogram()));
       List<Map<String, Object>> bars = new ArrayList<>();
       for (int i = 0; i < distribution.histogram().size(); i++) {
-        int height = (int) ((long) distribution.histogram().get(i) * BAR_HEIGHT / most);
+        int height = (int) ((long) distribution.histogram().get(i) * BAR_HEIGHT / largestCount);
         bars.add(
             Map.of(
                 "x",
-                COLUMN + i * BAR,
+                COLUMN_WIDTH + i * BAR_WIDTH,
                 "y",
-                y + ROW + BAR_HEIGHT - height,
+                y + ROW_HEIGHT + BAR_HEIGHT - height,
                 "height",
                 height,
                 "count",
                 distribution.histogram().get(i)));
       }
+      // Labels sit 4 pixels above the end of their row, and bars are 2 pixels apart.
       charts.add(
           Map.of(
               "name",
               distribution.name() + (distribution.isSkewed() ? " (log scale)" : ""),
               "y",
-              y + ROW - 4,
+              y + ROW_HEIGHT - 4,
               "base",
-              y + ROW + BAR_HEIGHT + ROW - 4,
+              y + ROW_HEIGHT + BAR_HEIGHT + ROW_HEIGHT - 4,
               "width",
-              BAR - 2,
+              BAR_WIDTH - 2,
               "end",
-              COLUMN + distribution.histogram().size() * BAR,
+              COLUMN_WIDTH + distribution.histogram().size() * BAR_WIDTH,
               "bars",
               bars,
               "least",
@@ -226,7 +243,7 @@ public final class RunDiagrams {
               DurationFormat.value(distribution.p50(), distribution.isTime()),
               "most",
               DurationFormat.value(distribution.max(), distribution.isTime())));
-      y += CHART;
+      y += CHART_HEIGHT;
     }
     return charts;
   }

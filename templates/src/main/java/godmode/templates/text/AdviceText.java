@@ -7,11 +7,11 @@ import java.util.List;
 final class AdviceText {
   private AdviceText() {}
 
-  static void print(List<Recommendation> all, WrappingTextBuilder text) {
-    if (all.isEmpty()) {
+  static void print(List<Recommendation> recommendations, WrappingTextBuilder text) {
+    if (recommendations.isEmpty()) {
       return;
     }
     text.blank().heading("Recommendations");
-    all.forEach(recommendation -> text.item("  -", 4, recommendation.choice()));
+    recommendations.forEach(recommendation -> text.item("  -", 4, recommendation.choice()));
   }
 }

@@ -8,19 +8,26 @@ import godmode.interview.AnswerConsequences;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The options of a question that is answered as a whole, and the gaps that an answer opens. */
+/**
+ * Prints the options of an interview question that sets several values at once, and the unmet
+ * requirements (gaps) that an answer causes.
+ */
 public final class AnswerOptionsText {
   private static final int INDENT = 4;
-  private static final int NAME = 11;
+  private static final int NAME_WIDTH = 11;
 
   private AnswerOptionsText() {}
 
-  /** Each option on two lines, numbered from 1; the last item leads to the single values. */
+  /**
+   * Returns each option on two lines, numbered from 1. The last item lets the user set each value
+   * separately.
+   */
   public static List<String> items(List<AnswerConsequences.Option> options, ReportRequest request) {
     List<String> items = new ArrayList<>();
     for (AnswerConsequences.Option option : options) {
       WrappingTextBuilder text = item(items.size() + 1, option.name(), option.label(), request);
-      items.add(text.paragraph(INDENT + 2 + NAME, option.terms()).toString().stripTrailing());
+      // The number and its space take two columns.
+      items.add(text.paragraph(INDENT + 2 + NAME_WIDTH, option.terms()).toString().stripTrailing());
     }
     items.add(
         item(items.size() + 1, "other", "set each value yourself", request)
@@ -32,7 +39,7 @@ public final class AnswerOptionsText {
   private static WrappingTextBuilder item(
       int number, String name, String label, ReportRequest request) {
     return WrappingTextBuilder.of(request)
-        .item(" ".repeat(INDENT) + number + " " + name, INDENT + 2 + NAME, label);
+        .item(" ".repeat(INDENT) + number + " " + name, INDENT + 2 + NAME_WIDTH, label);
   }
 
   /** The option that was chosen. */
@@ -47,7 +54,7 @@ public final class AnswerOptionsText {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
     if (!unmet.isEmpty()) {
       Requirement worst = unmet.get(0);
-      String more = unmet.size() > 1 ? " (and " + (unmet.size() - 1) + " more)" : "";
+      String moreSuffix = unmet.size() > 1 ? " (and " + (unmet.size() - 1) + " more)" : "";
       text.paragraph(
           text.ink()::warn,
           INDENT,
@@ -56,7 +63,7 @@ public final class AnswerOptionsText {
               + worst.label()
               + " must "
               + worst.need()
-              + more
+              + moreSuffix
               + ".");
       worst.change().ifPresent(fix -> text.paragraph(INDENT, "First step: " + firstStep(fix)));
     }
@@ -65,6 +72,7 @@ public final class AnswerOptionsText {
 
   /** The first sentence of a fix. */
   private static String firstStep(Fix fix) {
+    // Splits after a period that is followed by a capital letter.
     return fix.action().split("(?<=\\.) (?=[A-Z])", 2)[0]
         + (fix.steps().isEmpty() ? "" : " On a running system, follow the steps in the report.");
   }

@@ -9,7 +9,7 @@ import godmode.templates.failures.TransitionRow;
 import java.util.List;
 import java.util.Optional;
 
-/** What got worse or better since a revision, each at the line that was changed. */
+/** Prints what got worse or better since a revision, each at the line that was changed. */
 final class ChangesText {
   private static final int INDENT = 4;
 
@@ -26,49 +26,53 @@ final class ChangesText {
     List<ChangeRow> rows = ChangeRow.of(review, request);
     text.paragraph(text.ink()::strong, 0, heading.get());
     TransitionsText.print(TransitionRow.of(review, request), request, text);
-    long findings = rows.stream().filter(row -> row.finding().isPresent()).count();
-    int shown =
-        request.explained() ? rows.size() : (int) Math.min(rows.size(), findings + ROWS_MAX);
-    rows.subList(0, shown).forEach(row -> row(row, text));
-    if (shown < rows.size()) {
-      text.paragraph(text.ink()::faint, 0, "and " + (rows.size() - shown) + " more; see --explain");
+    long findingCount = rows.stream().filter(row -> row.finding().isPresent()).count();
+    int shownCount =
+        request.explained() ? rows.size() : (int) Math.min(rows.size(), findingCount + ROWS_MAX);
+    rows.subList(0, shownCount).forEach(row -> printRow(row, text));
+    if (shownCount < rows.size()) {
+      text.paragraph(
+          text.ink()::faint, 0, "and " + (rows.size() - shownCount) + " more; see --explain");
     }
-    losses(SystemChangeRows.of(review, request).losses(), request, text);
+    printLosses(SystemChangeRows.of(review, request).losses(), request, text);
     ChangeHeading.unread(request).forEach(line -> text.item("not checked:", INDENT, line));
     ChangeHeading.notes(request).forEach(note -> text.paragraph(0, note));
-    if (findings > 0) {
+    if (findingCount > 0) {
       text.paragraph(text.ink()::faint, 0, "To accept a change, add this comment to its line:");
       text.painted(text.ink()::faint, " ".repeat(INDENT) + ChangeRow.ACCEPTANCE);
     }
     text.blank();
   }
 
-  private static void losses(List<String> losses, ReportRequest request, WrappingTextBuilder text) {
-    int shown = request.explained() ? losses.size() : Math.min(losses.size(), ROWS_MAX);
-    for (String loss : losses.subList(0, shown)) {
+  private static void printLosses(
+      List<String> losses, ReportRequest request, WrappingTextBuilder text) {
+    int shownCount = request.explained() ? losses.size() : Math.min(losses.size(), ROWS_MAX);
+    for (String loss : losses.subList(0, shownCount)) {
       text.item(text.ink()::warn, "worse:", INDENT, WrappingTextBuilder.Paint.NONE, loss);
     }
-    if (shown < losses.size()) {
+    if (shownCount < losses.size()) {
       text.paragraph(
-          text.ink()::faint, 0, "and " + (losses.size() - shown) + " more; see --explain");
+          text.ink()::faint, 0, "and " + (losses.size() - shownCount) + " more; see --explain");
     }
   }
 
-  private static void row(ChangeRow row, WrappingTextBuilder text) {
+  private static void printRow(ChangeRow row, WrappingTextBuilder text) {
     TextColors colors = text.ink();
-    WrappingTextBuilder.Paint paint =
+    WrappingTextBuilder.Paint directionPaint =
         switch (row.direction()) {
           case WORSE -> colors::warn;
           case BETTER -> colors::good;
           case NEUTRAL -> colors::faint;
         };
-    String word = row.finding().map(it -> it.severity().word()).orElse(row.label()) + ":";
-    WrappingTextBuilder.Paint colored =
-        row.finding().map(it -> FindingText.paint(it.severity(), text)).orElse(paint);
+    String status = row.finding().map(it -> it.severity().word()).orElse(row.label()) + ":";
+    WrappingTextBuilder.Paint statusPaint =
+        row.finding().map(it -> FindingText.paint(it.severity(), text)).orElse(directionPaint);
     text.item(
+        // The label is the location in bold, followed by the status in its color.
         label ->
-            colors.strong(label.substring(0, label.length() - word.length())) + colored.on(word),
-        row.at().map(at -> at + ": ").orElse("") + word,
+            colors.strong(label.substring(0, label.length() - status.length()))
+                + statusPaint.on(status),
+        row.at().map(at -> at + ": ").orElse("") + status,
         INDENT,
         WrappingTextBuilder.Paint.NONE,
         row.text() + row.finding().map(it -> " [" + it.rule() + "]").orElse(""));

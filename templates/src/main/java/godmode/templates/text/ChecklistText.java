@@ -3,20 +3,22 @@ package godmode.templates.text;
 import godmode.core.review.ChecklistRow;
 import java.util.List;
 
-/** The checklist as a table; the reason has all the room that is left. */
+/**
+ * Prints the checklist as a table of status, item and reason. The reason takes the remaining width.
+ */
 final class ChecklistText {
-  private static final int STATUS = 6;
+  private static final int STATUS_WIDTH = 6;
 
   private ChecklistText() {}
 
   static void print(List<ChecklistRow> rows, WrappingTextBuilder text) {
-    int item = rows.stream().mapToInt(row -> row.item().id().length()).max().orElse(0);
+    int itemWidth = rows.stream().mapToInt(row -> row.item().id().length()).max().orElse(0);
     for (ChecklistRow row : rows) {
-      String status = WrappingTextBuilder.cell(word(row.status()), STATUS);
+      String status = WrappingTextBuilder.cell(word(row.status()), STATUS_WIDTH);
       text.item(
           label -> paint(row.status(), text).on(status) + label.substring(status.length()),
-          status + WrappingTextBuilder.cell(row.item().id(), item),
-          STATUS + item + 2,
+          status + WrappingTextBuilder.cell(row.item().id(), itemWidth),
+          STATUS_WIDTH + itemWidth + 2,
           row.status() == ChecklistRow.Status.NOT_APPLICABLE
               ? text.ink()::faint
               : WrappingTextBuilder.Paint.NONE,

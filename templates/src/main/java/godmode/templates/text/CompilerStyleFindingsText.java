@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Findings as a compiler prints them: place, severity and problem; the source line and the fix. */
+/**
+ * Prints findings as a compiler does: location, severity and problem, followed by the source line
+ * and the fix.
+ */
 final class CompilerStyleFindingsText {
   private static final int INDENT = 4;
 
@@ -26,95 +29,107 @@ final class CompilerStyleFindingsText {
   private static final Pattern ALTERNATIVE = Pattern.compile("(?:(?<=\\.)|;) (?:[Oo]r|Otherwise) ");
 
   private final SourceLines sources;
-  private final WrappingTextBuilder page;
+  private final WrappingTextBuilder output;
 
-  private CompilerStyleFindingsText(SourceLines sources, WrappingTextBuilder text) {
+  private CompilerStyleFindingsText(SourceLines sources, WrappingTextBuilder output) {
     this.sources = sources;
-    this.page = text;
+    this.output = output;
   }
 
   /** All findings; those of one rule stand together, the worst of them first. */
-  static void print(List<Finding> findings, SourceLines sources, WrappingTextBuilder page) {
-    CompilerStyleFindingsText text = new CompilerStyleFindingsText(sources, page);
+  static void print(List<Finding> findings, SourceLines sources, WrappingTextBuilder output) {
+    CompilerStyleFindingsText printer = new CompilerStyleFindingsText(sources, output);
     Map<SimilarFindings, List<Finding>> groups = new LinkedHashMap<>();
     for (Finding finding : findings) {
       groups
           .computeIfAbsent(
               new SimilarFindings(
                   finding.rule(),
+                  // Variants of one environment share a group.
                   finding.environments().stream().map(Environment::base).distinct().toList()),
               unused -> new ArrayList<>())
           .add(finding);
     }
-    groups.values().forEach(text::group);
+    groups.values().forEach(printer::printGroup);
   }
 
   private record SimilarFindings(String rule, List<Environment> environments) {}
 
-  private void group(List<Finding> alike) {
-    Finding first = alike.get(0);
-    Optional<SourceLocation> at = FindingText.firstPlace(first);
-    headline(first, at);
-    String fix = "Fix: " + recommended(first.remedy());
-    if (at.isEmpty()
-        || !SourceExcerptText.line(at.get(), sources, INDENT, paint(first), fix, page)) {
-      page.paragraph(INDENT, fix);
+  private void printGroup(List<Finding> similarFindings) {
+    Finding first = similarFindings.get(0);
+    Optional<SourceLocation> location = FindingText.firstPlace(first);
+    printHeadline(first, location);
+    String fix = "Fix: " + recommendedFix(first.remedy());
+    // The excerpt prints the fix beside the source line; without an excerpt, the fix stands alone.
+    if (location.isEmpty()
+        || !SourceExcerptText.line(location.get(), sources, INDENT, paint(first), fix, output)) {
+      output.paragraph(INDENT, fix);
     }
-    if (alike.size() > 1) {
-      page.paragraph(page.ink()::faint, INDENT, "Also: " + others(alike));
+    if (similarFindings.size() > 1) {
+      output.paragraph(output.ink()::faint, INDENT, "Also: " + describeOthers(similarFindings));
     }
   }
 
-  /** The first of several ways, and what it takes on a running system. */
-  private static String recommended(Fix fix) {
+  /**
+   * Returns the first alternative of a fix, and the precautions that it needs on a running system.
+   */
+  private static String recommendedFix(Fix fix) {
     Matcher alternative = ALTERNATIVE.matcher(fix.action());
-    String first =
+    String firstAlternative =
         alternative.find() ? fix.action().substring(0, alternative.start()) : fix.action();
-    return ((first.endsWith(".") || first.equals(fix.action()) ? first : first + ".")
+    // A cut at a semicolon leaves a sentence without its period.
+    return ((firstAlternative.endsWith(".") || firstAlternative.equals(fix.action())
+                ? firstAlternative
+                : firstAlternative + ".")
             + " "
             + fix.safety())
         .strip();
   }
 
-  private void headline(Finding finding, Optional<SourceLocation> at) {
+  private void printHeadline(Finding finding, Optional<SourceLocation> location) {
     String severity = finding.severity().word() + ":";
-    String place = at.map(where -> where + ": ").orElse("");
-    String sure =
+    String place = location.map(position -> position + ": ").orElse("");
+    String confidenceSuffix =
         finding.confidence() == Confidence.CERTAIN ? "" : ", " + finding.confidence().word();
-    String where =
+    String environmentSuffix =
         finding.isOnlyInDefault() ? "" : " in " + FindingText.words(finding.environments());
-    page.item(
+    output.item(
         label ->
-            page.ink().strong(label.substring(0, label.length() - severity.length()))
+            output.ink().strong(label.substring(0, label.length() - severity.length()))
                 + paint(finding).on(severity),
         place + severity,
         INDENT,
         WrappingTextBuilder.Paint.NONE,
-        finding.what() + " [" + finding.rule() + sure + "]" + where);
+        finding.what() + " [" + finding.rule() + confidenceSuffix + "]" + environmentSuffix);
   }
 
   private WrappingTextBuilder.Paint paint(Finding finding) {
-    return FindingText.paint(finding.severity(), page);
+    return FindingText.paint(finding.severity(), output);
   }
 
   /** The findings after the first, once for each component. */
-  private static String others(List<Finding> alike) {
-    List<FindingGroup> components = FindingGroup.byComponent(alike);
-    List<String> named = new ArrayList<>();
-    int told = components.get(0).findings().size();
-    if (told > 1) {
-      named.add((told - 1) + " more in " + alike.get(0).component());
+  private static String describeOthers(List<Finding> similarFindings) {
+    List<FindingGroup> components = FindingGroup.byComponent(similarFindings);
+    List<String> descriptions = new ArrayList<>();
+    int coveredCount = components.get(0).findings().size();
+    if (coveredCount > 1) {
+      descriptions.add((coveredCount - 1) + " more in " + similarFindings.get(0).component());
     }
-    List<FindingGroup> others = components.subList(1, components.size());
-    for (FindingGroup other :
-        others.subList(0, others.size() > NAMED_MAX + 1 ? NAMED_MAX : others.size())) {
-      Finding first = other.first();
+    List<FindingGroup> otherComponents = components.subList(1, components.size());
+    // One extra component is named, because "and 1 more" would save no space.
+    for (FindingGroup group :
+        otherComponents.subList(
+            0, otherComponents.size() > NAMED_MAX + 1 ? NAMED_MAX : otherComponents.size())) {
+      Finding first = group.first();
       String subject =
-          other.isSingle() ? first.subject() : other.findings().size() + " in " + first.component();
-      named.add(subject + FindingText.firstPlace(first).map(at -> " (" + at + ")").orElse(""));
-      told += other.findings().size();
+          group.isSingle() ? first.subject() : group.findings().size() + " in " + first.component();
+      descriptions.add(
+          subject + FindingText.firstPlace(first).map(at -> " (" + at + ")").orElse(""));
+      coveredCount += group.findings().size();
     }
-    return String.join(", ", named)
-        + (told == alike.size() ? "" : " and " + (alike.size() - told) + " more");
+    return String.join(", ", descriptions)
+        + (coveredCount == similarFindings.size()
+            ? ""
+            : " and " + (similarFindings.size() - coveredCount) + " more");
   }
 }

@@ -17,10 +17,11 @@ import java.util.regex.Pattern;
 
 /** Prints the components by role: one line each, or a paragraph if there are many. */
 final class ComponentsText {
-  private static final Pattern STANDARD = Pattern.compile("(.*/)?(docker-)?compose\\.ya?ml");
-  private static final int NAME_MAX = 28;
-  private static final int TECHNOLOGY_MAX = 20;
-  private static final int REPLICAS_MAX = 4;
+  private static final Pattern DEFAULT_COMPOSE_FILE =
+      Pattern.compile("(.*/)?(docker-)?compose\\.ya?ml");
+  private static final int NAME_WIDTH_MAX = 28;
+  private static final int TECHNOLOGY_WIDTH_MAX = 20;
+  private static final int REPLICAS_WIDTH_MAX = 4;
 
   /** Above this number, the components of one role are printed as a paragraph. */
   private static final int LINES_MAX = 16;
@@ -34,85 +35,101 @@ final class ComponentsText {
   }
 
   static void print(Topology topology, WrappingTextBuilder text) {
-    new ComponentsText(topology, text).components();
+    new ComponentsText(topology, text).printAllRoles();
   }
 
-  private void components() {
+  private void printAllRoles() {
     for (ComponentGroup role : ComponentGroup.values()) {
-      List<Component> parts =
+      List<Component> components =
           topology.components().stream().filter(c -> ComponentGroup.of(c.type()) == role).toList();
-      if (!parts.isEmpty()) {
+      if (!components.isEmpty()) {
         text.blank().heading(role.title());
-        if (parts.size() > LINES_MAX) {
-          names(parts);
+        if (components.size() > LINES_MAX) {
+          printAsParagraphs(components);
         } else {
-          parts.forEach(this::component);
+          components.forEach(this::printLine);
         }
       }
     }
   }
 
-  /** So many that a line for each would push what matters off the screen. */
-  private void names(List<Component> parts) {
-    SortedMap<String, List<String>> alike = new TreeMap<>();
-    for (Component part : parts) {
-      String what = (technology(part) + " " + replicas(part)).strip();
-      alike.computeIfAbsent(what, unused -> new ArrayList<>()).add(part.id());
+  /**
+   * Prints components compactly, because a line for each would push the findings off the screen.
+   */
+  private void printAsParagraphs(List<Component> components) {
+    SortedMap<String, List<String>> idsByDescription = new TreeMap<>();
+    for (Component component : components) {
+      String description = (technology(component) + " " + replicas(component)).strip();
+      idsByDescription
+          .computeIfAbsent(description, unused -> new ArrayList<>())
+          .add(component.id());
     }
-    alike.forEach(
-        (what, ids) ->
+    idsByDescription.forEach(
+        (description, ids) ->
             text.paragraph(
                 2,
-                ids.size() + (what.isEmpty() ? "" : " " + what) + ": " + String.join(", ", ids)));
+                ids.size()
+                    + (description.isEmpty() ? "" : " " + description)
+                    + ": "
+                    + String.join(", ", ids)));
   }
 
   private static String replicas(Component component) {
     return component.replicas().value().map(n -> "x" + n).orElse(isOutside(component) ? "" : "x?");
   }
 
-  private void component(Component component) {
-    int name =
+  private void printLine(Component component) {
+    int nameWidth =
         widest(
             topology.components().stream()
+                // A service that is only known by its address may have a long host name, which must
+                // not widen the column.
                 .filter(
-                    one ->
-                        one.presence() != ExistenceEvidenceKind.ADDRESSED
-                            || one.type().keepsState())
+                    candidate ->
+                        candidate.presence() != ExistenceEvidenceKind.ADDRESSED
+                            || candidate.type().keepsState())
                 .map(Component::id)
                 .toList(),
-            NAME_MAX);
-    int technology =
+            NAME_WIDTH_MAX);
+    int technologyWidth =
         widest(
             topology.components().stream().map(ComponentsText::technology).toList(),
-            TECHNOLOGY_MAX);
-    int count =
-        widest(topology.components().stream().map(ComponentsText::replicas).toList(), REPLICAS_MAX);
-    String lead =
+            TECHNOLOGY_WIDTH_MAX);
+    int replicasWidth =
+        widest(
+            topology.components().stream().map(ComponentsText::replicas).toList(),
+            REPLICAS_WIDTH_MAX);
+    String leadingCells =
         "  "
-            + WrappingTextBuilder.cell(component.id(), name)
+            + WrappingTextBuilder.cell(component.id(), nameWidth)
             + "  "
-            + WrappingTextBuilder.cell(technology(component), technology)
+            + WrappingTextBuilder.cell(technology(component), technologyWidth)
             + "  "
-            + WrappingTextBuilder.cell(replicas(component), count)
+            + WrappingTextBuilder.cell(replicas(component), replicasWidth)
             + "  ";
-    String elsewhere =
+    String environmentSuffix =
         component.environments().contains(Environment.DEFAULT)
             ? ""
             : "  in " + UntrustedTextEscaper.line(FindingText.words(component.environments()));
-    int room =
-        text.columns() - WrappingTextBuilder.width(lead) - WrappingTextBuilder.width(elsewhere);
-    String at = WrappingTextBuilder.tail(place(component), Math.max(room, 20));
-    text.raw((lead + text.ink().faint(at + elsewhere)).stripTrailing());
+    int remainingWidth =
+        text.columns()
+            - WrappingTextBuilder.width(leadingCells)
+            - WrappingTextBuilder.width(environmentSuffix);
+    // In a narrow terminal, the location keeps 20 columns to stay recognizable.
+    String location = WrappingTextBuilder.tail(place(component), Math.max(remainingWidth, 20));
+    text.raw((leadingCells + text.ink().faint(location + environmentSuffix)).stripTrailing());
   }
 
   private static int widest(List<String> texts, int max) {
     return Math.min(max, texts.stream().mapToInt(WrappingTextBuilder::width).max().orElse(0));
   }
 
-  /** What it is; a service of which nothing more is known has its role for a title already. */
+  /**
+   * Returns the product, or else the type. A service needs no type, because its heading says it.
+   */
   private static String technology(Component component) {
-    boolean plain = component.type() == ComponentType.SERVICE || isOutside(component);
-    return component.technology().orElse(plain ? "" : component.type().word());
+    boolean isTypeObvious = component.type() == ComponentType.SERVICE || isOutside(component);
+    return component.technology().orElse(isTypeObvious ? "" : component.type().word());
   }
 
   private static boolean isOutside(Component component) {
@@ -121,20 +138,21 @@ final class ComponentsText {
   }
 
   /**
-   * Where it is run from; else the first place that speaks of it. Of several files the main one
-   * lies nearest to the root, and has the shortest name.
+   * Returns the location of the Compose or Kubernetes file that runs the component, or else where
+   * it was first detected. Of several files, the main one lies nearest to the root and has the
+   * default or the shortest name.
    */
   private static String place(Component component) {
-    List<DetectionSite> sightings = component.detectionSites();
-    return sightings.stream()
-        .filter(seen -> seen.detector().startsWith("compose-") || isManifest(seen))
+    List<DetectionSite> sites = component.detectionSites();
+    return sites.stream()
+        .filter(site -> site.detector().startsWith("compose-") || isManifest(site))
         .min(
-            Comparator.comparingLong((DetectionSite seen) -> depth(seen.at().file()))
-                .thenComparing(seen -> !STANDARD.matcher(seen.at().file()).matches())
-                .thenComparingInt(seen -> seen.at().file().length())
+            Comparator.comparingLong((DetectionSite site) -> depth(site.at().file()))
+                .thenComparing(site -> !DEFAULT_COMPOSE_FILE.matcher(site.at().file()).matches())
+                .thenComparingInt(site -> site.at().file().length())
                 .thenComparing(Comparator.naturalOrder()))
-        .or(() -> sightings.stream().findFirst())
-        .map(seen -> seen.at().toString())
+        .or(() -> sites.stream().findFirst())
+        .map(site -> site.at().toString())
         .orElse("");
   }
 
@@ -142,7 +160,7 @@ final class ComponentsText {
     return file.chars().filter(c -> c == '/').count();
   }
 
-  private static boolean isManifest(DetectionSite seen) {
-    return seen.detector().startsWith("kubernetes-");
+  private static boolean isManifest(DetectionSite site) {
+    return site.detector().startsWith("kubernetes-");
   }
 }

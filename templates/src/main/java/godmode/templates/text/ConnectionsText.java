@@ -13,8 +13,8 @@ import java.util.Set;
  * shipping, takes one line.
  */
 final class ConnectionsText {
-  private static final int MANY = 4;
-  private static final int NAME_MAX = 26;
+  private static final int MIN_SOURCES_TO_FOLD = 4;
+  private static final int NAME_WIDTH_MAX = 26;
 
   private ConnectionsText() {}
 
@@ -34,37 +34,42 @@ final class ConnectionsText {
       return;
     }
     text.blank().heading("Connections");
-    Map<Target, Set<String>> byTarget = new LinkedHashMap<>();
-    Map<String, Set<String>> bySource = new LinkedHashMap<>();
+    Map<Target, Set<String>> sourcesByTarget = new LinkedHashMap<>();
+    Map<String, Set<String>> targetsBySource = new LinkedHashMap<>();
     for (Connection connection : connections) {
-      byTarget
+      sourcesByTarget
           .computeIfAbsent(Target.of(connection), target -> new LinkedHashSet<>())
           .add(connection.source());
     }
     for (Connection connection : connections) {
       Target target = Target.of(connection);
-      if (byTarget.getOrDefault(target, Set.of()).size() < MANY) {
-        bySource
+      if (sourcesByTarget.getOrDefault(target, Set.of()).size() < MIN_SOURCES_TO_FOLD) {
+        targetsBySource
             .computeIfAbsent(connection.source(), source -> new LinkedHashSet<>())
             .add(target.toString());
       }
     }
-    int column =
+    // The name has two spaces on each side.
+    int arrowColumn =
         4
             + Math.min(
-                NAME_MAX,
-                bySource.keySet().stream().mapToInt(WrappingTextBuilder::width).max().orElse(0));
-    bySource.forEach(
+                NAME_WIDTH_MAX,
+                targetsBySource.keySet().stream()
+                    .mapToInt(WrappingTextBuilder::width)
+                    .max()
+                    .orElse(0));
+    targetsBySource.forEach(
         (source, targets) ->
             text.item(
-                "  " + WrappingTextBuilder.cell(source, column - 4),
-                column,
+                "  " + WrappingTextBuilder.cell(source, arrowColumn - 4),
+                arrowColumn,
                 "-> " + String.join(", ", targets)));
-    byTarget.forEach(
+    sourcesByTarget.forEach(
         (target, sources) -> {
-          if (sources.size() >= MANY) {
-            text.item("  " + sources.size() + " of them", column, "-> " + target);
-            text.paragraph(text.ink()::faint, column + 3, String.join(", ", sources));
+          if (sources.size() >= MIN_SOURCES_TO_FOLD) {
+            text.item("  " + sources.size() + " of them", arrowColumn, "-> " + target);
+            // The names line up with the text after "-> ".
+            text.paragraph(text.ink()::faint, arrowColumn + 3, String.join(", ", sources));
           }
         });
   }

@@ -22,56 +22,66 @@ final class CounterexampleText {
    */
   static void print(
       Counterexample counterexample, String label, int column, WrappingTextBuilder text) {
-    List<String> told = fitting(counterexample, text.columns() - column);
-    String first = label;
-    for (String line : told) {
-      text.item(text.ink()::faint, first, column, WrappingTextBuilder.Paint.NONE, line);
-      first = "";
+    List<String> stepLines = linesThatFit(counterexample, text.columns() - column);
+    String pendingLabel = label;
+    for (String line : stepLines) {
+      text.item(text.ink()::faint, pendingLabel, column, WrappingTextBuilder.Paint.NONE, line);
+      pendingLabel = "";
     }
     text.item(text.ink()::faint, "", column, text.ink()::strong, "So: " + counterexample.ending());
   }
 
-  /** With what changes, else without, else without the middle. */
-  private static List<String> fitting(Counterexample counterexample, int columns) {
-    List<CounterexampleLine> beats = CounterexampleLine.of(counterexample);
-    int room = LINES_MAX - lines("So: " + counterexample.ending(), columns);
-    List<String> told = beats.stream().map(line -> line(line, true)).toList();
-    if (total(told, columns) <= room) {
-      return told;
+  /**
+   * Returns the most detailed form that fits: with all state changes, with those of faults only, or
+   * with the middle steps omitted.
+   */
+  private static List<String> linesThatFit(Counterexample counterexample, int columns) {
+    List<CounterexampleLine> steps = CounterexampleLine.of(counterexample);
+    int availableRows = LINES_MAX - wrappedRows("So: " + counterexample.ending(), columns);
+    List<String> stepLines = steps.stream().map(line -> line(line, true)).toList();
+    if (totalRows(stepLines, columns) <= availableRows) {
+      return stepLines;
     }
-    told = beats.stream().map(line -> line(line, line.isFault())).toList();
-    return total(told, columns) <= room ? told : cut(told, room, columns);
+    stepLines = steps.stream().map(line -> line(line, line.isFault())).toList();
+    return totalRows(stepLines, columns) <= availableRows
+        ? stepLines
+        : withoutMiddle(stepLines, availableRows, columns);
   }
 
   /** Keeps the end, which shows the violation, and as much of the beginning as fits. */
-  private static List<String> cut(List<String> told, int room, int columns) {
-    int tail = told.size() - 1;
-    int used = 1 + lines(told.get(tail), columns);
-    while (tail > 1 && used + lines(told.get(tail - 1), columns) <= 1 + room / 2) {
-      tail--;
-      used += lines(told.get(tail), columns);
+  private static List<String> withoutMiddle(
+      List<String> stepLines, int availableRows, int columns) {
+    int tailStart = stepLines.size() - 1;
+    // One row is for the note about the omitted steps.
+    int usedRows = 1 + wrappedRows(stepLines.get(tailStart), columns);
+    // The end may take half of the rows.
+    while (tailStart > 1
+        && usedRows + wrappedRows(stepLines.get(tailStart - 1), columns) <= 1 + availableRows / 2) {
+      tailStart--;
+      usedRows += wrappedRows(stepLines.get(tailStart), columns);
     }
-    int head = 0;
-    while (head < tail - 1 && used + lines(told.get(head), columns) <= room) {
-      used += lines(told.get(head), columns);
-      head++;
+    int headEnd = 0;
+    while (headEnd < tailStart - 1
+        && usedRows + wrappedRows(stepLines.get(headEnd), columns) <= availableRows) {
+      usedRows += wrappedRows(stepLines.get(headEnd), columns);
+      headEnd++;
     }
-    List<String> kept = new ArrayList<>(told.subList(0, head));
-    kept.add("… " + (tail - head) + " more …");
-    kept.addAll(told.subList(tail, told.size()));
+    List<String> kept = new ArrayList<>(stepLines.subList(0, headEnd));
+    kept.add("… " + (tailStart - headEnd) + " more …");
+    kept.addAll(stepLines.subList(tailStart, stepLines.size()));
     return kept;
   }
 
-  private static String line(CounterexampleLine line, boolean changes) {
-    String change = changes ? line.change() : "";
+  private static String line(CounterexampleLine line, boolean showsChanges) {
+    String change = showsChanges ? line.change() : "";
     return line.number() + ". " + line.sentence() + (change.isEmpty() ? "" : " [" + change + "]");
   }
 
-  private static int total(List<String> told, int columns) {
-    return told.stream().mapToInt(line -> lines(line, columns)).sum();
+  private static int totalRows(List<String> stepLines, int columns) {
+    return stepLines.stream().mapToInt(line -> wrappedRows(line, columns)).sum();
   }
 
-  private static int lines(String text, int columns) {
+  private static int wrappedRows(String text, int columns) {
     return WrappingTextBuilder.lines(text, columns);
   }
 }

@@ -27,11 +27,14 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The failure analysis at a terminal: risks, impact, the table of stores and its reasons. */
+/**
+ * Prints the failure analysis for a terminal: the risks, their impact on users, the table of stores
+ * and faults, and the reasons for its cells.
+ */
 final class FailuresText {
-  private static final String CORNER = "What happens when";
-  private static final String SIZE = "(n)";
-  private static final int GAP = 2;
+  private static final String CORNER_TITLE = "What happens when";
+  private static final String MEMBER_COUNT_SYMBOL = "(n)";
+  private static final int COLUMN_GAP = 2;
   private static final int INDENT = 4;
 
   /** Wider lists of names go below their row, so that cells stay near the names. */
@@ -47,27 +50,32 @@ final class FailuresText {
   private static final int REASONS_UNTIL_LINE = 33;
 
   private final FailureTable table;
-  private final WrappingTextBuilder page;
-  private final boolean complete;
-  private final List<Integer> widths;
+  private final WrappingTextBuilder output;
+  private final boolean isExplained;
+  private final List<Integer> columnWidths;
   private final int nameWidth;
 
-  private FailuresText(FailureTable table, WrappingTextBuilder text, boolean complete) {
+  private FailuresText(FailureTable table, WrappingTextBuilder text, boolean isExplained) {
     this.table = table;
-    this.page = text;
-    this.complete = complete;
-    this.widths = IntStream.range(0, table.columns().size()).mapToObj(this::width).toList();
-    int room = text.columns() - widths.stream().mapToInt(width -> width + GAP).sum();
-    int longest =
+    this.output = text;
+    this.isExplained = isExplained;
+    this.columnWidths = IntStream.range(0, table.columns().size()).mapToObj(this::width).toList();
+    int availableNameWidth =
+        text.columns() - columnWidths.stream().mapToInt(width -> width + COLUMN_GAP).sum();
+    int longestLabelWidth =
         rows()
             .mapToInt(
                 row ->
                     WrappingTextBuilder.width(
-                        UntrustedTextEscaper.line(label(row, Math.min(room, FOLDED_WIDTH_MAX)))))
-            .filter(width -> width <= room)
+                        UntrustedTextEscaper.line(
+                            label(row, Math.min(availableNameWidth, FOLDED_WIDTH_MAX)))))
+            // A wider label gets a line of its own.
+            .filter(width -> width <= availableNameWidth)
             .max()
             .orElse(0);
-    this.nameWidth = Math.max(0, Math.min(room, Math.max(CORNER.length(), longest)));
+    this.nameWidth =
+        Math.max(
+            0, Math.min(availableNameWidth, Math.max(CORNER_TITLE.length(), longestLabelWidth)));
   }
 
   static void print(
@@ -76,10 +84,10 @@ final class FailuresText {
       ReportedRisks risks,
       ReportRequest request,
       WrappingTextBuilder text) {
-    choice(review, system, text);
+    printDeploymentChoice(review, system, text);
     RisksText.print(risks, request.explained(), text);
     ImpactText.print(system, request.explained(), text.separated());
-    stores(review, risks, request, text);
+    printStores(review, risks, request, text);
     DeliveriesText.print(system, request.explained(), text);
     if (request.explained()) {
       ImpactText.backups(system, text);
@@ -87,29 +95,32 @@ final class FailuresText {
   }
 
   /** Which of several deployments the report opens with, and why. */
-  private static void choice(Review review, ShownSystem system, WrappingTextBuilder text) {
+  private static void printDeploymentChoice(
+      Review review, ShownSystem system, WrappingTextBuilder text) {
     if (system.isOnly()) {
       return;
     }
-    Environment shown = system.analysis().environment();
+    Environment shownEnvironment = system.analysis().environment();
     String choice =
         review
             .mainDeployment()
-            .map(it -> "The main deployment is " + shown + ", because " + it.because())
-            .orElse("No deployment is known to be the main one; risks are shown for " + shown);
+            .map(it -> "The main deployment is " + shownEnvironment + ", because " + it.because())
+            .orElse(
+                "No deployment is known to be the main one; risks are shown for "
+                    + shownEnvironment);
     text.paragraph(0, choice + ". Choose another with --env.").blank();
   }
 
-  private static void stores(
+  private static void printStores(
       Review review, ReportedRisks risks, ReportRequest request, WrappingTextBuilder text) {
     Map<Environment, List<StoreAnalysis>> deployments = FailureTable.byDeployment(review);
     Optional<MainDeployment> main = FailureTable.mainAmong(deployments, review);
     boolean showsOnlyMain = main.isPresent() && !request.explained();
-    List<StoreAnalysis> shown =
+    List<StoreAnalysis> shownStores =
         showsOnlyMain
             ? Objects.requireNonNull(deployments.remove(main.get().environment()))
             : review.failures();
-    FailureTable table = FailureTable.of(shown, request.explained());
+    FailureTable table = FailureTable.of(shownStores, request.explained());
     if (!table.sections().isEmpty()) {
       new FailuresText(table, text, request.explained()).print(risks);
     }
@@ -119,47 +130,47 @@ final class FailuresText {
   }
 
   private static void otherDeployments(
-      Map<Environment, List<StoreAnalysis>> others, WrappingTextBuilder text) {
+      Map<Environment, List<StoreAnalysis>> deployments, WrappingTextBuilder text) {
     text.separated().heading("Other deployments");
-    others.entrySet().stream()
+    deployments.entrySet().stream()
         .sorted(Comparator.comparing(it -> it.getKey().isForDevelopment()))
         .limit(NAMES_MAX)
         .forEach(it -> text.item("", 4, SummaryLines.of(it.getKey(), it.getValue())));
-    if (others.size() > NAMES_MAX) {
+    if (deployments.size() > NAMES_MAX) {
       text.paragraph(
-          text.ink()::faint, 2, "and " + (others.size() - NAMES_MAX) + " more; see --explain");
+          text.ink()::faint, 2, "and " + (deployments.size() - NAMES_MAX) + " more; see --explain");
     }
     text.blank();
   }
 
   private void print(ReportedRisks risks) {
     header();
-    List<FailureTable.Section> further = new ArrayList<>();
-    int rows = 0;
+    List<FailureTable.Section> hiddenSections = new ArrayList<>();
+    int printedRows = 0;
     for (FailureTable.Section section : table.sections()) {
-      if (rows >= ROWS_MAX && !complete && !section.rows().isEmpty()) {
-        further.add(section);
+      if (printedRows >= ROWS_MAX && !isExplained && !section.rows().isEmpty()) {
+        hiddenSections.add(section);
       } else if (!section.rows().isEmpty()) {
         section(section);
-        rows += section.rows().size();
+        printedRows += section.rows().size();
       }
     }
-    page.blank();
+    output.blank();
     legend();
-    page.separated();
-    List<OutcomeReasons> reasons = OutcomeReasons.of(table, complete);
-    reasons(complete ? reasons : OutcomeReasons.besides(risks.shown(false), reasons));
-    table.notes().forEach(note -> page.paragraph(0, note));
-    leftOut(
+    output.separated();
+    List<OutcomeReasons> reasons = OutcomeReasons.of(table, isExplained);
+    printReasons(isExplained ? reasons : OutcomeReasons.besides(risks.shown(false), reasons));
+    table.notes().forEach(note -> output.paragraph(0, note));
+    printOmissionNote(
         "Environments with other outcomes, shown with --explain: %s.",
-        environments(further.stream()));
-    leftOut(
+        environments(hiddenSections.stream()));
+    printOmissionNote(
         "Environments without outcomes of their own: %s.",
         environments(table.sections().stream().filter(it -> it.rows().isEmpty())));
-    leftOut(
+    printOmissionNote(
         "Environments for development, shown with --explain: %s.",
         table.omitted().stream().map(Environment::name));
-    leftOut(
+    printOmissionNote(
         "No outcome is known for %s; --explain names the missing facts.",
         table.unknown().stream().map(StoreAnalysis::component));
   }
@@ -168,23 +179,30 @@ final class FailuresText {
     return sections.flatMap(it -> it.environments().stream()).map(Environment::name);
   }
 
-  private void leftOut(String sentence, Stream<String> names) {
+  private void printOmissionNote(String sentence, Stream<String> names) {
     String list = names(names.toList());
     if (!list.isEmpty()) {
-      page.paragraph(page.ink()::faint, 0, sentence.replace("%s", list));
+      output.paragraph(output.ink()::faint, 0, sentence.replace("%s", list));
     }
   }
 
   private void legend() {
     List<OutcomeLabel> labels = table.legend();
     int column =
-        Math.max(SIZE.length(), labels.stream().mapToInt(it -> it.text().length()).max().orElse(0))
-            + GAP;
+        Math.max(
+                MEMBER_COUNT_SYMBOL.length(),
+                labels.stream().mapToInt(it -> it.text().length()).max().orElse(0))
+            + COLUMN_GAP;
     if (rows().anyMatch(row -> row.members().isPresent())) {
-      page.item(
-          WrappingTextBuilder.Paint.NONE, SIZE, column, page.ink()::faint, "number of members");
+      output.item(
+          WrappingTextBuilder.Paint.NONE,
+          MEMBER_COUNT_SYMBOL,
+          column,
+          output.ink()::faint,
+          "number of members");
     }
-    labels.forEach(it -> page.item(paint(it), it.text(), column, page.ink()::faint, it.meaning()));
+    labels.forEach(
+        it -> output.item(paint(it), it.text(), column, output.ink()::faint, it.meaning()));
   }
 
   private Stream<FailureTable.Row> rows() {
@@ -192,9 +210,9 @@ final class FailuresText {
   }
 
   private int width(int column) {
-    FaultWords head = table.columns().get(column);
+    FaultWords heading = table.columns().get(column);
     return Stream.concat(
-            Stream.of(head.subject(), head.verb()),
+            Stream.of(heading.subject(), heading.verb()),
             rows().map(row -> row.cells().get(column).text()))
         .mapToInt(String::length)
         .max()
@@ -202,114 +220,121 @@ final class FailuresText {
   }
 
   private void header() {
-    boolean fits = nameWidth >= CORNER.length();
-    if (!fits) {
-      page.heading(CORNER);
+    boolean titleFitsCorner = nameWidth >= CORNER_TITLE.length();
+    if (!titleFitsCorner) {
+      output.heading(CORNER_TITLE);
     }
-    headerLine(fits ? CORNER : "", FaultWords::subject);
+    headerLine(titleFitsCorner ? CORNER_TITLE : "", FaultWords::subject);
     headerLine("", FaultWords::verb);
   }
 
-  private void headerLine(String corner, Function<FaultWords, String> text) {
+  private void headerLine(String corner, Function<FaultWords, String> headingPart) {
     StringBuilder line = new StringBuilder(WrappingTextBuilder.cell(corner, nameWidth));
-    for (int i = 0; i < widths.size(); i++) {
-      line.append(" ".repeat(GAP))
-          .append(WrappingTextBuilder.cell(text.apply(table.columns().get(i)), widths.get(i)));
+    for (int i = 0; i < columnWidths.size(); i++) {
+      line.append(" ".repeat(COLUMN_GAP))
+          .append(
+              WrappingTextBuilder.cell(
+                  headingPart.apply(table.columns().get(i)), columnWidths.get(i)));
     }
-    page.heading(line.toString().stripTrailing());
+    output.heading(line.toString().stripTrailing());
   }
 
   private void section(FailureTable.Section section) {
     if (table.namesEnvironments()) {
-      page.append(section.equals(table.sections().get(0)) ? "" : "\n");
-      page.paragraph(
-          page.ink()::strong,
+      output.append(section.equals(table.sections().get(0)) ? "" : "\n");
+      output.paragraph(
+          output.ink()::strong,
           0,
           "In " + names(section.environments().stream().map(Environment::name).toList()));
     }
     section.rows().forEach(this::row);
     if (section.repeated() > 0) {
-      page.paragraph(
-          page.ink()::faint,
+      output.paragraph(
+          output.ink()::faint,
           0,
           "and " + ValueFormat.count(section.repeated(), "store") + " as above");
     }
   }
 
   /** Whether a row shows the number of its stores, and their names below it. */
-  private static boolean isCounted(FailureTable.Row row, int room) {
+  private static boolean showsStoreCount(FailureTable.Row row, int availableWidth) {
     return row.names().size() > 1
-        && WrappingTextBuilder.width(String.join(", ", row.names()) + row.size()) > room;
+        && WrappingTextBuilder.width(String.join(", ", row.names()) + row.size()) > availableWidth;
   }
 
-  private static String label(FailureTable.Row row, int room) {
-    return (isCounted(row, room) ? row.names().size() + " stores" : String.join(", ", row.names()))
+  private static String label(FailureTable.Row row, int availableWidth) {
+    return (showsStoreCount(row, availableWidth)
+            ? row.names().size() + " stores"
+            : String.join(", ", row.names()))
         + row.size();
   }
 
   private void row(FailureTable.Row row) {
     String label = UntrustedTextEscaper.line(label(row, nameWidth));
     if (WrappingTextBuilder.width(label) > nameWidth) {
-      page.line(label);
+      output.line(label);
       label = "";
     }
     StringBuilder line = new StringBuilder(label);
     int padding = nameWidth - WrappingTextBuilder.width(label);
-    for (int i = 0; i < widths.size(); i++) {
+    for (int i = 0; i < columnWidths.size(); i++) {
       OutcomeLabel cell = row.cells().get(i);
-      line.append(" ".repeat(padding + GAP)).append(paint(cell).on(cell.text()));
-      padding = widths.get(i) - cell.text().length();
+      line.append(" ".repeat(padding + COLUMN_GAP)).append(paint(cell).on(cell.text()));
+      padding = columnWidths.get(i) - cell.text().length();
     }
-    page.raw(line.toString());
-    if (isCounted(row, nameWidth)) {
-      page.paragraph(page.ink()::faint, 2, names(row.names(), ROW_NAMES_MAX));
+    output.raw(line.toString());
+    if (showsStoreCount(row, nameWidth)) {
+      output.paragraph(output.ink()::faint, 2, names(row.names(), ROW_NAMES_MAX));
     }
   }
 
-  private void reasons(List<OutcomeReasons> all) {
-    int shown = 0;
-    for (OutcomeReasons store : all) {
-      if (!complete && page.toString().lines().count() > REASONS_UNTIL_LINE) {
+  private void printReasons(List<OutcomeReasons> reasonsOfStores) {
+    int shownCount = 0;
+    for (OutcomeReasons store : reasonsOfStores) {
+      if (!isExplained && output.toString().lines().count() > REASONS_UNTIL_LINE) {
         break;
       }
-      shown++;
-      page.item(
-          page.ink()::strong,
+      shownCount++;
+      output.item(
+          output.ink()::strong,
           store.store(),
           2,
-          page.ink()::faint,
+          output.ink()::faint,
           store.environments().isEmpty() ? "" : "in " + store.environments());
-      Set<SourceLocation> cited = new HashSet<>();
-      store.reasons().forEach(reason -> reason(reason, cited));
-      list("affects", complete ? store.affects() : List.of());
-      list("same for", store.alike());
-      page.blank();
+      Set<SourceLocation> citedLocations = new HashSet<>();
+      store.reasons().forEach(reason -> reason(reason, citedLocations));
+      printNames("affects", isExplained ? store.affects() : List.of());
+      printNames("same for", store.alike());
+      output.blank();
     }
-    if (shown < all.size()) {
-      int more =
-          all.subList(shown, all.size()).stream().mapToInt(it -> 1 + it.alike().size()).sum();
-      page.paragraph(
-          page.ink()::faint,
+    if (shownCount < reasonsOfStores.size()) {
+      int hiddenStoreCount =
+          reasonsOfStores.subList(shownCount, reasonsOfStores.size()).stream()
+              .mapToInt(it -> 1 + it.alike().size())
+              .sum();
+      output.paragraph(
+          output.ink()::faint,
           0,
           "Use --explain to see the reasons for "
-              + ValueFormat.count(more, shown == 0 ? "store" : "more store")
+              + ValueFormat.count(hiddenStoreCount, shownCount == 0 ? "store" : "more store")
               + ".");
     }
   }
 
-  private void reason(OutcomeReasons.Reason reason, Set<SourceLocation> cited) {
-    page.item(
-        page.ink()::faint,
+  private void reason(OutcomeReasons.Reason reason, Set<SourceLocation> citedLocations) {
+    output.item(
+        output.ink()::faint,
         "  " + String.join(", ", reason.faults()) + ":",
         INDENT,
         WrappingTextBuilder.Paint.NONE,
-        reason.because() + reason.at().filter(cited::add).map(at -> " (" + at + ")").orElse(""));
+        reason.because()
+            + reason.at().filter(citedLocations::add).map(at -> " (" + at + ")").orElse(""));
   }
 
-  private void list(String label, List<String> names) {
+  private void printNames(String label, List<String> names) {
     if (!names.isEmpty()) {
-      page.item(
-          page.ink()::faint,
+      output.item(
+          output.ink()::faint,
           "  " + label + ":",
           INDENT,
           WrappingTextBuilder.Paint.NONE,
@@ -322,13 +347,14 @@ final class FailuresText {
   }
 
   private String names(List<String> names, int max) {
-    return complete || names.size() <= max + 1
+    // One extra name is shown, because "and 1 more" would save no space.
+    return isExplained || names.size() <= max + 1
         ? String.join(", ", names)
         : String.join(", ", names.subList(0, max)) + " and " + (names.size() - max) + " more";
   }
 
   private WrappingTextBuilder.Paint paint(OutcomeLabel label) {
-    TextColors colors = page.ink();
+    TextColors colors = output.ink();
     return switch (label.mood()) {
       case "bad" -> colors::bad;
       case "warning" -> colors::warn;
