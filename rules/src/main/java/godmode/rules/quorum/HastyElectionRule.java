@@ -39,6 +39,8 @@ public final class HastyElectionRule implements Rule.OfCluster {
   private static final int MIN_HEARTBEATS = 5;
 
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(50);
+
+  /** The election timeout in heartbeats, as in etcd's defaults (1000 ms and 100 ms). */
   private static final int ADVISED_HEARTBEATS = 10;
 
   @Override
@@ -48,18 +50,19 @@ public final class HastyElectionRule implements Rule.OfCluster {
 
   private static RuleOutcome judge(Cluster cluster, ConsultedFacts facts) {
     Fact<Duration> heartbeat = cluster.fact(Attributes.HEARTBEAT);
-    Fact<Duration> election = cluster.fact(Attributes.ELECTION_TIMEOUT);
-    if (heartbeat.isAbsent() && election.isAbsent()) {
+    Fact<Duration> electionTimeout = cluster.fact(Attributes.ELECTION_TIMEOUT);
+    if (heartbeat.isAbsent() && electionTimeout.isAbsent()) {
       return notApplicable("the timeouts of %s are not configured", cluster.id());
     }
     Duration interval = facts.require(heartbeat);
-    Duration timeout = facts.require(election);
+    Duration timeout = facts.require(electionTimeout);
+    // The other product with these timeouts is Patroni, whose leader holds a lease.
     return cluster.runs("etcd")
-        ? etcd(cluster, interval, timeout)
+        ? judgeEtcd(cluster, interval, timeout)
         : LeaderLease.judge(cluster, interval, timeout, facts);
   }
 
-  private static RuleOutcome etcd(Cluster cluster, Duration interval, Duration timeout) {
+  private static RuleOutcome judgeEtcd(Cluster cluster, Duration interval, Duration timeout) {
     Fix fix = fix(cluster, interval);
     if (timeout.compareTo(MAX_TIMEOUT) > 0) {
       return violated(
@@ -75,17 +78,17 @@ public final class HastyElectionRule implements Rule.OfCluster {
           "%s waits %s for a heartbeat, which is sent every %s",
           cluster.id(), ms(timeout), ms(interval));
     }
-    boolean refused = timeout.compareTo(interval.multipliedBy(MIN_HEARTBEATS)) < 0;
+    boolean isRejectedAtStartup = timeout.compareTo(interval.multipliedBy(MIN_HEARTBEATS)) < 0;
     return violated(
-            refused ? Severity.ERROR : Severity.INFO,
-            refused
+            isRejectedAtStartup ? Severity.ERROR : Severity.INFO,
+            isRejectedAtStartup
                 ? "%s does not start: election timeout %s is less than 5 heartbeats of %s"
                 : "%s starts an election after %s without a heartbeat (interval: %s)",
             cluster.id(),
             ms(timeout),
             ms(interval))
         .because(
-            refused
+            isRejectedAtStartup
                 ? "Members of etcd refuse to start with such a short election timeout."
                 : "A few delayed heartbeats replace a healthy leader. Writes stop until the next"
                     + " leader is elected.")
@@ -93,16 +96,17 @@ public final class HastyElectionRule implements Rule.OfCluster {
   }
 
   private static Fix fix(Cluster cluster, Duration interval) {
-    Fact<Duration> election = cluster.fact(Attributes.ELECTION_TIMEOUT);
-    String key = election.key().orElse("election-timeout");
-    long advised = interval.multipliedBy(ADVISED_HEARTBEATS).toMillis();
-    return advised > MAX_TIMEOUT.toMillis()
+    Fact<Duration> electionTimeout = cluster.fact(Attributes.ELECTION_TIMEOUT);
+    String key = electionTimeout.key().orElse("election-timeout");
+    long advisedMillis = interval.multipliedBy(ADVISED_HEARTBEATS).toMillis();
+    // With so slow a heartbeat, the advised timeout would itself exceed etcd's limit.
+    return advisedMillis > MAX_TIMEOUT.toMillis()
         ? Fix.of(
             "Lower the heartbeat interval to at most 5000 ms, and set "
                 + key
                 + " to 10 times that.")
-        : Fix.of("Set " + key + " to " + advised + " (10 heartbeats) on every member.")
-            .changing(election, advised);
+        : Fix.of("Set " + key + " to " + advisedMillis + " (10 heartbeats) on every member.")
+            .changing(electionTimeout, advisedMillis);
   }
 
   static String ms(Duration duration) {

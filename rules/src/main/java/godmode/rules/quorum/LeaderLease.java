@@ -20,6 +20,12 @@ final class LeaderLease {
 
   private LeaderLease() {}
 
+  /**
+   * Judges the timeouts of a Patroni cluster.
+   *
+   * @param renewal how long a leader keeps trying to renew its lease
+   * @param lease how long the lease lasts, which is Patroni's {@code ttl}
+   */
   static RuleOutcome judge(
       Cluster cluster, Duration renewal, Duration lease, ConsultedFacts facts) {
     if (renewal.compareTo(lease) <= 0) {

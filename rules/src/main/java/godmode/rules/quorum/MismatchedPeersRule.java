@@ -41,37 +41,42 @@ public final class MismatchedPeersRule implements Rule.OfCluster {
 
   private static RuleOutcome judge(Cluster cluster, ConsultedFacts facts) {
     Fact<Integer> peers = cluster.fact(Attributes.PEERS);
-    if (cluster.technology().filter(known -> known.has(ClusteringTrait.LISTS_VOTERS)).isEmpty()) {
+    if (cluster
+        .technology()
+        .filter(product -> product.has(ClusteringTrait.LISTS_VOTERS))
+        .isEmpty()) {
       return notApplicable("%s does not have to list every member", cluster.product());
     }
     if (peers.isAbsent()) {
       return notApplicable("no membership list of %s was found", cluster.id());
     }
-    int listed = facts.require(peers);
+    int listedCount = facts.require(peers);
     // Kafka lists its controllers only. The other products list observers and learners too.
     Fact<Integer> voters = cluster.fact(Attributes.VOTERS);
     Fact<Integer> members = cluster.fact(Attributes.MEMBERS);
-    int running =
+    int deployedCount =
         facts.require(cluster.runs("kafka") ? voters : FactOriginChecks.either(voters, members));
-    if (listed == running
-        || (!cluster.runs("kafka") && !members.isAbsent() && listed == facts.require(members))) {
-      return holds("%d members are listed, %d are deployed", listed, listed);
+    if (listedCount == deployedCount
+        || (!cluster.runs("kafka")
+            && !members.isAbsent()
+            && listedCount == facts.require(members))) {
+      return holds("%d members are listed, %d are deployed", listedCount, listedCount);
     }
     return violated(
             Severity.ERROR,
             "%s is configured with %s, but %s deployed",
             cluster.id(),
-            Plural.of(listed, "member"),
-            running == 1 ? "1 is" : running + " are")
+            Plural.of(listedCount, "member"),
+            deployedCount == 1 ? "1 is" : deployedCount + " are")
         .because(
-            listed > running
+            listedCount > deployedCount
                 ? "The quorum is calculated from the list: "
-                    + Majority.of(listed)
+                    + Majority.of(listedCount)
                     + " of "
-                    + listed
+                    + listedCount
                     + " members must respond, but some of them do not exist."
                 : "The quorum is calculated from the list. A member that is not listed cannot join,"
                     + " or starts a separate cluster.")
-        .fix(MembershipFixes.reconcile(cluster, listed, running));
+        .fix(MembershipFixes.reconcile(cluster, listedCount, deployedCount));
   }
 }

@@ -37,27 +37,30 @@ import java.util.Optional;
 public final class NodeQuorumLossRule implements FailureModelRule {
   @Override
   public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts facts) {
-    Optional<Quorum> needed = Quorum.of(store);
+    Optional<Quorum> requiredQuorum = Quorum.of(store);
     String id = store.component();
-    if (needed.isEmpty()) {
+    if (requiredQuorum.isEmpty()) {
       return ConsultedQuorum.notNeeded(store);
     }
     if (design.environment().isForDevelopment()) {
       return notApplicable(
           "losing %s is acceptable in the environment %s", id, design.environment());
     }
-    MemberGroup voters = needed.get().voters();
+    MemberGroup voters = requiredQuorum.get().voters();
     if (store.isOnOneHost() || voters.nodeSpread().isAbsent()) {
       return notApplicable("no manifest defines where the members of %s run", id);
     }
     SpreadStrictness spread = facts.require(voters.nodeSpread());
-    ConsultedQuorum quorum = ConsultedQuorum.of(store, needed.get(), facts);
+    ConsultedQuorum quorum = ConsultedQuorum.of(store, requiredQuorum.get(), facts);
+    // A cluster that can spare no voter is not helped by spreading them.
     if (quorum.spare() == 0) {
       return quorum.tooSmall(store);
     }
-    int together = facts.require(voters.onOneNode());
-    if (together <= quorum.spare()) {
-      return holds("a node holds at most %d of the %d voters of %s", together, quorum.voters(), id);
+    int maxVotersOnOneNode = facts.require(voters.onOneNode());
+    if (maxVotersOnOneNode <= quorum.spare()) {
+      return holds(
+          "a node holds at most %d of the %d voters of %s",
+          maxVotersOnOneNode, quorum.voters(), id);
     }
     return violated(
             spread == SpreadStrictness.PREFERRED
@@ -65,7 +68,7 @@ public final class NodeQuorumLossRule implements FailureModelRule {
                 : Severity.forLowRedundancy(design.environment(), store.subject()),
             "%s can lose its quorum with one node, which may hold %d of %d voters (it tolerates %d)",
             id,
-            together,
+            maxVotersOnOneNode,
             quorum.voters(),
             quorum.spare())
         .because(

@@ -63,6 +63,7 @@ public final class UnguardedFailoverRule implements FailureModelRule {
     if (failover != FailoverMode.AUTOMATIC) {
       return holds("no automatic promotion: failover is %s", failover);
     }
+    // A third member could break the tie, but no file shows whether it does.
     if (members > 2) {
       return notApplicable("it is not known what decides on the failover of %s", id);
     }
@@ -89,14 +90,16 @@ public final class UnguardedFailoverRule implements FailureModelRule {
   /** Sentinels decide from outside, and so does an operator, provider or manager like Patroni. */
   private static boolean hasOutsideArbiter(StoreAnalysis store, ConsultedFacts facts) {
     Fact<FailoverMode> failover = store.subject().fact(Attributes.FAILOVER);
-    boolean declared = FactOriginChecks.isDeclared(failover);
+    boolean isFailoverDeclared = FactOriginChecks.isDeclared(failover);
     Fact<Orchestrator> platform = store.subject().fact(Attributes.ORCHESTRATOR);
+    // Only in a primary-backup product do the members decide themselves. On Kubernetes or at a
+    // provider, a failover that the files show is that of an operator or the provider.
     return !store.subject().fact(Attributes.SENTINELS).isAbsent()
         || ProductLookup.of(store.subject())
             .flatMap(Technology::consensus)
             .filter(consensus -> consensus.protocol() == ConsensusProtocol.PRIMARY_BACKUP)
             .isEmpty()
-        || (!declared
+        || (!isFailoverDeclared
             && !failover.isAbsent()
             && !platform.isAbsent()
             && Set.of(Orchestrator.KUBERNETES, Orchestrator.MANAGED)

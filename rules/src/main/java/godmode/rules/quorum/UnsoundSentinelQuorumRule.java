@@ -50,49 +50,58 @@ public final class UnsoundSentinelQuorumRule implements Rule.OfCluster {
       facts.requireAll(redis.fact(Attributes.SENTINELS));
     }
     Replication replication = FailureModel.of(design, redis).replication();
-    int n = facts.require(replication.voters());
+    int sentinelCount = facts.require(replication.voters());
     // Fewer than three are too few with any quorum, so it need not be known.
-    if (n < 3 && !(FactOriginChecks.isWritten(quorum) && facts.consult(quorum) > n)) {
-      return tooFew(redis, n, design);
+    if (sentinelCount < 3
+        && !(FactOriginChecks.isWritten(quorum) && facts.consult(quorum) > sentinelCount)) {
+      return tooFew(redis, sentinelCount, design);
     }
     // One Sentinel that needs all others is enough for the model to stop writes.
-    boolean needsAll = replication.spareVoters().is(0);
-    return byQuorum(
-        redis, n, needsAll ? facts.require(replication.votesNeeded()) : facts.require(quorum));
+    boolean needsAllSentinels = replication.spareVoters().is(0);
+    return judgeQuorum(
+        redis,
+        sentinelCount,
+        needsAllSentinels ? facts.require(replication.votesNeeded()) : facts.require(quorum));
   }
 
-  private static RuleOutcome tooFew(Cluster redis, int n, Design design) {
+  private static RuleOutcome tooFew(Cluster redis, int sentinelCount, Design design) {
+    // Two Sentinels are an attempt at failover that cannot work, whereas one may be a deliberate
+    // minimum.
     return violated(
-            n == 2 ? Severity.ERROR : Severity.forLowRedundancy(design.environment(), redis),
+            sentinelCount == 2
+                ? Severity.ERROR
+                : Severity.forLowRedundancy(design.environment(), redis),
             "%s cannot fail over when a Sentinel is down: it has %s and needs %d",
             redis.id(),
-            Plural.of(n, "Sentinel"),
-            n / 2 + 1)
+            Plural.of(sentinelCount, "Sentinel"),
+            sentinelCount / 2 + 1)
         .because(
             "A majority of all Sentinels must authorize a failover. With fewer than three, a host"
                 + " failure that stops the primary often breaks that majority as well.")
         .fix(RedisFixes.threeSentinels(redis));
   }
 
-  private static RuleOutcome byQuorum(Cluster redis, int n, int quorum) {
+  private static RuleOutcome judgeQuorum(Cluster redis, int sentinelCount, int quorum) {
     Fix fix =
-        n < 3 ? RedisFixes.threeSentinels(redis) : RedisFixes.sentinelQuorum(redis, Majority.of(n));
-    if (quorum > n) {
+        sentinelCount < 3
+            ? RedisFixes.threeSentinels(redis)
+            : RedisFixes.sentinelQuorum(redis, Majority.of(sentinelCount));
+    if (quorum > sentinelCount) {
       return violated(
               Severity.ERROR,
               "%s can never fail over: the quorum is %d, but it has %s",
               redis.id(),
               quorum,
-              Plural.of(n, "Sentinel"))
+              Plural.of(sentinelCount, "Sentinel"))
           .because("More Sentinels must agree than exist, so a failover never starts.")
           .fix(fix);
     }
-    if (quorum == n) {
+    if (quorum == sentinelCount) {
       return violated(
               Severity.WARNING,
               "%s cannot fail over when a Sentinel is down: the quorum is all %d",
               redis.id(),
-              n)
+              sentinelCount)
           .because(
               "If a host fails with both the primary and a Sentinel, the quorum cannot be reached."
                   + " The failover never starts.")
@@ -103,7 +112,7 @@ public final class UnsoundSentinelQuorumRule implements Rule.OfCluster {
               Severity.WARNING,
               "%s may fail over a healthy primary: 1 of %d Sentinels can declare it down",
               redis.id(),
-              n)
+              sentinelCount)
           .because(
               "A Sentinel that loses its own connection can start a failover although the primary"
                   + " is healthy. Writes that the old primary accepts during the failover are"
@@ -112,6 +121,6 @@ public final class UnsoundSentinelQuorumRule implements Rule.OfCluster {
     }
     return holds(
         "%d of %d Sentinels declare the primary down, and %d authorize the failover",
-        quorum, n, Majority.of(n));
+        quorum, sentinelCount, Majority.of(sentinelCount));
   }
 }

@@ -37,45 +37,50 @@ import java.util.Optional;
 public final class ZoneQuorumLossRule implements FailureModelRule {
   @Override
   public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts facts) {
-    Optional<Quorum> needed = Quorum.of(store);
+    Optional<Quorum> requiredQuorum = Quorum.of(store);
     String id = store.component();
-    if (needed.isEmpty()) {
+    if (requiredQuorum.isEmpty()) {
       return ConsultedQuorum.notNeeded(store);
     }
     if (design.environment().isForDevelopment()) {
       return notApplicable(
           "losing %s is acceptable in the environment %s", id, design.environment());
     }
-    MemberGroup voters = needed.get().voters();
+    MemberGroup voters = requiredQuorum.get().voters();
     if (store.isOnOneHost() || (voters.zoneSpread().isAbsent() && voters.zones().isAbsent())) {
       return notApplicable("the zones of %s are not known", id);
     }
-    ConsultedQuorum quorum = ConsultedQuorum.of(store, needed.get(), facts);
+    ConsultedQuorum quorum = ConsultedQuorum.of(store, requiredQuorum.get(), facts);
+    // A cluster that can spare no voter is not helped by spreading them.
     if (quorum.spare() == 0) {
       return quorum.tooSmall(store);
     }
     Optional<Integer> zones =
         voters.zones().isAbsent() ? Optional.empty() : Optional.of(facts.require(voters.zones()));
-    boolean twoZones = zones.equals(Optional.of(2));
+    boolean hasTwoZones = zones.equals(Optional.of(2));
     // One of two zones holds at least half of the voters, however they are spread.
-    int together = twoZones ? (quorum.voters() + 1) / 2 : facts.require(voters.inOneZone());
-    if (together <= quorum.spare()) {
-      return holds("a zone holds at most %d of the %d voters of %s", together, quorum.voters(), id);
+    int maxVotersInOneZone =
+        hasTwoZones ? (quorum.voters() + 1) / 2 : facts.require(voters.inOneZone());
+    if (maxVotersInOneZone <= quorum.spare()) {
+      return holds(
+          "a zone holds at most %d of the %d voters of %s",
+          maxVotersInOneZone, quorum.voters(), id);
     }
-    boolean meantToSurvive =
-        (zones.isPresent() && together < quorum.voters())
+    // Several zones, for this store or for the system, show the intent to survive the loss of one.
+    boolean shouldSurviveZoneLoss =
+        (zones.isPresent() && maxVotersInOneZone < quorum.voters())
             || facts.optional(design.fact(Attributes.ZONES)).filter(n -> n > 1).isPresent();
     return violated(
-            meantToSurvive
+            shouldSurviveZoneLoss
                 ? Severity.forLowRedundancy(design.environment(), store.subject())
                 : Severity.INFO,
             "%s can lose its quorum with one zone, which may hold %d of %d voters (it tolerates %d)",
             id,
-            together,
+            maxVotersInOneZone,
             quorum.voters(),
             quorum.spare())
         .because(
-            twoZones
+            hasTwoZones
                 ? "One of two zones always holds at least half of the voters. Losing it stops the"
                     + " cluster, so two zones are no safer than one."
                 : "No constraint spreads the voters over enough zones. Losing the zone with the"

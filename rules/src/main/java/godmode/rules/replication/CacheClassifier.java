@@ -7,10 +7,13 @@ import godmode.core.failure.StoreAnalysis;
 import godmode.core.review.ConsultedFacts;
 import godmode.rules.DeclaredGuarantees;
 
-/** Stores whose data can probably be computed again, so that losing it is only a remark. */
+/**
+ * Recognizes stores whose data can probably be computed again, so that its loss is only a remark.
+ */
 final class CacheClassifier {
   private CacheClassifier() {}
 
+  /** Whether the store is a cache, unless the design record demands the latest data from it. */
   static boolean mayLoseData(StoreAnalysis store, ConsultedFacts facts) {
     return (store.isCache() || isCacheProduct(store.subject()))
         && !DeclaredGuarantees.latestReads(store.subject(), facts);

@@ -11,7 +11,10 @@ import godmode.core.review.RuleOutcome;
 import godmode.core.vocabulary.ReplicationFamily;
 import godmode.rules.FactOriginChecks;
 
-/** Counts of the failure model, as the rules about replication factors read them. */
+/**
+ * Reads member counts and settings from the failure model for the rules about replication factors,
+ * and records them as the facts that a rule consulted.
+ */
 final class ConsultedCounts {
   private ConsultedCounts() {}
 
@@ -32,7 +35,7 @@ final class ConsultedCounts {
 
   /** Whether it has several instances that are no cluster, so that none can hold a replica. */
   static boolean isUnjoined(StoreAnalysis store) {
-    return store.members().matches(n -> n > 1)
+    return store.members().matches(memberCount -> memberCount > 1)
         && store.replication().family().is(ReplicationFamily.SINGLE_NODE);
   }
 

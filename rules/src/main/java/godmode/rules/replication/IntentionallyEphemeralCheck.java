@@ -24,12 +24,12 @@ final class IntentionallyEphemeralCheck {
     if (!store.storage().matches(Storage::survivesRestart) || !Quorum.isNeededBy(store)) {
       return store.storage();
     }
-    Fact<Integer> some = store.subject().fact(Attributes.VOLATILE_MEMBERS);
-    if (facts.optional(some).orElse(0) > 0) {
-      return new DerivedValue<>(Optional.of(Storage.CONTAINER), List.of(some));
+    Fact<Integer> volatileMembers = store.subject().fact(Attributes.VOLATILE_MEMBERS);
+    if (facts.optional(volatileMembers).orElse(0) > 0) {
+      return new DerivedValue<>(Optional.of(Storage.CONTAINER), List.of(volatileMembers));
     }
-    DerivedValue<Storage> ofVoters = store.voterGroup().storage();
-    return ofVoters.isKnown() ? ofVoters : store.storage();
+    DerivedValue<Storage> voterStorage = store.voterGroup().storage();
+    return voterStorage.isKnown() ? voterStorage : store.storage();
   }
 
   /**
@@ -37,18 +37,23 @@ final class IntentionallyEphemeralCheck {
    */
   static boolean isForgotten(StoreAnalysis store, Design design, ConsultedFacts facts) {
     RuleSubject subject = store.subject();
+    // Only a StatefulSet has a start order.
     if (design.environment().isProduction()
         || !subject.fact(Attributes.START_ORDER).isAbsent()
         || (store.members().isKnown() && facts.consult(store.members()) > 1)) {
       return true;
     }
     return design.clusters().stream()
-        .filter(other -> isComparable(store, other))
+        .filter(neighbor -> isComparable(store, neighbor))
         // Analyzing each neighbor that plainly has no volume, for every store, would be quadratic.
         .filter(
-            other ->
-                other.fact(Attributes.STORAGE).value().map(Storage::survivesRestart).orElse(true))
-        .map(other -> FailureModel.of(design, other).storage())
+            neighbor ->
+                neighbor
+                    .fact(Attributes.STORAGE)
+                    .value()
+                    .map(Storage::survivesRestart)
+                    .orElse(true))
+        .map(neighbor -> FailureModel.of(design, neighbor).storage())
         .anyMatch(storage -> storage.matches(Storage::survivesRestart));
   }
 
@@ -56,11 +61,11 @@ final class IntentionallyEphemeralCheck {
    * Records and files are worth as much as those of any other store. A coordinator must remember as
    * much as its broker. On one host, a broker is often just a pipe.
    */
-  private static boolean isComparable(StoreAnalysis store, Cluster other) {
+  private static boolean isComparable(StoreAnalysis store, Cluster neighbor) {
     return store.subject() instanceof Cluster cluster
         && switch (cluster.type()) {
           case DATABASE, OBJECT_STORE -> true;
-          case COORDINATION -> other.type() == ComponentType.BROKER;
+          case COORDINATION -> neighbor.type() == ComponentType.BROKER;
           case BROKER -> !store.isOnOneHost();
           default -> false;
         };

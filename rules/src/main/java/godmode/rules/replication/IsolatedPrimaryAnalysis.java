@@ -11,17 +11,21 @@ import godmode.core.review.Severity;
 import godmode.rules.DeclaredGuarantees;
 import godmode.rules.fixes.FailoverFixes;
 
-/** A primary that keeps accepting writes while a replica replaces it. */
+/**
+ * Words the finding about a primary that is cut off and keeps accepting writes while a replica
+ * replaces it.
+ */
 final class IsolatedPrimaryAnalysis {
   private IsolatedPrimaryAnalysis() {}
 
   static RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts facts) {
     RuleSubject subject = store.subject();
+    // The finding rests on the automatic failover, so that must be known and cited.
     facts.require(store.replication().automaticFailover());
-    boolean minor =
+    boolean isMinor =
         CacheClassifier.mayLoseData(store, facts)
             || Severity.forLowRedundancy(design.environment(), subject) == Severity.INFO;
-    Severity severity = minor ? Severity.INFO : Severity.WARNING;
+    Severity severity = isMinor ? Severity.INFO : Severity.WARNING;
     return violated(
             DeclaredGuarantees.noLoss(subject, facts) ? Severity.ERROR : severity,
             "%s loses writes in a partition: the isolated primary keeps accepting them",

@@ -40,35 +40,38 @@ final class KafkaSpareReplicas {
     requireOneDeployment(broker, facts);
     // A broker applies both settings whether or not it has peers.
     Replication replication = StoreVariants.joined(store).replication();
-    int min = facts.require(replication.copiesNeeded());
-    int copies = facts.require(store.replicationFactor());
-    if (min < copies && ConsultedCounts.isUnjoined(store)) {
+    int minInSync = facts.require(replication.copiesNeeded());
+    int replicas = facts.require(store.replicationFactor());
+    if (minInSync < replicas && ConsultedCounts.isUnjoined(store)) {
       return ConsultedCounts.unjoined(store);
     }
-    if (min < copies && store.members().matches(n -> n < copies)) {
-      return notApplicable("%s has fewer than %d brokers for the replicas", broker.id(), copies);
+    if (minInSync < replicas && store.members().matches(n -> n < replicas)) {
+      return notApplicable("%s has fewer than %d brokers for the replicas", broker.id(), replicas);
     }
-    if (min < copies) {
+    if (minInSync < replicas) {
       return holds(
-          "%d of %d replicas must have a write, so %d may be down", min, copies, copies - min);
+          "%d of %d replicas must have a write, so %d may be down",
+          minInSync, replicas, replicas - minInSync);
     }
-    if (min == 1) {
+    if (minInSync == 1) {
       return holds("a single replica: see single-copy");
     }
     String name = owner instanceof MessageChannel ? "topic " + owner.id() : owner.id();
+    // With two replicas, lowering the minimum would leave 1, so the fix adds a replica instead.
     Fix fix =
-        copies == 2
-            ? KafkaFixes.threeReplicas(owner, broker, min)
-            : KafkaFixes.lowerMinimum(owner, broker, minimum, Math.max(1, copies - 1));
+        replicas == 2
+            ? KafkaFixes.threeReplicas(owner, broker, minInSync)
+            : KafkaFixes.lowerMinimum(owner, broker, minimum, Math.max(1, replicas - 1));
     // With several replicas, every version needs all of them, so the version need not be known.
     boolean versionMatters =
-        copies == 1 || FactOriginChecks.isWritten(broker.fact(Attributes.VERSION));
-    if (min > copies
+        replicas == 1 || FactOriginChecks.isWritten(broker.fact(Attributes.VERSION));
+    if (minInSync > replicas
         && versionMatters
         && VersionConditions.isIn(UNCAPPED, broker, facts, "it runs Kafka 3.7 or later")) {
-      return neverWritable(name, copies, min).fix(fix);
+      return neverWritable(name, replicas, minInSync).fix(fix);
     }
-    return (copies == 1 ? capped(name, min) : noneToLose(name, copies, min)).fix(fix);
+    return (replicas == 1 ? capped(name, minInSync) : noneToLose(name, replicas, minInSync))
+        .fix(fix);
   }
 
   /**
@@ -86,33 +89,36 @@ final class KafkaSpareReplicas {
     }
   }
 
-  private static RuleOutcome.Explained capped(String name, int min) {
+  private static RuleOutcome.Explained capped(String name, int minInSync) {
     return violated(
-            Severity.INFO, "%s keeps 1 replica, although min.insync.replicas is %d", name, min)
+            Severity.INFO,
+            "%s keeps 1 replica, although min.insync.replicas is %d",
+            name,
+            minInSync)
         .because(
             "Since Kafka 3.7, min.insync.replicas is capped at the number of replicas. Writes"
                 + " succeed, but acknowledged records are on fewer brokers than the setting says.");
   }
 
-  private static RuleOutcome.Explained neverWritable(String name, int copies, int min) {
+  private static RuleOutcome.Explained neverWritable(String name, int replicas, int minInSync) {
     return violated(
             Severity.ERROR,
             "%s rejects all acks=all writes: min.insync.replicas=%d, but there %s",
             name,
-            min,
-            copies == 1 ? "is 1 replica" : "are " + copies + " replicas")
+            minInSync,
+            replicas == 1 ? "is 1 replica" : "are " + replicas + " replicas")
         .because(
             "Kafka rejects an acks=all write if fewer than min.insync.replicas replicas are in"
                 + " sync. That many replicas do not exist, so every such write fails.");
   }
 
-  private static RuleOutcome.Explained noneToLose(String name, int copies, int min) {
+  private static RuleOutcome.Explained noneToLose(String name, int replicas, int minInSync) {
     return violated(
             Severity.ERROR,
             "%s rejects acks=all writes when 1 of %d replicas is down (min.insync.replicas=%d)",
             name,
-            copies,
-            min)
+            replicas,
+            minInSync)
         .because(
             "Kafka rejects an acks=all write if fewer than min.insync.replicas replicas are in"
                 + " sync. Here that is every replica, so restarting one broker blocks all acks=all"

@@ -51,8 +51,8 @@ public final class LoneInSyncReplicaRule implements Rule.OfCluster {
     if (!broker.runs("kafka")) {
       return notApplicable("%s is not Kafka", broker.id());
     }
-    Fact<Integer> factor = replicationFactor(broker, design);
-    if (!FactOriginChecks.isSet(factor)) {
+    Fact<Integer> replicationFactorFact = replicationFactor(broker, design);
+    if (!FactOriginChecks.isSet(replicationFactorFact)) {
       return notApplicable("the replication factor of topics on %s is not configured", broker.id());
     }
     Optional<Cluster> controllers = separateControllers(broker, design, facts);
@@ -62,38 +62,40 @@ public final class LoneInSyncReplicaRule implements Rule.OfCluster {
       facts.requireAll(minimum);
     }
     StoreAnalysis store = FailureModel.of(design, broker);
-    DerivedValue<Integer> needed = StoreVariants.joined(store).replication().copiesNeeded();
-    int min = controllers.isPresent() ? facts.require(minimum) : facts.require(needed);
-    int copies = facts.require(factor);
+    DerivedValue<Integer> replicasNeeded = StoreVariants.joined(store).replication().copiesNeeded();
+    int minInSync =
+        controllers.isPresent() ? facts.require(minimum) : facts.require(replicasNeeded);
+    int replicas = facts.require(replicationFactorFact);
     if (ConsultedCounts.isUnjoined(store)) {
       return ConsultedCounts.unjoined(store);
     }
     if (broker.fact(Attributes.MEMBERS).value().isPresent()
-        && facts.consult(store.members()) < copies) {
-      return notApplicable("%s has fewer than %d brokers for the replicas", broker.id(), copies);
+        && facts.consult(store.members()) < replicas) {
+      return notApplicable("%s has fewer than %d brokers for the replicas", broker.id(), replicas);
     }
-    if (copies < 2) {
+    if (replicas < 2) {
       return notApplicable("topics on %s have a single replica: see single-copy", broker.id());
     }
-    if (min > 1) {
-      return holds("acknowledged records of %s are on %d replicas", broker.id(), min);
+    if (minInSync > 1) {
+      return holds("acknowledged records of %s are on %d replicas", broker.id(), minInSync);
     }
     return violated(
             DeclaredGuarantees.noLoss(broker, facts) ? Severity.ERROR : Severity.WARNING,
             "%s can lose acknowledged writes: 1 of %d replicas is enough (min.insync.replicas=1)",
             broker.id(),
-            copies)
+            replicas)
         .because(
             "While the other replicas lag or restart, acks=all waits only for the leader. If the"
                 + " leader's disk is lost then, acknowledged records are lost.")
         .fix(
             KafkaFixes.raiseMinimum(
-                broker, minimum, copies, controllers.isPresent() ? " on the controllers" : ""));
+                broker, minimum, replicas, controllers.isPresent() ? " on the controllers" : ""));
   }
 
   /** Since Kafka 4.1 the minimum of the controllers counts, whatever the brokers set. */
   private static Optional<Cluster> separateControllers(
       Cluster broker, Design design, ConsultedFacts facts) {
+    // The controllers are separate if the broker has no voters and another Kafka cluster has.
     return design.clusters().stream()
         .filter(other -> broker.fact(Attributes.VOTERS).isAbsent() && other.runs("kafka"))
         .filter(other -> !other.fact(Attributes.VOTERS).isAbsent())
@@ -106,15 +108,16 @@ public final class LoneInSyncReplicaRule implements Rule.OfCluster {
 
   /** The default of the broker, else the largest factor of topics that set no minimum. */
   private static Fact<Integer> replicationFactor(Cluster broker, Design design) {
-    Fact<Integer> byDefault = broker.fact(Attributes.REPLICATION_FACTOR);
-    List<Fact<Integer>> ofTopics =
+    Fact<Integer> brokerDefault = broker.fact(Attributes.REPLICATION_FACTOR);
+    List<Fact<Integer>> topicFactors =
         design.channels().stream()
             .filter(topic -> topic.broker().id().equals(broker.id()))
             .filter(topic -> !FactOriginChecks.isSet(topic.fact(Attributes.MIN_INSYNC_REPLICAS)))
             .map(topic -> topic.fact(Attributes.REPLICATION_FACTOR))
             .toList();
-    return FactOriginChecks.isSet(byDefault)
-        ? byDefault
-        : FactOriginChecks.firstWritten(ofTopics, Comparator.reverseOrder()).orElse(byDefault);
+    return FactOriginChecks.isSet(brokerDefault)
+        ? brokerDefault
+        : FactOriginChecks.firstWritten(topicFactors, Comparator.reverseOrder())
+            .orElse(brokerDefault);
   }
 }

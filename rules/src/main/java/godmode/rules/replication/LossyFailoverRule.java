@@ -45,6 +45,7 @@ public final class LossyFailoverRule implements FailureModelRule {
     Fact<ReplicationMode> mode = subject.fact(Attributes.REPLICATION_MODE);
     if (!sentinels.isAbsent()) {
       facts.require(sentinels);
+      // A negative number of spare voters means that the Sentinels can never reach their quorum.
       if (facts.consult(store.replication().spareVoters()) < 0) {
         return holds("%s has too few Sentinels for a failover", subject.id());
       }
@@ -52,6 +53,7 @@ public final class LossyFailoverRule implements FailureModelRule {
     if (promotesReplicas(store) && !facts.require(store.replication().fenced())) {
       return IsolatedPrimaryAnalysis.judge(store, design, facts);
     }
+    // Redis with Sentinels always replicates asynchronously, so only other stores need a mode.
     if (sentinels.isAbsent() && mode.isAbsent()) {
       return notApplicable("the replication mode of %s is not configured", subject.id());
     }

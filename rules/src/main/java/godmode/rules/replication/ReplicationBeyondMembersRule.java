@@ -57,21 +57,21 @@ public final class ReplicationBeyondMembersRule implements Rule.OfCluster {
     }
     Fact<Integer> largest =
         FactOriginChecks.firstWritten(factors, Comparator.reverseOrder()).orElse(factors.get(0));
-    int wanted = facts.require(largest);
+    int replicas = facts.require(largest);
     StoreAnalysis store = FailureModel.of(design, cluster);
     int members = ConsultedCounts.members(store, facts);
-    if (wanted <= members) {
+    if (replicas <= members) {
       factors.forEach(facts::consult); // One that is unknown may be larger.
       return ConsultedCounts.isUnjoined(store)
           ? ConsultedCounts.unjoined(store)
-          : holds("%s on %s", Plural.of(wanted, "replica"), Plural.of(members, "member"));
+          : holds("%s on %s", Plural.of(replicas, "replica"), Plural.of(members, "member"));
     }
     String key = SettingKeys.of(largest, cluster);
     return violated(
             Severity.ERROR,
             "%s needs %d replicas but has %s (%s)",
             cluster.id(),
-            wanted,
+            replicas,
             Plural.of(members, "member"),
             key)
         .because(
@@ -79,7 +79,7 @@ public final class ReplicationBeyondMembersRule implements Rule.OfCluster {
                 + " products keep fewer replicas than configured.")
         .fix(
             Fix.needsDecision(
-                    "Run at least " + wanted + " members of " + cluster.id() + ".",
+                    "Run at least " + replicas + " members of " + cluster.id() + ".",
                     "Join one new member at a time to the existing cluster.")
                 .or(
                     "Or set "

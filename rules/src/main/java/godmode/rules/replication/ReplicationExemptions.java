@@ -30,7 +30,7 @@ final class ReplicationExemptions {
         .isPresent()) {
       return Optional.of(notApplicable("the provider of %s manages the replicas", store.product()));
     }
-    if (store.technology().filter(known -> !known.stateful()).isPresent()) {
+    if (store.technology().filter(product -> !product.stateful()).isPresent()) {
       return Optional.of(
           notApplicable("%s stores nothing that a replica could keep", store.product()));
     }

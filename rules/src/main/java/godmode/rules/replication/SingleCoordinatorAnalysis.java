@@ -25,6 +25,7 @@ final class SingleCoordinatorAnalysis {
       StoreAnalysis coordinator, Design design, ConsultedFacts facts) {
     if (!(coordinator.subject() instanceof Cluster cluster)
         || cluster.type() != ComponentType.COORDINATION
+        // Only a Kubernetes workload has a node spread.
         || cluster.fact(Attributes.NODE_SPREAD).isAbsent()
         || coordinator.isOnOneHost()) {
       return Optional.empty();
@@ -32,12 +33,15 @@ final class SingleCoordinatorAnalysis {
     return design.linksTo(cluster.id()).stream()
         .flatMap(link -> design.cluster(link.source()).stream())
         .filter(store -> FactOriginChecks.isWritten(store.fact(Attributes.MEMBERS)))
-        .filter(store -> facts.any(List.of(store.fact(Attributes.MEMBERS)), n -> n > 2))
+        // Three or more members show that the store is meant to survive a failure.
+        .filter(
+            store ->
+                facts.any(List.of(store.fact(Attributes.MEMBERS)), memberCount -> memberCount > 2))
         .findFirst()
-        .map(store -> beneath(cluster, store, facts.consult(store.fact(Attributes.MEMBERS))));
+        .map(store -> violation(cluster, store, facts.consult(store.fact(Attributes.MEMBERS))));
   }
 
-  private static RuleOutcome beneath(Cluster coordinator, Cluster store, int members) {
+  private static RuleOutcome violation(Cluster coordinator, Cluster store, int members) {
     return violated(
             Severity.WARNING,
             "%s has 1 member, but the %d members of %s depend on it",

@@ -44,9 +44,9 @@ public final class SingleCopyRule implements Rule.OfCluster {
   }
 
   private static RuleOutcome judge(Cluster cluster, Design design, ConsultedFacts facts) {
-    Optional<RuleOutcome> exempt = ReplicationExemptions.from(cluster, design);
-    if (exempt.isPresent()) {
-      return exempt.get();
+    Optional<RuleOutcome> exemption = ReplicationExemptions.from(cluster, design);
+    if (exemption.isPresent()) {
+      return exemption.get();
     }
     int members = facts.require(cluster.fact(Attributes.MEMBERS));
     StoreAnalysis store = FailureModel.of(design, cluster);
@@ -64,19 +64,20 @@ public final class SingleCopyRule implements Rule.OfCluster {
         CacheClassifier.mayLoseData(store, facts) || design.isObservabilityStore(cluster)
             ? Severity.INFO
             : Severity.forLowRedundancy(design.environment(), cluster);
-    Optional<RuleOutcome> pair = PrimaryReplicaPair.judge(cluster, severity, design, facts);
+    Optional<RuleOutcome> pairOutcome = PrimaryReplicaPair.judge(cluster, severity, design, facts);
     if (members > 1) {
-      return pair.orElseGet(
+      return pairOutcome.orElseGet(
           () -> SinglePointOfFailureAnalysis.judge(store, members, severity, facts));
     }
-    return pair.or(() -> SingleCoordinatorAnalysis.judge(store, design, facts))
-        .orElseGet(() -> alone(cluster, severity));
+    return pairOutcome
+        .or(() -> SingleCoordinatorAnalysis.judge(store, design, facts))
+        .orElseGet(() -> judgeSingleMember(cluster, severity));
   }
 
   /**
    * One member is a choice that files show to everybody. It is a defect only against a decision.
    */
-  private static RuleOutcome alone(Cluster store, Severity severity) {
+  private static RuleOutcome judgeSingleMember(Cluster store, Severity severity) {
     if (!FactOriginChecks.isWritten(store.fact(Attributes.PARTITION))) {
       return notApplicable("the design record demands no replicas of %s", store.id());
     }

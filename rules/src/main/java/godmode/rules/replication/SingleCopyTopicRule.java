@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
       "https://kafka.apache.org/documentation/#basic_ops_add_topic"
     })
 public final class SingleCopyTopicRule implements Rule.OfChannel {
-  private static final int SHOWN = 3;
+  private static final int TOPICS_SHOWN = 3;
 
   @Override
   public RuleOutcome judge(MessageChannel topic, Design design) {
@@ -49,7 +49,7 @@ public final class SingleCopyTopicRule implements Rule.OfChannel {
     if (!FactOriginChecks.isSet(factor(topic))) {
       return notApplicable("%s uses the replication factor of its broker", topic.id());
     }
-    int copies = facts.require(factor(topic));
+    int replicas = facts.require(factor(topic));
     StoreAnalysis store = StoreVariants.ofTopic(design, topic);
     int brokers = ConsultedCounts.members(store, facts);
     if (ConsultedCounts.isUnjoined(store)) {
@@ -58,22 +58,23 @@ public final class SingleCopyTopicRule implements Rule.OfChannel {
     if (brokers == 1) {
       return notApplicable("%s has 1 member: see single-copy", broker.id());
     }
-    if (copies > 1) {
-      return holds("%d replicas on %d brokers", copies, brokers);
+    if (replicas > 1) {
+      return holds("%d replicas on %d brokers", replicas, brokers);
     }
     if (DeclaredGuarantees.singleCopy(broker, facts)) {
       return holds("the design record accepts a single copy");
     }
-    List<MessageChannel> alike =
+    List<MessageChannel> unreplicatedTopics =
         design.channels().stream()
             .filter(other -> other.broker().id().equals(broker.id()))
             .filter(other -> FactOriginChecks.isWritten(factor(other)))
             .filter(other -> facts.any(List.of(factor(other)), n -> n == 1))
             .sorted(Comparator.comparing(MessageChannel::id))
             .toList();
-    return alike.get(0).id().equals(topic.id())
-        ? unreplicated(alike, brokers, Severity.forLowRedundancy(design.environment(), broker))
-        : notApplicable("reported with %s", alike.get(0).id());
+    return unreplicatedTopics.get(0).id().equals(topic.id())
+        ? unreplicated(
+            unreplicatedTopics, brokers, Severity.forLowRedundancy(design.environment(), broker))
+        : notApplicable("reported with %s", unreplicatedTopics.get(0).id());
   }
 
   private static Fact<Integer> factor(MessageChannel topic) {
@@ -85,15 +86,22 @@ public final class SingleCopyTopicRule implements Rule.OfChannel {
       List<MessageChannel> topics, int brokers, Severity severity) {
     MessageChannel first = topics.get(0);
     String names =
-        topics.stream().limit(SHOWN).map(MessageChannel::id).collect(Collectors.joining(", "));
-    String which =
+        topics.stream()
+            .limit(TOPICS_SHOWN)
+            .map(MessageChannel::id)
+            .collect(Collectors.joining(", "));
+    String sentenceStart =
         topics.size() == 1
             ? "topic " + first.id() + " has"
-            : topics.size() + " topics (" + names + (topics.size() > SHOWN ? ", …" : "") + ") have";
+            : topics.size()
+                + " topics ("
+                + names
+                + (topics.size() > TOPICS_SHOWN ? ", …" : "")
+                + ") have";
     return violated(
             severity,
             "%s only 1 replica, although %s has %d brokers",
-            which,
+            sentenceStart,
             first.broker().id(),
             brokers)
         .because(
@@ -105,6 +113,7 @@ public final class SingleCopyTopicRule implements Rule.OfChannel {
                 first.broker(),
                 "the replication factor of " + (topics.size() == 1 ? first.id() : "these topics"),
                 topics.stream().map(SingleCopyTopicRule::factor).toList(),
+                // Three replicas are the usual advice, if there are enough brokers.
                 Math.min(3, brokers)));
   }
 }

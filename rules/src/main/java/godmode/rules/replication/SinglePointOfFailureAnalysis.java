@@ -56,9 +56,9 @@ final class SinglePointOfFailureAnalysis {
   static RuleOutcome judge(
       StoreAnalysis store, int members, Severity severity, ConsultedFacts facts) {
     RuleSubject subject = store.subject();
-    Fact<Integer> factor = subject.fact(Attributes.REPLICATION_FACTOR);
+    Fact<Integer> replicationFactor = subject.fact(Attributes.REPLICATION_FACTOR);
     // Defaults and single topics have rules of their own.
-    if (FactOriginChecks.isWritten(factor) && facts.require(factor) == 1) {
+    if (FactOriginChecks.isWritten(replicationFactor) && facts.require(replicationFactor) == 1) {
       return violated(
               severity,
               "%s keeps only 1 replica of each item on its %d members",
@@ -67,14 +67,16 @@ final class SinglePointOfFailureAnalysis {
           .because(
               "While one member is down, its part of the data cannot be used. If its disk is lost,"
                   + " that part is lost, except for what a backup holds.")
+          // Three replicas are the usual advice, if there are enough members.
           .fix(StorageFixes.raiseFactor(subject, Math.min(3, members)));
     }
-    boolean stuck =
+    boolean lacksFailover =
         store
             .outcome(Fault.MEMBER)
             .filter(it -> it.causes().contains(Cause.NO_FAILOVER))
             .isPresent();
-    return stuck && !subject.fact(Attributes.JOINED).isAbsent()
+    // The members count as replicas only if something says whether they are joined.
+    return lacksFailover && !subject.fact(Attributes.JOINED).isAbsent()
         ? unpromoted(subject, "a replica", severity, facts)
         : holds("%d members", members);
   }
@@ -86,6 +88,7 @@ final class SinglePointOfFailureAnalysis {
     FailoverMode mode =
         facts.assume(
             failover, FailoverMode.NONE, "no failover manager runs outside the repository");
+    // Manual failover is accepted only as a decision in the design record.
     if (mode == FailoverMode.AUTOMATIC
         || (mode == FailoverMode.MANUAL && FactOriginChecks.isDeclared(failover))) {
       return holds("the failover of %s is %s", store.id(), mode);

@@ -48,29 +48,31 @@ public final class SynchronousWithoutSpareRule implements FailureModelRule {
         FactOriginChecks.either(
             store.subject().fact(Attributes.SYNCHRONOUS_COPIES),
             store.subject().fact(Attributes.MIN_REPLICAS_TO_WRITE));
-    boolean waits =
+    boolean waitsForReplicas =
         family.is(ReplicationFamily.LEADERLESS)
             || (family.is(ReplicationFamily.PRIMARY_REPLICA)
                 && (!standbys.isAbsent() || !replication.copiesNeeded().evidence().isEmpty()));
-    if (!waits) {
+    if (!waitsForReplicas) {
       return notApplicable(
           "the number of synchronous replicas of %s is not configured", store.component());
     }
-    int needed = facts.require(replication.copiesNeeded());
-    if (needed < 2) {
+    int copiesNeeded = facts.require(replication.copiesNeeded());
+    // Both counts include the primary's own copy.
+    if (copiesNeeded < 2) {
       return notApplicable("writes to %s wait for no second replica", store.component());
     }
     facts.consult(store.members());
     int copies = facts.require(replication.copies());
-    if (needed < copies) {
+    if (copiesNeeded < copies) {
       return holds(
-          "a write needs %d of %d copies, so %d may be down", needed, copies, copies - needed);
+          "a write needs %d of %d copies, so %d may be down",
+          copiesNeeded, copies, copies - copiesNeeded);
     }
     return violated(
             Severity.WARNING,
             "writes to %s stop when a replica is down: it requires %s and has %d",
             store.component(),
-            Plural.of(needed - 1, "synchronous replica"),
+            Plural.of(copiesNeeded - 1, "synchronous replica"),
             copies - 1)
         .because(
             "Writes stop whenever a replica restarts, is drained or lags. They are therefore less"
@@ -78,6 +80,6 @@ public final class SynchronousWithoutSpareRule implements FailureModelRule {
         .fix(
             family.is(ReplicationFamily.LEADERLESS)
                 ? StorageFixes.raiseFactor(store.subject(), copies + 1)
-                : FailoverFixes.spareStandby(store.subject(), needed - 1, copies - 1));
+                : FailoverFixes.spareStandby(store.subject(), copiesNeeded - 1, copies - 1));
   }
 }

@@ -36,7 +36,7 @@ import java.util.List;
       "https://kafka.apache.org/documentation/#connectconfigs_config.storage.replication.factor"
     })
 public final class ThinConnectorStateRule implements Rule.OfService {
-  private static final int ENOUGH = 3;
+  private static final int ADVISED_REPLICAS = 3;
 
   @Override
   public RuleOutcome judge(Service service, Design design) {
@@ -45,43 +45,45 @@ public final class ThinConnectorStateRule implements Rule.OfService {
 
   private static RuleOutcome judge(Service service, Design design, ConsultedFacts facts) {
     Fact<Integer> factor = service.fact(Attributes.INTERNAL_TOPICS_REPLICATION_FACTOR);
-    List<Cluster> clusters =
+    List<Cluster> kafkaClusters =
         design.linksFrom(service.id()).stream()
             .map(DependencyLink::target)
             .distinct()
             .flatMap(target -> design.cluster(target).stream())
             .filter(cluster -> cluster.runs("kafka"))
             .toList();
-    if (factor.isAbsent() || clusters.size() != 1) {
+    // With several Kafka clusters, it is unknown which one holds the state topics.
+    if (factor.isAbsent() || kafkaClusters.size() != 1) {
       return notApplicable(
           "the replication factor of the state topics of %s is not configured", service.id());
     }
-    Cluster kafka = clusters.get(0);
-    int copies = facts.require(factor);
+    Cluster kafka = kafkaClusters.get(0);
+    int replicas = facts.require(factor);
     StoreAnalysis store = FailureModel.of(design, kafka);
     int brokers = ConsultedCounts.members(store, facts);
     if (ConsultedCounts.isUnjoined(store)) {
       return ConsultedCounts.unjoined(store);
     }
-    int advised = Math.min(ENOUGH, brokers);
-    if (copies >= advised) {
+    int advisedReplicas = Math.min(ADVISED_REPLICAS, brokers);
+    if (replicas >= advisedReplicas) {
       return holds(
-          "%s on %s of %s", Plural.of(copies, "replica"), Plural.of(brokers, "broker"), kafka.id());
+          "%s on %s of %s",
+          Plural.of(replicas, "replica"), Plural.of(brokers, "broker"), kafka.id());
     }
     String keys =
         factor.key().map(key -> key + " and its counterparts").orElse("the replication factors")
             + " for the config, offset and status topics";
     return violated(
-            copies == 1 ? Severity.WARNING : Severity.INFO,
+            replicas == 1 ? Severity.WARNING : Severity.INFO,
             "%s keeps its state in topics with %s, although %s has %d brokers",
             service.id(),
-            Plural.of(copies, "replica"),
+            Plural.of(replicas, "replica"),
             kafka.id(),
             brokers)
         .because(
             "These topics store the configuration and the offsets of all connectors. Connectors"
                 + " stop while every replica is down; if the replicas are lost, connectors start"
                 + " again from their default position.")
-        .fix(KafkaFixes.raiseFactor(kafka, keys, List.of(), advised));
+        .fix(KafkaFixes.raiseFactor(kafka, keys, List.of(), advisedReplicas));
   }
 }

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
       "https://kafka.apache.org/documentation/#brokerconfigs_transaction.state.log.replication.factor"
     })
 public final class ThinInternalTopicsRule implements Rule.OfCluster {
-  private static final int ENOUGH = 3;
+  private static final int ADVISED_REPLICAS = 3;
 
   @Override
   public RuleOutcome judge(Cluster kafka, Design design) {
@@ -59,7 +59,7 @@ public final class ThinInternalTopicsRule implements Rule.OfCluster {
     StoreAnalysis store = FailureModel.of(design, kafka);
     Fact<Integer> smallest =
         FactOriginChecks.firstWritten(factors, Comparator.naturalOrder()).orElse(factors.get(0));
-    int copies = facts.require(smallest);
+    int replicas = facts.require(smallest);
     int brokers = ConsultedCounts.members(store, facts);
     if (ConsultedCounts.isUnjoined(store)) {
       return ConsultedCounts.unjoined(store);
@@ -67,25 +67,25 @@ public final class ThinInternalTopicsRule implements Rule.OfCluster {
     if (brokers == 1) {
       return notApplicable("%s has 1 member: see single-copy", kafka.id());
     }
-    int advised = Math.min(ENOUGH, brokers);
-    if (copies >= advised) {
+    int advisedReplicas = Math.min(ADVISED_REPLICAS, brokers);
+    if (replicas >= advisedReplicas) {
       factors.forEach(facts::consult); // One that is unknown may be smaller.
-      return holds("internal topics have %d replicas on %d brokers", copies, brokers);
+      return holds("internal topics have %d replicas on %d brokers", replicas, brokers);
     }
     String key = SettingKeys.of(smallest, kafka);
     return violated(
-            copies == 1 && !design.environment().isForDevelopment()
+            replicas == 1 && !design.environment().isForDevelopment()
                 ? Severity.WARNING
                 : Severity.INFO,
             "%s has %d brokers, but %s is only %d",
             kafka.id(),
             brokers,
             key,
-            copies)
+            replicas)
         .because(
             "Internal topics store the offsets of consumer groups and the state of transactions."
                 + " Commits fail while every replica is down, and the state is lost with the"
                 + " replicas.")
-        .fix(KafkaFixes.raiseFactor(kafka, key, List.of(smallest), advised));
+        .fix(KafkaFixes.raiseFactor(kafka, key, List.of(smallest), advisedReplicas));
   }
 }

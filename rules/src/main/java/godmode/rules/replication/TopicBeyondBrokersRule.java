@@ -43,19 +43,19 @@ public final class TopicBeyondBrokersRule implements Rule.OfChannel {
     if (!FactOriginChecks.isSet(factor)) {
       return notApplicable("%s uses the replication factor of its broker", topic.id());
     }
-    int wanted = facts.require(factor);
+    int replicas = facts.require(factor);
     StoreAnalysis store = StoreVariants.ofTopic(design, topic);
     int brokers = ConsultedCounts.members(store, facts);
-    if (wanted <= brokers) {
+    if (replicas <= brokers) {
       return ConsultedCounts.isUnjoined(store)
           ? ConsultedCounts.unjoined(store)
-          : holds("%s on %s", Plural.of(wanted, "replica"), Plural.of(brokers, "broker"));
+          : holds("%s on %s", Plural.of(replicas, "replica"), Plural.of(brokers, "broker"));
     }
     return violated(
             Severity.ERROR,
             "topic %s cannot be created: it needs %d replicas, but %s has %s",
             topic.id(),
-            wanted,
+            replicas,
             topic.broker().id(),
             Plural.of(brokers, "broker"))
         .because(
@@ -63,7 +63,7 @@ public final class TopicBeyondBrokersRule implements Rule.OfChannel {
                 + " producers fail.")
         .fix(
             Fix.needsDecision(
-                    "Run " + wanted + " brokers.",
+                    "Run " + replicas + " brokers.",
                     "Give each new broker its own ID; adding it moves no existing partition.")
                 .or(
                     "Or create "

@@ -37,18 +37,18 @@ public final class TopicWithoutSpareRule implements Rule.OfChannel {
 
   private static RuleOutcome judge(MessageChannel topic, Design design, ConsultedFacts facts) {
     Cluster broker = topic.broker();
-    Fact<Integer> ownCopies = topic.fact(Attributes.REPLICATION_FACTOR);
-    Fact<Integer> ownMinimum = topic.fact(Attributes.MIN_INSYNC_REPLICAS);
+    Fact<Integer> topicReplicas = topic.fact(Attributes.REPLICATION_FACTOR);
+    Fact<Integer> topicMinInSync = topic.fact(Attributes.MIN_INSYNC_REPLICAS);
     if (!broker.runs("kafka")) {
       return notApplicable("%s is not a Kafka topic", topic.id());
     }
-    if (!FactOriginChecks.isSet(ownCopies) && !FactOriginChecks.isSet(ownMinimum)) {
+    if (!FactOriginChecks.isSet(topicReplicas) && !FactOriginChecks.isSet(topicMinInSync)) {
       return notApplicable("%s uses both settings of its broker", topic.id());
     }
-    Fact<Integer> defaultCopies = broker.fact(Attributes.REPLICATION_FACTOR);
-    if (ownCopies.isAbsent() && defaultCopies.isAbsent()) {
+    Fact<Integer> brokerReplicas = broker.fact(Attributes.REPLICATION_FACTOR);
+    if (topicReplicas.isAbsent() && brokerReplicas.isAbsent()) {
       // Images and providers ship other defaults than Kafka's own.
-      facts.requireAll(defaultCopies);
+      facts.requireAll(brokerReplicas);
     }
     StoreAnalysis store = StoreVariants.ofTopic(design, topic);
     facts.require(store.replicationFactor()); // The finding is shown at the factor.

@@ -78,6 +78,7 @@ public final class UnacknowledgedWritesRule implements Rule.OfLink {
   /** With one replica of each record, waiting for the leader is waiting for all. */
   private static boolean hasOneCopy(Cluster store, ConsultedFacts facts) {
     Fact<Integer> factor = store.fact(Attributes.REPLICATION_FACTOR);
+    // An unknown factor is assumed to be the usual 3; any value above 1 has the same effect.
     return store.runs("kafka") && facts.assume(factor, 3, "its topics have replicas") == 1;
   }
 }

@@ -27,12 +27,13 @@ final class VolatileCacheAnalysis {
   static RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts facts) {
     RuleSubject cache = store.subject();
     Fact<String> eviction = cache.fact(Attributes.EVICTION);
+    // A store that evicts keys cannot be meant to keep them.
     boolean evicts = !eviction.isAbsent() && !facts.consult(eviction).equals("noeviction");
     if (store.isCache() || evicts || DeclaredGuarantees.staleReads(cache, facts).isPresent()) {
       return holds("%s is a cache and can be refilled", cache.id());
     }
-    Optional<String> use = otherUse(store, design, facts);
-    if (use.isEmpty()) {
+    Optional<String> nonCacheUse = otherUse(store, design, facts);
+    if (nonCacheUse.isEmpty()) {
       return notApplicable("nothing shows that %s is more than a cache", cache.id());
     }
     return violated(
@@ -40,7 +41,7 @@ final class VolatileCacheAnalysis {
             "%s (%s) has no persistent volume, but is more than a cache: %s",
             cache.id(),
             ProductLookup.name(cache),
-            use.get())
+            nonCacheUse.get())
         .because(
             "A cache can be refilled, but sessions, carts, counters, queues and locks cannot. They"
                 + " are lost when the container is replaced.")

@@ -44,7 +44,9 @@ import java.util.Set;
       "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
     })
 public final class VolatileStoreRule implements FailureModelRule {
-  private static final Set<ComponentType> OF_RECORD =
+
+  /** The stores whose data cannot be computed again. */
+  private static final Set<ComponentType> STORE_OF_RECORD_TYPES =
       Set.of(
           ComponentType.DATABASE,
           ComponentType.BROKER,
@@ -64,22 +66,24 @@ public final class VolatileStoreRule implements FailureModelRule {
     if (severity == Severity.INFO) {
       return notApplicable("%s serves development, where it may start empty", subject.id());
     }
-    boolean ofRecord =
+    // A service that is not a store still needs its data if it votes in a quorum.
+    boolean isStoreOfRecord =
         subject instanceof Cluster cluster
-            ? OF_RECORD.contains(cluster.type())
+            ? STORE_OF_RECORD_TYPES.contains(cluster.type())
             : Quorum.isNeededBy(store);
-    if (!ofRecord && !(CacheClassifier.isCacheProduct(subject) && store.storage().isKnown())) {
+    if (!isStoreOfRecord
+        && !(CacheClassifier.isCacheProduct(subject) && store.storage().isKnown())) {
       return notApplicable("%s stores only data that can be recomputed", subject.id());
     }
-    DerivedValue<Storage> weakest = IntentionallyEphemeralCheck.weakest(store, facts);
-    Storage storage = facts.require(weakest);
+    DerivedValue<Storage> weakestStorage = IntentionallyEphemeralCheck.weakest(store, facts);
+    Storage storage = facts.require(weakestStorage);
     if (storage.survivesRestart()) {
       return holds("the data of %s outlives its container", subject.id());
     }
     if (storage == Storage.MEMORY) {
       return notApplicable("%s writes nothing to disk, so a volume would not help", subject.id());
     }
-    if (!ofRecord) {
+    if (!isStoreOfRecord) {
       return VolatileCacheAnalysis.judge(store, design, facts);
     }
     if (!IntentionallyEphemeralCheck.isForgotten(store, design, facts)) {
@@ -87,15 +91,16 @@ public final class VolatileStoreRule implements FailureModelRule {
     }
     if (subject instanceof Cluster cluster && design.isObservabilityStore(cluster)) {
       severity = Severity.INFO;
-    } else if (weakest.facts().stream().noneMatch(FactOriginChecks::isStated)) {
+    } else if (weakestStorage.facts().stream().noneMatch(FactOriginChecks::isStated)) {
       severity = Severity.WARNING; // Only a file that asks for volatile storage supports an error.
     }
-    boolean onlyVoters = store.storage().matches(Storage::survivesRestart);
-    return volatileStore(store, DisposableStores.lower(severity, subject, design), onlyVoters);
+    boolean onlyVotersLackVolume = store.storage().matches(Storage::survivesRestart);
+    return volatileStore(
+        store, DisposableStores.lower(severity, subject, design), onlyVotersLackVolume);
   }
 
   private static RuleOutcome volatileStore(
-      StoreAnalysis store, Severity severity, boolean onlyVoters) {
+      StoreAnalysis store, Severity severity, boolean onlyVotersLackVolume) {
     return violated(
             severity,
             store.isOnOneHost()
@@ -103,7 +108,7 @@ public final class VolatileStoreRule implements FailureModelRule {
                 : "%s (%s) loses its %s when its container is replaced: no persistent volume",
             store.component(),
             ProductLookup.of(store.subject()).map(Technology::name).orElse("unknown product"),
-            onlyVoters ? "voters' data" : "data")
+            onlyVotersLackVolume ? "voters' data" : "data")
         .because(
             "Without a persistent volume, the next container starts empty. "
                 + (store.members().is(1)

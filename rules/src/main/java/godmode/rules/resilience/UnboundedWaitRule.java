@@ -47,26 +47,30 @@ public final class UnboundedWaitRule implements Rule.OfFlow {
 
   private static RuleOutcome judge(CodeFlow flow, ConsultedFacts facts) {
     String client = facts.require(flow.fact(Attributes.CLIENT));
-    Fact<Duration> time = flow.fact(Attributes.LONGEST_CALL);
-    if (time.value().isPresent()) {
-      return holds("%s lets %s wait %s", flow.id(), client, Bound.words(facts.require(time)));
+    Fact<Duration> longestCall = flow.fact(Attributes.LONGEST_CALL);
+    if (longestCall.value().isPresent()) {
+      return holds(
+          "%s lets %s wait %s", flow.id(), client, Bound.words(facts.require(longestCall)));
     }
-    String limit = facts.require(flow.fact(Attributes.RESPONSE_TIMEOUT));
-    if (limit.equals("set")) {
+    // The text is "set", "none", a default duration, or a phrase that starts with "until".
+    String timeoutText = facts.require(flow.fact(Attributes.RESPONSE_TIMEOUT));
+    if (timeoutText.equals("set")) {
       return holds("%s sets a timeout on %s", flow.id(), client);
     }
     // Clients that one setting would limit are reported together.
-    int others = facts.optional(flow.fact(Attributes.SIMILAR_CLIENTS)).orElse(1) - 1;
+    int otherClientCount = facts.optional(flow.fact(Attributes.SIMILAR_CLIENTS)).orElse(1) - 1;
     // A wrapper or an SDK that receives the client may set its own timeout.
-    boolean untraced = facts.optional(flow.fact(Attributes.CALLS_UNTRACED)).orElse(false);
+    boolean hasUntracedCalls = facts.optional(flow.fact(Attributes.CALLS_UNTRACED)).orElse(false);
     return violated(
-            untraced || hasUsableDefault(client, limit) ? Severity.INFO : Severity.WARNING,
+            hasUntracedCalls || hasUsableDefault(client, timeoutText)
+                ? Severity.INFO
+                : Severity.WARNING,
             "no read timeout in %s: %s waits %s",
-            flow.id() + (others > 0 ? " and " + others + " more" : ""),
+            flow.id() + (otherClientCount > 0 ? " and " + otherClientCount + " more" : ""),
             client,
-            waits(limit))
+            waitDescription(timeoutText))
         .because(
-            limit.contains("Ribbon")
+            timeoutText.contains("Ribbon")
                 ? "The default timeout of Ribbon (1 s) applies, although nobody chose it for this"
                     + " call. Calls that are slow but successful can fail."
                 : "If the called service hangs, its callers wait too, until their threads and"
@@ -78,14 +82,16 @@ public final class UnboundedWaitRule implements Rule.OfFlow {
                     + ", both shorter than the timeouts of this service's callers."));
   }
 
-  private static boolean hasUsableDefault(String client, String limit) {
-    return limit.startsWith("until") || (client.equals("Feign") && !limit.equals("none"));
+  /** Whether a default of the library, such as Ribbon's or Feign's, already ends the wait. */
+  private static boolean hasUsableDefault(String client, String timeoutText) {
+    return timeoutText.startsWith("until")
+        || (client.equals("Feign") && !timeoutText.equals("none"));
   }
 
-  private static String waits(String limit) {
-    if (limit.startsWith("until")) {
-      return limit.contains("Ribbon") ? limit + " (default: 1 s)" : limit;
+  private static String waitDescription(String timeoutText) {
+    if (timeoutText.startsWith("until")) {
+      return timeoutText.contains("Ribbon") ? timeoutText + " (default: 1 s)" : timeoutText;
     }
-    return limit.equals("none") ? "indefinitely" : "up to " + limit;
+    return timeoutText.equals("none") ? "indefinitely" : "up to " + timeoutText;
   }
 }

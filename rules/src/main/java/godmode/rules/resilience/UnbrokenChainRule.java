@@ -52,21 +52,22 @@ public final class UnbrokenChainRule implements Rule.OfFlow {
         flow.fact(Attributes.CALLED),
         flow.fact(Attributes.CIRCUIT_BREAKER),
         flow.fact(Attributes.CALL_CHAIN));
-    String called = facts.require(flow.fact(Attributes.CALLED));
+    String calledService = facts.require(flow.fact(Attributes.CALLED));
     CallProtection breaker = facts.require(flow.fact(Attributes.CIRCUIT_BREAKER));
     if (breaker != CallProtection.NOTHING) {
-      return holds("calls to %s are stopped by %s when it does not respond", called, breaker);
+      return holds(
+          "calls to %s are stopped by %s when it does not respond", calledService, breaker);
     }
     List<String> chain =
         chain(flow.owner(), facts.require(flow.fact(Attributes.CALL_CHAIN)), design);
     if (chain.size() < SHORT_CHAIN) {
-      return notApplicable("no further call behind %s was found", called);
+      return notApplicable("no further call behind %s was found", calledService);
     }
     return violated(
             chain.size() > SHORT_CHAIN ? Severity.WARNING : Severity.INFO,
             "%s calls %s without a circuit breaker, in the call chain %s",
             flow.id(),
-            called,
+            calledService,
             String.join(" -> ", chain))
         .because(
             "If the last service is slow, every service before it keeps a thread and a connection"
@@ -80,10 +81,10 @@ public final class UnbrokenChainRule implements Rule.OfFlow {
   }
 
   /** The calling service, if it is known, and the services that it waits for. */
-  private static List<String> chain(String owner, String hosts, Design design) {
+  private static List<String> chain(String owner, String commaSeparatedHosts, Design design) {
     return Stream.concat(
             Stream.of(owner).filter(name -> !name.isEmpty()),
-            Stream.of(hosts.split(", ", -1)).map(host -> serviceAt(host, design)))
+            Stream.of(commaSeparatedHosts.split(", ", -1)).map(host -> serviceAt(host, design)))
         .distinct()
         .toList();
   }

@@ -37,10 +37,11 @@ import java.util.regex.Pattern;
     })
 public final class CascadingRestartRule implements Rule.OfService {
   /** Framework paths whose response includes every store that the application is connected to. */
-  private static final Pattern AGGREGATE =
+  private static final Pattern AGGREGATE_HEALTH_PATH =
       Pattern.compile("(/[^?]*)?(/actuator/health|/management/health|/q/health|/q/health/ready)/?");
 
-  private static final Set<ComponentType> CHECKED =
+  /** The stores for which frameworks register a health indicator automatically. */
+  private static final Set<ComponentType> HEALTH_CHECKED_TYPES =
       Set.of(ComponentType.DATABASE, ComponentType.CACHE, ComponentType.SEARCH);
 
   @Override
@@ -77,13 +78,18 @@ public final class CascadingRestartRule implements Rule.OfService {
                 .changing(service.fact(Attributes.LIVENESS_PATH), livenessPath(path)));
   }
 
-  private static String livenessPath(String aggregate) {
-    String base = aggregate.replaceFirst("(/ready)?/?$", "");
+  /**
+   * The matching path for liveness only: {@code /q/health/ready} gives {@code /q/health/live}, and
+   * {@code /actuator/health} gives {@code /actuator/health/liveness}.
+   */
+  private static String livenessPath(String aggregatePath) {
+    String base = aggregatePath.replaceFirst("(/ready)?/?$", "");
     return base + (base.endsWith("/q/health") ? "/live" : "/liveness");
   }
 
   private static boolean isAggregate(String path, Service service, ConsultedFacts facts) {
-    return AGGREGATE.matcher(path).matches()
+    // The application may have moved its health endpoint to a path of its own.
+    return AGGREGATE_HEALTH_PATH.matcher(path).matches()
         || facts
             .optional(service.fact(Attributes.HEALTH_PATH))
             .filter(path.replaceFirst("/$", "")::endsWith)
@@ -96,12 +102,16 @@ public final class CascadingRestartRule implements Rule.OfService {
   private static List<String> checkedStores(Service service, Design design) {
     List<Cluster> stores =
         design.linksFrom(service.id()).stream()
+            // A mere start dependency, such as depends_on, gives the application no connection to
+            // check.
             .filter(link -> link.kind() != ConnectionKind.DEPENDENCY)
             .flatMap(link -> design.cluster(link.target()).stream())
-            .filter(store -> CHECKED.contains(store.type()) || store.runs("rabbitmq"))
+            // Spring Boot has a health indicator for RabbitMQ, but none for Kafka.
+            .filter(store -> HEALTH_CHECKED_TYPES.contains(store.type()) || store.runs("rabbitmq"))
             .toList();
-    List<Cluster> nearby = stores.stream().filter(store -> !store.onOneHost()).toList();
-    return (nearby.isEmpty() ? stores : nearby)
+    List<Cluster> storesOutsideCompose =
+        stores.stream().filter(store -> !store.onOneHost()).toList();
+    return (storesOutsideCompose.isEmpty() ? stores : storesOutsideCompose)
         .stream().map(Cluster::id).distinct().sorted().toList();
   }
 }
