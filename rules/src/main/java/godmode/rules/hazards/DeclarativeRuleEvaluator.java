@@ -17,7 +17,10 @@ import godmode.core.review.SupportingFact;
 import java.util.List;
 import java.util.Optional;
 
-/** Judges one subject by a rule that only compares facts. */
+/**
+ * Judges one subject by a declarative rule: a catalog rule that only compares facts. Such a rule is
+ * a list of cases, and the first case whose conditions hold gives the outcome.
+ */
 record DeclarativeRuleEvaluator(FactValues values, RuleSubject subject, Design design) {
   DeclarativeRuleEvaluator(RuleSubject subject, Design design) {
     this(new FactValues(subject, design), subject, design);
@@ -38,6 +41,7 @@ record DeclarativeRuleEvaluator(FactValues values, RuleSubject subject, Design d
       }
       consulted.stream().filter(fact -> fact.value().isPresent()).forEach(facts::consult);
       if (truth == ThreeValuedTruth.TRUE) {
+        // The message cannot be printed without the facts that it names.
         facts.requireAll(values.unknownIn(ruleCase.text()).toArray(Fact<?>[]::new));
         return outcome(ruleCase)
             .withEvidence(
@@ -49,6 +53,7 @@ record DeclarativeRuleEvaluator(FactValues values, RuleSubject subject, Design d
 
   private RuleOutcome undecided(List<Fact<?>> consulted) {
     List<MissingFact> missing = MissingFact.among(consulted);
+    // If no fact is missing, a value had the wrong form, such as a word where a number is needed.
     return new RuleOutcome.Undecided(
         missing.isEmpty()
             ? List.of(
@@ -74,34 +79,40 @@ record DeclarativeRuleEvaluator(FactValues values, RuleSubject subject, Design d
 
   private ThreeValuedTruth evaluate(HazardCondition condition) {
     Optional<String> value = values.of(condition.subject());
+    // "written" asks whether the files set the fact at all; its operand is true or false.
     if (condition.operator() == Operator.WRITTEN) {
       Fact<?> fact = values.needed(condition.subject());
       if (fact instanceof Fact.Unknown && !fact.isAbsent()) {
         return ThreeValuedTruth.UNKNOWN;
       }
-      boolean written =
+      boolean isWritten =
           !fact.isAbsent() && value.filter(PlaceholderAnswers::isPlaceholder).isEmpty();
-      return ThreeValuedTruth.of(written == Boolean.parseBoolean(condition.operand()));
+      return ThreeValuedTruth.of(isWritten == Boolean.parseBoolean(condition.operand()));
     }
     if (value.isEmpty() || !condition.operands().stream().allMatch(values::canFill)) {
       return ThreeValuedTruth.UNKNOWN;
     }
     List<String> operands = condition.operands().stream().map(values::fill).toList();
+    // For a version, the operand is a range. Facts have no unit, hence the empty one.
     return condition.subject().equals("version")
         ? ValueComparison.inRange(value.get(), condition.operand())
         : ValueComparison.compare(value.get(), condition.operator(), operands, "");
   }
 
   private Severity severity(DeclarativeRule.Case ruleCase) {
-    boolean small =
+    // A cluster on a single host is judged like one in development.
+    boolean isDevelopmentSetup =
         design.environment().isForDevelopment()
             || (subject instanceof Cluster cluster && cluster.onOneHost());
-    Optional<String> word =
-        small
+    Optional<String> environmentSeverity =
+        isDevelopmentSetup
             ? ruleCase.severity("in-development")
             : design.environment().isProduction()
                 ? ruleCase.severity("in-production")
                 : Optional.empty();
-    return word.or(() -> ruleCase.severity("severity")).flatMap(Severity::ofWord).orElseThrow();
+    return environmentSeverity
+        .or(() -> ruleCase.severity("severity"))
+        .flatMap(Severity::ofWord)
+        .orElseThrow();
   }
 }

@@ -18,25 +18,29 @@ import java.util.List;
 import java.util.Locale;
 import java.util.ServiceLoader;
 
-/** One rule for each page of the catalog that only compares facts. */
+/**
+ * Provides one rule for each declarative rule of the catalog, which only compares facts. The rule's
+ * {@code about} field selects the kind of subject that it judges.
+ */
 @AutoService(RuleProvider.class)
 public final class DeclarativeRuleProvider implements RuleProvider {
   @Override
   public List<Rule> rules() {
     List<Rule> rules = new ArrayList<>();
     for (CatalogSource source : ServiceLoader.load(CatalogSource.class)) {
-      source.rules().forEach(rule -> rules.add(rule(rule)));
+      source.rules().forEach(rule -> rules.add(toRule(rule)));
     }
     return rules;
   }
 
-  private static Rule rule(DeclarativeRule rule) {
+  private static Rule toRule(DeclarativeRule rule) {
     return switch (rule.about()) {
       case "cluster" -> new OfCluster(rule);
       case "service" -> new OfService(rule);
       case "workload" -> new OfWorkload(rule);
       case "link" -> new OfLink(rule);
       case "design" -> new OfDesign(rule);
+      // Any other value names a kind of code flow, such as "locked-section".
       default -> new OfFlow(rule);
     };
   }

@@ -9,16 +9,20 @@ import godmode.core.failure.StoreAnalysis;
 import godmode.core.failure.StoreVariants;
 import java.util.Optional;
 
-/** Derived facts of a cluster, by the names that rules use. */
+/**
+ * Provides the facts of a cluster that are computed rather than read, by the names that catalog
+ * rules use, such as {@code on-one-host}.
+ */
 final class DerivedClusterFacts {
   private DerivedClusterFacts() {}
 
-  /** Empty for a name that means something else. */
+  /** Returns the value as text; empty if the name is not that of a derived fact. */
   static Optional<String> of(Cluster cluster, Design design, String name) {
     return switch (name) {
       case "technology" -> Optional.of(cluster.technology().map(Technology::id).orElse("unknown"));
       case "product" -> Optional.of(cluster.product());
       case "type" -> Optional.of(cluster.type().word());
+      // An unknown product may hold data, so it counts as stateful.
       case "stateful" ->
           Optional.of("" + cluster.technology().map(Technology::stateful).orElse(true));
       case "data-class" -> Optional.of(cluster.dataClass());

@@ -15,13 +15,18 @@ import java.util.Optional;
 
 /** The settings of a component: the values in its files, or else the defaults of its version. */
 record EffectiveSettings(Technology technology, RuleSubject workload) {
-  /** The attribute behind a name in a condition. */
+
+  /**
+   * Returns the attribute for a name in a condition. A few names are general facts; any other is a
+   * setting of the technology.
+   */
   static Attribute<?> attribute(Technology technology, String name) {
     return switch (name) {
       case "members" -> Attributes.MEMBERS;
       case "voters" -> Attributes.VOTERS;
       case "version" -> Attributes.VERSION;
       case "persistent" -> Attributes.PERSISTENT;
+      // Clients state what they use the product for, such as Redis as a queue.
       case "used-as" -> Attribute.setting("uses-" + technology.id(), "as");
       default -> Attribute.setting(technology.id(), name);
     };
@@ -43,16 +48,17 @@ record EffectiveSettings(Technology technology, RuleSubject workload) {
   }
 
   private SettingValues byDefault(DocumentedSetting setting) {
-    List<Fact.Known<String>> possible =
+    List<Fact.Known<String>> possibleDefaults =
         new ProductDefaults(technology, workload.facts()).of(setting);
-    if (possible.size() > 1) {
+    // Several defaults are possible if they differ by version and the version is unknown.
+    if (possibleDefaults.size() > 1) {
       String why = "the default of " + setting.key() + " depends on it";
       return SettingValues.unknown(missing("version", why));
     }
-    return possible.isEmpty()
+    return possibleDefaults.isEmpty()
         ? SettingValues.NONE
         : new SettingValues(
-            List.of(SettingValues.Value.byDefault(possible.get(0), configuration())),
+            List.of(SettingValues.Value.byDefault(possibleDefaults.get(0), configuration())),
             unread(setting.key()));
   }
 
@@ -67,9 +73,12 @@ record EffectiveSettings(Technology technology, RuleSubject workload) {
 
   /** Present if configuration that was not read may set the key. */
   Optional<MissingFact> unread(String key) {
-    Fact<?> unread = fact("unseen-configuration");
-    String why = unread.value().map(String::valueOf).orElse("its configuration is incomplete");
-    return unread.origins().isEmpty() ? Optional.empty() : Optional.of(missing(key, why));
+    Fact<?> unseenConfiguration = fact("unseen-configuration");
+    String why =
+        unseenConfiguration.value().map(String::valueOf).orElse("its configuration is incomplete");
+    return unseenConfiguration.origins().isEmpty()
+        ? Optional.empty()
+        : Optional.of(missing(key, why));
   }
 
   MissingFact missing(String name, String why) {
@@ -80,7 +89,7 @@ record EffectiveSettings(Technology technology, RuleSubject workload) {
   Optional<Integer> members() {
     Optional<Integer> deployed = workload.fact(Attributes.MEMBERS).value();
     Optional<Integer> listed = workload.fact(Attributes.PEERS).value();
-    return deployed.map(n -> Math.max(n, listed.orElse(n))).or(() -> listed);
+    return deployed.map(count -> Math.max(count, listed.orElse(count))).or(() -> listed);
   }
 
   /** All members vote unless the files name the voters. */

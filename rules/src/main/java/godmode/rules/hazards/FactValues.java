@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The facts of a subject and its design, by the names that rules use. */
+/**
+ * Looks up the facts of a subject and its design by the names that catalog rules use, such as
+ * {@code majority}. It also fills such names into the placeholders of a rule's texts.
+ */
 record FactValues(RuleSubject subject, Design design) {
 
   /** The value under a name as texts show it; empty if it is not known. */
@@ -40,7 +43,7 @@ record FactValues(RuleSubject subject, Design design) {
           (subject instanceof Cluster cluster
                   ? DerivedClusterFacts.of(cluster, design, name)
                   : Optional.<String>empty())
-              .or(() -> fact(name).flatMap(Fact::value).map(FactValues::shown));
+              .or(() -> fact(name).flatMap(Fact::value).map(FactValues::format));
     };
   }
 
@@ -80,14 +83,14 @@ record FactValues(RuleSubject subject, Design design) {
   private String key(String name) {
     Stream<DocumentedSetting> settings =
         subject instanceof Cluster cluster
-            ? cluster.technology().stream().flatMap(known -> known.settings().stream())
+            ? cluster.technology().stream().flatMap(technology -> technology.settings().stream())
             : Stream.empty();
-    Optional<String> documented =
+    Optional<String> documentedKey =
         settings
             .filter(it -> it.mappings().containsKey(name))
             .map(DocumentedSetting::key)
             .findFirst();
-    return needed(name).key().or(() -> documented).orElse(name);
+    return needed(name).key().or(() -> documentedKey).orElse(name);
   }
 
   /** The facts that conditions consult, on both sides. */
@@ -104,9 +107,11 @@ record FactValues(RuleSubject subject, Design design) {
     return names.<Fact<?>>flatMap(name -> fact(name).stream()).distinct().toList();
   }
 
-  private static String shown(Object value) {
-    if (value instanceof Duration time) {
-      return time.toMillis() % 1000 == 0 ? time.toSeconds() + " s" : time.toMillis() + " ms";
+  private static String format(Object value) {
+    if (value instanceof Duration duration) {
+      return duration.toMillis() % 1000 == 0
+          ? duration.toSeconds() + " s"
+          : duration.toMillis() + " ms";
     }
     return String.valueOf(value);
   }

@@ -11,10 +11,10 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Turns the remedy of a rule that is data into the fix for one subject.
+ * Builds the fix for one subject from the remedy of a catalog rule.
  *
  * @param fill replaces the placeholders of a text
- * @param facts the current state of each setting that a remedy names
+ * @param facts returns the current state of each setting that a remedy names
  */
 record FixBuilder(
     RuleSubject subject, UnaryOperator<String> fill, Function<String, Fact<?>> facts) {
@@ -36,24 +36,28 @@ record FixBuilder(
       fix = fix.changing(facts.apply(value.getKey()), fill.apply(value.getValue()));
     }
     for (Map.Entry<String, String> edit : remedy.edits().entrySet()) {
-      String[] name = edit.getKey().split(":", 2);
+      // A key is either "technology:setting" or a name that the rule itself can use.
+      String[] nameParts = edit.getKey().split(":", 2);
       Fact<?> current =
-          name.length == 2
-              ? subject.fact(Attribute.setting(name[0], name[1]))
-              : facts.apply(name[0]);
+          nameParts.length == 2
+              ? subject.fact(Attribute.setting(nameParts[0], nameParts[1]))
+              : facts.apply(nameParts[0]);
       fix = fix.changing(current, fill.apply(edit.getValue()));
     }
     return fix;
   }
 
   /** "Set a to 1 and b to 2.", then the further sentences; placeholders are not filled. */
-  static String action(Map<String, String> values, String further) {
+  static String action(Map<String, String> values, String furtherSentences) {
     List<String> parts =
         values.entrySet().stream()
             .map(value -> "{key:" + value.getKey() + "} to " + value.getValue())
             .toList();
-    int last = parts.size() - 1;
-    String others = last > 0 ? String.join(", ", parts.subList(0, last)) + " and " : "";
-    return parts.isEmpty() ? further : ("Set " + others + parts.get(last) + ". " + further).strip();
+    int lastIndex = parts.size() - 1;
+    String leadingParts =
+        lastIndex > 0 ? String.join(", ", parts.subList(0, lastIndex)) + " and " : "";
+    return parts.isEmpty()
+        ? furtherSentences
+        : ("Set " + leadingParts + parts.get(lastIndex) + ". " + furtherSentences).strip();
   }
 }

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Evaluates one hazard for one component. */
+/**
+ * Evaluates one hazard for one component. A hazard is a dangerous combination of a product's
+ * settings, which the catalog describes as a list of conditions that must all hold.
+ */
 final class HazardEvaluator {
   private final Hazard hazard;
   private final RuleSubject workload;
@@ -47,17 +50,20 @@ final class HazardEvaluator {
     // Settings come first, because a finding is shown at its first piece of evidence.
     List<HazardCondition> ordered =
         hazard.when().stream().sorted(Comparator.comparing(HazardCondition::isFact)).toList();
-    boolean decided = true;
+    boolean areAllTrue = true;
     for (HazardCondition condition : ordered) {
       ThreeValuedTruth truth = conditions.evaluate(condition);
       if (truth == ThreeValuedTruth.FALSE) {
         return ruledOut(condition.subject());
       }
-      decided &= truth == ThreeValuedTruth.TRUE;
+      areAllTrue &= truth == ThreeValuedTruth.TRUE;
     }
-    return decided ? finding(severity.get()) : undecided(severity.get());
+    return areAllTrue ? finding(severity.get()) : undecided(severity.get());
   }
 
+  /**
+   * Returns the severity in this environment; empty if the hazard does not matter in development.
+   */
   private Optional<Severity> severity() {
     return (design.environment().isForDevelopment()
             ? hazard.inDevelopment()
@@ -66,6 +72,10 @@ final class HazardEvaluator {
         .map(severity -> DisposableStores.lower(severity, workload, design));
   }
 
+  /**
+   * Returns the outcome for a false condition: the rule holds if the setting has a value, and
+   * otherwise does not apply.
+   */
   private RuleOutcome ruledOut(String name) {
     return evidence
         .shown(name)
@@ -73,12 +83,16 @@ final class HazardEvaluator {
         .orElseGet(() -> RuleOutcome.notApplicable("no value for %s was found", name));
   }
 
-  /** Listed as undecided only if a written value, or a default that matters, points to it. */
+  /**
+   * Returns the outcome if a condition is unknown. It counts as undecided only if a written value
+   * points to the hazard, or if a default does and the hazard is more than informational.
+   */
   private RuleOutcome undecided(Severity severity) {
-    MissingFact first = evidence.missing().get(0);
+    MissingFact firstMissing = evidence.missing().get(0);
     return evidence.isWritten() || (!evidence.isSpeculative() && severity != Severity.INFO)
         ? new RuleOutcome.Undecided(evidence.missing())
-        : RuleOutcome.notApplicable("%s is unknown: %s", first.attribute().label(), first.why());
+        : RuleOutcome.notApplicable(
+            "%s is unknown: %s", firstMissing.attribute().label(), firstMissing.why());
   }
 
   private RuleOutcome finding(Severity severity) {
@@ -90,11 +104,13 @@ final class HazardEvaluator {
   }
 
   private Fix fix() {
-    Map<String, String> changed = new LinkedHashMap<>(hazard.remedy().values());
-    changed
+    Map<String, String> valuesToChange = new LinkedHashMap<>(hazard.remedy().values());
+    // The fix leaves out the settings that have the right value already.
+    valuesToChange
         .entrySet()
         .removeIf(it -> settings.of(it.getKey()).areAll(it.getValue(), settings.unit(it.getKey())));
-    return new FixBuilder(workload, this::fill, settings::fact).build(hazard.remedy(), changed);
+    return new FixBuilder(workload, this::fill, settings::fact)
+        .build(hazard.remedy(), valuesToChange);
   }
 
   private String fill(String text) {

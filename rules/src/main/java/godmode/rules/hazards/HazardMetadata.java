@@ -8,7 +8,10 @@ import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.function.Function;
 
-/** The metadata of a rule that is data. */
+/**
+ * The {@link RuleMetadata} of a rule from the catalog, which has no class to carry the annotation.
+ * The components are the annotation's elements.
+ */
 @SuppressWarnings({
   "ArrayRecordComponent",
   "BadAnnotationImplementation",
@@ -23,19 +26,23 @@ record HazardMetadata(
     String[] formerly,
     String[] checked)
     implements RuleMetadata {
-  /** Hazards of one name count as checked only if all of them are. They answer no item. */
+
+  /**
+   * Merges the metadata of the hazards that share a name. They count as checked only if all of them
+   * are. Passing such a rule does not pass its checklist item.
+   */
   static RuleMetadata of(List<Hazard> hazards) {
     Hazard first = hazards.get(0);
     return new HazardMetadata(
         first.title(),
         item(first.name(), first.item()),
         first.since(),
-        all(hazards, hazard -> hazard.provenance().sources()),
-        false,
-        all(hazards, Hazard::formerly),
+        distinctValues(hazards, hazard -> hazard.provenance().sources()),
+        /* answers= */ false,
+        distinctValues(hazards, Hazard::formerly),
         hazards.stream().anyMatch(hazard -> hazard.checked().isEmpty())
             ? new String[0]
-            : all(hazards, Hazard::checked));
+            : distinctValues(hazards, Hazard::checked));
   }
 
   static RuleMetadata of(DeclarativeRule rule) {
@@ -49,9 +56,10 @@ record HazardMetadata(
         rule.checked().toArray(String[]::new));
   }
 
-  private static String[] all(List<Hazard> hazards, Function<Hazard, List<String>> texts) {
+  private static String[] distinctValues(
+      List<Hazard> hazards, Function<Hazard, List<String>> valuesOf) {
     return hazards.stream()
-        .flatMap(hazard -> texts.apply(hazard).stream())
+        .flatMap(hazard -> valuesOf.apply(hazard).stream())
         .distinct()
         .toArray(String[]::new);
   }

@@ -7,13 +7,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The page of a rule that is data. */
+/**
+ * Writes the Markdown page that explains a hazard rule, from the hazard's entries in the catalog.
+ */
 final class HazardPage {
   private HazardPage() {}
 
   static String of(List<HazardRule.Of> hazards) {
     StringBuilder page = new StringBuilder("# " + hazards.get(0).hazard().name() + "\n");
-    section(page, "What it checks");
+    appendHeading(page, "What it checks");
     for (HazardRule.Of rule : hazards) {
       page.append("- ")
           .append(rule.technology().name())
@@ -24,27 +26,28 @@ final class HazardPage {
                   .collect(Collectors.joining(", ")))
           .append("\n");
     }
-    section(page, "Why it matters");
-    lines(
+    appendHeading(page, "Why it matters");
+    appendParagraphs(
         page,
         hazards.stream().map(rule -> RemedyText.general(rule.hazard().consequence())).toList());
-    section(page, "How to fix it");
-    lines(page, hazards.stream().map(rule -> RemedyText.of(rule.hazard().remedy())).toList());
-    section(page, "When to accept it");
-    lines(page, hazards.stream().map(rule -> rule.hazard().acceptWhen()).toList());
-    section(page, "Examples");
+    appendHeading(page, "How to fix it");
+    appendParagraphs(
+        page, hazards.stream().map(rule -> RemedyText.of(rule.hazard().remedy())).toList());
+    appendHeading(page, "When to accept it");
+    appendParagraphs(page, hazards.stream().map(rule -> rule.hazard().acceptWhen()).toList());
+    appendHeading(page, "Examples");
     for (HazardRule.Of rule : hazards) {
-      example(page, rule.technology(), "reported", rule.hazard().bad());
-      example(page, rule.technology(), "not reported", rule.hazard().good());
+      appendExample(page, rule.technology(), "reported", rule.hazard().bad());
+      appendExample(page, rule.technology(), "not reported", rule.hazard().good());
     }
     return page.toString().stripTrailing() + "\n";
   }
 
-  private static void section(StringBuilder page, String title) {
+  private static void appendHeading(StringBuilder page, String title) {
     page.append("\n## ").append(title).append("\n\n");
   }
 
-  private static void lines(StringBuilder page, List<String> texts) {
+  private static void appendParagraphs(StringBuilder page, List<String> texts) {
     page.append(texts.stream().distinct().collect(Collectors.joining("\n\n"))).append("\n");
   }
 
@@ -56,6 +59,7 @@ final class HazardPage {
       case IS, ONE_OF -> subject + " is " + operands;
       case IS_NOT -> subject + " is not " + operands;
       case INCLUDES -> subject + " includes " + operands(condition, " and ");
+      // Excluding "*", which is every value, means that the setting is absent.
       case EXCLUDES ->
           subject
               + (condition.operands().equals(List.of("*")) ? " is not set" : " lacks " + operands);
@@ -77,7 +81,7 @@ final class HazardPage {
         .collect(Collectors.joining(conjunction));
   }
 
-  private static void example(
+  private static void appendExample(
       StringBuilder page, Technology technology, String title, Map<String, String> values) {
     page.append("### ").append(technology.name()).append(": ").append(title).append("\n\n```\n");
     values.forEach((key, value) -> page.append(key).append(" = ").append(value).append("\n"));

@@ -15,7 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The hazards of one name. The first variant that holds is reported. */
+/**
+ * A rule made of the catalog's hazards that share a name. A hazard is a dangerous combination of a
+ * product's settings, and may have a variant for each product. The first variant that is violated
+ * is reported.
+ */
 final class HazardRule implements Rule.OfWorkload, DataDefinedRule {
   /** A hazard and the technology that has it. */
   record Of(Technology technology, Hazard hazard) {}
@@ -32,23 +36,24 @@ final class HazardRule implements Rule.OfWorkload, DataDefinedRule {
   @Override
   public RuleOutcome judge(RuleSubject workload, Design design) {
     List<RuleOutcome> outcomes = new ArrayList<>();
-    for (Of rule : hazards) {
-      if (runs(workload, rule.technology())) {
+    for (Of variant : hazards) {
+      if (runs(workload, variant.technology())) {
         RuleOutcome outcome =
-            new HazardEvaluator(rule.technology(), rule.hazard(), workload, design).outcome();
+            new HazardEvaluator(variant.technology(), variant.hazard(), workload, design).outcome();
         if (outcome instanceof RuleOutcome.Violated) {
           return outcome;
         }
         outcomes.add(outcome);
       }
     }
-    return first(outcomes, RuleOutcome.Undecided.class)
-        .or(() -> first(outcomes, RuleOutcome.Holds.class))
+    // An undecided variant may still be violated, so it outranks one that holds.
+    return firstOfKind(outcomes, RuleOutcome.Undecided.class)
+        .or(() -> firstOfKind(outcomes, RuleOutcome.Holds.class))
         .or(() -> outcomes.stream().findFirst())
         .orElseGet(() -> RuleOutcome.notApplicable("%s runs something else", workload.id()));
   }
 
-  private static Optional<RuleOutcome> first(List<RuleOutcome> outcomes, Class<?> kind) {
+  private static Optional<RuleOutcome> firstOfKind(List<RuleOutcome> outcomes, Class<?> kind) {
     return outcomes.stream().filter(kind::isInstance).findFirst();
   }
 
@@ -61,7 +66,7 @@ final class HazardRule implements Rule.OfWorkload, DataDefinedRule {
 
   @Override
   public boolean isAbout(RuleSubject subject) {
-    return hazards.stream().anyMatch(rule -> runs(subject, rule.technology()));
+    return hazards.stream().anyMatch(variant -> runs(subject, variant.technology()));
   }
 
   @Override
@@ -87,10 +92,10 @@ final class HazardRule implements Rule.OfWorkload, DataDefinedRule {
   @Override
   public List<Attribute<?>> evidence() {
     List<Attribute<?>> evidence = new ArrayList<>();
-    for (Of rule : hazards) {
-      for (HazardCondition condition : rule.hazard().when()) {
+    for (Of variant : hazards) {
+      for (HazardCondition condition : variant.hazard().when()) {
         Attribute<?> attribute =
-            EffectiveSettings.attribute(rule.technology(), condition.subject());
+            EffectiveSettings.attribute(variant.technology(), condition.subject());
         if (!evidence.contains(attribute)) {
           evidence.add(attribute);
         }

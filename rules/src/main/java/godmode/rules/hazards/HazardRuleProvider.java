@@ -16,16 +16,16 @@ import java.util.TreeMap;
 public final class HazardRuleProvider implements RuleProvider {
   @Override
   public List<Rule> rules() {
-    List<Technology> known = new ArrayList<>();
+    List<Technology> technologies = new ArrayList<>();
     for (CatalogSource source : ServiceLoader.load(CatalogSource.class)) {
-      known.addAll(source.technologies().all());
+      technologies.addAll(source.technologies().all());
     }
-    return rules(known);
+    return rules(technologies);
   }
 
-  static List<Rule> rules(List<Technology> known) {
+  static List<Rule> rules(List<Technology> technologies) {
     TreeMap<String, List<HazardRule.Of>> byName = new TreeMap<>();
-    for (Technology technology : known) {
+    for (Technology technology : technologies) {
       for (Hazard hazard : technology.hazards()) {
         byName
             .computeIfAbsent(hazard.name(), unused -> new ArrayList<>())

@@ -7,29 +7,39 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Names in braces: {@code {ttl}} is a value, and {@code {key:ttl}} the key as a file spells it. */
+/**
+ * Fills the placeholders in the texts of catalog rules: {@code {ttl}} stands for a value, and
+ * {@code {key:ttl}} for its key as a file spells it.
+ */
 final class MessagePlaceholders {
-  private static final Pattern NAME = Pattern.compile("\\{(key:)?(\\w[\\w.-]*)}");
+
+  /**
+   * Matches {@code {ttl}} and {@code {key:ttl}}; group 1 is the optional prefix, and group 2 the
+   * name.
+   */
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(key:)?(\\w[\\w.-]*)}");
 
   private MessagePlaceholders() {}
 
   /** Fills a text in one pass; a name without a value stays as it is. */
   static String fill(
       String text, Function<String, Optional<String>> values, UnaryOperator<String> keys) {
-    return NAME.matcher(text)
+    return PLACEHOLDER
+        .matcher(text)
         .replaceAll(
-            name ->
+            placeholder ->
                 Matcher.quoteReplacement(
-                    name.group(1) == null
-                        ? values.apply(name.group(2)).orElse(name.group())
-                        : keys.apply(name.group(2))));
+                    placeholder.group(1) == null
+                        ? values.apply(placeholder.group(2)).orElse(placeholder.group())
+                        : keys.apply(placeholder.group(2))));
   }
 
   /** The names of the values in a text. */
   static Stream<String> in(String text) {
-    return NAME.matcher(text)
+    return PLACEHOLDER
+        .matcher(text)
         .results()
-        .filter(name -> name.group(1) == null)
-        .map(name -> name.group(2));
+        .filter(placeholder -> placeholder.group(1) == null)
+        .map(placeholder -> placeholder.group(2));
   }
 }

@@ -12,20 +12,25 @@ import godmode.core.review.SupportingFact;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Evaluates conditions that depend on other components. */
+/**
+ * Evaluates the conditions of a hazard that depend on other components than the judged workload. It
+ * adds what it finds to {@code evidence}.
+ */
 record NeighborConditions(
     Technology technology, RuleSubject workload, Design design, EvaluationEvidence evidence) {
   /** Whether another component has the same value. */
   boolean isShared(HazardCondition condition, SettingValues values) {
     Attribute<String> attribute = Attribute.setting(technology.id(), condition.subject());
     for (SettingValues.Value value : values.known()) {
-      Optional<? extends RuleSubject> other =
+      Optional<? extends RuleSubject> otherComponent =
           Stream.concat(design.clusters().stream(), design.services().stream())
-              .filter(one -> !one.id().equals(workload.id()))
-              .filter(one -> one.fact(attribute).value().filter(value.text()::equals).isPresent())
+              .filter(component -> !component.id().equals(workload.id()))
+              .filter(
+                  component ->
+                      component.fact(attribute).value().filter(value.text()::equals).isPresent())
               .findFirst();
-      if (other.isPresent()) {
-        evidence.show("other", other.get().id());
+      if (otherComponent.isPresent()) {
+        evidence.show("other", otherComponent.get().id());
         evidence.add(value);
         return true;
       }
@@ -33,15 +38,18 @@ record NeighborConditions(
     return false;
   }
 
-  /** Whether a client uses it in that way. If it is the only such store, all use it. */
+  /**
+   * Whether a client uses the store for a purpose that the condition names, such as Redis as a
+   * queue. If it is the only store of its technology, clients need no known link to it.
+   */
   boolean isUsedAs(HazardCondition condition) {
     Attribute<String> attribute = Attribute.setting("uses-" + technology.id(), "as");
     if (!(workload instanceof Cluster store)) {
       return false;
     }
-    boolean only =
+    boolean isOnlyOfTechnology =
         design.clusters().stream()
-                .filter(one -> one.technology().equals(store.technology()))
+                .filter(cluster -> cluster.technology().equals(store.technology()))
                 .count()
             == 1;
     Stream<Fact<String>> uses =
@@ -50,20 +58,20 @@ record NeighborConditions(
             design.services().stream()
                 .filter(
                     user ->
-                        hasNoOther(user, store)
-                            && (only
+                        usesNoOtherCandidate(user, store)
+                            && (isOnlyOfTechnology
                                 || design.linksTo(workload.id()).stream()
                                     .anyMatch(link -> link.source().equals(user.id()))))
                 .map(user -> user.fact(attribute)));
-    Optional<Fact<String>> found =
+    Optional<Fact<String>> matchingUse =
         uses.filter(use -> use.value().filter(condition.operands()::contains).isPresent())
             .findFirst();
-    found.ifPresent(use -> evidence.add(SupportingFact.of(use)));
-    return found.isPresent();
+    matchingUse.ifPresent(use -> evidence.add(SupportingFact.of(use)));
+    return matchingUse.isPresent();
   }
 
   /** With a second such store, or a broker, the queue of an application may be in either. */
-  private boolean hasNoOther(Service user, Cluster store) {
+  private boolean usesNoOtherCandidate(Service user, Cluster store) {
     return design.linksFrom(user.id()).stream()
         .flatMap(link -> design.cluster(link.target()).stream())
         .filter(other -> !other.id().equals(store.id()))

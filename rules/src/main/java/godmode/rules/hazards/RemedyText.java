@@ -9,8 +9,11 @@ import java.util.stream.IntStream;
 
 /** Remedies as Markdown, for the pages of rules. */
 final class RemedyText {
+
+  /** The heading that follows "How to fix it" on a rule's page. */
   private static final String NEXT_SECTION = "\n\n## When to accept it";
-  private static final Map<String, String> GENERAL =
+
+  private static final Map<String, String> GENERIC_WORDS_BY_PLACEHOLDER =
       Map.of(
           "component",
           "the component",
@@ -21,11 +24,14 @@ final class RemedyText {
           "majority",
           "a majority of the voters");
 
-  private static final String STEPS = "\n\nOn a running system:\n";
+  private static final String STEPS_INTRODUCTION = "\n\nOn a running system:\n";
 
   private RemedyText() {}
 
-  /** The written page of a rule, with the steps from its head after "How to fix it". */
+  /**
+   * Returns the written page of a rule, with the steps of its remedies added to the section "How to
+   * fix it".
+   */
   static String pageWithSteps(DeclarativeRule rule) {
     String steps =
         rule.cases().stream()
@@ -47,14 +53,20 @@ final class RemedyText {
 
   private static String steps(DeclarativeFix fix) {
     return IntStream.range(0, fix.steps().size())
-        .mapToObj(i -> (i == 0 ? STEPS : "") + "\n" + (i + 1) + ". " + fix.steps().get(i))
+        .mapToObj(
+            i -> (i == 0 ? STEPS_INTRODUCTION : "") + "\n" + (i + 1) + ". " + fix.steps().get(i))
         .collect(Collectors.joining());
   }
 
-  /** Without the values of one design. */
+  /**
+   * Replaces the placeholders of a text with generic words, because a page describes no particular
+   * design.
+   */
   static String general(String text) {
     return MessagePlaceholders.fill(
-        text, name -> Optional.of(GENERAL.getOrDefault(name, code(name))), RemedyText::code);
+        text,
+        name -> Optional.of(GENERIC_WORDS_BY_PLACEHOLDER.getOrDefault(name, code(name))),
+        RemedyText::code);
   }
 
   private static String code(String name) {

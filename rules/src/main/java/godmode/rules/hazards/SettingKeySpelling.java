@@ -14,6 +14,11 @@ import java.util.stream.Stream;
 
 /** Spells the key of a setting as the files of one component do. */
 record SettingKeySpelling(Technology technology, RuleSubject workload) {
+
+  /**
+   * Stands for the setting's name in the catalog's patterns for variables, such as {@code
+   * KAFKA_{KEY}}.
+   */
   private static final String KEY = "{KEY}";
 
   /**
@@ -22,8 +27,8 @@ record SettingKeySpelling(Technology technology, RuleSubject workload) {
    */
   String of(String key) {
     if (!fact(key).isAbsent()) {
-      String written = fact(key).key().orElse(key);
-      return isPartOfValue(key, written) ? key + " in " + written : written;
+      String writtenKey = fact(key).key().orElse(key);
+      return isPartOfValue(key, writtenKey) ? key + " in " + writtenKey : writtenKey;
     }
     return technology
         .setting(key)
@@ -33,17 +38,20 @@ record SettingKeySpelling(Technology technology, RuleSubject workload) {
         .orElse(key);
   }
 
-  /** Whether a pattern of the catalog took the setting out of the value of another one. */
-  private boolean isPartOfValue(String key, String written) {
-    return !written.equals(key)
-        && !SettingNameIndex.of(technology).key(written).equals(Optional.of(key))
+  /**
+   * Whether the catalog extracted the setting from the value of another key, such as an option in a
+   * connection string. The written key is then not just another spelling of it.
+   */
+  private boolean isPartOfValue(String key, String writtenKey) {
+    return !writtenKey.equals(key)
+        && !SettingNameIndex.of(technology).key(writtenKey).equals(Optional.of(key))
         && technology.spelling().patterns().stream()
             .anyMatch(pattern -> pattern.in().isEmpty() && pattern.says().containsKey(key));
   }
 
   /** The strongest pattern for variables that one of the component's settings follows. */
   private Optional<String> patternInUse() {
-    List<String> written =
+    List<String> writtenKeys =
         Stream.concat(
                 technology.settings().stream().map(DocumentedSetting::key),
                 technology.hazards().stream()
@@ -52,8 +60,10 @@ record SettingKeySpelling(Technology technology, RuleSubject workload) {
             .flatMap(key -> fact(key).key().stream())
             .toList();
     return technology.spelling().environment().stream()
+        // Only a pattern with a prefix can be recognized in the written keys.
         .filter(pattern -> pattern.endsWith(KEY) && !pattern.equals(KEY))
-        .filter(pattern -> written.stream().anyMatch(it -> it.startsWith(pattern.replace(KEY, ""))))
+        .filter(
+            pattern -> writtenKeys.stream().anyMatch(it -> it.startsWith(pattern.replace(KEY, ""))))
         .findFirst();
   }
 

@@ -19,9 +19,9 @@ record SettingValues(List<Value> known, Optional<MissingFact> missing) {
       return new Value(known.known(), SupportingFact.of(known), true);
     }
 
-    static Value byDefault(Fact.Known<String> known, List<SupportingFact> at) {
+    static Value byDefault(Fact.Known<String> known, List<SupportingFact> configurationPlaces) {
       List<SupportingFact> grounds = new ArrayList<>(SupportingFact.of(known));
-      grounds.addAll(at);
+      grounds.addAll(configurationPlaces);
       return new Value(known.known(), grounds, false);
     }
   }
@@ -61,6 +61,7 @@ record SettingValues(List<Value> known, Optional<MissingFact> missing) {
   boolean areAll(String value, String unit) {
     return missing.isEmpty()
         && !known.isEmpty()
-        && known.stream().allMatch(one -> ValueComparison.same(one.text(), value, unit));
+        && known.stream()
+            .allMatch(memberValue -> ValueComparison.same(memberValue.text(), value, unit));
   }
 }

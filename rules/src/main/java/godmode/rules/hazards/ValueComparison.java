@@ -24,22 +24,24 @@ final class ValueComparison {
    */
   static ThreeValuedTruth compare(
       String value, Operator operator, List<String> operands, String unit) {
-    String first = operands.get(0);
+    String firstOperand = operands.get(0);
     return switch (operator) {
       case IS, ONE_OF ->
-          ThreeValuedTruth.of(operands.stream().anyMatch(one -> same(value, one, unit)));
+          ThreeValuedTruth.of(operands.stream().anyMatch(operand -> same(value, operand, unit)));
       case IS_NOT ->
-          ThreeValuedTruth.of(operands.stream().noneMatch(one -> same(value, one, unit)));
-      case BELOW -> order(value, first, unit, n -> n < 0);
-      case ABOVE -> order(value, first, unit, n -> n > 0);
-      case AT_LEAST -> order(value, first, unit, n -> n >= 0);
-      case AT_MOST, ON_AT_MOST -> order(value, first, unit, n -> n <= 0);
+          ThreeValuedTruth.of(operands.stream().noneMatch(operand -> same(value, operand, unit)));
+      case BELOW -> compareAmounts(value, firstOperand, unit, n -> n < 0);
+      case ABOVE -> compareAmounts(value, firstOperand, unit, n -> n > 0);
+      case AT_LEAST -> compareAmounts(value, firstOperand, unit, n -> n >= 0);
+      case AT_MOST, ON_AT_MOST -> compareAmounts(value, firstOperand, unit, n -> n <= 0);
       case BEGINS_WITH ->
           ThreeValuedTruth.of(lowerCase(operands).stream().anyMatch(lowerCase(value)::startsWith));
       case INCLUDES -> ThreeValuedTruth.of(words(value).containsAll(lowerCase(operands)));
+      // "*" stands for every value, so a setting that has one cannot exclude it.
       case EXCLUDES ->
           ThreeValuedTruth.of(
-              !first.equals("*") && words(value).stream().noneMatch(lowerCase(operands)::contains));
+              !firstOperand.equals("*")
+                  && words(value).stream().noneMatch(lowerCase(operands)::contains));
       case WRITTEN, SHARED -> throw new IllegalArgumentException(operator + " compares no values");
     };
   }
@@ -53,9 +55,10 @@ final class ValueComparison {
 
   static boolean same(String first, String second, String unit) {
     return BooleanSettingParser.isSame(first, second)
-        || order(first, second, unit, n -> n == 0) == ThreeValuedTruth.TRUE;
+        || compareAmounts(first, second, unit, n -> n == 0) == ThreeValuedTruth.TRUE;
   }
 
+  /** Splits a list such as {@code a, b} into words; hosts, paths and addresses stay whole. */
   private static List<String> words(String value) {
     return List.of(lowerCase(value).split("[^\\w./:@-]+", -1));
   }
@@ -68,12 +71,12 @@ final class ValueComparison {
     return text.toLowerCase(Locale.ROOT);
   }
 
-  private static ThreeValuedTruth order(
+  private static ThreeValuedTruth compareAmounts(
       String first, String second, String unit, IntPredicate test) {
-    Optional<BigDecimal> other = NumericSettingParser.of(second, unit);
+    Optional<BigDecimal> secondAmount = NumericSettingParser.of(second, unit);
     return NumericSettingParser.of(first, unit)
-        .flatMap(one -> other.map(one::compareTo))
-        .map(order -> ThreeValuedTruth.of(test.test(order)))
+        .flatMap(firstAmount -> secondAmount.map(firstAmount::compareTo))
+        .map(sign -> ThreeValuedTruth.of(test.test(sign)))
         .orElse(ThreeValuedTruth.UNKNOWN);
   }
 }

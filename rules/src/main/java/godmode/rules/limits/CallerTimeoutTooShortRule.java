@@ -37,32 +37,34 @@ public final class CallerTimeoutTooShortRule implements Rule.OfWorkload {
 
   private static RuleOutcome finding(Comparison conflict, String chains, Fix fix) {
 
+    // The shortest of the limits that must change is the one that ends the request.
     Bound caller =
         conflict.adjustments().stream()
             .map(Comparison.Adjustment::bound)
             .min(Comparator.comparing(Bound::amount))
             .orElseThrow();
-    boolean isOwnServer = caller.isOf(Limit.Side.SERVER);
-    boolean isOwnCall = conflict.last().isOf(Limit.Side.PROCESS);
+    // The component's own server closes the connection, whereas a proxy answers with a 504.
+    boolean isCutByOwnServer = caller.isOf(Limit.Side.SERVER);
+    boolean isLongerLimitOnOutgoingCall = conflict.last().isOf(Limit.Side.PROCESS);
     return RuleOutcome.violated(
             Severity.WARNING,
             "slow requests to %s %s: %s gives up after %s, but %s allows %s",
             conflict.component(),
-            isOwnServer ? "are cut off" : "end in a 504",
+            isCutByOwnServer ? "are cut off" : "end in a 504",
             caller.program(),
             caller.words(),
-            (isOwnCall ? "its call with " : "") + conflict.last().program(),
+            (isLongerLimitOnOutgoingCall ? "its call with " : "") + conflict.last().program(),
             conflict.last().words())
         .because(
             "The limits are "
                 + chains
                 + ". The shortest one decides, so the longer one has no effect for users. "
-                + (isOwnServer
+                + (isCutByOwnServer
                     ? "They get a closed connection or a 502 instead of the result or the handler's own error."
                     : "The work goes on after they have seen the error, and runs twice if they try again."))
         .fix(
             fix.or(
-                isOwnCall
+                isLongerLimitOnOutgoingCall
                     ? "Or give the call less than " + caller.words() + "."
                     : "Or let slow requests return at once, and do their work in the background."));
   }

@@ -16,8 +16,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns the comparisons of one kind about one component into one outcome. */
+/**
+ * Turns the comparisons of one kind about one component into one outcome. A comparison checks a
+ * <em>chain</em> of limits, such as the timeouts from a proxy to a server, and is a
+ * <em>conflict</em> if they do not fit together.
+ */
 final class Conflicts {
+
+  /** The most chains that a message quotes. */
   private static final int CHAINS_MAX = 3;
 
   private Conflicts() {}
@@ -27,10 +33,11 @@ final class Conflicts {
     RuleOutcome of(Comparison first, String chains, Fix fix);
   }
 
-  static RuleOutcome judge(RuleSubject subject, List<Comparison> all, Wording wording) {
-    List<Comparison> conflicts = all.stream().filter(Comparison::isConflict).toList();
+  static RuleOutcome judge(RuleSubject subject, List<Comparison> comparisons, Wording wording) {
+    List<Comparison> conflicts = comparisons.stream().filter(Comparison::isConflict).toList();
     if (!conflicts.isEmpty()) {
       List<Adjustment> adjustments = strictest(conflicts);
+      // The limits to change come first, because a finding is shown at its first piece of evidence.
       Stream<Bound> changedFirst =
           Stream.concat(adjustments.stream().map(Adjustment::bound), bounds(conflicts));
       return wording
@@ -38,14 +45,14 @@ final class Conflicts {
           .withEvidence(evidence(changedFirst));
     }
     List<MissingFact> missing =
-        all.stream().flatMap(it -> it.missing().stream()).distinct().toList();
+        comparisons.stream().flatMap(it -> it.missing().stream()).distinct().toList();
     if (!missing.isEmpty()) {
       return new RuleOutcome.Undecided(missing);
     }
-    return all.isEmpty()
+    return comparisons.isEmpty()
         ? RuleOutcome.notApplicable("no such limits of %s are known at both ends", subject.id())
-        : RuleOutcome.holds("the limits of %s fit: %s", subject.id(), chains(all))
-            .withEvidence(evidence(bounds(all)));
+        : RuleOutcome.holds("the limits of %s fit: %s", subject.id(), chains(comparisons))
+            .withEvidence(evidence(bounds(comparisons)));
   }
 
   /** For each limit, the new amount that is farthest from the old one. */

@@ -35,19 +35,23 @@ public final class GracePeriodTooShortRule implements Rule.OfWorkload {
 
   private static RuleOutcome finding(Comparison conflict, String chains, Fix fix) {
 
-    Bound grace = conflict.last();
-    long needed =
-        conflict.chain().stream().filter(it -> !it.equals(grace)).mapToLong(Bound::amount).sum();
+    // The chain lists the phases of the shutdown, and ends with the grace period.
+    Bound gracePeriod = conflict.last();
+    long shutdownTime =
+        conflict.chain().stream()
+            .filter(it -> !it.equals(gracePeriod))
+            .mapToLong(Bound::amount)
+            .sum();
     return RuleOutcome.violated(
             Severity.WARNING,
             "%s is killed after %s, but its shutdown may take %s",
             conflict.component(),
-            grace.words(),
-            grace.words(needed))
+            gracePeriod.words(),
+            gracePeriod.words(shutdownTime))
         .because(
             "The limits are "
                 + chains
                 + ". Each update and each node drain kills the process with SIGKILL when the grace period ends. Requests that are still running fail, and running jobs are lost or repeated.")
-        .fix(fix.or("Or let the process end its work within " + grace.words() + "."));
+        .fix(fix.or("Or let the process end its work within " + gracePeriod.words() + "."));
   }
 }

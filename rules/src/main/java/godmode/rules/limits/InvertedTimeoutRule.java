@@ -36,22 +36,23 @@ public final class InvertedTimeoutRule implements Rule.OfFlow {
   }
 
   private static RuleOutcome judge(String method, Comparison comparison) {
-    String outer = comparison.first().words();
-    String inner = comparison.last().words();
+    String methodLimit = comparison.first().words();
+    String callLimit = comparison.last().words();
     if (!comparison.isConflict()) {
       return RuleOutcome.holds(
-          "%s waits %s, longer than the call inside it (%s)", method, outer, inner);
+          "%s waits %s, longer than the call inside it (%s)", method, methodLimit, callLimit);
     }
     return RuleOutcome.violated(
             Severity.WARNING,
             "%s times out after %s, but the call inside it can take %s",
             method,
-            outer,
-            inner)
+            methodLimit,
+            callLimit)
         .because(
             "The caller reports a failure while the call is still running. The call keeps its thread and its connection, and can still change data.")
         .fix(
-            Fix.needsDecision("Set the read timeout of the client to less than " + outer + ".")
-                .or("Or let " + method + " wait longer than " + inner + "."));
+            Fix.needsDecision(
+                    "Set the read timeout of the client to less than " + methodLimit + ".")
+                .or("Or let " + method + " wait longer than " + callLimit + "."));
   }
 }

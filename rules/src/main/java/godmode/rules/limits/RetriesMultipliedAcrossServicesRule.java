@@ -48,6 +48,7 @@ public final class RetriesMultipliedAcrossServicesRule implements Rule.OfWorkloa
                 + ". Each layer multiplies those of the next. A short overload then becomes an outage that lasts until the callers stop.")
         .fix(fix.needingDecision())
         .assuming(
+            // A default retry policy of a service mesh applies only to certain statuses.
             conflict.chain().stream().anyMatch(Bound::isDefault)
                 ? List.of(
                     "each service answers with a status that the mesh retries, such as 503, when its own call fails")

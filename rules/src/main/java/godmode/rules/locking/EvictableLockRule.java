@@ -34,7 +34,9 @@ import java.util.Set;
     },
     answers = false)
 public final class EvictableLockRule implements Rule.OfFlow {
-  private static final Set<String> IN_REDIS = Set.of("RLock", SharedPhrases.REDIS_KEY_LOCK);
+
+  /** The locks that are stored in Redis: Redisson's {@code RLock}, and a plain key. */
+  private static final Set<String> REDIS_LOCKS = Set.of("RLock", SharedPhrases.REDIS_KEY_LOCK);
 
   @Override
   public CodeFlowKind kind() {
@@ -53,7 +55,8 @@ public final class EvictableLockRule implements Rule.OfFlow {
             .filter(store -> store.runs("redis") || store.runs("valkey"))
             .distinct()
             .toList();
-    if (stores.size() != 1 || !IN_REDIS.contains(facts.consult(flow.fact(Attributes.LOCK)))) {
+    // With several stores, it is unknown which of them holds the lock.
+    if (stores.size() != 1 || !REDIS_LOCKS.contains(facts.consult(flow.fact(Attributes.LOCK)))) {
       return notApplicable("the lock of %s is not known to be in one Redis store", flow.id());
     }
     Cluster store = stores.get(0);

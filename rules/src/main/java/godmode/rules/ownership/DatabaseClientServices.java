@@ -44,12 +44,14 @@ final class DatabaseClientServices {
    * tracker-api} and {@code importer} share {@code tracker}.
    */
   static boolean areOneProduct(String database, Collection<String> services) {
-    String name = letters(database);
+    String databaseLetters = letters(database);
     return services.size() > 1
         && services.stream()
+            // The product is the part of a service's id before the first separator, so it needs
+            // one.
             .filter(id -> id.matches(".+[-_.].+"))
             .map(id -> letters(id.replaceFirst("[-_.].*", "")))
-            .anyMatch(product -> !product.isEmpty() && name.startsWith(product));
+            .anyMatch(product -> !product.isEmpty() && databaseLetters.startsWith(product));
   }
 
   private static String letters(String name) {

@@ -45,36 +45,42 @@ public final class SharedDatabaseRule implements Rule.OfCluster {
     if (store.type() != ComponentType.DATABASE) {
       return notApplicable("%s is not a database: its type is %s", store.id(), store.type().word());
     }
-    List<DependencyLink> users =
+    List<DependencyLink> clientLinks =
         design.linksTo(store.id()).stream()
             .filter(link -> DatabaseClientServices.isOfOwnService(link, design, facts))
             .toList();
-    if (design.distinctServices(sources(users)).size() < 2) {
+    if (design.distinctServices(sources(clientLinks)).size() < 2) {
       return notApplicable("fewer than 2 services use %s", store.id());
     }
-    SortedMap<String, List<DependencyLink>> byDatabase = DatabaseClientServices.byDatabase(users);
-    SortedMap<String, List<String>> together = new TreeMap<>();
+    SortedMap<String, List<DependencyLink>> byDatabase =
+        DatabaseClientServices.byDatabase(clientLinks);
+    // Only services that are known to run as one system can share a database.
+    SortedMap<String, List<String>> servicesByDatabase = new TreeMap<>();
     byDatabase.forEach(
         (name, links) ->
-            together.put(name, design.distinctServices(design.largestSystem(sources(links)))));
-    if (!together.isEmpty()
-        && together.entrySet().stream()
-            .allMatch(one -> DatabaseClientServices.areOneProduct(one.getKey(), one.getValue()))) {
+            servicesByDatabase.put(
+                name, design.distinctServices(design.largestSystem(sources(links)))));
+    if (!servicesByDatabase.isEmpty()
+        && servicesByDatabase.entrySet().stream()
+            .allMatch(
+                entry -> DatabaseClientServices.areOneProduct(entry.getKey(), entry.getValue()))) {
       return notApplicable("the services of %s are parts of one product", store.id());
     }
     for (Map.Entry<String, List<DependencyLink>> entry : byDatabase.entrySet()) {
-      List<String> services = together.getOrDefault(entry.getKey(), List.of());
+      List<String> services = servicesByDatabase.getOrDefault(entry.getKey(), List.of());
       if (services.size() > 1) {
         entry.getValue().forEach(link -> facts.require(database(link)));
-        return shared(store, entry.getKey(), new TreeSet<>(services));
+        return violation(store, entry.getKey(), new TreeSet<>(services));
       }
     }
+    // These services name the same database, but are not known to run together.
     if (byDatabase.values().stream()
         .anyMatch(links -> design.distinctServices(sources(links)).size() > 1)) {
       return notApplicable(
           "the services of %s may each be deployed with their own instance of it", store.id());
     }
-    facts.requireAll(users.stream().map(SharedDatabaseRule::database).toArray(Fact<?>[]::new));
+    facts.requireAll(
+        clientLinks.stream().map(SharedDatabaseRule::database).toArray(Fact<?>[]::new));
     return holds("each service has its own database on %s: %s", store.id(), byDatabase.keySet());
   }
 
@@ -86,7 +92,7 @@ public final class SharedDatabaseRule implements Rule.OfCluster {
     return links.stream().map(DependencyLink::source).distinct().sorted().toList();
   }
 
-  private static RuleOutcome shared(Cluster store, String database, SortedSet<String> services) {
+  private static RuleOutcome violation(Cluster store, String database, SortedSet<String> services) {
     return violated(
             Severity.WARNING,
             "%d services share the database %s on %s: %s",

@@ -39,21 +39,22 @@ import java.util.Optional;
 public final class ArbitratedMajorityRule implements FailureModelRule {
   @Override
   public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts facts) {
-    Optional<Quorum> needed = Quorum.of(store);
+    Optional<Quorum> quorum = Quorum.of(store);
     Fact<Integer> arbiterCount = store.subject().fact(Attributes.ARBITERS);
-    if (arbiterCount.isAbsent() || needed.isEmpty()) {
+    if (arbiterCount.isAbsent() || quorum.isEmpty()) {
       return notApplicable("%s has no known arbiter", store.component());
     }
     int arbiters = facts.require(arbiterCount);
-    int voters = ConsultedQuorum.of(store, needed.get(), facts).voters();
-    int data = voters - arbiters;
-    if (arbiters == 0 || data < 1 || !ProductLookup.runs(store.subject(), "mongodb")) {
+    int voters = ConsultedQuorum.of(store, quorum.get(), facts).voters();
+    int dataMembers = voters - arbiters;
+    if (arbiters == 0 || dataMembers < 1 || !ProductLookup.runs(store.subject(), "mongodb")) {
       return notApplicable("writes to %s do not wait for the votes of arbiters", store.component());
     }
-    if (data > Majority.of(voters)) {
+    // A write with w:majority then still finds enough data-bearing members if one is down.
+    if (dataMembers > Majority.of(voters)) {
       return holds(
           "%d data-bearing members, and a majority of %d voters is %d",
-          data, voters, Majority.of(voters));
+          dataMembers, voters, Majority.of(voters));
     }
     return violated(
             DeclaredGuarantees.noLoss(store.subject(), facts)
@@ -62,7 +63,7 @@ public final class ArbitratedMajorityRule implements FailureModelRule {
                     .atMost(Severity.WARNING),
             "%s blocks w:majority writes when 1 of %d data members is down (%s)",
             store.component(),
-            data,
+            dataMembers,
             Plural.of(arbiters, "arbiter"))
         .because(
             "An arbiter counts toward the majority but stores no data. By default, MongoDB then"

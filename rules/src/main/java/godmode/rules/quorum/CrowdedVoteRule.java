@@ -37,38 +37,42 @@ import java.util.Optional;
 public final class CrowdedVoteRule implements FailureModelRule {
   @Override
   public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts facts) {
-    Optional<Quorum> needed = Quorum.of(store);
+    Optional<Quorum> neededQuorum = Quorum.of(store);
     RuleSubject cluster = store.subject();
-    int most =
+    // 0 stands for a product without a recommended maximum.
+    int recommendedMax =
         ProductLookup.of(cluster)
             .flatMap(product -> product.quorum("members"))
             .map(quorum -> quorum.maximum().orElse(0))
             .orElse(0);
-    if (most == 0 || needed.isEmpty()) {
+    if (recommendedMax == 0 || neededQuorum.isEmpty()) {
       return notApplicable("no recommended maximum of voters is known for %s", cluster.id());
     }
-    int n = ConsultedQuorum.of(store, needed.get(), facts).voters();
-    if (n <= 1) {
+    int voters = ConsultedQuorum.of(store, neededQuorum.get(), facts).voters();
+    if (voters <= 1) {
       return notApplicable("a single member needs no vote: see single-copy");
     }
-    if (n <= most) {
-      return holds("%d voters, at most %d recommended", n, most);
+    if (voters <= recommendedMax) {
+      return holds("%d voters, at most %d recommended", voters, recommendedMax);
     }
     return violated(
             Severity.INFO,
             "%s has %d voters; %s recommends at most %d",
             cluster.id(),
-            n,
+            voters,
             ProductLookup.name(cluster),
-            most)
+            recommendedMax)
         .because(
             "Every write waits for a majority, so each further voter slows writes down. "
-                + most
+                + recommendedMax
                 + " voters already tolerate "
-                + Majority.tolerates(most)
+                + Majority.tolerates(recommendedMax)
                 + " failures.")
         .fix(
-            Fix.of("Keep " + most + " voters, and run further members as learners or observers.")
+            Fix.of(
+                    "Keep "
+                        + recommendedMax
+                        + " voters, and run further members as learners or observers.")
                 .making(EditKind.REMOVE_VOTERS, cluster));
   }
 }

@@ -47,31 +47,38 @@ public final class DisjointLevelsRule implements Rule.OfFlow {
   }
 
   private static RuleOutcome judge(CodeFlow flow, Design design, ConsultedFacts facts) {
-    String read = facts.require(flow.fact(Attributes.READ_LEVEL));
-    String write = facts.require(flow.fact(Attributes.WRITE_LEVEL));
-    if (isMajority(read) && isMajority(write)) {
-      return holds("%s is read at %s and written at %s", flow.id(), read, write);
+    String readLevel = facts.require(flow.fact(Attributes.READ_LEVEL));
+    String writeLevel = facts.require(flow.fact(Attributes.WRITE_LEVEL));
+    // Two majorities overlap whatever the replication factor is, so it need not be known.
+    if (isMajority(readLevel) && isMajority(writeLevel)) {
+      return holds("%s is read at %s and written at %s", flow.id(), readLevel, writeLevel);
     }
-    int n = facts.require(flow.fact(Attributes.REPLICATION_FACTOR));
-    if (QuorumOverlap.isCertain(n, count(read, n), count(write, n))) {
-      return holds("R=%s + W=%s > N=%d, so every read sees the latest write", read, write, n);
+    int replicationFactor = facts.require(flow.fact(Attributes.REPLICATION_FACTOR));
+    if (QuorumOverlap.isCertain(
+        replicationFactor,
+        replicasNeeded(readLevel, replicationFactor),
+        replicasNeeded(writeLevel, replicationFactor))) {
+      return holds(
+          "R=%s + W=%s > N=%d, so every read sees the latest write",
+          readLevel, writeLevel, replicationFactor);
     }
     List<Cluster> stores =
         design.clusters().stream()
             .filter(store -> store.runs("cassandra") || store.runs("scylladb"))
             .toList();
-    Optional<String> allowed =
+    // With several clusters, it is unknown whose declared guarantees apply to the table.
+    Optional<String> allowedStaleness =
         stores.size() == 1 ? DeclaredGuarantees.staleReads(stores.get(0), facts) : Optional.empty();
-    return allowed.isPresent()
-        ? holds("the design allows stale reads of %s: %s", flow.id(), allowed.get())
-        : stale(flow, n, read, write);
+    return allowedStaleness.isPresent()
+        ? holds("the design allows stale reads of %s: %s", flow.id(), allowedStaleness.get())
+        : violation(flow, replicationFactor, readLevel, writeLevel);
   }
 
   private static boolean isMajority(String level) {
     return level.endsWith("QUORUM") || level.endsWith("SERIAL") || level.equals("ALL");
   }
 
-  private static int count(String level, int copies) {
+  private static int replicasNeeded(String level, int copies) {
     return switch (level) {
       case "ANY" -> 0; // a hint on the coordinator is enough
       case "ONE", "LOCAL_ONE" -> 1;
@@ -82,14 +89,20 @@ public final class DisjointLevelsRule implements Rule.OfFlow {
     };
   }
 
-  private static RuleOutcome stale(CodeFlow flow, int n, String read, String write) {
+  private static RuleOutcome violation(
+      CodeFlow flow, int replicationFactor, String readLevel, String writeLevel) {
     return violated(
-            count(read, n) > 1 || count(write, n) > 1 ? Severity.WARNING : Severity.INFO,
+            // ONE for both is a usual trade for speed; a higher level suggests that consistency was
+            // meant.
+            replicasNeeded(readLevel, replicationFactor) > 1
+                    || replicasNeeded(writeLevel, replicationFactor) > 1
+                ? Severity.WARNING
+                : Severity.INFO,
             "reads of %s can be stale: read at %s, written at %s, %d replicas",
             flow.id(),
-            read,
-            write,
-            n)
+            readLevel,
+            writeLevel,
+            replicationFactor)
         .because(
             "The replicas that answer a read may not be the ones that acknowledged the write. The"
                 + " read then returns an old row or none, without an error.")

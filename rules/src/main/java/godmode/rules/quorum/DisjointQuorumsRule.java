@@ -46,39 +46,51 @@ public final class DisjointQuorumsRule implements Rule.OfCluster {
   }
 
   private static RuleOutcome judge(Cluster store, Design design, ConsultedFacts facts) {
-    Fact<Integer> read = store.fact(Attributes.READ_QUORUM);
-    Fact<Integer> write = store.fact(Attributes.WRITE_QUORUM);
-    if (read.isAbsent() && write.isAbsent()) {
+    Fact<Integer> readQuorum = store.fact(Attributes.READ_QUORUM);
+    Fact<Integer> writeQuorum = store.fact(Attributes.WRITE_QUORUM);
+    if (readQuorum.isAbsent() && writeQuorum.isAbsent()) {
       return notApplicable("the read and write quorums of %s are not configured", store.id());
     }
     DerivedValue<Integer> copies = leaderless(store, design).replication().copies();
     // The model takes the fewest copies of those that files disagree on, and those overlap best.
-    Fact<Integer> counted =
+    Fact<Integer> replicaCountFact =
         FactOriginChecks.either(
             store.fact(Attributes.REPLICATION_FACTOR), store.fact(Attributes.MEMBERS));
-    if (counted instanceof Fact.Disputed) {
-      facts.requireAll(counted, read, write);
+    if (replicaCountFact instanceof Fact.Disputed) {
+      facts.requireAll(replicaCountFact, readQuorum, writeQuorum);
     }
-    int n = facts.require(copies);
-    facts.requireAll(read, write);
-    int r = facts.require(read);
-    int w = facts.require(write);
-    if (QuorumOverlap.isCertain(n, r, w)) {
-      return holds("R=%d + W=%d > N=%d, so every read sees the latest write", r, w, n);
+    int replicas = facts.require(copies);
+    facts.requireAll(readQuorum, writeQuorum);
+    int readReplicas = facts.require(readQuorum);
+    int writeReplicas = facts.require(writeQuorum);
+    if (QuorumOverlap.isCertain(replicas, readReplicas, writeReplicas)) {
+      return holds(
+          "R=%d + W=%d > N=%d, so every read sees the latest write",
+          readReplicas, writeReplicas, replicas);
     }
-    Optional<String> allowed = DeclaredGuarantees.staleReads(store, facts);
-    if (allowed.isPresent()) {
-      return holds("the design allows stale reads of %s: %s", store.id(), allowed.get());
+    Optional<String> allowedStaleness = DeclaredGuarantees.staleReads(store, facts);
+    if (allowedStaleness.isPresent()) {
+      return holds("the design allows stale reads of %s: %s", store.id(), allowedStaleness.get());
     }
     Severity severity =
         DeclaredGuarantees.latestReads(store, facts) ? Severity.ERROR : Severity.WARNING;
-    return violated(severity, "reads of %s can be stale: R=%d + W=%d <= N=%d", store.id(), r, w, n)
+    return violated(
+            severity,
+            "reads of %s can be stale: R=%d + W=%d <= N=%d",
+            store.id(),
+            readReplicas,
+            writeReplicas,
+            replicas)
         .because(
             "A read can reach only replicas that missed the latest write. It then returns an old"
                 + " value, without an error.")
         .fix(
             Fix.needsDecision(
-                    "Read from and write to " + Majority.of(n) + " of the " + n + " replicas.",
+                    "Read from and write to "
+                        + Majority.of(replicas)
+                        + " of the "
+                        + replicas
+                        + " replicas.",
                     "Raise the write quorum first, and repair the replicas.",
                     "Raise the read quorum. Requests then fail without a majority of the replicas.")
                 .or(

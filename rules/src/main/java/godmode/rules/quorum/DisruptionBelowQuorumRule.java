@@ -37,40 +37,41 @@ import java.util.Optional;
 public final class DisruptionBelowQuorumRule implements FailureModelRule {
   @Override
   public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts facts) {
-    Optional<Quorum> needed = Quorum.of(store);
+    Optional<Quorum> neededQuorum = Quorum.of(store);
     String id = store.component();
-    if (needed.isEmpty()) {
+    if (neededQuorum.isEmpty()) {
       return ConsultedQuorum.notNeeded(store);
     }
     if (!store.subject().fact(Attributes.MISMATCHED_BUDGET).isAbsent()) {
       return notApplicable("the budget of %s selects no pods: see idle-budget", id);
     }
-    Optional<Fact<?>> limit = DisruptionBudgetLookup.limit(needed.get().voters());
-    if (limit.isEmpty()) {
+    Optional<Fact<?>> evictionLimit = DisruptionBudgetLookup.limit(neededQuorum.get().voters());
+    if (evictionLimit.isEmpty()) {
       return notApplicable("no limit on evictions of %s was found", id);
     }
-    facts.requireAll(limit.get());
-    ConsultedQuorum quorum = ConsultedQuorum.of(store, needed.get(), facts);
-    int evicted = facts.require(needed.get().voters().drainTakes());
+    facts.requireAll(evictionLimit.get());
+    ConsultedQuorum quorum = ConsultedQuorum.of(store, neededQuorum.get(), facts);
+    int evictableVoters = facts.require(neededQuorum.get().voters().drainTakes());
     if (quorum.spare() == 0) {
       return quorum.tooSmall(store);
     }
-    if (evicted == 0) {
+    if (evictableVoters == 0) {
       return blocked(store, quorum);
     }
-    if (evicted <= quorum.spare()) {
+    if (evictableVoters <= quorum.spare()) {
       return holds(
           "at most %d of %d voters can be evicted, and %d may fail",
-          evicted, quorum.voters(), quorum.spare());
+          evictableVoters, quorum.voters(), quorum.spare());
     }
     // Only a budget keeps some voters from eviction, also one that an operator creates by default.
-    boolean hasBudget = FactOriginChecks.isStated(limit.get()) || evicted < quorum.voters();
+    boolean hasBudget =
+        FactOriginChecks.isStated(evictionLimit.get()) || evictableVoters < quorum.voters();
     return violated(
             Severity.forLowRedundancy(design.environment(), store.subject())
                 .atMost(Severity.WARNING),
             "%s can lose its quorum in a node drain: %d of %d voters may be evicted, it tolerates %d",
             id,
-            evicted,
+            evictableVoters,
             quorum.voters(),
             quorum.spare())
         .because(

@@ -46,32 +46,36 @@ import java.util.Optional;
 public final class EvenMembershipRule implements FailureModelRule {
   @Override
   public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts facts) {
-    Optional<Quorum> needed = Quorum.of(store);
-    if (needed.isEmpty()) {
+    Optional<Quorum> quorum = Quorum.of(store);
+    if (quorum.isEmpty()) {
       return ConsultedQuorum.notNeeded(store);
     }
     RuleSubject cluster = store.subject();
-    int n = ConsultedQuorum.of(store, needed.get(), facts).voters();
+    int voters = ConsultedQuorum.of(store, quorum.get(), facts).voters();
     Fact<Integer> peers = cluster.fact(Attributes.PEERS);
+    // Members that the product's list of voters leaves out do not vote, so the count is misleading.
     if (FactOriginChecks.isWritten(peers)
-        && facts.consult(peers) < n
+        && facts.consult(peers) < voters
         && ProductLookup.of(cluster)
             .filter(it -> it.has(ClusteringTrait.LISTS_VOTERS))
             .isPresent()) {
       return notApplicable("not all members of %s are listed: see mismatched-peers", cluster.id());
     }
-    if (n <= 1) {
+    if (voters <= 1) {
       return notApplicable("a single member needs no vote: see single-copy");
     }
     String noun = cluster.fact(Attributes.VOTERS).isAbsent() ? "member" : "voter";
-    if (n % 2 == 1) {
-      return holds("%d %ss tolerate %s", n, noun, Plural.of(Majority.tolerates(n), "failure"));
+    if (voters % 2 == 1) {
+      return holds(
+          "%d %ss tolerate %s", voters, noun, Plural.of(Majority.tolerates(voters), "failure"));
     }
     if (excludesOneVoter(cluster)) {
       return notApplicable(
           "%s excludes one voter if their number is even", ProductLookup.name(cluster));
     }
-    return n == 2 ? two(cluster, noun) : even(cluster, n, noun);
+    return voters == 2
+        ? twoVotersViolation(cluster, noun)
+        : evenCountViolation(cluster, voters, noun);
   }
 
   private static boolean excludesOneVoter(RuleSubject cluster) {
@@ -81,7 +85,7 @@ public final class EvenMembershipRule implements FailureModelRule {
         .isPresent();
   }
 
-  private static RuleOutcome two(RuleSubject cluster, String noun) {
+  private static RuleOutcome twoVotersViolation(RuleSubject cluster, String noun) {
     return violated(
             Severity.ERROR,
             "%s has 2 %ss and needs both: losing either one stops it",
@@ -93,24 +97,27 @@ public final class EvenMembershipRule implements FailureModelRule {
         .fix(MembershipFixes.grow(cluster, 3, noun));
   }
 
-  private static RuleOutcome even(RuleSubject cluster, int n, String noun) {
+  private static RuleOutcome evenCountViolation(RuleSubject cluster, int voters, String noun) {
     return violated(
             Severity.WARNING,
             "%s has %d %ss: it tolerates %s, the same as %d, and stops in a %d|%d split",
             cluster.id(),
-            n,
+            voters,
             noun,
-            Plural.of(Majority.tolerates(n), "failure"),
-            n - 1,
-            n / 2,
-            n / 2)
+            Plural.of(Majority.tolerates(voters), "failure"),
+            voters - 1,
+            voters / 2,
+            voters / 2)
         .because(
             "The last member raises the quorum to "
-                + Majority.of(n)
+                + Majority.of(voters)
                 + " and adds no fault tolerance. Every decision waits for one more response, and"
                 + " in an even split neither side has a quorum.")
         .fix(
-            MembershipFixes.grow(cluster, n + 1, noun)
-                .or("Or run " + (n - 1) + ": remove one from the cluster before you stop it."));
+            MembershipFixes.grow(cluster, voters + 1, noun)
+                .or(
+                    "Or run "
+                        + (voters - 1)
+                        + ": remove one from the cluster before you stop it."));
   }
 }
