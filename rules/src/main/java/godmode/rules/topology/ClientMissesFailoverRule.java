@@ -34,14 +34,15 @@ import godmode.rules.FailureModelRule;
 public final class ClientMissesFailoverRule implements FailureModelRule {
   @Override
   public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts facts) {
-    DerivedValue<Boolean> follow = store.replication().clientsFollow();
-    if (follow.facts().isEmpty()) {
+    DerivedValue<Boolean> clientsFollow = store.replication().clientsFollow();
+    if (clientsFollow.facts().isEmpty()) {
       return notApplicable("no file shows how clients find the primary of %s", store.component());
     }
-    if (facts.require(follow)) {
+    if (facts.require(clientsFollow)) {
       return holds("the clients of %s follow its primary", store.component());
     }
     facts.consult(store.members());
+    // The model blames the client only if the store fails over when a member is lost.
     if (store
         .outcome(Fault.MEMBER)
         .filter(outcome -> outcome.causes().contains(Cause.CLIENT_DOES_NOT_FOLLOW))

@@ -40,13 +40,17 @@ public final class CyclicCallsRule implements Rule.OfService {
     if (!CallChains.mayWait(service, design)) {
       return notApplicable("%s calls no other service", service.id());
     }
-    CallChains chains = CallChains.seen(design);
+    CallChains observedCalls = CallChains.seen(design);
+    // A cycle of observed calls is preferred; otherwise configured addresses count as calls.
     CallChains calls =
-        chains.shortestCycle(service.id()).isEmpty() ? CallChains.possible(design) : chains;
+        observedCalls.shortestCycle(service.id()).isEmpty()
+            ? CallChains.possible(design)
+            : observedCalls;
     List<String> cycle = calls.shortestCycle(service.id());
     if (cycle.isEmpty()) {
       return holds("%s is in no call cycle", service.id());
     }
+    // A cycle is reported once, for the service with the alphabetically first name.
     if (cycle.stream().anyMatch(other -> other.compareTo(service.id()) < 0)) {
       return notApplicable("the call cycle of %s is reported for another service", service.id());
     }
@@ -60,6 +64,7 @@ public final class CyclicCallsRule implements Rule.OfService {
             "Each service needs the others to be available. If one is slow, its callers wait, and a"
                 + " request that passes through the whole cycle can exhaust the threads of all"
                 + " services.")
+        // The list repeats its first service at the end, so it has one call less than entries.
         .fix(
             Fix.needsDecision("Replace one of the " + (cycle.size() - 1) + " calls with a message.")
                 .or("Or move the shared logic into a service that calls none of them."))

@@ -30,6 +30,8 @@ import java.util.List;
     },
     answers = false)
 public final class DeepCallChainRule implements Rule.OfService {
+
+  /** The longest chain of synchronous calls that is not flagged. */
   private static final int MAX_CALLS = 3;
 
   @Override
@@ -42,23 +44,25 @@ public final class DeepCallChainRule implements Rule.OfService {
     if (!CallChains.mayWait(service, design)) {
       return notApplicable("%s calls no other service", id);
     }
-    CallChains chains = CallChains.seen(design);
-    boolean proved = !chains.isCalled(id) && chains.longestChain(id).size() - 1 > MAX_CALLS;
-    CallChains graph = proved ? chains : CallChains.possible(design);
+    CallChains observedCalls = CallChains.seen(design);
+    // A chain of observed calls is preferred; otherwise configured addresses count as calls.
+    boolean isObserved =
+        !observedCalls.isCalled(id) && observedCalls.longestChain(id).size() - 1 > MAX_CALLS;
+    CallChains graph = isObserved ? observedCalls : CallChains.possible(design);
     if (graph.isCalled(id)) {
       return notApplicable("the call chain through %s is reported for its first service", id);
     }
     List<String> chain = graph.longestChain(id);
-    int calls = chain.size() - 1;
-    if (calls <= MAX_CALLS) {
-      return holds("%s waits on a chain of at most %d synchronous calls", id, calls);
+    int callCount = chain.size() - 1;
+    if (callCount <= MAX_CALLS) {
+      return holds("%s waits on a chain of at most %d synchronous calls", id, callCount);
     }
     facts.requireAll(graph.facts(chain).toArray(Fact<?>[]::new));
     return violated(
             Severity.INFO,
             "%s can wait on a chain of %d synchronous calls: %s",
             id,
-            calls,
+            callCount,
             String.join(" -> ", chain))
         .because(
             "A request succeeds only if all services in the chain succeed, and it is slow if any of"
@@ -66,7 +70,7 @@ public final class DeepCallChainRule implements Rule.OfService {
         .fix(
             Fix.needsDecision(
                 "Publish the data of "
-                    + chain.get(calls)
+                    + chain.get(callCount)
                     + " as messages, so that no request has to wait for it."))
         .withSteps(graph.steps(chain));
   }

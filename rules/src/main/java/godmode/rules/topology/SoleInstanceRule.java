@@ -36,7 +36,7 @@ import java.util.Set;
       "Beyer et al., Site Reliability Engineering, chapter 22, 2016"
     })
 public final class SoleInstanceRule implements Rule.OfService {
-  private static final Set<ComponentType> SHARED =
+  private static final Set<ComponentType> SHARED_TYPES =
       Set.of(
           ComponentType.CONFIG_SERVER,
           ComponentType.DISCOVERY,
@@ -49,12 +49,13 @@ public final class SoleInstanceRule implements Rule.OfService {
   }
 
   private static RuleOutcome judge(Service service, Design design, ConsultedFacts facts) {
-    if (!SHARED.contains(service.type())) {
+    if (!SHARED_TYPES.contains(service.type())) {
       return notApplicable("%s is not a shared component", service.id());
     }
     if (design.environment().isForDevelopment() || FailureModel.of(design, service).isOnOneHost()) {
       return notApplicable("%s runs on the same host as its clients", service.id());
     }
+    // A dependency only orders the start, and does not show that the component is used.
     List<String> users =
         design.linksTo(service.id()).stream()
             .filter(link -> link.kind() != ConnectionKind.DEPENDENCY)
@@ -65,13 +66,13 @@ public final class SoleInstanceRule implements Rule.OfService {
       return notApplicable("fewer than 2 components use %s", service.id());
     }
     // A replicated client shows that the system is meant to survive the loss of an instance.
-    List<Fact<Integer>> sizes =
+    List<Fact<Integer>> clientInstanceCounts =
         users.stream()
             .flatMap(user -> design.service(user).stream())
             .map(user -> user.fact(Attributes.MEMBERS))
             .filter(FactOriginChecks::isWritten)
             .toList();
-    if (!facts.any(sizes, n -> n > 1)) {
+    if (!facts.any(clientInstanceCounts, count -> count > 1)) {
       return notApplicable("no client of %s is known to be replicated", service.id());
     }
     int instances = facts.require(service.fact(Attributes.MEMBERS));

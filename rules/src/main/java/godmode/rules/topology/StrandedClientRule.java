@@ -35,7 +35,9 @@ import java.util.Set;
       "https://etcd.io/docs/v3.6/learning/design-client/"
     })
 public final class StrandedClientRule implements Rule.OfLink {
-  private static final Set<ComponentType> TOOLS =
+
+  /** Clients that serve no users, so that a lost connection does little harm. */
+  private static final Set<ComponentType> TOOL_TYPES =
       Set.of(ComponentType.ADMIN, ComponentType.DASHBOARD, ComponentType.JOB);
 
   @Override
@@ -46,27 +48,34 @@ public final class StrandedClientRule implements Rule.OfLink {
   private static RuleOutcome judge(DependencyLink link, Design design, ConsultedFacts facts) {
     Optional<Cluster> target = design.cluster(link.target());
     boolean isTool =
-        design.service(link.source()).filter(client -> TOOLS.contains(client.type())).isPresent();
+        design
+            .service(link.source())
+            .filter(client -> TOOL_TYPES.contains(client.type()))
+            .isPresent();
     if (link.fact(Attributes.KNOWN_MEMBERS).isAbsent() || target.isEmpty() || isTool) {
       return notApplicable("%s is not configured with individual members", link.id());
     }
     Optional<Technology> server = target.get().technology();
-    boolean discovers = server.filter(it -> it.has(ClusteringTrait.CLIENTS_DISCOVER)).isPresent();
-    if (!discovers && server.filter(it -> it.has(ClusteringTrait.CLIENTS_ARE_TOLD)).isEmpty()) {
+    boolean discoversMembers =
+        server.filter(it -> it.has(ClusteringTrait.CLIENTS_DISCOVER)).isPresent();
+    if (!discoversMembers
+        && server.filter(it -> it.has(ClusteringTrait.CLIENTS_ARE_TOLD)).isEmpty()) {
       return notApplicable("clients of %s do not choose a member", link.target());
     }
-    int listed = facts.require(link.fact(Attributes.KNOWN_MEMBERS));
+    int listedMembers = facts.require(link.fact(Attributes.KNOWN_MEMBERS));
     int members = facts.require(target.get().fact(Attributes.MEMBERS));
-    if (listed > 1 || members < 2) {
-      return holds("%s is configured with %d of %d members", link.source(), listed, members);
+    if (listedMembers > 1 || members < 2) {
+      return holds("%s is configured with %d of %d members", link.source(), listedMembers, members);
     }
     return violated(
-            discovers || design.environment().isForDevelopment() ? Severity.INFO : Severity.WARNING,
+            discoversMembers || design.environment().isForDevelopment()
+                ? Severity.INFO
+                : Severity.WARNING,
             "%s lists 1 of %d members: it cannot connect while that one is down",
             link.id(),
             members)
         .because(
-            discovers
+            discoversMembers
                 ? "The client learns the other members from this one. While it is down, the client"
                     + " cannot start, although the cluster is available."
                 : "While this member is down, the client cannot use the cluster, although the other"

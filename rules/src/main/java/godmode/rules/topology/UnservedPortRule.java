@@ -40,10 +40,10 @@ public final class UnservedPortRule implements Rule.OfService {
       return notApplicable("all ports that %s connects to are exposed", service.id());
     }
     String address = facts.require(service.fact(Attributes.UNSERVED_ADDRESS));
-    String served = facts.require(service.fact(Attributes.SERVED_PORTS));
+    String servedPorts = facts.require(service.fact(Attributes.SERVED_PORTS));
     String host = address.substring(0, address.lastIndexOf(':'));
     String port = address.substring(host.length() + 1);
-    List<String> ports = List.of(served.split(", ", -1));
+    List<String> ports = List.of(servedPorts.split(", ", -1));
     if (ports.contains(port)) {
       return holds("%s is exposed", address);
     }
@@ -53,7 +53,7 @@ public final class UnservedPortRule implements Rule.OfService {
             service.id(),
             address,
             host,
-            served)
+            servedPorts)
         .because(
             "A Kubernetes Service forwards only the ports it lists. Every connection to another"
                 + " port fails or times out.")

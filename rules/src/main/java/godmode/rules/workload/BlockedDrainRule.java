@@ -47,27 +47,28 @@ public final class BlockedDrainRule implements Rule.OfWorkload {
     if (limit.isAbsent()) {
       return notApplicable("no disruption budget selects %s", workload.id());
     }
-    int value = facts.require(limit);
+    int limitValue = facts.require(limit);
     int pods = facts.require(workload.fact(Attributes.MEMBERS));
     StoreAnalysis store = FailureModel.of(design, workload);
-    int evicted = facts.require(store.memberGroup().drainTakes());
-    if (evicted > 0 || pods == 0) {
-      return holds("a drain may evict %d of %d instances", evicted, pods);
+    int evictable = facts.require(store.memberGroup().drainTakes());
+    if (evictable > 0 || pods == 0) {
+      return holds("a drain may evict %d of %d instances", evictable, pods);
     }
+    // A drain blocked for voters is reported by the rule that also knows their quorum.
     if (pods > 2 && Quorum.isNeededBy(store) && !store.replication().dedicatedVoters()) {
       return notApplicable("the members of %s vote: see disruption-below-quorum", workload.id());
     }
     // Kubernetes documents this budget for a single instance that only a person may stop.
-    boolean deliberate = pods == 1 && !maxUnavailable.isAbsent();
+    boolean isDeliberate = pods == 1 && !maxUnavailable.isAbsent();
     return violated(
-            deliberate || design.environment().isForDevelopment()
+            isDeliberate || design.environment().isForDevelopment()
                 ? Severity.INFO
                 : Severity.WARNING,
             "%s blocks node drains: %s be evicted (%s: %d)",
             workload.id(),
             pods == 1 ? "its only pod may not" : "none of its " + pods + " pods may",
             maxUnavailable.isAbsent() ? "minAvailable" : "maxUnavailable",
-            value)
+            limitValue)
         .because(
             "A drain of its node waits indefinitely, and so does every upgrade of the nodes."
                 + " Eventually somebody deletes the pod by force, which bypasses every budget.")
@@ -75,6 +76,7 @@ public final class BlockedDrainRule implements Rule.OfWorkload {
   }
 
   private static Fix fix(StoreAnalysis store, int pods) {
+    // Of one pod, or of two voters, none can be evicted without an outage.
     if (pods > 1 && !Quorum.isNeededBy(store)) {
       return PlacementFixes.evictOneAtATime(store.subject(), true);
     }

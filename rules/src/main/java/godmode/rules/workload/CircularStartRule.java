@@ -44,8 +44,8 @@ public final class CircularStartRule implements FailureModelRule {
     if (cluster.fact(Attributes.START_ORDER).isAbsent()) {
       return notApplicable("no StatefulSet starts the members of %s", cluster.id());
     }
-    Fact<ReadinessDependency> needs = cluster.fact(Attributes.READINESS_NEEDS);
-    if (needs.isAbsent() && !Quorum.isNeededBy(store)) {
+    Fact<ReadinessDependency> readinessNeeds = cluster.fact(Attributes.READINESS_NEEDS);
+    if (readinessNeeds.isAbsent() && !Quorum.isNeededBy(store)) {
       return notApplicable("no member of %s is known to need a majority", cluster.id());
     }
     StartOrder order = facts.require(cluster.fact(Attributes.START_ORDER));
@@ -56,10 +56,13 @@ public final class CircularStartRule implements FailureModelRule {
     if (order == StartOrder.PARALLEL) {
       return holds("the %d members of %s start together", members, cluster.id());
     }
+    // An unknown probe leaves nothing undecided, as the last finding holds for any probe.
     // The remark below is true whatever the probe needs.
-    if (!needs.isAbsent() && facts.require(needs) == ReadinessDependency.MAJORITY) {
+    if (!readinessNeeds.isAbsent()
+        && facts.require(readinessNeeds) == ReadinessDependency.MAJORITY) {
       return deadlock(cluster, members, design);
     }
+    // With two members, the loss of the first one already breaks the quorum.
     if (members < 3) {
       return holds("no probe of %s is known to need the other member", cluster.id());
     }

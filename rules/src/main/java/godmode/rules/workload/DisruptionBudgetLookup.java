@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** The disruption budget behind the number of pods that a drain may evict. */
 public final class DisruptionBudgetLookup {
-  private static final Set<Attribute<?>> LIMITS =
+  private static final Set<Attribute<?>> BUDGET_ATTRIBUTES =
       Set.of(
           Attributes.MAX_UNAVAILABLE,
           Attributes.MIN_AVAILABLE,
@@ -21,7 +21,7 @@ public final class DisruptionBudgetLookup {
   /** The limit on evictions; empty if the files do not show one, as an operator may create it. */
   public static Optional<Fact<?>> limit(MemberGroup pods) {
     return pods.drainTakes().facts().stream()
-        .filter(fact -> LIMITS.contains(fact.attribute()) && !fact.isAbsent())
+        .filter(fact -> BUDGET_ATTRIBUTES.contains(fact.attribute()) && !fact.isAbsent())
         .findFirst();
   }
 }

@@ -55,12 +55,14 @@ public final class ExhaustedConnectionsRule implements Rule.OfWorkload {
             ? finding(server.id(), budget, design)
             : RuleOutcome.holds(
                 "%s accepts %s%s connections",
-                server.id(), atMost(budget.accepted()), budget.accepted().words(budget.usable()));
+                server.id(),
+                upperBoundPrefix(budget.accepted()),
+                budget.accepted().words(budget.usable()));
     return outcome.withEvidence(
         budget.bounds().stream().flatMap(it -> it.evidence(source).stream()).toList());
   }
 
-  private static String atMost(Bound limit) {
+  private static String upperBoundPrefix(Bound limit) {
     return limit.value().isUpperBound() ? "at most " : "";
   }
 
@@ -72,18 +74,19 @@ public final class ExhaustedConnectionsRule implements Rule.OfWorkload {
         .distinct()
         .forEach(assumptions::add);
     Bound limit = budget.accepted();
+    // The pools exceed the limit only because some connections are reserved for superusers.
     if (budget.opened() <= limit.amount()) {
       assumptions.add("the clients are not superusers");
     }
-    boolean isNamed = limit.source() instanceof Bound.OfLimit && !limit.setting().isEmpty();
+    boolean hasSettingName = limit.source() instanceof Bound.OfLimit && !limit.setting().isEmpty();
     Fix fix = LimitFixes.shrinkPools(budget);
     return RuleOutcome.violated(
             design.environment().isForDevelopment() ? Severity.INFO : Severity.WARNING,
             "%s runs out of connections: its clients open up to %d, %s is %s%d%s",
             server,
             budget.opened(),
-            isNamed ? limit.setting() : "max_connections",
-            atMost(limit),
+            hasSettingName ? limit.setting() : "max_connections",
+            upperBoundPrefix(limit),
             limit.amount(),
             budget.reserved() > 0 ? " (" + budget.reserved() + " reserved)" : "")
         .because(
@@ -93,6 +96,7 @@ public final class ExhaustedConnectionsRule implements Rule.OfWorkload {
                 + (limit.value().isUpperBound()
                     ? " Its default limit is an upper bound, because the provider reserves a part of the memory from which it is computed."
                     : ""))
+        // Poolers exist for SQL databases; a server that is no cluster is a pooler itself.
         .fix(
             design
                     .cluster(server)

@@ -42,8 +42,8 @@ public final class HiddenPeersRule implements Rule.OfWorkload {
   }
 
   private static RuleOutcome judge(RuleSubject workload, Design design, ConsultedFacts facts) {
-    Fact<Boolean> addresses = workload.fact(Attributes.UNREADY_ADDRESSES);
-    if (addresses.isAbsent()) {
+    Fact<Boolean> unreadyAddresses = workload.fact(Attributes.UNREADY_ADDRESSES);
+    if (unreadyAddresses.isAbsent()) {
       return notApplicable("the members of %s do not look each other up by name", workload.id());
     }
     // Replicas of a database wait only for their primary, which is ready alone.
@@ -52,28 +52,30 @@ public final class HiddenPeersRule implements Rule.OfWorkload {
         && !Quorum.isNeededBy(FailureModel.of(design, workload))) {
       return notApplicable("each member of %s is ready without the others", workload.id());
     }
-    boolean published = facts.require(addresses);
+    boolean isPublished = facts.require(unreadyAddresses);
     int members = facts.require(workload.fact(Attributes.MEMBERS));
     if (members < 2) {
       return notApplicable("%s has 1 member", workload.id());
     }
-    if (published) {
+    if (isPublished) {
       return holds("the %d members of %s find each other at once", members, workload.id());
     }
     // A larger cluster suffers with any probe, and so does one that has the obsolete annotation.
-    boolean withAnyProbe =
+    boolean suffersWithAnyProbe =
         (members > 2 && !Environment.CLUSTER_MODE.selects(design.environment()))
-            || FactOriginChecks.isStated(addresses);
-    Fact<ReadinessDependency> needs = workload.fact(Attributes.READINESS_NEEDS);
+            || FactOriginChecks.isStated(unreadyAddresses);
+    Fact<ReadinessDependency> readinessNeeds = workload.fact(Attributes.READINESS_NEEDS);
+    // An unknown probe leaves the rule undecided only if the finding depends on it.
     boolean deadlocks =
-        !(withAnyProbe && needs.isAbsent()) && facts.require(needs) != ReadinessDependency.ITSELF;
-    if (!deadlocks && !withAnyProbe) {
+        !(suffersWithAnyProbe && readinessNeeds.isAbsent())
+            && facts.require(readinessNeeds) != ReadinessDependency.ITSELF;
+    if (!deadlocks && !suffersWithAnyProbe) {
       return holds("each member of %s is ready without the others", workload.id());
     }
-    boolean serious =
+    boolean isSerious =
         !design.environment().isForDevelopment() && (workload instanceof Cluster || deadlocks);
     return violated(
-            serious ? Severity.WARNING : Severity.INFO,
+            isSerious ? Severity.WARNING : Severity.INFO,
             "%s hides members that are not ready from each other: publishNotReadyAddresses is off",
             workload.id())
         .because(
@@ -88,6 +90,6 @@ public final class HiddenPeersRule implements Rule.OfWorkload {
                     "Set publishNotReadyAddresses: true on the headless Service of the members.",
                     "Move clients to a second Service first; otherwise they reach members that are"
                         + " not ready.")
-                .changing(addresses, true));
+                .changing(unreadyAddresses, true));
   }
 }

@@ -36,21 +36,21 @@ public final class ImpatientLivenessRule implements Rule.OfCluster {
   /** What a member does before it responds, and how long that often takes. */
   private record Recovery(String work, Duration duration) {}
 
-  private static final Duration TRANSFER = Duration.ofMinutes(10);
-  private static final Duration REPLAY = Duration.ofMinutes(2);
+  private static final Duration STATE_TRANSFER = Duration.ofMinutes(10);
+  private static final Duration LOG_REPLAY = Duration.ofMinutes(2);
 
   /** Even small databases sometimes need this long. */
   private static final Duration SHORT_REPLAY = Duration.ofMinutes(1);
 
   private static final Map<String, Recovery> RECOVERIES =
       Map.of(
-          "galera", new Recovery("a state transfer (SST)", TRANSFER),
-          "mysql-group-replication", new Recovery("distributed recovery", TRANSFER),
-          "mysql", new Recovery("InnoDB crash recovery", REPLAY),
-          "postgresql", new Recovery("crash recovery", REPLAY),
-          "mongodb", new Recovery("recovery from the journal", REPLAY),
-          "cassandra", new Recovery("the replay of its commit log", REPLAY),
-          "neo4j", new Recovery("recovery from its transaction log", REPLAY));
+          "galera", new Recovery("a state transfer (SST)", STATE_TRANSFER),
+          "mysql-group-replication", new Recovery("distributed recovery", STATE_TRANSFER),
+          "mysql", new Recovery("InnoDB crash recovery", LOG_REPLAY),
+          "postgresql", new Recovery("crash recovery", LOG_REPLAY),
+          "mongodb", new Recovery("recovery from the journal", LOG_REPLAY),
+          "cassandra", new Recovery("the replay of its commit log", LOG_REPLAY),
+          "neo4j", new Recovery("recovery from its transaction log", LOG_REPLAY));
 
   @Override
   public RuleOutcome judge(Cluster cluster, Design design) {
@@ -58,7 +58,8 @@ public final class ImpatientLivenessRule implements Rule.OfCluster {
   }
 
   private static RuleOutcome judge(Cluster cluster, Design design, ConsultedFacts facts) {
-    Recovery recovery = cluster.technology().map(known -> RECOVERIES.get(known.id())).orElse(null);
+    Recovery recovery =
+        cluster.technology().map(technology -> RECOVERIES.get(technology.id())).orElse(null);
     if (cluster.fact(Attributes.LIVENESS_DEADLINE).isAbsent() || recovery == null) {
       return notApplicable("no liveness probe is known to disturb a recovery of %s", cluster.id());
     }
@@ -66,11 +67,12 @@ public final class ImpatientLivenessRule implements Rule.OfCluster {
     if (deadline.compareTo(recovery.duration()) >= 0) {
       return holds("%s has %d s to recover", cluster.id(), deadline.toSeconds());
     }
-    long allowed = 5 * recovery.duration().toSeconds();
-    boolean oftenEnough =
-        recovery.duration().equals(REPLAY) && deadline.compareTo(SHORT_REPLAY) >= 0;
+    // The proposed probe allows five times the usual duration, as recovery grows with the data.
+    long allowedSeconds = 5 * recovery.duration().toSeconds();
+    boolean isOftenLongEnough =
+        recovery.duration().equals(LOG_REPLAY) && deadline.compareTo(SHORT_REPLAY) >= 0;
     return violated(
-            design.environment().isForDevelopment() || oftenEnough
+            design.environment().isForDevelopment() || isOftenLongEnough
                 ? Severity.INFO
                 : Severity.WARNING,
             "%s is restarted while it recovers: the liveness probe gives up after %d s",
@@ -87,9 +89,9 @@ public final class ImpatientLivenessRule implements Rule.OfCluster {
                     "Add a startupProbe to "
                         + cluster.id()
                         + " that allows for the longest recovery, such as failureThreshold: "
-                        + allowed / 10
+                        + allowedSeconds / 10
                         + " with periodSeconds: 10.")
                 .or("Or remove the liveness probe.")
-                .changing(cluster.fact(Attributes.LIVENESS_DEADLINE), allowed));
+                .changing(cluster.fact(Attributes.LIVENESS_DEADLINE), allowedSeconds));
   }
 }

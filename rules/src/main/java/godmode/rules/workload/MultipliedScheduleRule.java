@@ -40,6 +40,7 @@ public final class MultipliedScheduleRule implements Rule.OfWorkload {
       return notApplicable("%s runs no known scheduler", workload.id());
     }
     String scheduler = facts.require(workload.fact(Attributes.EMBEDDED_SCHEDULER));
+    // Several processes already repeat the work, even if the number of instances is unknown.
     int processes = facts.optional(workload.fact(Attributes.PROCESSES)).orElse(1);
     int runs = processes > 1 ? processes : facts.require(workload.fact(Attributes.MEMBERS));
     if (runs < 2) {

@@ -54,11 +54,12 @@ public final class OverlappingUpdateRule implements Rule.OfWorkload {
     StoreAnalysis analysis = FailureModel.of(design, workload);
     if (workload instanceof Cluster store) {
       Fact<Integer> members = store.fact(Attributes.MEMBERS);
+      // Members that are separate workloads are not replicas of one workload that share its claim.
       return store.members().size() < 2
               && FactOriginChecks.isWritten(members)
-              && facts.any(List.of(members), n -> n > 1)
-          ? together(store, claim, facts.require(analysis.members()), design)
-          : update(store, facts.require(analysis.updateOverlaps()), design);
+              && facts.any(List.of(members), count -> count > 1)
+          ? sharedByReplicas(store, claim, facts.require(analysis.members()), design)
+          : sharedDuringUpdate(store, facts.require(analysis.updateOverlaps()), design);
     }
     if (workload.fact(Attributes.CLAIM_ACCESS).isAbsent()) {
       return notApplicable("the access mode of the volume of %s is not known", workload.id());
@@ -78,7 +79,8 @@ public final class OverlappingUpdateRule implements Rule.OfWorkload {
         .fix(PlacementFixes.recreate(workload));
   }
 
-  private static RuleOutcome together(Cluster store, String claim, int members, Design design) {
+  private static RuleOutcome sharedByReplicas(
+      Cluster store, String claim, int members, Design design) {
     return violated(
             severity(store, design),
             "%s runs %d instances on the same volume (%s)",
@@ -91,7 +93,7 @@ public final class OverlappingUpdateRule implements Rule.OfWorkload {
         .fix(StorageFixes.separateVolumes());
   }
 
-  private static RuleOutcome update(Cluster store, boolean overlaps, Design design) {
+  private static RuleOutcome sharedDuringUpdate(Cluster store, boolean overlaps, Design design) {
     if (!overlaps) {
       return holds("an update of %s stops the old instance first", store.id());
     }
@@ -110,7 +112,8 @@ public final class OverlappingUpdateRule implements Rule.OfWorkload {
     if (design.environment().isForDevelopment()) {
       return Severity.INFO;
     }
-    boolean ofRecord = store.technology().isPresent() && store.type() != ComponentType.CACHE;
-    return ofRecord ? Severity.ERROR : Severity.WARNING;
+    boolean holdsDurableData =
+        store.technology().isPresent() && store.type() != ComponentType.CACHE;
+    return holdsDurableData ? Severity.ERROR : Severity.WARNING;
   }
 }

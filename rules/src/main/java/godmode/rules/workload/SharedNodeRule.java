@@ -50,6 +50,7 @@ public final class SharedNodeRule implements FailureModelRule {
     if (Quorum.isNeededBy(store) && !replication.dedicatedVoters()) {
       return notApplicable("the members of %s vote: see node-quorum-loss", id);
     }
+    // The cluster mode of a chart is only a variant that its own values do not deploy.
     if (design.environment().isForDevelopment()
         || Environment.CLUSTER_MODE.selects(design.environment())) {
       return notApplicable("placement is left open in the environment %s", design.environment());
@@ -58,35 +59,38 @@ public final class SharedNodeRule implements FailureModelRule {
       return notApplicable("the members of %s may hold different data", id);
     }
     SpreadStrictness spread = facts.require(members.nodeSpread());
-    int n = facts.require(store.members());
+    int memberCount = facts.require(store.members());
     // Each topic or index chooses its own number of replicas, whatever the default is.
-    if (n < 2
+    if (memberCount < 2
         || (facts.consult(replication.family()) != ReplicationFamily.IN_SYNC_REPLICAS
             && facts.consult(replication.copies()) < 2)) {
       return notApplicable("%s has no replicas", id);
     }
-    boolean byZones =
+    // Members in different zones are on different nodes too.
+    boolean isSpreadOverZones =
         !members.zoneSpread().isAbsent()
             && facts.consult(members.zoneSpread()) != SpreadStrictness.NONE;
-    if (spread != SpreadStrictness.NONE || byZones || facts.require(members.onOneNode()) < n) {
-      return holds("the %d members of %s are spread over nodes", n, id);
+    if (spread != SpreadStrictness.NONE
+        || isSpreadOverZones
+        || facts.require(members.onOneNode()) < memberCount) {
+      return holds("the %d members of %s are spread over nodes", memberCount, id);
     }
     return violated(
             DisposableStores.lower(severity(store, design), store.subject(), design),
             "%s can lose %s members with one node: no anti-affinity spreads them",
             id,
-            n == 2 ? "both" : "all " + n)
+            memberCount == 2 ? "both" : "all " + memberCount)
         .because(
             "The scheduler may place all members on the same node. A drain or a failure of that"
                 + " node then stops the store, and replication does not help.")
-        .fix(PlacementFixes.preferOtherNodes(store, n));
+        .fix(PlacementFixes.preferOtherNodes(store, memberCount));
   }
 
   private static Severity severity(StoreAnalysis store, Design design) {
-    boolean minor =
+    boolean isMinor =
         store.isCache()
             || (store.subject() instanceof Cluster cluster
                 && (cluster.type() == ComponentType.CACHE || design.isObservabilityStore(cluster)));
-    return minor ? Severity.INFO : Severity.WARNING;
+    return isMinor ? Severity.INFO : Severity.WARNING;
   }
 }

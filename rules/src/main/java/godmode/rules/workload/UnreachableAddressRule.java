@@ -31,6 +31,8 @@ import java.util.regex.Pattern;
       "https://www.mongodb.com/docs/manual/reference/replica-configuration/"
     })
 public final class UnreachableAddressRule implements Rule.OfCluster {
+
+  /** Matches the loopback address within an address such as {@code PLAINTEXT://localhost:9092}. */
   private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.0\\.0\\.1|::1");
 
   @Override
