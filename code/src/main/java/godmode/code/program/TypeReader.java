@@ -10,65 +10,70 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the types of one parsed file, with their method bodies. */
+/**
+ * Converts the declarations of one parsed file to {@link JavaType}s, with their annotations and
+ * method bodies.
+ */
 final class TypeReader {
   private final JavaFile file;
-  private final String folder;
-  private final boolean connects;
-  private final MethodBodyReader bodies;
-  private final AnnotationReader reader;
-  private final List<AnnotationUse> annotations = new ArrayList<>();
-  private final Map<String, String> imports = new HashMap<>();
-  private final List<String> wildcards = new ArrayList<>();
-  private final List<JavaType> found = new ArrayList<>();
+  private final String moduleFolder;
+  private final boolean reportsCalls;
+  private final MethodBodyReader bodyReader;
+  private final AnnotationReader annotationReader;
+  private final List<AnnotationUse> allAnnotations = new ArrayList<>();
+  private final Map<String, String> importsBySimpleName = new HashMap<>();
+  private final List<String> wildcardImports = new ArrayList<>();
+  private final List<JavaType> javaTypes = new ArrayList<>();
 
   /**
-   * Reads one file.
+   * Creates a reader for one file.
    *
-   * @param folder of its module
-   * @param connects whether the calls in it are of interest by themselves
+   * @param reportsCalls whether the file's calls and annotations are of interest by themselves,
+   *     besides its types
    */
-  TypeReader(JavaFile file, String folder, StringEvaluator evaluator, boolean connects) {
-    this.connects = connects;
+  TypeReader(JavaFile file, String moduleFolder, StringEvaluator evaluator, boolean reportsCalls) {
+    this.reportsCalls = reportsCalls;
     this.file = file;
-    this.folder = folder;
-    this.bodies = new MethodBodyReader(evaluator, connects);
-    this.reader = new AnnotationReader(evaluator);
+    this.moduleFolder = moduleFolder;
+    this.bodyReader = new MethodBodyReader(evaluator, reportsCalls);
+    this.annotationReader = new AnnotationReader(evaluator);
   }
 
-  /** What the file shows. */
+  /** Returns the file's types, and the calls and addresses that were found in it. */
   JavaSource read() {
-    imports.putAll(file.fullNames());
+    importsBySimpleName.putAll(file.fullNames());
     for (JavaFile.Import imported : file.imports()) {
       if (imported.isAsterisk()) {
-        wildcards.add(imported.name());
+        wildcardImports.add(imported.name());
       } else {
-        imports.put(imported.simple(), imported.name());
+        importsBySimpleName.put(imported.simple(), imported.name());
       }
     }
     file.types()
         .forEach(
-            type -> read(new NameBindings(file, folder, Optional.empty(), type), "", Map.of()));
+            type ->
+                read(new NameBindings(file, moduleFolder, Optional.empty(), type), "", Map.of()));
     return new JavaSource(
-        folder,
+        moduleFolder,
         file.path(),
-        connects ? annotations : List.of(),
-        bodies.invocations,
-        bodies.addresses,
-        bodies.types,
-        found,
-        connects);
+        reportsCalls ? allAnnotations : List.of(),
+        bodyReader.invocations,
+        bodyReader.addresses,
+        bodyReader.types,
+        javaTypes,
+        reportsCalls);
   }
 
   /**
-   * Nested types come before their enclosing types.
+   * Reads a type. Nested types are added before their enclosing types.
    *
-   * @param known the bounds of the enclosing type parameters, by name
+   * @param enclosingBounds the bounds of the enclosing type parameters, by name
    */
-  private void read(NameBindings names, String outer, Map<String, String> known) {
+  private void read(
+      NameBindings names, String enclosingTypeName, Map<String, String> enclosingBounds) {
     Declaration type = names.owner();
-    List<AnnotationUse> given = annotations(type, names);
-    Map<String, String> bounds = new HashMap<>(known);
+    List<AnnotationUse> typeAnnotations = annotations(type, names);
+    Map<String, String> bounds = new HashMap<>(enclosingBounds);
     List<JavaType.Variable> fields = new ArrayList<>();
     List<JavaType.Method> methods = new ArrayList<>();
     for (Declaration member : type.members()) {
@@ -77,62 +82,68 @@ final class TypeReader {
         case TYPE_PARAMETER ->
             bounds.put(member.name(), member.type().isEmpty() ? member.name() : member.type());
         case FIELD, PARAMETER ->
+            // The fields of an interface are implicitly static.
             fields.add(variable(member, names, bounds, type.is(Kind.INTERFACE)));
         case METHOD, CONSTRUCTOR -> methods.add(method(member, names, bounds));
-        case INITIALIZER -> bodies.read(member.body(), names);
+        case INITIALIZER -> bodyReader.read(member.body(), names);
         default -> read(names.with(member), type.name(), bounds);
       }
     }
-    found.add(
+    javaTypes.add(
         new JavaType(
             type.name(),
             file.packageName(),
-            outer,
+            enclosingTypeName,
             type.kind(),
-            folder,
-            Collections.unmodifiableMap(imports),
-            Collections.unmodifiableList(wildcards),
-            given,
+            moduleFolder,
+            Collections.unmodifiableMap(importsBySimpleName),
+            Collections.unmodifiableList(wildcardImports),
+            typeAnnotations,
             type.supertypes(),
             fields,
             methods,
-            Collections.unmodifiableMap(bodies.values),
+            Collections.unmodifiableMap(bodyReader.values),
             type.at()));
   }
 
   private List<AnnotationUse> annotations(Declaration declaration, NameBindings names) {
-    List<AnnotationUse> given =
-        declaration.annotations().stream().map(use -> reader.read(use, names)).toList();
-    annotations.addAll(given);
-    return given;
+    List<AnnotationUse> annotationUses =
+        declaration.annotations().stream().map(use -> annotationReader.read(use, names)).toList();
+    allAnnotations.addAll(annotationUses);
+    return annotationUses;
   }
 
   private JavaType.Variable variable(
-      Declaration variable, NameBindings names, Map<String, String> bounds, boolean constant) {
-    List<AnnotationUse> given = annotations(variable, names);
-    bodies.variable(variable, names);
+      Declaration variable,
+      NameBindings names,
+      Map<String, String> bounds,
+      boolean isImplicitlyStatic) {
+    List<AnnotationUse> variableAnnotations = annotations(variable, names);
+    bodyReader.variable(variable, names);
     return new JavaType.Variable(
         variable.name(),
         bounds.getOrDefault(variable.type(), variable.type()),
-        variable.has("static") || constant,
-        given,
-        bodies.read(variable.body(), names),
+        variable.has("static") || isImplicitlyStatic,
+        variableAnnotations,
+        bodyReader.read(variable.body(), names),
         variable.at());
   }
 
   private JavaType.Method method(
       Declaration method, NameBindings names, Map<String, String> bounds) {
-    List<AnnotationUse> given = annotations(method, names);
+    List<AnnotationUse> methodAnnotations = annotations(method, names);
     List<JavaType.Variable> parameters =
-        method.members().stream().map(one -> variable(one, names, bounds, false)).toList();
+        method.members().stream()
+            .map(parameter -> variable(parameter, names, bounds, false))
+            .toList();
     return new JavaType.Method(
         method.is(Kind.CONSTRUCTOR) ? "new" : method.name(),
         parameters,
         bounds.getOrDefault(method.type(), method.type()),
         method.has("private"),
         method.has("static"),
-        given,
-        bodies.read(method.body(), names.with(method)),
+        methodAnnotations,
+        bodyReader.read(method.body(), names.with(method)),
         method.at());
   }
 }

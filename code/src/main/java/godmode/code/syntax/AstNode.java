@@ -12,7 +12,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A node of the simplified syntax tree of a method body. */
+/**
+ * A node of the simplified syntax tree of a method body. What its {@code text}, {@code type} and
+ * {@code parts} (its children) hold depends on its {@link Kind}.
+ */
 public final class AstNode {
   private final Kind kind;
   private final String text;
@@ -22,7 +25,7 @@ public final class AstNode {
   private final SourceLocation at;
 
   /** Caches a block and its descendants, because many queries search each body. */
-  private volatile AstNode @Nullable [] pieces;
+  private volatile AstNode @Nullable [] cachedPreorder;
 
   /** The kind of a node. */
   public enum Kind {
@@ -47,9 +50,11 @@ public final class AstNode {
      * selector and the cases. A case's {@code type} holds its labels if only they lead there.
      */
     IF,
+
     /**
      * The loop header, then the body. {@code text} is {@code for}, {@code while}, {@code do} or
-     * {@code each}.
+     * {@code each}. {@code type} is the index of the condition among the parts, or empty if there
+     * is none.
      */
     LOOP,
     /** Resources, the body, then {@link #CATCH} and {@link #FINALLY}. */
@@ -105,6 +110,7 @@ public final class AstNode {
     this.text = text;
     this.type = type;
     this.parts = List.copyOf(parts);
+    // The first part of a call is its receiver.
     this.arguments = kind == Kind.CALL ? this.parts.subList(1, parts.size()) : this.parts;
     this.at = at;
   }
@@ -143,12 +149,12 @@ public final class AstNode {
   @Override
   public boolean equals(Object other) {
     return this == other
-        || (other instanceof AstNode code
-            && at.equals(code.at)
-            && kind == code.kind
-            && text.equals(code.text)
-            && type.equals(code.type)
-            && parts.equals(code.parts));
+        || (other instanceof AstNode node
+            && at.equals(node.at)
+            && kind == node.kind
+            && text.equals(node.text)
+            && type.equals(node.type)
+            && parts.equals(node.parts));
   }
 
   @Override
@@ -158,27 +164,27 @@ public final class AstNode {
 
   /** Whether another node has the same structure, regardless of location. */
   public boolean isEquivalent(AstNode other) {
-    boolean same =
+    boolean isSame =
         kind == other.kind && text.equals(other.text) && parts.size() == other.parts.size();
-    for (int i = 0; i < parts.size() && same; i++) {
-      same = parts.get(i).isEquivalent(other.parts.get(i));
+    for (int i = 0; i < parts.size() && isSame; i++) {
+      isSame = parts.get(i).isEquivalent(other.parts.get(i));
     }
-    return same;
+    return isSame;
   }
 
   /** Whether it is of a kind. */
-  public boolean is(Kind other) {
-    return kind == other;
+  public boolean is(Kind expectedKind) {
+    return kind == expectedKind;
   }
 
   /** Whether it is of a kind, with this name or operator. */
-  public boolean is(Kind other, String name) {
-    return kind == other && text.equals(name);
+  public boolean is(Kind expectedKind, String name) {
+    return kind == expectedKind && text.equals(name);
   }
 
   /** Whether it is of one of two kinds. */
-  public boolean is(Kind one, Kind other) {
-    return kind == one || kind == other;
+  public boolean is(Kind firstKind, Kind secondKind) {
+    return kind == firstKind || kind == secondKind;
   }
 
   /** Whether it calls a method of that name. */
@@ -187,8 +193,8 @@ public final class AstNode {
   }
 
   /** Whether it calls a method of that name with this many arguments. */
-  public boolean calls(String method, int count) {
-    return calls(method) && arguments.size() == count;
+  public boolean calls(String method, int argumentCount) {
+    return calls(method) && arguments.size() == argumentCount;
   }
 
   /** Whether it calls a method of one of these names. */
@@ -206,7 +212,7 @@ public final class AstNode {
     return kind == Kind.CALL && (receiver().is(Kind.NONE) || receiver().is(Kind.NAME, "this"));
   }
 
-  /** One of its parts; {@link Kind} says which is what. */
+  /** Returns a child; {@link Kind} documents what each index holds. */
   public AstNode part(int index) {
     return parts.get(index);
   }
@@ -268,6 +274,7 @@ public final class AstNode {
 
   /** The condition of a {@link Kind#LOOP}; empty if it has none. */
   public Optional<AstNode> condition() {
+    // A loop stores the index of its condition in the type field.
     return type.isEmpty() ? Optional.empty() : Optional.of(parts.get(Integer.parseInt(type)));
   }
 
@@ -276,12 +283,14 @@ public final class AstNode {
    * unqualified call is its own root.
    */
   public AstNode root(Kind... links) {
-    List<Kind> through = List.of(links);
-    AstNode at = this;
-    while (through.contains(at.kind) && !at.parts.isEmpty() && !at.parts.get(0).is(Kind.NONE)) {
-      at = at.parts.get(0);
+    List<Kind> linkKinds = List.of(links);
+    AstNode current = this;
+    while (linkKinds.contains(current.kind)
+        && !current.parts.isEmpty()
+        && !current.parts.get(0).is(Kind.NONE)) {
+      current = current.parts.get(0);
     }
-    return at;
+    return current;
   }
 
   /** The variable at the root of such a chain; empty if the root is not a variable. */
@@ -300,14 +309,14 @@ public final class AstNode {
 
   /** The matching nodes among this node and its descendants, in source order. */
   public List<AstNode> all(Predicate<AstNode> test) {
-    List<AstNode> found = new ArrayList<>();
+    List<AstNode> matches = new ArrayList<>();
     walk(
         node -> {
           if (test.test(node)) {
-            found.add(node);
+            matches.add(node);
           }
         });
-    return Collections.unmodifiableList(found);
+    return Collections.unmodifiableList(matches);
   }
 
   /** The nodes of a kind among this node and its descendants. */
@@ -323,7 +332,7 @@ public final class AstNode {
   /** Whether this node or one within it matches a predicate. */
   public boolean any(Predicate<AstNode> test) {
     if (kind == Kind.BLOCK) {
-      for (AstNode node : pieces()) {
+      for (AstNode node : preorder()) {
         if (test.test(node)) {
           return true;
         }
@@ -341,21 +350,21 @@ public final class AstNode {
     return false;
   }
 
-  private AstNode[] pieces() {
-    AstNode[] known = pieces;
-    if (known == null) {
-      List<AstNode> found = new ArrayList<>();
-      collect(found);
-      known = found.toArray(AstNode[]::new);
-      pieces = known;
+  private AstNode[] preorder() {
+    AstNode[] nodes = cachedPreorder;
+    if (nodes == null) {
+      List<AstNode> collected = new ArrayList<>();
+      collect(collected);
+      nodes = collected.toArray(AstNode[]::new);
+      cachedPreorder = nodes;
     }
-    return known;
+    return nodes;
   }
 
-  private void collect(List<AstNode> found) {
-    found.add(this);
+  private void collect(List<AstNode> nodes) {
+    nodes.add(this);
     for (int i = 0; i < parts.size(); i++) {
-      parts.get(i).collect(found);
+      parts.get(i).collect(nodes);
     }
   }
 
@@ -381,15 +390,15 @@ public final class AstNode {
 
   /** The ancestors of a descendant, innermost first; empty if it is not a descendant. */
   public List<AstNode> ancestors(AstNode node) {
-    List<AstNode> found = new ArrayList<>();
-    find(node, found);
-    return found;
+    List<AstNode> ancestors = new ArrayList<>();
+    collectAncestors(node, ancestors);
+    return ancestors;
   }
 
-  private boolean find(AstNode node, List<AstNode> around) {
+  private boolean collectAncestors(AstNode node, List<AstNode> ancestors) {
     for (AstNode part : parts) {
-      if (part.equals(node) || part.find(node, around)) {
-        return around.add(this);
+      if (part.equals(node) || part.collectAncestors(node, ancestors)) {
+        return ancestors.add(this);
       }
     }
     return false;
@@ -399,7 +408,8 @@ public final class AstNode {
   public List<AstNode> enclosingTryBlocks(AstNode node) {
     return ancestors(node).stream()
         .filter(outer -> outer.is(Kind.TRY))
-        .filter(attempt -> attempt.tryBody().stream().anyMatch(part -> part.has(node)))
+        // An exception from a catch or finally block is not caught by the same statement.
+        .filter(tryStatement -> tryStatement.tryBody().stream().anyMatch(part -> part.has(node)))
         .toList();
   }
 
@@ -422,10 +432,10 @@ public final class AstNode {
 
   /** The calls of the chain that this one ends, the last first; not those in their arguments. */
   public List<AstNode> chainedCalls() {
-    List<AstNode> found = new ArrayList<>();
+    List<AstNode> calls = new ArrayList<>();
     for (AstNode link = this; link.is(Kind.CALL); link = link.receiver()) {
-      found.add(link);
+      calls.add(link);
     }
-    return found;
+    return calls;
   }
 }

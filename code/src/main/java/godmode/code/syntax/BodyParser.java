@@ -31,7 +31,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Converts JavaParser's statements and expressions to {@link AstNode} trees. */
+/**
+ * Converts JavaParser's statements and expressions to {@link AstNode} trees.
+ *
+ * @param path the path of the file
+ * @param source the parsed text, which maps columns back to the original file
+ * @param names removes the packages from type names
+ */
 record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier names) {
   /** The start of a node, or of the file for a synthetic node. */
   SourceLocation at(Node node) {
@@ -42,21 +48,28 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
   }
 
   /** Converts an optional node; {@link Kind#NONE} at the given node if it is absent. */
-  AstNode read(Optional<? extends Node> written, Node at) {
-    return written.isEmpty() ? of(Kind.NONE, "", at, List.of()) : read(written.get());
+  AstNode read(Optional<? extends Node> optionalNode, Node locationNode) {
+    return optionalNode.isEmpty()
+        ? of(Kind.NONE, "", locationNode, List.of())
+        : read(optionalNode.get());
   }
 
   private AstNode read(Node node) {
-    return node instanceof Statement one ? statement(one) : expression((Expression) node);
+    return node instanceof Statement statement
+        ? statement(statement)
+        : expression((Expression) node);
   }
 
   /** The statements and expressions among some nodes. Each variable of a declaration is a node. */
   List<AstNode> all(List<? extends Node> nodes) {
     List<AstNode> parts = new ArrayList<>(nodes.size());
-    for (Node written : nodes) {
-      Node node = written instanceof ExpressionStmt one ? one.getExpression() : written;
-      if (node instanceof VariableDeclarationExpr declared) {
-        declared
+    for (Node child : nodes) {
+      Node node =
+          child instanceof ExpressionStmt expressionStatement
+              ? expressionStatement.getExpression()
+              : child;
+      if (node instanceof VariableDeclarationExpr declaration) {
+        declaration
             .getVariables()
             .forEach(variable -> parts.add(local(variable, all(variable.getChildNodes()))));
       } else if (node instanceof Statement || node instanceof Expression) {
@@ -66,8 +79,8 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
     return parts;
   }
 
-  AstNode of(Kind kind, String text, Node at, List<AstNode> parts) {
-    return new AstNode(kind, text, "", parts, at(at));
+  AstNode of(Kind kind, String text, Node locationNode, List<AstNode> parts) {
+    return new AstNode(kind, text, "", parts, at(locationNode));
   }
 
   /** An AST node whose parts are all children of a parser node. */
@@ -77,6 +90,7 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
 
   private AstNode statement(Statement node) {
     if (node.isExpressionStmt() || node.isYieldStmt() || node.isLabeledStmt()) {
+      // These statements only wrap one expression or statement.
       return all(node.getChildNodes()).get(0);
     } else if (node.isBlockStmt() || node.isExplicitConstructorInvocationStmt()) {
       return of(Kind.BLOCK, "", node);
@@ -85,11 +99,11 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
     } else if (node.isIfStmt()) {
       return of(Kind.IF, "", node);
     } else if (node.isTryStmt()) {
-      return attempt(node.asTryStmt());
+      return tryStatement(node.asTryStmt());
     } else if (node.isSynchronizedStmt()) {
       return of(Kind.SYNCHRONIZED, "", node);
     } else if (node.isSwitchStmt()) {
-      return cases(node, node.asSwitchStmt());
+      return switchNode(node, node.asSwitchStmt());
     } else if (node.isBreakStmt() || node.isContinueStmt()) {
       String label = node.getChildNodes().stream().findFirst().map(Node::toString).orElse("");
       return of(node.isBreakStmt() ? Kind.BREAK : Kind.CONTINUE, label, node);
@@ -99,49 +113,60 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
 
   private AstNode loop(Statement node) {
     if (node instanceof ForEachStmt loop) {
-      AstNode each = of(Kind.UNARY, "each", loop, List.of(read(loop.getIterable())));
-      AstNode variable = local(loop.getVariableDeclarator(), List.of(each));
+      // The loop variable is modeled as a local variable whose value is "each" of the iterable.
+      AstNode element = of(Kind.UNARY, "each", loop, List.of(read(loop.getIterable())));
+      AstNode variable = local(loop.getVariableDeclarator(), List.of(element));
       return of(Kind.LOOP, "each", loop, List.of(variable, read(loop.getBody())));
     } else if (node instanceof ForStmt loop) {
-      int before = all(loop.getInitialization()).size();
-      String condition = loop.getCompare().isPresent() ? Integer.toString(before) : "";
-      return new AstNode(Kind.LOOP, "for", condition, all(loop.getChildNodes()), at(loop));
+      int initializerCount = all(loop.getInitialization()).size();
+      // A loop node keeps the index of its condition in its type field.
+      String conditionIndex =
+          loop.getCompare().isPresent() ? Integer.toString(initializerCount) : "";
+      return new AstNode(Kind.LOOP, "for", conditionIndex, all(loop.getChildNodes()), at(loop));
     } else if (node.isWhileStmt()) {
       return new AstNode(Kind.LOOP, "while", "0", all(node.getChildNodes()), at(node));
     } else if (node.isDoStmt()) {
       List<Node> parts = List.of(node.asDoStmt().getCondition(), node.asDoStmt().getBody());
       return new AstNode(Kind.LOOP, "do", "0", all(parts), at(node));
     }
+    // Other statements, such as assertions and local classes, become empty blocks.
     return of(Kind.BLOCK, "", node, List.of());
   }
 
-  private AstNode attempt(TryStmt attempt) {
-    List<AstNode> parts = all(attempt.getResources());
-    parts.add(read(attempt.getTryBlock()));
-    for (CatchClause clause : attempt.getCatchClauses()) {
+  private AstNode tryStatement(TryStmt statement) {
+    List<AstNode> parts = all(statement.getResources());
+    parts.add(read(statement.getTryBlock()));
+    for (CatchClause clause : statement.getCatchClauses()) {
       String name = clause.getParameter().getNameAsString();
       String type = names.of(clause.getParameter().getType());
       parts.add(new AstNode(Kind.CATCH, name, type, List.of(read(clause.getBody())), at(clause)));
     }
-    attempt
+    statement
         .getFinallyBlock()
-        .ifPresent(end -> parts.add(of(Kind.FINALLY, "", end, List.of(read(end)))));
-    return of(Kind.TRY, "", attempt, parts);
+        .ifPresent(
+            finallyBlock ->
+                parts.add(of(Kind.FINALLY, "", finallyBlock, List.of(read(finallyBlock)))));
+    return of(Kind.TRY, "", statement, parts);
   }
 
-  private AstNode cases(Node at, SwitchNode choice) {
-    List<AstNode> parts = all(List.of(choice.getSelector()));
+  private AstNode switchNode(Node locationNode, SwitchNode switchNode) {
+    List<AstNode> parts = all(List.of(switchNode.getSelector()));
     boolean fallsThrough = false;
-    for (SwitchEntry entry : choice.getEntries()) {
+    for (SwitchEntry entry : switchNode.getEntries()) {
+      // A case that the previous one falls into gets no labels, because other values reach it too.
       String labels = fallsThrough ? "" : labels(entry);
-      AstNode done = new AstNode(Kind.BLOCK, "", labels, all(entry.getStatements()), at(entry));
-      parts.add(done);
-      fallsThrough = entry.getType() == SwitchEntry.Type.STATEMENT_GROUP && !done.exitsBlock();
+      AstNode caseBlock =
+          new AstNode(Kind.BLOCK, "", labels, all(entry.getStatements()), at(entry));
+      parts.add(caseBlock);
+      fallsThrough = entry.getType() == SwitchEntry.Type.STATEMENT_GROUP && !caseBlock.exitsBlock();
     }
-    return parts.size() == 1 ? of(Kind.BLOCK, "", at, parts) : of(Kind.IF, "switch", at, parts);
+    // A switch without cases only evaluates its selector.
+    return parts.size() == 1
+        ? of(Kind.BLOCK, "", locationNode, parts)
+        : of(Kind.IF, "switch", locationNode, parts);
   }
 
-  /** {@code NEW,OPEN}: the constants without their type. */
+  /** Returns the labels of a case without their qualifiers, such as {@code NEW,OPEN}. */
   private static String labels(SwitchEntry entry) {
     Stream<String> labels =
         entry.getLabels().stream().map(label -> label.toString().replaceFirst(".*\\.", ""));
@@ -156,8 +181,8 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
     } else if (node.isNameExpr()) {
       return of(Kind.NAME, node.asNameExpr().getNameAsString(), node, List.of());
     } else if (node instanceof LiteralExpr literal) {
-      boolean text = node.isStringLiteralExpr() || node.isTextBlockLiteralExpr();
-      return of(text ? Kind.TEXT : Kind.LITERAL, value(literal), node, List.of());
+      boolean isString = node.isStringLiteralExpr() || node.isTextBlockLiteralExpr();
+      return of(isString ? Kind.TEXT : Kind.LITERAL, value(literal), node, List.of());
     } else if (node.isBinaryExpr()) {
       return of(Kind.BINARY, node.asBinaryExpr().getOperator().asString(), node);
     } else if (node instanceof FieldAccessExpr field) {
@@ -168,7 +193,7 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
       List<AstNode> parts = all(creation.getArguments());
       creation
           .getAnonymousClassBody()
-          .ifPresent(body -> body.forEach(member -> add(member, parts)));
+          .ifPresent(body -> body.forEach(member -> addAnonymousMember(member, parts)));
       return new AstNode(Kind.NEW, "", names.of(creation.getType()), parts, at(creation));
     } else if (node.isLambdaExpr()) {
       return of(Kind.LAMBDA, parameters(node.asLambdaExpr().getParameters()), node);
@@ -179,10 +204,11 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
     } else if (node.isEnclosedExpr()) {
       return read(node.asEnclosedExpr().getInner());
     }
-    return rare(node);
+    return lessCommonExpression(node);
   }
 
-  private AstNode rare(Expression node) {
+  private AstNode lessCommonExpression(Expression node) {
+    // A cast becomes its operand, with the type of the cast.
     if (node.isCastExpr()) {
       AstNode inner = read(node.asCastExpr().getExpression());
       String type = names.of(node.asCastExpr().getType());
@@ -199,16 +225,16 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
       return new AstNode(
           Kind.CLASS, "", names.of(node.asClassExpr().getType()), List.of(), at(node));
     } else if (node.isSwitchExpr()) {
-      return cases(node, node.asSwitchExpr());
+      return switchNode(node, node.asSwitchExpr());
     } else if (node instanceof AnnotationExpr annotation) {
       return annotation(annotation);
     } else if (node instanceof TypePatternExpr pattern) {
       String type = names.of(pattern.getType());
       return new AstNode(
           Kind.LOCAL, pattern.getNameAsString(), type, List.of(), at(pattern.getName()));
-    } else if (node instanceof InstanceOfExpr question && question.getPattern().isEmpty()) {
-      AstNode type = type(question.getType(), question.getType());
-      return of(Kind.BLOCK, "", node, List.of(read(question.getExpression()), type));
+    } else if (node instanceof InstanceOfExpr typeTest && typeTest.getPattern().isEmpty()) {
+      AstNode type = type(typeTest.getType(), typeTest.getType());
+      return of(Kind.BLOCK, "", node, List.of(read(typeTest.getExpression()), type));
     }
     return of(Kind.BLOCK, node.isArrayAccessExpr() ? "[]" : "", node);
   }
@@ -227,7 +253,7 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
   }
 
   /** Adds the code of an anonymous class's member. */
-  private void add(BodyDeclaration<?> member, List<AstNode> parts) {
+  private void addAnonymousMember(BodyDeclaration<?> member, List<AstNode> parts) {
     if (member.isMethodDeclaration()) {
       var method = member.asMethodDeclaration();
       List<AstNode> body = all(method.getBody().stream().toList());
@@ -244,22 +270,31 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
   }
 
   /** The name of a type without its arguments. */
-  private AstNode type(Type type, Node at) {
-    return of(Kind.NAME, names.of(type).replaceFirst("<.*", ""), at, List.of());
+  private AstNode type(Type type, Node locationNode) {
+    return of(Kind.NAME, names.of(type).replaceFirst("<.*", ""), locationNode, List.of());
   }
 
-  /** Each value is assigned to its name. */
+  /**
+   * Converts an annotation to a node in which each element is an assignment, such as {@code value =
+   * "x"}.
+   */
   private AstNode annotation(AnnotationExpr node) {
+    // The call records the full name if the annotation is written with its package.
     names.shorten(node.getNameAsString());
-    List<AstNode> given = new ArrayList<>();
-    node.ifSingleMemberAnnotationExpr(one -> given.add(given("value", one.getMemberValue())));
+    List<AstNode> elements = new ArrayList<>();
+    node.ifSingleMemberAnnotationExpr(
+        single -> elements.add(elementAssignment("value", single.getMemberValue())));
     node.ifNormalAnnotationExpr(
-        several ->
-            several.getPairs().forEach(p -> given.add(given(p.getNameAsString(), p.getValue()))));
-    return of(Kind.ANNOTATION, node.getName().getIdentifier(), node, given);
+        normal ->
+            normal
+                .getPairs()
+                .forEach(
+                    pair ->
+                        elements.add(elementAssignment(pair.getNameAsString(), pair.getValue()))));
+    return of(Kind.ANNOTATION, node.getName().getIdentifier(), node, elements);
   }
 
-  private AstNode given(String name, Expression value) {
+  private AstNode elementAssignment(String name, Expression value) {
     return of(Kind.ASSIGN, "=", value, List.of(of(Kind.NAME, name, value, List.of()), read(value)));
   }
 }

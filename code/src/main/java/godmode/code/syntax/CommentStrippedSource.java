@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
  * three times. Line numbers are preserved, and columns can be mapped back.
  */
 final class CommentStrippedSource {
-  private static final String BLOCK = "\"\"\"";
+  private static final String TEXT_BLOCK_QUOTES = "\"\"\"";
 
-  /** An import on one line, without comments. */
+  /** Matches a one-line import without comments; the groups are "static", the name and ".*". */
   private static final Pattern IMPORT =
       Pattern.compile("import[ \\t]+(static[ \\t]+)?([\\w$.]*[\\w$])(\\.\\*)?[ \\t]*;");
 
-  private final String from;
+  private final String original;
   private final StringBuilder text;
   private final NestingDepth nesting = new NestingDepth();
   private final List<JavaFile.Import> imports = new ArrayList<>();
@@ -26,20 +26,20 @@ final class CommentStrippedSource {
   /** The original column of each character. */
   private final int[] columns;
 
-  private final boolean complete;
+  private final boolean isTerminated;
 
   /** Where each line begins in the text. */
-  private int[] lines = new int[64];
+  private int[] strippedLineStarts = new int[64];
 
   private int lineCount = 1;
-  private int at;
-  private int lineStart;
+  private int position;
+  private int originalLineStart;
 
-  CommentStrippedSource(String from) {
-    this.from = from;
-    this.text = new StringBuilder(from.length());
-    this.columns = new int[from.length() + 1];
-    this.complete = read();
+  CommentStrippedSource(String original) {
+    this.original = original;
+    this.text = new StringBuilder(original.length());
+    this.columns = new int[original.length() + 1];
+    this.isTerminated = strip();
   }
 
   /** The imports that the text leaves out. */
@@ -53,34 +53,39 @@ final class CommentStrippedSource {
 
   /** Whether every comment and literal is terminated, and parsing would not take too long. */
   boolean isReadable() {
-    return complete && !nesting.isTooDeep();
+    return isTerminated && !nesting.isTooDeep();
   }
 
   /** Maps a position to its column in the source; both count from 1. */
   int column(int line, int column) {
-    return columns[lines[line - 1] + column - 1];
+    return columns[strippedLineStarts[line - 1] + column - 1];
   }
 
-  private boolean read() {
-    boolean parted = false;
-    while (at < from.length()) {
-      char c = from.charAt(at);
+  /**
+   * Copies the source without comments and imports; returns false if a comment or literal is not
+   * terminated.
+   */
+  private boolean strip() {
+    boolean followsGap = false;
+    while (position < original.length()) {
+      char c = original.charAt(position);
       if (c == ' ' || c == '\t' || c == '\f') {
-        at++;
-        parted = true;
-      } else if (c == '/' && from.startsWith("//", at)) {
+        position++;
+        followsGap = true;
+      } else if (c == '/' && original.startsWith("//", position)) {
         skipLine();
-      } else if (c == '/' && from.startsWith("/*", at)) {
+      } else if (c == '/' && original.startsWith("/*", position)) {
         if (!skipComment()) {
           return false;
         }
-        parted = true;
+        followsGap = true;
+        // Only an "i" can begin an import, so all other characters skip that check.
       } else if (c != 'i' || !skipImport()) {
-        if (parted && !text.isEmpty() && needsBlank(text.charAt(text.length() - 1), c)) {
-          columns[text.length()] = at - lineStart;
+        if (followsGap && !text.isEmpty() && needsBlank(text.charAt(text.length() - 1), c)) {
+          columns[text.length()] = position - originalLineStart;
           text.append(' ');
         }
-        parted = false;
+        followsGap = false;
         if (!keepToken(c)) {
           return false;
         }
@@ -90,34 +95,36 @@ final class CommentStrippedSource {
   }
 
   private boolean skipImport() {
-    boolean begins = at == 0 || !Character.isJavaIdentifierPart(from.charAt(at - 1));
-    if (!begins || !from.startsWith("import", at)) {
+    boolean isWordStart =
+        position == 0 || !Character.isJavaIdentifierPart(original.charAt(position - 1));
+    if (!isWordStart || !original.startsWith("import", position)) {
       return false;
     }
-    Matcher found = IMPORT.matcher(from).region(at, from.length());
-    if (!found.lookingAt()) {
+    Matcher matcher = IMPORT.matcher(original).region(position, original.length());
+    if (!matcher.lookingAt()) {
       return false;
     }
-    boolean isStatic = found.group(1) != null;
-    boolean isAsterisk = found.group(3) != null;
-    imports.add(new JavaFile.Import(found.group(2), isStatic, isAsterisk));
-    at = found.end();
+    boolean isStatic = matcher.group(1) != null;
+    boolean isAsterisk = matcher.group(3) != null;
+    imports.add(new JavaFile.Import(matcher.group(2), isStatic, isAsterisk));
+    position = matcher.end();
     return true;
   }
 
   private void skipLine() {
-    while (at < from.length() && !isLineEnd(from.charAt(at))) {
-      at++;
+    while (position < original.length() && !isLineEnd(original.charAt(position))) {
+      position++;
     }
   }
 
   private boolean skipComment() {
-    int end = from.indexOf("*/", at + 2);
-    while (end >= 0 && at < end + 2) {
-      if (isLineEnd(from.charAt(at))) {
-        keep();
+    int end = original.indexOf("*/", position + 2);
+    while (end >= 0 && position < end + 2) {
+      // Line breaks within the comment are kept, so that line numbers stay valid.
+      if (isLineEnd(original.charAt(position))) {
+        copyChar();
       } else {
-        at++;
+        position++;
       }
     }
     return end >= 0;
@@ -127,32 +134,38 @@ final class CommentStrippedSource {
   private boolean keepToken(char c) {
     if (c != '"' && c != '\'') {
       nesting.read(c);
-      keep();
+      copyChar();
       return true;
     }
-    String quote = from.startsWith(BLOCK, at) ? BLOCK : String.valueOf(c);
-    int end = at + quote.length();
-    while (end < from.length() && !from.startsWith(quote, end)) {
-      if (isLineEnd(from.charAt(end)) && !quote.equals(BLOCK)) {
+    String quote =
+        original.startsWith(TEXT_BLOCK_QUOTES, position) ? TEXT_BLOCK_QUOTES : String.valueOf(c);
+    int end = position + quote.length();
+    while (end < original.length() && !original.startsWith(quote, end)) {
+      // Only a text block may span lines.
+      if (isLineEnd(original.charAt(end)) && !quote.equals(TEXT_BLOCK_QUOTES)) {
         return false;
       }
-      end += from.charAt(end) == '\\' ? 2 : 1;
+      end += original.charAt(end) == '\\' ? 2 : 1;
     }
-    while (end < from.length() && at < end + quote.length()) {
-      keep();
+    while (end < original.length() && position < end + quote.length()) {
+      copyChar();
     }
-    return end < from.length();
+    return end < original.length();
   }
 
-  private void keep() {
-    char c = from.charAt(at);
-    columns[text.length()] = at - lineStart + 1;
+  private void copyChar() {
+    char c = original.charAt(position);
+    columns[text.length()] = position - originalLineStart + 1;
     text.append(c);
-    at++;
-    if (c == '\n' || (c == '\r' && !from.startsWith("\n", at))) {
-      lineStart = at;
-      lines = lineCount < lines.length ? lines : Arrays.copyOf(lines, lineCount * 2);
-      lines[lineCount++] = text.length();
+    position++;
+    // In a CR LF pair, the LF ends the line.
+    if (c == '\n' || (c == '\r' && !original.startsWith("\n", position))) {
+      originalLineStart = position;
+      strippedLineStarts =
+          lineCount < strippedLineStarts.length
+              ? strippedLineStarts
+              : Arrays.copyOf(strippedLineStarts, lineCount * 2);
+      strippedLineStarts[lineCount++] = text.length();
     }
   }
 
@@ -166,11 +179,11 @@ final class CommentStrippedSource {
    */
   private static boolean needsBlank(char before, char after) {
     return Character.isJavaIdentifierPart(before) == Character.isJavaIdentifierPart(after)
-        && !isApart(before)
-        && !isApart(after);
+        && !isSelfDelimiting(before)
+        && !isSelfDelimiting(after);
   }
 
-  private static boolean isApart(char c) {
+  private static boolean isSelfDelimiting(char c) {
     return isLineEnd(c) || "(){};,\"'".indexOf(c) >= 0;
   }
 }

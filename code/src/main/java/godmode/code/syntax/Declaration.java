@@ -54,12 +54,13 @@ public record Declaration(
   }
 
   /** Whether it is of a kind. */
-  public boolean is(Kind other) {
-    return kind == other;
+  public boolean is(Kind expectedKind) {
+    return kind == expectedKind;
   }
 
   /** Whether it is a type. */
   public boolean isType() {
+    // The kinds of types are the constants before TYPE_PARAMETER.
     return kind.compareTo(Kind.TYPE_PARAMETER) < 0;
   }
 

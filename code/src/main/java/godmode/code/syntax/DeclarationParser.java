@@ -39,67 +39,69 @@ record DeclarationParser(TypeNameSimplifier names, BodyParser bodies) {
    * level. It lacks {@code yield}, so the newest level is the fallback.
    */
   static Optional<JavaFile> parse(String path, String text) {
-    CommentStrippedSource compact = new CommentStrippedSource(text);
-    if (!compact.isReadable()) {
+    CommentStrippedSource stripped = new CommentStrippedSource(text);
+    if (!stripped.isReadable()) {
       return Optional.empty();
     }
     try {
-      return parse(LanguageLevel.RAW, compact)
-          .or(() -> parse(LanguageLevel.BLEEDING_EDGE, compact))
-          .map(unit -> file(path, compact, unit));
+      return parse(LanguageLevel.RAW, stripped)
+          .or(() -> parse(LanguageLevel.BLEEDING_EDGE, stripped))
+          .map(unit -> file(path, stripped, unit));
     } catch (StackOverflowError e) {
       return Optional.empty(); // nested too deeply for the recursive parser
     }
   }
 
   private static Optional<CompilationUnit> parse(
-      LanguageLevel level, CommentStrippedSource compact) {
+      LanguageLevel level, CommentStrippedSource stripped) {
     ParseResult<CompilationUnit> result =
         new JavaParser(
                 new ParserConfiguration()
                     .setLanguageLevel(level)
                     .setAttributeComments(false)
                     .setDetectOriginalLineSeparator(false))
-            .parse(compact.text());
+            .parse(stripped.text());
     return result.getResult().filter(unit -> result.isSuccessful());
   }
 
-  private static JavaFile file(String path, CommentStrippedSource compact, CompilationUnit unit) {
-    List<JavaFile.Import> imports = new ArrayList<>(compact.imports());
-    for (ImportDeclaration one : unit.getImports()) {
-      if (!one.isModule()) {
-        imports.add(new JavaFile.Import(one.getNameAsString(), one.isStatic(), one.isAsterisk()));
+  private static JavaFile file(String path, CommentStrippedSource stripped, CompilationUnit unit) {
+    List<JavaFile.Import> imports = new ArrayList<>(stripped.imports());
+    for (ImportDeclaration declaration : unit.getImports()) {
+      if (!declaration.isModule()) {
+        imports.add(
+            new JavaFile.Import(
+                declaration.getNameAsString(), declaration.isStatic(), declaration.isAsterisk()));
       }
     }
     String packageName = unit.getPackageDeclaration().map(p -> p.getNameAsString()).orElse("");
-    TypeNameSimplifier names = new TypeNameSimplifier(compact, packageName, imports);
-    DeclarationParser parser = new DeclarationParser(names, new BodyParser(path, compact, names));
+    TypeNameSimplifier names = new TypeNameSimplifier(stripped, packageName, imports);
+    DeclarationParser parser = new DeclarationParser(names, new BodyParser(path, stripped, names));
     List<Declaration> types = unit.getTypes().stream().map(parser::type).toList();
     return new JavaFile(path, packageName, imports, names.all(), types);
   }
 
   private Declaration type(TypeDeclaration<?> type) {
     List<Declaration> members = new ArrayList<>();
-    List<ClassOrInterfaceType> above = new ArrayList<>();
+    List<ClassOrInterfaceType> supertypes = new ArrayList<>();
     if (type instanceof ClassOrInterfaceDeclaration declared) {
       declared.getTypeParameters().forEach(parameter -> members.add(parameter(parameter)));
-      above.addAll(declared.getExtendedTypes());
-      above.addAll(declared.getImplementedTypes());
+      supertypes.addAll(declared.getExtendedTypes());
+      supertypes.addAll(declared.getImplementedTypes());
     } else if (type instanceof RecordDeclaration record) {
       record.getParameters().forEach(parameter -> members.add(parameter(parameter)));
-      above.addAll(record.getImplementedTypes());
+      supertypes.addAll(record.getImplementedTypes());
     } else if (type instanceof EnumDeclaration declared) {
       declared.getEntries().forEach(constant -> members.add(constant(constant)));
-      above.addAll(declared.getImplementedTypes());
+      supertypes.addAll(declared.getImplementedTypes());
     }
-    type.getMembers().forEach(member -> add(member, members));
+    type.getMembers().forEach(member -> addMember(member, members));
     return new Declaration(
         kind(type),
         type.getNameAsString(),
         "",
         modifiers(type),
         bodies.all(type.getAnnotations()),
-        above.stream().map(names::of).toList(),
+        supertypes.stream().map(names::of).toList(),
         members,
         bodies.read(Optional.empty(), type),
         bodies.at(type.getName()));
@@ -115,19 +117,25 @@ record DeclarationParser(TypeNameSimplifier names, BodyParser bodies) {
     return type instanceof EnumDeclaration ? Kind.ENUM : Kind.ANNOTATION;
   }
 
-  private void add(BodyDeclaration<?> member, List<Declaration> members) {
+  private void addMember(BodyDeclaration<?> member, List<Declaration> members) {
     if (member instanceof FieldDeclaration field) {
-      for (VariableDeclarator one : field.getVariables()) {
-        AstNode value = bodies.read(one.getInitializer(), one);
-        String type = names.of(one.getType());
-        members.add(member(Kind.FIELD, field, one.getNameAsString(), type, List.of(), value, one));
+      for (VariableDeclarator variable : field.getVariables()) {
+        AstNode value = bodies.read(variable.getInitializer(), variable);
+        String type = names.of(variable.getType());
+        members.add(
+            member(
+                Kind.FIELD, field, variable.getNameAsString(), type, List.of(), value, variable));
       }
     } else if (member instanceof MethodDeclaration method) {
       members.add(callable(Kind.METHOD, method, names.of(method.getType()), method.getBody()));
-    } else if (member instanceof ConstructorDeclaration made) {
-      members.add(callable(Kind.CONSTRUCTOR, made, "", Optional.of(made.getBody())));
-    } else if (member instanceof CompactConstructorDeclaration made) {
-      members.add(block(Kind.CONSTRUCTOR, made, bodies.read(Optional.of(made.getBody()), made)));
+    } else if (member instanceof ConstructorDeclaration constructor) {
+      members.add(callable(Kind.CONSTRUCTOR, constructor, "", Optional.of(constructor.getBody())));
+    } else if (member instanceof CompactConstructorDeclaration constructor) {
+      members.add(
+          block(
+              Kind.CONSTRUCTOR,
+              constructor,
+              bodies.read(Optional.of(constructor.getBody()), constructor)));
     } else if (member instanceof InitializerDeclaration block) {
       members.add(block(Kind.INITIALIZER, block, bodies.read(Optional.of(block.getBody()), block)));
     } else if (member instanceof TypeDeclaration<?> inner) {
@@ -137,13 +145,13 @@ record DeclarationParser(TypeNameSimplifier names, BodyParser bodies) {
 
   /** The arguments of an enum constant run when the type is loaded. */
   private Declaration constant(EnumConstantDeclaration constant) {
-    AstNode given =
+    AstNode arguments =
         bodies.of(AstNode.Kind.BLOCK, "", constant, bodies.all(constant.getArguments()));
-    return block(Kind.INITIALIZER, constant, given);
+    return block(Kind.INITIALIZER, constant, arguments);
   }
 
-  private Declaration block(Kind kind, Node at, AstNode body) {
-    return Declaration.plain(kind, "", "", body, bodies.at(at));
+  private Declaration block(Kind kind, Node locationNode, AstNode body) {
+    return Declaration.plain(kind, "", "", body, bodies.at(locationNode));
   }
 
   private <T extends NodeWithModifiers<?> & NodeWithAnnotations<?>> Declaration member(
@@ -153,29 +161,40 @@ record DeclarationParser(TypeNameSimplifier names, BodyParser bodies) {
       String type,
       List<Declaration> members,
       AstNode body,
-      Node at) {
+      Node locationNode) {
     List<AstNode> annotations = bodies.all(node.getAnnotations());
     return new Declaration(
-        kind, name, type, modifiers(node), annotations, List.of(), members, body, bodies.at(at));
+        kind,
+        name,
+        type,
+        modifiers(node),
+        annotations,
+        List.of(),
+        members,
+        body,
+        bodies.at(locationNode));
   }
 
   private Declaration callable(
       Kind kind, CallableDeclaration<?> method, String type, Optional<? extends Node> body) {
     List<Declaration> parameters = method.getParameters().stream().map(this::parameter).toList();
-    AstNode done = bodies.read(body, method);
-    return member(kind, method, method.getNameAsString(), type, parameters, done, method.getName());
+    AstNode bodyNode = bodies.read(body, method);
+    return member(
+        kind, method, method.getNameAsString(), type, parameters, bodyNode, method.getName());
   }
 
-  private Declaration parameter(Parameter one) {
-    String type = names.of(one.getType()) + (one.isVarArgs() ? "[]" : "");
-    AstNode none = bodies.read(Optional.empty(), one);
-    return member(Kind.PARAMETER, one, one.getNameAsString(), type, List.of(), none, one);
+  private Declaration parameter(Parameter parameter) {
+    String type = names.of(parameter.getType()) + (parameter.isVarArgs() ? "[]" : "");
+    AstNode noBody = bodies.read(Optional.empty(), parameter);
+    return member(
+        Kind.PARAMETER, parameter, parameter.getNameAsString(), type, List.of(), noBody, parameter);
   }
 
-  private Declaration parameter(TypeParameter one) {
-    String bound = one.getTypeBound().getFirst().map(names::of).orElse("");
-    AstNode none = bodies.read(Optional.empty(), one);
-    return Declaration.plain(Kind.TYPE_PARAMETER, one.getNameAsString(), bound, none, none.at());
+  private Declaration parameter(TypeParameter parameter) {
+    String bound = parameter.getTypeBound().getFirst().map(names::of).orElse("");
+    AstNode noBody = bodies.read(Optional.empty(), parameter);
+    return Declaration.plain(
+        Kind.TYPE_PARAMETER, parameter.getNameAsString(), bound, noBody, noBody.at());
   }
 
   private static Set<String> modifiers(NodeWithModifiers<?> declared) {

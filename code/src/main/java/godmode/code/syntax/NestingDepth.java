@@ -8,28 +8,29 @@ final class NestingDepth {
   /** Handwritten code stays below this. Beyond it, parsing would take seconds and then hours. */
   static final int MAX = 12;
 
-  private final StringBuilder open = new StringBuilder();
-  private int now;
-  private int most;
+  private final StringBuilder openBrackets = new StringBuilder();
+  private int depth;
+  private int maxDepth;
 
   /** Consumes the next character outside literals and comments. */
   void read(char c) {
     if (c == '(' || c == '{') {
-      now += c == '{' && isInBrackets() ? 1 : 0;
-      most = Math.max(most, now);
-      open.append(c);
-    } else if ((c == ')' || c == '}') && !open.isEmpty()) {
-      open.setLength(open.length() - 1);
-      now -= c == '}' && isInBrackets() ? 1 : 0;
+      // Only a brace directly within parentheses opens a lambda or class in an argument.
+      depth += c == '{' && isInParentheses() ? 1 : 0;
+      maxDepth = Math.max(maxDepth, depth);
+      openBrackets.append(c);
+    } else if ((c == ')' || c == '}') && !openBrackets.isEmpty()) {
+      openBrackets.setLength(openBrackets.length() - 1);
+      depth -= c == '}' && isInParentheses() ? 1 : 0;
     }
   }
 
-  private boolean isInBrackets() {
-    return !open.isEmpty() && open.charAt(open.length() - 1) == '(';
+  private boolean isInParentheses() {
+    return !openBrackets.isEmpty() && openBrackets.charAt(openBrackets.length() - 1) == '(';
   }
 
   /** Whether a text is too deep to be parsed. */
   boolean isTooDeep() {
-    return most > MAX;
+    return maxDepth > MAX;
   }
 }

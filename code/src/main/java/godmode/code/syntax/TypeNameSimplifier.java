@@ -24,10 +24,14 @@ final class TypeNameSimplifier {
           "\"{3}(?s:[^\"\\\\]++|\\\\.|\"(?!\"\"))*+\"{3}|\"(?:[^\"\\\\]++|\\\\.)*+\"|'\\\\?.'"
               + "|(?<![\\w$.])[\\w$]++\\.?");
 
+  /**
+   * Matches a name such as {@code java.util.List}; the groups are the package, its first segment
+   * and the simple name.
+   */
   private static final Pattern QUALIFIED =
       Pattern.compile("(([a-z][\\w$]*)(?:\\.[a-z][\\w$]*)*+)\\.([A-Z][\\w$]*)");
 
-  private final Map<String, String> meant = new TreeMap<>();
+  private final Map<String, String> fullNamesBySimpleName = new TreeMap<>();
 
   /** The tokens of the file; most files never need them. */
   private final Set<String> tokens = new HashSet<>();
@@ -43,37 +47,41 @@ final class TypeNameSimplifier {
     this.imports = imports;
   }
 
-  /** The full names that were met, by simple name. */
+  /** Returns the qualified names that were shortened, by simple name. */
   Map<String, String> all() {
-    return meant;
+    return fullNamesBySimpleName;
   }
 
   /** Records a qualified type name; false if it is not one, or must keep its package. */
   boolean shorten(String name) {
-    Matcher full = QUALIFIED.matcher(name);
-    if (!full.matches() || has(full.group(2))) {
+    Matcher qualified = QUALIFIED.matcher(name);
+    if (!qualified.matches() || containsToken(qualified.group(2))) {
       return false; // a name that also occurs alone is a variable, not a package
     }
-    String simple = full.group(3);
+    String simple = qualified.group(3);
+    // The first qualified name claims the simple name, and a different one keeps its package.
     return name.equals(
-        meant.computeIfAbsent(simple, unused -> means(full.group(1), simple) ? name : null));
+        fullNamesBySimpleName.computeIfAbsent(
+            simple, unused -> canUseSimpleName(qualified.group(1), simple) ? name : null));
   }
 
-  /** Whether the simple name is unused in the file, or refers to the type of this package. */
-  private boolean means(String own, String simple) {
+  /**
+   * Whether the simple name is unused in the file, or already refers to the type in that package.
+   */
+  private boolean canUseSimpleName(String typePackage, String simple) {
     for (JavaFile.Import imported : imports) {
       if (!imported.isStatic() && !imported.isAsterisk() && imported.simple().equals(simple)) {
-        return imported.name().equals(own + "." + simple);
+        return imported.name().equals(typePackage + "." + simple);
       }
     }
-    return !(has(simple) || has(simple + "."))
-        || packageName.equals(own)
-        || imports.contains(new JavaFile.Import(own, false, true));
+    return !(containsToken(simple) || containsToken(simple + "."))
+        || packageName.equals(typePackage)
+        || imports.contains(new JavaFile.Import(typePackage, false, true));
   }
 
-  private boolean has(String token) {
+  private boolean containsToken(String token) {
     if (tokens.isEmpty()) {
-      TOKEN.matcher(source.text()).results().forEach(found -> tokens.add(found.group()));
+      TOKEN.matcher(source.text()).results().forEach(match -> tokens.add(match.group()));
     }
     return tokens.contains(token);
   }
@@ -94,13 +102,13 @@ final class TypeNameSimplifier {
   String of(Type type) {
     if (type instanceof ClassOrInterfaceType named) {
       String name = named.getNameAsString();
-      boolean isBare = named.getScope().isEmpty() || shorten(named.getNameWithScope());
-      return (isBare ? "" : of(named.getScope().get()) + ".")
+      boolean omitsScope = named.getScope().isEmpty() || shorten(named.getNameWithScope());
+      return (omitsScope ? "" : of(named.getScope().get()) + ".")
           + name
           + named
               .getTypeArguments()
               .filter(arguments -> !arguments.isEmpty())
-              .map(arguments -> "<" + all(arguments, ",") + ">")
+              .map(arguments -> "<" + joined(arguments, ",") + ">")
               .orElse("");
     }
     if (type.isArrayType()) {
@@ -109,10 +117,10 @@ final class TypeNameSimplifier {
     if (type.isWildcardType()) {
       return type.asWildcardType().getExtendedType().map(this::of).orElse("?");
     }
-    return type.isUnionType() ? all(type.asUnionType().getElements(), "|") : type.asString();
+    return type.isUnionType() ? joined(type.asUnionType().getElements(), "|") : type.asString();
   }
 
-  private String all(List<? extends Type> types, String between) {
-    return types.stream().map(this::of).collect(Collectors.joining(between));
+  private String joined(List<? extends Type> types, String separator) {
+    return types.stream().map(this::of).collect(Collectors.joining(separator));
   }
 }

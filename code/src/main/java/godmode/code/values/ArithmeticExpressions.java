@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Distinguishes arithmetic from expressions that only pass a number on. */
 public final class ArithmeticExpressions {
-  private static final LibraryNames WORDS = LibraryNames.of("values.yaml");
+  private static final LibraryNames LIBRARY_NAMES = LibraryNames.of("values.yaml");
 
   private ArithmeticExpressions() {}
 
@@ -15,7 +15,8 @@ public final class ArithmeticExpressions {
   public static boolean isArithmetic(AstNode code) {
     return switch (code.kind()) {
       case BINARY -> code.text().matches("[-+*]");
-      case CALL -> WORDS.has("computes", code.text());
+      // The library names list the methods that do arithmetic, under "computes".
+      case CALL -> LIBRARY_NAMES.has("computes", code.text());
       case ASSIGN -> code.text().matches("[-+*]=");
       case UNARY -> code.text().equals("++") || code.text().equals("--");
       default -> false;
@@ -24,10 +25,15 @@ public final class ArithmeticExpressions {
 
   /** Whether a method returns the result of arithmetic on its parameters. */
   public static boolean returns(JavaType.Method method) {
-    VariableDefinitions values = new VariableDefinitions(method.body());
-    List<String> given = method.parameters().stream().map(JavaType.Variable::name).toList();
+    VariableDefinitions definitions = new VariableDefinitions(method.body());
+    List<String> parameterNames =
+        method.parameters().stream().map(JavaType.Variable::name).toList();
     return method.body().all(AstNode.Kind.RETURN).stream()
-        .flatMap(end -> values.definitionsBefore(end.parts(), end.at()).stream())
-        .anyMatch(value -> value.any(sum -> isArithmetic(sum) && sum.mentions(given)));
+        .flatMap(
+            returnStatement ->
+                definitions
+                    .definitionsBefore(returnStatement.parts(), returnStatement.at())
+                    .stream())
+        .anyMatch(value -> value.any(node -> isArithmetic(node) && node.mentions(parameterNames)));
   }
 }

@@ -25,32 +25,38 @@ public record BranchCondition(AstNode condition, boolean holds) {
    * of earlier guard clauses such as {@code if (!free) return;}.
    */
   public static List<BranchCondition> before(AstNode body, AstNode node) {
-    List<BranchCondition> found = new ArrayList<>();
+    List<BranchCondition> conditions = new ArrayList<>();
     AstNode inner = node;
     for (AstNode outer : body.ancestors(node)) {
       int index = outer.parts().indexOf(inner);
+      // Part 0 is the condition itself, and part 1 is the "then" branch.
       if (outer.is(AstNode.Kind.IF, AstNode.Kind.CONDITIONAL) && index > 0) {
-        found.add(new BranchCondition(outer.part(0), index == 1 || outer.text().equals("switch")));
+        conditions.add(
+            new BranchCondition(outer.part(0), index == 1 || outer.text().equals("switch")));
+        // The body of a do loop runs once regardless of its condition.
       } else if (outer.is(AstNode.Kind.LOOP)
           && !outer.text().equals("do")
           && inner.equals(outer.last())) {
-        outer.condition().ifPresent(condition -> found.add(new BranchCondition(condition, true)));
+        outer
+            .condition()
+            .ifPresent(condition -> conditions.add(new BranchCondition(condition, true)));
       } else if (outer.is(AstNode.Kind.BLOCK)) {
         for (int i = index - 1; i >= 0; i--) {
-          passed(outer.part(i)).ifPresent(found::add);
+          conditionAfterGuardClause(outer.part(i)).ifPresent(conditions::add);
         }
       }
       inner = outer;
     }
-    return found;
+    return conditions;
   }
 
   /** The condition that is known to hold after a statement. */
-  private static Optional<BranchCondition> passed(AstNode statement) {
-    boolean leaves =
+  private static Optional<BranchCondition> conditionAfterGuardClause(AstNode statement) {
+    // The empty text excludes a switch, which has the kind IF too.
+    boolean isGuardClause =
         statement.is(AstNode.Kind.IF, "")
             && statement.branches().stream().anyMatch(AstNode::exitsBlock);
-    return leaves
+    return isGuardClause
         ? Optional.of(new BranchCondition(statement.part(0), !statement.part(1).exitsBlock()))
         : Optional.empty();
   }

@@ -24,58 +24,66 @@ public final class InfeasibleBranches {
   private static final String SUCCESS = "true";
 
   /** Comparisons of an update count, and whether each holds when rows were changed. */
-  private static final Map<String, Boolean> COUNTED =
+  private static final Map<String, Boolean> UPDATE_COUNT_COMPARISONS =
       Map.of("<1", false, "<=0", false, ">0", true, ">=1", true);
 
-  private static final Pattern SUCCESSFUL =
+  /**
+   * Matches method names such as {@code isSuccessful}, {@code is2xxSuccessful} and {@code
+   * isPresent}.
+   */
+  private static final Pattern SUCCESS_CHECK =
       Pattern.compile("is(2xx)?(Success(ful)?|Ok|OK|Present)");
 
   private static final Set<String> LITERALS = Set.of("true", "false", "null", "0");
 
-  /** By parameter or variable. */
+  /** The known constant values, by the name of the parameter or variable. */
   private Map<String, String> constants;
 
-  private final Optional<AstNode> succeeded;
+  private final Optional<AstNode> successfulCall;
 
   /** The unreachable nodes. */
-  private final Set<AstNode> beyond = new HashSet<>();
+  private final Set<AstNode> unreachableNodes = new HashSet<>();
 
-  private InfeasibleBranches(Map<String, String> constants, Optional<AstNode> succeeded) {
+  private InfeasibleBranches(Map<String, String> constants, Optional<AstNode> successfulCall) {
     this.constants = constants;
-    this.succeeded = succeeded;
+    this.successfulCall = successfulCall;
   }
 
   /** The branches that a method skips once one of its calls has succeeded. */
   public static InfeasibleBranches after(AstNode call, JavaType.Method method) {
-    InfeasibleBranches untaken = new InfeasibleBranches(new HashMap<>(), Optional.of(call));
-    untaken.pass(method.body(), true);
-    return untaken;
+    InfeasibleBranches branches = new InfeasibleBranches(new HashMap<>(), Optional.of(call));
+    branches.markUnreachable(method.body(), true);
+    return branches;
   }
 
   /** The branches that a callee skips for this call, given what the caller skips. */
-  public InfeasibleBranches by(AstNode call, JavaType.Method called) {
-    List<AstNode> given = call.arguments();
-    List<JavaType.Variable> parameters = called.parameters();
-    Map<String, String> found = new HashMap<>();
-    for (int i = 0; given.size() == parameters.size() && i < given.size(); i++) {
+  public InfeasibleBranches by(AstNode call, JavaType.Method callee) {
+    List<AstNode> arguments = call.arguments();
+    List<JavaType.Variable> parameters = callee.parameters();
+    Map<String, String> constantParameters = new HashMap<>();
+    // If the counts differ, as with varargs, arguments cannot be matched with parameters.
+    for (int i = 0; arguments.size() == parameters.size() && i < arguments.size(); i++) {
       String name = parameters.get(i).name();
-      Predicate<AstNode> changes =
+      Predicate<AstNode> reassignsParameter =
           code -> code.is(AstNode.Kind.ASSIGN) && code.assigned().equals(name);
-      constant(given.get(i))
-          .filter(unused -> !called.body().any(changes))
-          .ifPresent(value -> found.put(name, value));
+      constant(arguments.get(i))
+          .filter(unused -> !callee.body().any(reassignsParameter))
+          .ifPresent(value -> constantParameters.put(name, value));
     }
-    if (found.isEmpty()) {
+    if (constantParameters.isEmpty()) {
       return NOTHING;
     }
-    InfeasibleBranches untaken = new InfeasibleBranches(found, Optional.empty());
-    if (called.body().any(code -> isDecidedBy(code, found.keySet()))) {
-      untaken.pass(called.body(), true);
+    InfeasibleBranches branches = new InfeasibleBranches(constantParameters, Optional.empty());
+    if (callee.body().any(code -> isDecidedBy(code, constantParameters.keySet()))) {
+      branches.markUnreachable(callee.body(), true);
     }
-    return untaken;
+    return branches;
   }
 
-  /** The selector of a switch also comes first, and so does the left operand of {@code &&}. */
+  /**
+   * Whether a node branches on one of the names. Part 0 is the condition, the selector of a switch,
+   * or the left operand of {@code &&}.
+   */
   private static boolean isDecidedBy(AstNode code, Set<String> names) {
     return (code.is(AstNode.Kind.IF, AstNode.Kind.CONDITIONAL) || code.is(AstNode.Kind.BINARY))
         && code.part(0).mentions(names);
@@ -85,145 +93,167 @@ public final class InfeasibleBranches {
     if (isSuccess(code)) {
       return Optional.of(SUCCESS);
     }
-    boolean known =
+    boolean isConstant =
         code.is(AstNode.Kind.FIELD)
-            ? isCapital(code) && code.part(0).is(AstNode.Kind.NAME) && isCapital(code.part(0))
+            ? isCapitalized(code)
+                && code.part(0).is(AstNode.Kind.NAME)
+                && isCapitalized(code.part(0))
             : code.is(AstNode.Kind.LITERAL) && LITERALS.contains(code.text());
-    return known
+    return isConstant
         ? Optional.of(code.text())
         : Optional.ofNullable(code.is(AstNode.Kind.NAME) ? constants.get(code.text()) : null);
   }
 
   /**
-   * Whether it is a constant such as {@code Kind.NEW}. Constants with different names are unequal.
+   * Recognizes both names of a constant such as {@code Kind.NEW}. Constants with different names
+   * count as unequal.
    */
-  private static boolean isCapital(AstNode name) {
+  private static boolean isCapitalized(AstNode name) {
     return Character.isUpperCase(name.text().charAt(0));
   }
 
   /** The call itself, or {@code answer.getStatusCode().is2xxSuccessful()}. */
   private boolean isSuccess(AstNode code) {
-    return succeeded.filter(code::equals).isPresent()
-        || (succeeded.isPresent()
-            && code.calls(SUCCESSFUL)
+    return successfulCall.filter(code::equals).isPresent()
+        || (successfulCall.isPresent()
+            && code.calls(SUCCESS_CHECK)
             && code.receiver().any(receiver -> constant(receiver).equals(Optional.of(SUCCESS))));
   }
 
   private boolean hasSucceededIn(AstNode node) {
-    return succeeded.filter(call -> node.has(call)).isPresent();
+    return successfulCall.filter(call -> node.has(call)).isPresent();
   }
 
   /** Whether a call in the body of the method is not reached. */
   public boolean has(AstNode call) {
-    return beyond.contains(call);
+    return unreachableNodes.contains(call);
   }
 
   /** Records unreachable nodes, in execution order. */
-  private void pass(AstNode node, boolean reached) {
-    if (!reached) {
-      beyond.add(node);
+  private void markUnreachable(AstNode node, boolean isReached) {
+    if (!isReached) {
+      unreachableNodes.add(node);
     }
-    boolean goesOn = reached;
-    boolean done = false;
+    boolean isNextPartReached = isReached;
+    boolean isAfterCall = false;
     for (int i = 0; i < node.parts().size(); i++) {
       AstNode part = node.part(i);
-      boolean runs = goesOn && !isSkipped(node, i);
-      Map<String, String> before = constants;
-      constants = part.is(AstNode.Kind.CATCH) ? new HashMap<>(before) : before;
-      pass(part, runs);
-      constants = before;
-      if (runs) {
-        hold(part, done);
+      boolean isPartReached = isNextPartReached && !isSkipped(node, i);
+      Map<String, String> outerConstants = constants;
+      // A handler does not run if the call succeeds, so its assignments must not outlast it.
+      constants = part.is(AstNode.Kind.CATCH) ? new HashMap<>(outerConstants) : outerConstants;
+      markUnreachable(part, isPartReached);
+      constants = outerConstants;
+      if (isPartReached) {
+        trackAssignment(part, isAfterCall);
       }
-      done |= node.is(AstNode.Kind.BLOCK) && hasSucceededIn(part);
-      goesOn &= !node.is(AstNode.Kind.BLOCK) || !ends(part);
+      isAfterCall |= node.is(AstNode.Kind.BLOCK) && hasSucceededIn(part);
+      isNextPartReached &= !node.is(AstNode.Kind.BLOCK) || !certainlyExits(part);
     }
   }
 
   /**
    * Records a variable that is assigned the call's result or a constant.
    *
-   * @param done whether the assignment happens only after the call
+   * @param isAfterCall whether the assignment happens only after the call
    */
-  private void hold(AstNode node, boolean done) {
+  private void trackAssignment(AstNode node, boolean isAfterCall) {
     String name = node.assigned();
     if (!name.isEmpty()) {
       constants.remove(name);
-      if (done || isSuccess(node.last())) {
-        constant(node.last()).ifPresent(known -> constants.put(name, known));
+      if (isAfterCall || isSuccess(node.last())) {
+        constant(node.last()).ifPresent(value -> constants.put(name, value));
       }
     }
   }
 
-  private boolean isSkipped(AstNode node, int part) {
-    if (part > 0 && node.is(AstNode.Kind.IF, "switch") && !node.part(part).type().isEmpty()) {
-      return constant(node.part(0)).filter(given -> !comesTo(node, part, given)).isPresent();
+  private boolean isSkipped(AstNode node, int partIndex) {
+    // A case without labels is also reached by falling through, so it cannot be ruled out.
+    if (partIndex > 0
+        && node.is(AstNode.Kind.IF, "switch")
+        && !node.part(partIndex).type().isEmpty()) {
+      return constant(node.part(0))
+          .filter(selectorValue -> !reachesCase(node, partIndex, selectorValue))
+          .isPresent();
     }
-    if (part == 0 || node.parts().size() > 3) {
+    // The condition always runs, and no two-way branch has more than three parts.
+    if (partIndex == 0 || node.parts().size() > 3) {
       return false;
     }
-    Optional<Boolean> first = value(node.part(0));
+    Optional<Boolean> conditionValue = evaluate(node.part(0));
     return switch (node.kind()) {
-      case IF, CONDITIONAL -> first.filter(holds -> part != (holds ? 1 : 2)).isPresent();
+      // Part 1 is the "then" branch, and part 2 is the "else" branch.
+      case IF, CONDITIONAL ->
+          conditionValue.filter(holds -> partIndex != (holds ? 1 : 2)).isPresent();
       case BINARY ->
-          (node.text().equals("&&") && first.equals(Optional.of(false)))
-              || (node.text().equals("||") && first.equals(Optional.of(true)));
+          (node.text().equals("&&") && conditionValue.equals(Optional.of(false)))
+              || (node.text().equals("||") && conditionValue.equals(Optional.of(true)));
       default -> false;
     };
   }
 
   /** Whether a switch reaches one of its cases for a value. */
-  private static boolean comesTo(AstNode choice, int part, String given) {
-    return isLabel(choice.part(part), given)
-        || (isLabel(choice.part(part), "default")
-            && choice.parts().stream().skip(1).noneMatch(one -> isLabel(one, given)));
+  private static boolean reachesCase(AstNode switchNode, int caseIndex, String selectorValue) {
+    return hasLabel(switchNode.part(caseIndex), selectorValue)
+        || (hasLabel(switchNode.part(caseIndex), "default")
+            && switchNode.parts().stream()
+                .skip(1)
+                .noneMatch(otherCase -> hasLabel(otherCase, selectorValue)));
   }
 
-  private static boolean isLabel(AstNode done, String value) {
-    return List.of(done.type().split(",", -1)).contains(value);
+  private static boolean hasLabel(AstNode caseBlock, String value) {
+    return List.of(caseBlock.type().split(",", -1)).contains(value);
   }
 
-  /** {@code if (!wanted) return;}, {@code try { call(); return; } catch (IOException e) {}}. */
-  private boolean ends(AstNode node) {
+  /**
+   * Whether a statement certainly leaves its block, as {@code if (!wanted) return;} does if {@code
+   * wanted} is false, and {@code try { call(); return; }} does if the call succeeds.
+   */
+  private boolean certainlyExits(AstNode node) {
     return node.is(AstNode.Kind.IF, "")
-        ? value(node.part(0)).orElse(false) && node.part(1).exitsBlock()
+        ? evaluate(node.part(0)).orElse(false) && node.part(1).exitsBlock()
         : node.is(AstNode.Kind.TRY)
             && node.parts(AstNode.Kind.BLOCK).stream()
-                .anyMatch(run -> hasSucceededIn(run) && run.exitsBlock());
+                .anyMatch(tryBlock -> hasSucceededIn(tryBlock) && tryBlock.exitsBlock());
   }
 
-  private Optional<Boolean> value(AstNode condition) {
+  private Optional<Boolean> evaluate(AstNode condition) {
     List<AstNode> parts = condition.parts();
     if (condition.is(AstNode.Kind.UNARY, "!")) {
-      return value(parts.get(0)).map(holds -> !holds);
+      return evaluate(parts.get(0)).map(holds -> !holds);
     }
     if (condition.is(AstNode.Kind.BINARY)) {
-      return value(condition.text(), parts.get(0), parts.get(1));
+      return evaluateBinary(condition.text(), parts.get(0), parts.get(1));
     }
     return constant(condition)
         .filter(text -> text.equals("true") || text.equals("false"))
         .map(Boolean::valueOf);
   }
 
-  private Optional<Boolean> value(String operator, AstNode left, AstNode right) {
+  private Optional<Boolean> evaluateBinary(String operator, AstNode left, AstNode right) {
     switch (operator) {
       case "&&", "||" -> {
-        boolean decisive = operator.equals("||");
-        Optional<Boolean> one = value(left);
-        Optional<Boolean> other = value(right);
-        return one.equals(Optional.of(decisive)) || other.equals(Optional.of(decisive))
-            ? Optional.of(decisive)
-            : one.flatMap(unused -> other);
+        boolean shortCircuitValue = operator.equals("||");
+        Optional<Boolean> leftValue = evaluate(left);
+        Optional<Boolean> rightValue = evaluate(right);
+        return leftValue.equals(Optional.of(shortCircuitValue))
+                || rightValue.equals(Optional.of(shortCircuitValue))
+            ? Optional.of(shortCircuitValue)
+            : leftValue.flatMap(unused -> rightValue);
       }
       case "==", "!=" -> {
         return constant(left)
-            .flatMap(one -> constant(right).map(other -> one.equals(other)))
+            .flatMap(
+                leftConstant ->
+                    constant(right).map(rightConstant -> leftConstant.equals(rightConstant)))
             .map(same -> same == operator.equals("=="));
       }
       default -> {
         return constant(left)
             .filter(SUCCESS::equals)
-            .flatMap(some -> Optional.ofNullable(COUNTED.get(operator + right.text())));
+            .flatMap(
+                unused ->
+                    Optional.ofNullable(UPDATE_COUNT_COMPARISONS.get(operator + right.text())));
       }
     }
   }

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Follows every path through a block. The state of a path is a few caller-defined flags, so
- * thousands of paths collapse into a few states.
+ * Follows every path through a block. The state of a path is an int with a few caller-defined
+ * flags, so thousands of paths collapse into a few states. Bits 28 to 30 are reserved for jumps.
  */
 public final class PathAnalysis {
   /** Marks a path that leaves the enclosing loop or switch. */
@@ -24,11 +24,11 @@ public final class PathAnalysis {
 
   private static final int JUMPED = BROKEN | AGAIN | OUT;
 
-  private final Transfer watch;
+  private final Transfer transfer;
 
-  /** Creates an analysis that reports to a watch. */
-  public PathAnalysis(Transfer watch) {
-    this.watch = watch;
+  /** Creates an analysis that computes flags with a transfer function. */
+  public PathAnalysis(Transfer transfer) {
+    this.transfer = transfer;
   }
 
   /** Computes the flags along each path. It must preserve the flags that it does not own. */
@@ -43,87 +43,112 @@ public final class PathAnalysis {
     int past(int flags, AstNode condition);
 
     /** The flags after the body of a {@link AstNode.Kind#TRY} completes. */
-    int done(int flags, AstNode attempt);
+    int done(int flags, AstNode tryStatement);
 
-    /** Whether a handler of it is followed, too. */
-    boolean isCaught(AstNode attempt, AstNode handler);
+    /** Whether the paths through a catch block are followed too. */
+    boolean isCaught(AstNode tryStatement, AstNode handler);
 
     /** The flags at the beginning of such a handler. */
-    int caught(int flags, AstNode attempt);
+    int caught(int flags, AstNode tryStatement);
 
     /** Whether a statement is a call that never returns. */
     boolean isEnd(AstNode statement);
   }
 
   /** The flags of the paths after some code. Paths that have already jumped skip it. */
-  public Set<Integer> through(AstNode code, Set<Integer> from) {
-    Set<Integer> ways = new HashSet<>(from);
-    ways.removeIf(way -> (way & JUMPED) == 0);
-    Set<Integer> on = new HashSet<>(from);
-    on.removeAll(ways);
-    if (!on.isEmpty()) {
-      ways.addAll(enter(code, on));
+  public Set<Integer> through(AstNode code, Set<Integer> entryStates) {
+    Set<Integer> states = new HashSet<>(entryStates);
+    states.removeIf(state -> (state & JUMPED) == 0);
+    Set<Integer> continuingStates = new HashSet<>(entryStates);
+    continuingStates.removeAll(states);
+    if (!continuingStates.isEmpty()) {
+      states.addAll(enter(code, continuingStates));
     }
-    return ways;
+    return states;
   }
 
-  private Set<Integer> through(List<AstNode> parts, Set<Integer> from) {
-    Set<Integer> ways = from;
+  private Set<Integer> through(List<AstNode> parts, Set<Integer> entryStates) {
+    Set<Integer> states = entryStates;
     for (AstNode part : parts) {
-      ways = through(part, ways);
+      states = through(part, states);
     }
-    return ways;
+    return states;
   }
 
-  private Set<Integer> enter(AstNode code, Set<Integer> from) {
+  private Set<Integer> enter(AstNode code, Set<Integer> entryStates) {
     return switch (code.kind()) {
-      case BLOCK, SYNCHRONIZED -> through(code.parts(), from);
-      case IF -> code.text().equals("switch") ? cases(code, from) : choice(code, from);
-      case TRY -> attempt(code, from);
-      case LOOP -> union(from, map(through(code.parts(), from), way -> way & ~(BROKEN | AGAIN)));
-      case RETURN, THROW -> map(from, way -> watch.after(way, code) | OUT);
-      case BREAK -> map(from, way -> way | (code.text().isEmpty() ? BROKEN : OUT));
-      case CONTINUE -> map(from, way -> way | AGAIN);
-      default -> map(from, way -> watch.isEnd(code) ? way | OUT : watch.after(way, code));
+      case BLOCK, SYNCHRONIZED -> through(code.parts(), entryStates);
+      case IF ->
+          code.text().equals("switch")
+              ? throughSwitch(code, entryStates)
+              : throughIf(code, entryStates);
+      case TRY -> throughTry(code, entryStates);
+      // The body may not run at all, and a break or continue has no effect beyond the loop.
+      case LOOP ->
+          union(
+              entryStates,
+              map(through(code.parts(), entryStates), state -> state & ~(BROKEN | AGAIN)));
+      case RETURN, THROW -> map(entryStates, state -> transfer.after(state, code) | OUT);
+      // The target of a labeled break is not tracked, so it counts as leaving the method.
+      case BREAK -> map(entryStates, state -> state | (code.text().isEmpty() ? BROKEN : OUT));
+      case CONTINUE -> map(entryStates, state -> state | AGAIN);
+      default ->
+          map(
+              entryStates,
+              state -> transfer.isEnd(code) ? state | OUT : transfer.after(state, code));
     };
   }
 
-  private Set<Integer> choice(AstNode choice, Set<Integer> from) {
-    AstNode condition = choice.part(0);
-    Set<Integer> asked = map(from, way -> watch.after(way, condition));
-    Set<Integer> no = choice.parts().size() > 2 ? through(choice.part(2), asked) : asked;
-    Set<Integer> both = union(through(choice.part(1), asked), no);
-    return both.stream().anyMatch(way -> (way & JUMPED) != 0)
-        ? map(both, way -> (way & (BROKEN | OUT)) == 0 ? watch.past(way, condition) : way)
-        : both;
+  private Set<Integer> throughIf(AstNode ifNode, Set<Integer> entryStates) {
+    AstNode condition = ifNode.part(0);
+    Set<Integer> afterCondition = map(entryStates, state -> transfer.after(state, condition));
+    Set<Integer> afterElse =
+        ifNode.parts().size() > 2 ? through(ifNode.part(2), afterCondition) : afterCondition;
+    Set<Integer> afterBranches = union(through(ifNode.part(1), afterCondition), afterElse);
+    // If some path jumps here, the condition decides whether the others go on.
+    return afterBranches.stream().anyMatch(state -> (state & JUMPED) != 0)
+        ? map(
+            afterBranches,
+            state -> (state & (BROKEN | OUT)) == 0 ? transfer.past(state, condition) : state)
+        : afterBranches;
   }
 
   /** Any one case may run, or none. */
-  private Set<Integer> cases(AstNode choice, Set<Integer> from) {
-    Set<Integer> asked = map(from, way -> watch.after(way, choice.part(0)));
-    boolean complete = choice.branches().stream().anyMatch(one -> one.type().equals("default"));
-    Set<Integer> ways = new HashSet<>(complete ? Set.of() : asked);
-    choice.branches().forEach(one -> ways.addAll(through(one, asked)));
-    return map(ways, way -> way & ~BROKEN);
+  private Set<Integer> throughSwitch(AstNode switchNode, Set<Integer> entryStates) {
+    Set<Integer> afterSelector =
+        map(entryStates, state -> transfer.after(state, switchNode.part(0)));
+    boolean hasDefault =
+        switchNode.branches().stream().anyMatch(branch -> branch.type().equals("default"));
+    Set<Integer> states = new HashSet<>(hasDefault ? Set.of() : afterSelector);
+    switchNode.branches().forEach(branch -> states.addAll(through(branch, afterSelector)));
+    return map(states, state -> state & ~BROKEN);
   }
 
-  private Set<Integer> attempt(AstNode attempt, Set<Integer> from) {
-    Set<Integer> ways = map(through(attempt.tryBody(), from), way -> watch.done(way, attempt));
-    for (AstNode part : attempt.parts()) {
-      if (part.is(AstNode.Kind.CATCH) && watch.isCaught(attempt, part)) {
-        ways = union(ways, through(part.last(), map(from, way -> watch.caught(way, attempt))));
+  private Set<Integer> throughTry(AstNode tryStatement, Set<Integer> entryStates) {
+    Set<Integer> states =
+        map(
+            through(tryStatement.tryBody(), entryStates),
+            state -> transfer.done(state, tryStatement));
+    for (AstNode part : tryStatement.parts()) {
+      if (part.is(AstNode.Kind.CATCH) && transfer.isCaught(tryStatement, part)) {
+        // Any statement may throw, so a handler starts from the states before the try block.
+        states =
+            union(
+                states,
+                through(
+                    part.last(), map(entryStates, state -> transfer.caught(state, tryStatement))));
       } else if (part.is(AstNode.Kind.FINALLY)) {
-        ways = map(ways, way -> watch.after(way, part));
+        states = map(states, state -> transfer.after(state, part));
       }
     }
-    return ways;
+    return states;
   }
 
-  private static Set<Integer> union(Set<Integer> one, Set<Integer> other) {
-    return Stream.concat(one.stream(), other.stream()).collect(Collectors.toSet());
+  private static Set<Integer> union(Set<Integer> first, Set<Integer> second) {
+    return Stream.concat(first.stream(), second.stream()).collect(Collectors.toSet());
   }
 
-  private static Set<Integer> map(Set<Integer> ways, UnaryOperator<Integer> change) {
-    return ways.stream().map(change).collect(Collectors.toSet());
+  private static Set<Integer> map(Set<Integer> states, UnaryOperator<Integer> change) {
+    return states.stream().map(change).collect(Collectors.toSet());
   }
 }

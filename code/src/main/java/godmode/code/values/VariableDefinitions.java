@@ -13,10 +13,14 @@ import java.util.function.Predicate;
 
 /** All values assigned to the variables of a method or the fields of a type, on any path. */
 public final class VariableDefinitions {
-  /** Handwritten code stays below this; generated code would take too long. */
-  private static final int PARTS_MAX = 40;
 
-  private final Map<String, List<AstNode>> values = new LinkedHashMap<>();
+  /**
+   * The most definitions that are followed. Handwritten code stays below this; generated code would
+   * take too long.
+   */
+  private static final int DEFINITIONS_MAX = 40;
+
+  private final Map<String, List<AstNode>> valuesByVariable = new LinkedHashMap<>();
   private final List<AstNode> bodies;
 
   /** Reads a body. */
@@ -41,6 +45,7 @@ public final class VariableDefinitions {
     if (!code.assigned().isEmpty()) {
       // A compound assignment also depends on the previous value.
       add(code.assigned(), ArithmeticExpressions.isArithmetic(code) ? code : code.last());
+      // An increment such as n++ defines its variable too.
     } else if (code.is(AstNode.Kind.UNARY)
         && ArithmeticExpressions.isArithmetic(code)
         && !code.part(0).name().isEmpty()) {
@@ -49,24 +54,26 @@ public final class VariableDefinitions {
   }
 
   private void add(String variable, AstNode value) {
-    values.computeIfAbsent(variable, unused -> new ArrayList<>()).add(value);
+    valuesByVariable.computeIfAbsent(variable, unused -> new ArrayList<>()).add(value);
   }
 
   /** Every value assigned to a variable. An update such as {@code n -= 2} counts as a whole. */
   public List<AstNode> of(String variable) {
-    return List.copyOf(values.getOrDefault(variable, List.of()));
+    return List.copyOf(valuesByVariable.getOrDefault(variable, List.of()));
   }
 
   /** An expression and, if it is a variable, all its assigned values. */
   public List<AstNode> values(AstNode expression) {
-    List<AstNode> found = new ArrayList<>(List.of(expression));
-    found.addAll(of(expression.name()));
-    return found;
+    List<AstNode> values = new ArrayList<>(List.of(expression));
+    values.addAll(of(expression.name()));
+    return values;
   }
 
   /** The expressions that a method returns. */
   public static List<AstNode> returned(AstNode body) {
-    return body.all(AstNode.Kind.RETURN).stream().flatMap(end -> end.parts().stream()).toList();
+    return body.all(AstNode.Kind.RETURN).stream()
+        .flatMap(returnStatement -> returnStatement.parts().stream())
+        .toList();
   }
 
   /**
@@ -78,25 +85,29 @@ public final class VariableDefinitions {
     return definitionsBefore(expressions, value -> value.at().compareTo(use) < 0);
   }
 
-  private List<AstNode> definitionsBefore(List<AstNode> expressions, Predicate<AstNode> counts) {
-    List<AstNode> found = new ArrayList<>(expressions);
-    for (int i = 0; i < found.size() && found.size() < PARTS_MAX; i++) {
-      for (AstNode variable : found.get(i).all(part -> values.containsKey(part.name()))) {
+  private List<AstNode> definitionsBefore(
+      List<AstNode> expressions, Predicate<AstNode> isRelevant) {
+    List<AstNode> definitions = new ArrayList<>(expressions);
+    // The list is its own work queue: it grows while it is read.
+    for (int i = 0; i < definitions.size() && definitions.size() < DEFINITIONS_MAX; i++) {
+      for (AstNode variable :
+          definitions.get(i).all(part -> valuesByVariable.containsKey(part.name()))) {
         of(variable.name()).stream()
-            .filter(value -> counts.test(value) && !found.contains(value))
-            .forEach(found::add);
+            .filter(value -> isRelevant.test(value) && !definitions.contains(value))
+            .forEach(definitions::add);
       }
     }
-    return found;
+    return definitions;
   }
 
   /** The value of a variable that is assigned only once; otherwise the expression itself. */
   public AstNode resolved(AstNode expression) {
-    AstNode at = expression;
-    for (int i = 0; i < PARTS_MAX && of(at.name()).size() == 1; i++) {
-      at = of(at.name()).get(0);
+    AstNode current = expression;
+    // The limit also ends a cycle such as a = b; b = a.
+    for (int i = 0; i < DEFINITIONS_MAX && of(current.name()).size() == 1; i++) {
+      current = of(current.name()).get(0);
     }
-    return at;
+    return current;
   }
 
   /** Whether an expression, or any definition of its variables, contains a matching node. */
@@ -107,14 +118,14 @@ public final class VariableDefinitions {
 
   /** The variables that are derived from a node, directly or transitively. */
   public Set<String> derivedFrom(AstNode node) {
-    Set<String> found = new LinkedHashSet<>();
-    values.forEach(
-        (name, given) -> {
-          if (given.stream().anyMatch(value -> dependsOn(value, node::equals))) {
-            found.add(name);
+    Set<String> derivedVariables = new LinkedHashSet<>();
+    valuesByVariable.forEach(
+        (name, assignedValues) -> {
+          if (assignedValues.stream().anyMatch(value -> dependsOn(value, node::equals))) {
+            derivedVariables.add(name);
           }
         });
-    return found;
+    return derivedVariables;
   }
 
   /** The calls in all chains that begin with a variable: {@code client.a().b()} has two. */
