@@ -10,6 +10,7 @@
 
   <artifactId>godmode-catalog</artifactId>
   <name>godmode-catalog</name>
+  <description>Data about products, charts, managed services and concepts, and the rules that are data</description>
 
   <properties>
     <module.name>godmode.catalog</module.name>

@@ -10,6 +10,7 @@
 
   <artifactId>godmode-cli</artifactId>
   <name>godmode-cli</name>
+  <description>The commands, the terminal interview, and the HTTP and MCP servers</description>
 
   <properties>
     <module.name>godmode.cli</module.name>

@@ -10,6 +10,7 @@
 
   <artifactId>godmode-code</artifactId>
   <name>godmode-code</name>
+  <description>Java syntax, and the data flow within a method</description>
 
   <properties>
     <module.name>godmode.code</module.name>

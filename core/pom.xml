@@ -10,6 +10,7 @@
 
   <artifactId>godmode-core</artifactId>
   <name>godmode-core</name>
+  <description>The model and its analyses: facts, designs, failures, impact, deliveries, limits, risks, transitions and requirements</description>
 
   <properties>
     <module.name>godmode.core</module.name>

@@ -10,6 +10,7 @@
 
   <artifactId>godmode-detectors</artifactId>
   <name>godmode-detectors</name>
+  <description>The detectors, which turn files into facts</description>
 
   <properties>
     <module.name>godmode.detectors</module.name>

@@ -10,6 +10,7 @@
 
   <artifactId>godmode-dev</artifactId>
   <name>godmode-dev</name>
+  <description>The tools that measure godmode, and their recorded results</description>
 
   <properties>
     <module.name>godmode.dev</module.name>

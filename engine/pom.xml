@@ -10,6 +10,7 @@
 
   <artifactId>godmode-engine</artifactId>
   <name>godmode-engine</name>
+  <description>The pipeline that every front end runs, with fixes, downloads, and the operations behind godmode run, HTTP and MCP</description>
 
   <properties>
     <module.name>godmode.engine</module.name>

@@ -10,6 +10,7 @@
 
   <artifactId>godmode-flows</artifactId>
   <name>godmode-flows</name>
+  <description>The search for hazards in Java code, across methods</description>
 
   <properties>
     <module.name>godmode.flows</module.name>

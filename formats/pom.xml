@@ -10,6 +10,7 @@
 
   <artifactId>godmode-formats</artifactId>
   <name>godmode-formats</name>
+  <description>The readers for Compose, Kubernetes, Helm, Kustomize, Terraform, and server and build files</description>
 
   <properties>
     <module.name>godmode.formats</module.name>

@@ -10,6 +10,7 @@
 
   <artifactId>godmode-handlers</artifactId>
   <name>godmode-handlers</name>
+  <description>The search for routes, consumers and sends in Python, JavaScript, TypeScript, Go and C#</description>
 
   <properties>
     <module.name>godmode.handlers</module.name>

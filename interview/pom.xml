@@ -10,6 +10,7 @@
 
   <artifactId>godmode-interview</artifactId>
   <name>godmode-interview</name>
+  <description>The questions of the interview, and the advice that follows from the answers</description>
 
   <properties>
     <module.name>godmode.interview</module.name>

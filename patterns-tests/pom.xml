@@ -10,6 +10,7 @@
 
   <artifactId>godmode-patterns-tests</artifactId>
   <name>godmode-patterns-tests</name>
+  <description>The tests that compile and run the generated code</description>
 
   <properties>
     <module.name>godmode.patterns.tests</module.name>

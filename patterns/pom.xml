@@ -10,6 +10,7 @@
 
   <artifactId>godmode-patterns</artifactId>
   <name>godmode-patterns</name>
+  <description>The code generator and its templates</description>
 
   <properties>
     <module.name>godmode.patterns</module.name>

@@ -10,6 +10,7 @@
 
   <artifactId>godmode-record</artifactId>
   <name>godmode-record</name>
+  <description>The files that godmode keeps in a repository: design records, answers, configuration and baseline</description>
 
   <properties>
     <module.name>godmode.record</module.name>

@@ -10,6 +10,7 @@
 
   <artifactId>godmode-reproduce</artifactId>
   <name>godmode-reproduce</name>
+  <description>The scenarios that try findings on real servers</description>
 
   <properties>
     <module.name>godmode.reproduce</module.name>

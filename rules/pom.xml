@@ -10,6 +10,7 @@
 
   <artifactId>godmode-rules</artifactId>
   <name>godmode-rules</name>
+  <description>The rules that are written in Java, which turn facts into findings</description>
 
   <properties>
     <module.name>godmode.rules</module.name>

@@ -10,6 +10,7 @@
 
   <artifactId>godmode-samples</artifactId>
   <name>godmode-samples</name>
+  <description>Example repositories, and the end-to-end tests</description>
 
   <properties>
     <module.name>godmode.samples</module.name>

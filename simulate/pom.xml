@@ -10,6 +10,7 @@
 
   <artifactId>godmode-simulate</artifactId>
   <name>godmode-simulate</name>
+  <description>The model checker (check), which finds counterexamples, and the simulator (timed), which runs protocols under faults</description>
 
   <properties>
     <module.name>godmode.simulate</module.name>

@@ -10,6 +10,7 @@
 
   <artifactId>godmode-templates</artifactId>
   <name>godmode-templates</name>
+  <description>The writers of reports and documents</description>
 
   <properties>
     <module.name>godmode.templates</module.name>
