@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a fuzzer that watches coverage, such as Jazzer, runs outside of the gate; CONTRIBUTING.md
- * says how. The first byte says which file the others are the text of.
+ * What a fuzzer that watches coverage, such as Jazzer, runs outside of the gate; dev/README.md says
+ * how. The first byte says which file the others are the text of.
  */
 public final class FuzzTarget {
   private static final TechnologyLookup KNOWN = Catalog.load();
