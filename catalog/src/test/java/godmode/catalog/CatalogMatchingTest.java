@@ -55,7 +55,7 @@ class CatalogMatchingTest {
         "registry.k8s.io/ingress-nginx/controller:v1.10.0, ingress-nginx",
         "otel/opentelemetry-collector-contrib:0.157.0@sha256:f2f0, otel-collector",
       })
-  void an_image_runs(String image, String id) {
+  void recognizes_a_technology_by_its_image(String image, String id) {
     assertThat(KNOWN.byImage(image).map(Technology::id)).contains(id);
   }
 
@@ -80,7 +80,7 @@ class CatalogMatchingTest {
     "bitnami/pgbouncer:1, pgbouncer",
     "locustio/locust, locust"
   })
-  void what_only_serves_a_product_is_a_technology_of_its_own(String image, String id) {
+  void companion_tools_of_a_product_are_separate_technologies(String image, String id) {
     assertThat(KNOWN.byImage(image).map(Technology::id)).contains(id);
   }
 
@@ -123,7 +123,7 @@ class CatalogMatchingTest {
     "acme/loadgenerator:v1, [SERVER WEAK load-generator */loadgenerator]",
     "acme/orders, []"
   })
-  void a_name_is_only_a_hint(String image, String hints) {
+  void a_matching_image_name_is_only_a_hint(String image, String hints) {
     assertThat(text(KNOWN.byImageName(image))).hasToString(hints);
   }
 
@@ -143,14 +143,14 @@ class CatalogMatchingTest {
     "jdbc:cockroachdb://db/orders, cockroachdb",
     "jdbc:yugabytedb://db/orders, yugabytedb"
   })
-  void an_address_reveals(String value, String id) {
+  void recognizes_a_technology_by_its_url_scheme(String value, String id) {
     assertThat(KNOWN.byUrlScheme(value).map(Technology::id)).contains(id);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"http://orders:8080", "jdbc:tc:postgresql:16://x", "redis", "see redis://x", ""})
-  void an_address_reveals_nothing(String value) {
+  void other_urls_match_no_technology(String value) {
     assertThat(KNOWN.byUrlScheme(value)).isEmpty();
   }
 
@@ -174,12 +174,12 @@ class CatalogMatchingTest {
     "CASSANDRA_SEEDS, '[CLIENT STRONG cassandra CASSANDRA_SEEDS]'",
     "JAVA_OPTS, []"
   })
-  void a_variable_reveals_a_side(String name, String matches) {
+  void an_environment_variable_identifies_a_server_or_a_client(String name, String matches) {
     assertThat(text(KNOWN.byEnvironmentVariable(name))).hasToString(matches);
   }
 
   @Test
-  void a_variable_may_make_a_server_of_one_and_a_client_of_another() {
+  void one_variable_can_match_a_server_and_a_client_of_different_technologies() {
     assertThat(text(KNOWN.byEnvironmentVariable("KAFKA_ZOOKEEPER_CONNECT")))
         .containsExactly(
             "SERVER STRONG kafka KAFKA_ZOOKEEPER_CONNECT",
@@ -194,12 +194,12 @@ class CatalogMatchingTest {
     "io.fabric8:kubernetes-client, []",
     "acme:orders, []"
   })
-  void a_dependency_reveals(String coordinate, String matches) {
+  void recognizes_a_technology_by_a_maven_dependency(String coordinate, String matches) {
     assertThat(text(KNOWN.byDependency(PackageEcosystem.MAVEN, coordinate))).hasToString(matches);
   }
 
   @Test
-  void a_dependency_can_turn_the_application_into_the_technology() {
+  void a_server_dependency_or_annotation_marks_the_application_as_that_server() {
     String starter = "org.springframework.cloud:spring-cloud-starter-netflix-eureka-";
     assertThat(text(KNOWN.byDependency(PackageEcosystem.MAVEN, starter + "server")))
         .containsExactly("SERVER STRONG eureka " + starter + "server");
@@ -210,7 +210,7 @@ class CatalogMatchingTest {
   }
 
   @Test
-  void configuration_keys_bind_relaxed_and_may_need_a_value() {
+  void configuration_keys_use_relaxed_binding_and_may_require_a_value() {
     assertThat(text(KNOWN.byConfigurationKey("spring.kafka.bootstrapServers")))
         .containsExactly("CLIENT STRONG kafka spring.kafka.*");
     assertThat(text(KNOWN.byConfigurationKey("spring.cloud.config.server.git.uri")))
@@ -223,7 +223,7 @@ class CatalogMatchingTest {
   }
 
   @Test
-  void files_resources_and_imports_reveal() {
+  void recognizes_technologies_by_file_name_resource_kind_and_import() {
     assertThat(text(KNOWN.byFileName("deploy/zoo.cfg")))
         .containsExactly("SERVER STRONG zookeeper zoo.cfg");
     assertThat(text(KNOWN.byFileName("kraft/server.properties")))

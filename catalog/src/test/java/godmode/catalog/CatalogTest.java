@@ -53,7 +53,7 @@ class CatalogTest {
       """;
 
   @Test
-  void every_file_is_a_technology_of_the_same_name() throws IOException {
+  void each_file_is_named_after_its_technology() throws IOException {
     List<String> files;
     try (var listed = Files.list(FOLDER)) {
       files =
@@ -67,7 +67,7 @@ class CatalogTest {
   }
 
   @Test
-  void the_keys_of_every_file_are_in_the_order_of_the_readme() throws IOException {
+  void the_keys_of_every_file_follow_the_order_in_the_readme() throws IOException {
     List<String> order = keysInReadme("## The keys of a product, in order");
     List<String> fingerprints = keysInReadme("## Fingerprints");
     assertThat(order).hasSizeGreaterThan(15);
@@ -113,7 +113,7 @@ class CatalogTest {
   }
 
   @Test
-  void every_component_type_of_infrastructure_is_reached() {
+  void the_catalog_covers_every_component_type_except_user() {
     Set<ComponentType> reached =
         KNOWN.all().stream()
             .map(Technology::type)
@@ -122,7 +122,7 @@ class CatalogTest {
   }
 
   @Test
-  void what_keeps_state_by_type_says_so_or_why_not() {
+  void technologies_of_a_stateful_type_are_stateful_except_for_known_cases() {
     assertThat(
             KNOWN.all().stream()
                 .filter(t -> t.type().keepsState() && !t.stateful())
@@ -131,7 +131,7 @@ class CatalogTest {
   }
 
   @Test
-  void every_technology_can_be_recognised_and_has_something_to_read() {
+  void every_technology_has_a_fingerprint_and_a_source_or_remark() {
     for (Technology technology : KNOWN.all()) {
       assertThat(technology.fingerprints()).as(technology.id()).isNotEqualTo(empty());
       assertThat(technology.sources().size() + technology.remarks().size())
@@ -141,7 +141,7 @@ class CatalogTest {
   }
 
   @Test
-  void settings_say_what_our_vocabulary_has() {
+  void settings_map_only_to_known_attributes() {
     Set<String> said = new TreeSet<>();
     KNOWN.all().stream()
         .flatMap(technology -> technology.settings().stream())
@@ -150,7 +150,7 @@ class CatalogTest {
   }
 
   @Test
-  void clues_are_patterns_and_say_what_our_vocabulary_has() {
+  void fact_extraction_patterns_are_valid_and_use_known_attributes() {
     List<FactExtractionPattern> clues =
         KNOWN.all().stream().flatMap(one -> one.spelling().patterns().stream()).toList();
     assertThat(clues).isNotEmpty();
@@ -176,7 +176,7 @@ class CatalogTest {
   }
 
   @Test
-  void facts_arrive_with_their_source() {
+  void loaded_facts_include_their_provenance() {
     Technology kafka = KNOWN.byId("kafka").orElseThrow();
     assertThat(kafka.type()).isEqualTo(ComponentType.BROKER);
     assertThat(kafka.cap().orElseThrow().stance()).isEqualTo(CapClass.CP);
@@ -197,7 +197,7 @@ class CatalogTest {
   }
 
   @Test
-  void an_heir_takes_what_it_does_not_say_and_keeps_its_own_fingerprints() {
+  void a_derived_technology_inherits_missing_fields_but_not_fingerprints() {
     Technology redis = KNOWN.byId("redis").orElseThrow();
     Technology valkey = KNOWN.byId("valkey").orElseThrow();
     assertThat(valkey.settings()).isEqualTo(redis.settings()).isNotEmpty();
@@ -211,7 +211,7 @@ class CatalogTest {
   }
 
   @Test
-  void the_catalog_is_the_same_from_a_jar(@TempDir Path folder) throws IOException {
+  void the_catalog_loads_identically_from_a_jar(@TempDir Path folder) throws IOException {
     Path jar = folder.resolve("catalog.jar");
     try (OutputStream out = Files.newOutputStream(jar);
         JarOutputStream zip = new JarOutputStream(out)) {
@@ -227,7 +227,7 @@ class CatalogTest {
   }
 
   @Test
-  void the_parsed_file_says_what_all_others_say(@TempDir Path folder) throws IOException {
+  void the_preparsed_file_matches_the_source_files(@TempDir Path folder) throws IOException {
     PreparsedCatalogFiles.main(new String[] {folder.toString()});
 
     Map<String, Map<String, Map<String, Object>>> parsed =
@@ -245,23 +245,23 @@ class CatalogTest {
   }
 
   @Test
-  void refuses_a_key_twice() {
+  void rejects_a_duplicate_key() {
     assertRefused(MINIMAL + "name: Shop\n", "name");
     assertRefused(MINIMAL + "cap: {stance: cp, stance: ap}\n", "stance");
   }
 
   @Test
-  void refuses_a_fact_without_source_or_mark() {
+  void rejects_a_fact_without_a_source_or_an_unverified_mark() {
     assertRefused(MINIMAL + "cap: {stance: cp}\n", "needs a source or the mark 'unverified'");
   }
 
   @Test
-  void refuses_a_word_it_does_not_know() {
+  void rejects_an_unknown_value() {
     assertRefused(MINIMAL.replace("type: database", "type: shelf"), "'type' is 'shelf'");
   }
 
   @Test
-  void refuses_an_heir_without_parent() {
+  void rejects_a_derived_technology_whose_parent_is_missing() {
     assertRefused(MINIMAL + "extends: market\n", "extends 'market'");
   }
 

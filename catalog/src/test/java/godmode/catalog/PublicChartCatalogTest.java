@@ -35,7 +35,7 @@ class PublicChartCatalogTest {
   }
 
   @Test
-  void each_runs_a_technology_of_the_catalog_and_names_what_was_read() throws IOException {
+  void every_chart_refers_to_a_known_technology_and_cites_its_sources() throws IOException {
     for (PublicChart chart : all()) {
       String name = chart.publisher() + "/" + chart.name();
       chart.technology().ifPresent(id -> assertThat(KNOWN.byId(id)).as(name).isPresent());
@@ -47,7 +47,7 @@ class PublicChartCatalogTest {
 
   /** A version of which nobody knows how many members it has says so in words. */
   @Test
-  void the_version_that_was_read_has_a_default_for_each_number_and_switch() throws IOException {
+  void the_documented_chart_version_has_defaults_for_all_counts_and_switches() throws IOException {
     Set<String> open = new TreeSet<>();
     int numbers = 0;
     for (PublicChart chart : all()) {
@@ -71,7 +71,7 @@ class PublicChartCatalogTest {
   }
 
   @Test
-  void settings_are_those_of_the_technology() throws IOException {
+  void chart_settings_exist_in_the_charts_technology() throws IOException {
     for (PublicChart chart : all()) {
       for (String setting : chart.settings().values()) {
         Technology technology = KNOWN.byId(chart.technology().orElseThrow()).orElseThrow();
@@ -81,7 +81,7 @@ class PublicChartCatalogTest {
   }
 
   @Test
-  void defaults_belong_to_versions() {
+  void defaults_depend_on_the_chart_version() {
     PublicChart kafka = KNOWN.charts("kafka").get(0);
 
     assertThat(kafka.defaultAt("replicaCount", ChartVersion.of("23.9.9"))).contains("1");
@@ -92,13 +92,13 @@ class PublicChartCatalogTest {
   }
 
   @Test
-  void names_that_no_file_has_are_charts_nobody_described() {
+  void an_unknown_chart_name_returns_no_charts() {
     assertThat(KNOWN.charts("shop")).isEmpty();
     assertThat(KNOWN.charts("../technologies/redis")).isEmpty();
   }
 
   @Test
-  void a_wrong_key_is_named() {
+  void the_error_names_an_invalid_key() {
     assertThatThrownBy(
             () -> PublicChartCatalog.read("shop", "acme: {read: 1.0.0, source: x, repositry: y}"))
         .hasMessage("'acme.repositry' is no key we know");

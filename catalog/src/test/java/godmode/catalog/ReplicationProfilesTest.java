@@ -37,7 +37,7 @@ class ReplicationProfilesTest {
   }
 
   @Test
-  void every_exception_of_an_unmodelled_setting_names_something_that_is_read() {
+  void exceptions_of_unmodelled_settings_refer_to_known_attributes_or_settings() {
     List<String> names = new ArrayList<>();
     for (Technology technology : Catalog.load().all()) {
       SettingNameIndex settings = SettingNameIndex.of(technology);

@@ -26,7 +26,7 @@ class UpgradeGuidesTest {
 
   @ParameterizedTest
   @MethodSource("products")
-  void a_guide_names_only_what_exists(String product) {
+  void an_upgrade_guide_refers_only_to_known_products_facts_and_charts(String product) {
     TechnologyLookup catalog = Catalog.load();
     assertThat(catalog.byId(product)).isPresent();
     UpgradeGuide guide = UpgradeGuides.bundled().of(product).orElseThrow();

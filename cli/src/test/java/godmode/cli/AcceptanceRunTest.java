@@ -28,7 +28,7 @@ class AcceptanceRunTest {
   @TempDir private Path folder;
 
   @BeforeEach
-  void code_of_two_services() throws IOException {
+  void write_code_for_two_services() throws IOException {
     new Repository(folder).withCode("", "orders", "billing");
     new Repository(folder).withCode("deploy/", "orders", "billing");
   }
@@ -49,7 +49,7 @@ class AcceptanceRunTest {
   }
 
   @Test
-  void a_comment_above_the_line_or_beside_it_accepts() throws IOException {
+  void a_comment_above_or_on_the_line_accepts_the_finding() throws IOException {
     assertThat(rules(run("", ""))).contains("shared-database");
     assertThat(rules(run("\n      # godmode:accept shared-database because one team\n", "")))
         .doesNotContain("shared-database");
@@ -58,7 +58,7 @@ class AcceptanceRunTest {
   }
 
   @Test
-  void other_rules_and_other_lines_stay() throws IOException {
+  void a_comment_does_not_accept_other_rules_or_other_lines() throws IOException {
     assertThat(rules(run("\n      # godmode:accept single-copy because one team\n", "")))
         .contains("shared-database");
     Repository.Run elsewhere =
@@ -71,14 +71,14 @@ class AcceptanceRunTest {
   }
 
   @Test
-  void it_ends_with_its_day() throws IOException {
+  void an_acceptance_expires_after_its_until_date() throws IOException {
     String until = "\n      # godmode:accept shared-database until %s because one team\n";
     assertThat(rules(run(until.formatted("2026-11-21"), ""))).doesNotContain("shared-database");
     assertThat(rules(run(until.formatted("2026-11-20"), ""))).contains("shared-database");
   }
 
   @Test
-  void a_comment_that_accepts_nothing_says_why() throws IOException {
+  void an_invalid_acceptance_comment_is_reported_with_the_reason() throws IOException {
     assertThat(run("\n      # godmode:accept shared-database\n", "").err())
         .contains("compose.yaml:6: this accepts nothing; write '# godmode:accept RULE because …'");
     assertThat(run("\n      # godmode:accept shared-databse because x\n", "").err())
@@ -88,7 +88,7 @@ class AcceptanceRunTest {
   }
 
   @Test
-  void what_is_absent_is_accepted_in_the_file_of_acceptances() throws IOException {
+  void the_acceptances_file_can_accept_a_finding_about_a_missing_setting() throws IOException {
     String volatileDb =
         SHARED.formatted("", "").replace(", volumes: [\"pg:/var/lib/postgresql/data\"]", "")
             + "  files: {image: minio/minio, command: server /data, volumes: [\"files:/data\"]}\n";
@@ -111,7 +111,7 @@ class AcceptanceRunTest {
   }
 
   @Test
-  void the_file_is_named_as_people_name_files() throws IOException {
+  void the_path_of_an_acceptance_may_be_a_file_a_folder_or_a_glob() throws IOException {
     Repository shop = new Repository(folder).with("deploy/compose.yaml", SHARED.formatted("", ""));
     for (String path :
         List.of("deploy/compose.yaml", "./deploy/compose.yaml", "deploy/", "**/compose*.yaml")) {
@@ -123,7 +123,7 @@ class AcceptanceRunTest {
   }
 
   @Test
-  void a_file_that_the_finding_does_not_point_at_is_told() throws IOException {
+  void warns_when_the_path_of_an_acceptance_does_not_match_the_finding() throws IOException {
     Repository shop = new Repository(folder).with("compose.yaml", SHARED.formatted("", ""));
     Repository.Run run = accepting(shop, "docker-compose.yml");
 

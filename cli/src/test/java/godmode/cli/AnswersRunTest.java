@@ -51,7 +51,7 @@ class AnswersRunTest {
   }
 
   @Test
-  void what_nobody_knows_is_the_safe_value_and_an_open_risk_and_stays_so() throws IOException {
+  void dont_know_records_the_safe_value_as_an_assumption_that_persists() throws IOException {
     Repository shop = shop();
     String answers =
         GATE
@@ -81,7 +81,7 @@ class AnswersRunTest {
   }
 
   @Test
-  void cap_cannot_be_left_to_a_safe_value() throws IOException {
+  void dont_know_is_rejected_for_cap_decisions() throws IOException {
     Repository shop = shop();
 
     Repository.Run file = answering(shop, "data: {records: {reads: dont-know}}\n");
@@ -101,7 +101,7 @@ class AnswersRunTest {
   }
 
   @Test
-  void where_nothing_is_asked_nothing_is_assumed_and_that_is_said() throws IOException {
+  void dont_know_for_a_question_that_is_not_asked_prints_a_notice() throws IOException {
     Repository.Run run =
         answering(shop(), GATE + "clocks: {synchronised: dont-know}\n", "--dry-run");
 
@@ -110,7 +110,7 @@ class AnswersRunTest {
   }
 
   @Test
-  void a_field_that_does_not_exist_is_no_better_known() throws IOException {
+  void dont_know_for_an_unknown_field_is_a_usage_error() throws IOException {
     Repository.Run run = shop().design("--set", "load.sise=dont-know", "--no-input");
 
     assertThat(run.code()).isEqualTo(2);
@@ -118,8 +118,7 @@ class AnswersRunTest {
   }
 
   @Test
-  void without_a_person_whatever_the_interview_would_ask_is_open_until_it_is_said()
-      throws IOException {
+  void a_noninteractive_run_lists_unanswered_questions_as_open() throws IOException {
     Repository shop = shop();
     String decided =
         GATE
@@ -160,7 +159,7 @@ class AnswersRunTest {
   }
 
   @Test
-  void an_answers_file_keeps_its_failure_modes_and_none_is_made_up() throws IOException {
+  void failure_modes_from_an_answers_file_are_recorded_and_none_are_invented() throws IOException {
     Repository shop = shop();
 
     answering(
@@ -181,7 +180,7 @@ class AnswersRunTest {
   }
 
   @Test
-  void a_record_of_the_first_version_is_taken_over_with_its_comments() throws IOException {
+  void a_version_1_record_is_migrated_with_its_comments() throws IOException {
     Repository shop = shop();
     answering(shop, GATE);
     String now = shop.text(RECORD);

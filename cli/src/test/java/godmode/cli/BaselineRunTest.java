@@ -38,7 +38,7 @@ class BaselineRunTest {
   private String[] baseline;
 
   @BeforeEach
-  void a_repository_with_findings() throws IOException {
+  void create_a_repository_with_findings() throws IOException {
     shop =
         new Repository(folder).withCode("", "orders", "billing").with("compose.yaml", TWO_VOTERS);
     baseline = new String[] {"--baseline", shop.path(".godmode/baseline.json").toString()};
@@ -53,7 +53,7 @@ class BaselineRunTest {
   }
 
   @Test
-  void it_is_red_before_and_green_after_the_baseline_is_made() throws IOException {
+  void the_check_fails_before_the_baseline_is_written_and_passes_after() throws IOException {
     assertThat(shop.validate().code()).isEqualTo(1);
     Repository.Run made = shop.validate("--write-baseline");
 
@@ -70,7 +70,7 @@ class BaselineRunTest {
   }
 
   @Test
-  void moved_lines_are_no_news_and_a_new_defect_is_exactly_one() throws IOException {
+  void moved_lines_are_not_new_and_a_new_defect_adds_one_finding() throws IOException {
     made();
     shop.with("compose.yaml", "# a line\n".repeat(50) + TWO_VOTERS + SHARED);
 
@@ -97,7 +97,7 @@ class BaselineRunTest {
   }
 
   @Test
-  void what_is_repaired_leaves_the_baseline_with_a_design_and_not_with_a_check()
+  void a_design_run_removes_resolved_findings_from_the_baseline_but_a_check_does_not()
       throws IOException {
     shop.with("compose.yaml", TWO_VOTERS + SHARED);
     made();
@@ -131,7 +131,7 @@ class BaselineRunTest {
   }
 
   @Test
-  void nothing_leaves_the_baseline_while_more_than_before_is_unread() throws IOException {
+  void the_baseline_is_not_pruned_while_more_files_than_before_are_unreadable() throws IOException {
     shop.with("compose.yaml", TWO_VOTERS + SHARED);
     made();
     String before = entries();
@@ -143,7 +143,7 @@ class BaselineRunTest {
   }
 
   @Test
-  void a_run_without_the_flag_never_lets_it_grow() throws IOException {
+  void the_baseline_grows_only_with_write_baseline() throws IOException {
     made();
     String before = entries();
     shop.with("compose.yaml", TWO_VOTERS + SHARED);
@@ -153,7 +153,7 @@ class BaselineRunTest {
   }
 
   @Test
-  void ci_makes_no_baseline() {
+  void the_baseline_is_not_written_in_ci() {
     Repository.Run refused = shop.validateInCi("--write-baseline");
 
     assertThat(refused.code()).isEqualTo(2);
@@ -173,7 +173,7 @@ class BaselineRunTest {
   }
 
   @Test
-  void several_formats_go_to_files_in_folders_that_are_made() throws IOException {
+  void writes_several_formats_to_files_and_creates_their_folders() throws IOException {
     Repository.Run run =
         shop.validate(
             "--format", "json",

@@ -32,7 +32,7 @@ class BuildOriginTest {
     "clones/godmode, ''",
     "'', ''"
   })
-  void jobs_run_this_build_if_other_machines_can_fetch_it(
+  void jobs_use_this_build_if_other_machines_can_fetch_it(
       String remote, String address, @TempDir Path folder) throws IOException {
     Path file =
         Files.writeString(folder.resolve("origin"), "repository=" + remote + "\ncommit=" + COMMIT);

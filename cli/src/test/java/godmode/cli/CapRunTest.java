@@ -59,7 +59,7 @@ class CapRunTest {
   }
 
   @Test
-  void corrections_of_the_map_hold_for_every_later_review() throws IOException {
+  void topology_corrections_persist_in_later_reviews() throws IOException {
     Repository shop = shop();
 
     cap(
@@ -80,7 +80,7 @@ class CapRunTest {
   }
 
   @Test
-  void a_need_that_the_files_break_fails_the_run_and_keeps_its_reason() throws IOException {
+  void an_unmet_requirement_fails_the_run_and_its_reason_is_recorded() throws IOException {
     Repository shop = shop();
 
     TypedSession ran = cap(shop, "merge db-alias db\r\r\ronce\ran order is money\r");
@@ -98,7 +98,7 @@ class CapRunTest {
   }
 
   @Test
-  void going_back_from_the_first_question_shows_the_map_again() throws IOException {
+  void going_back_from_the_first_question_shows_the_topology_again() throws IOException {
     Repository shop = shop();
 
     cap(shop, "\r<\rremove old-cache\r\r");

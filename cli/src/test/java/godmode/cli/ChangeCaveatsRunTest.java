@@ -47,7 +47,7 @@ class ChangeCaveatsRunTest {
   }
 
   @Test
-  void a_guess_that_lowers_a_severity_is_named_with_the_way_to_override_it() throws Exception {
+  void a_severity_lowered_by_a_guess_is_reported_with_how_to_override_it() throws Exception {
     Repository shop = withoutVolume(FOR_DEVELOPERS, "schema: 1\nregressions: error\n");
     String note = "because a comment in compose.yaml suggests that it is not production";
 
@@ -61,7 +61,7 @@ class ChangeCaveatsRunTest {
   }
 
   @Test
-  void the_configuration_overrules_a_guess_that_leaves_it_no_production() throws Exception {
+  void configured_production_environments_override_a_development_guess() throws Exception {
     Repository.Run run =
         withoutVolume(FOR_DEVELOPERS, "schema: 1\nregressions: error\nproduction: [default]\n")
             .validate("--since", "HEAD");
@@ -71,8 +71,7 @@ class ChangeCaveatsRunTest {
   }
 
   @Test
-  void a_file_that_its_comment_also_offers_for_production_is_not_for_development()
-      throws Exception {
+  void a_file_whose_comment_also_mentions_production_is_not_development_only() throws Exception {
     String comment =
         """
         # This file is suitable for production on one host.
@@ -130,7 +129,7 @@ class ChangeCaveatsRunTest {
   }
 
   @Test
-  void a_store_in_a_file_that_became_unreadable_is_not_said_to_be_removed() throws Exception {
+  void a_store_in_a_file_that_became_unreadable_is_not_reported_as_removed() throws Exception {
     Repository shop =
         committed(
                 "compose.yaml",

@@ -63,7 +63,7 @@ class ChangesRunTest {
   }
 
   @Test
-  void a_change_that_loses_data_comes_first_and_is_a_warning() throws Exception {
+  void a_change_that_loses_data_is_listed_first_as_a_warning() throws Exception {
     Repository.Run run = withoutVolume().validate("--since", "HEAD");
 
     assertThat(run.code()).isZero();
@@ -74,7 +74,7 @@ class ChangesRunTest {
   }
 
   @Test
-  void it_fails_with_the_configuration_that_init_writes_until_it_is_accepted() throws Exception {
+  void the_change_fails_with_the_init_configuration_until_it_is_accepted() throws Exception {
     Repository shop = committed("compose.yaml", DATABASE + VOLUME);
     shop.command("init");
     shop.with("compose.yaml", DATABASE);
@@ -112,7 +112,7 @@ class ChangesRunTest {
   }
 
   @Test
-  void a_smaller_margin_is_shown_at_the_changed_line_and_is_no_finding() throws Exception {
+  void a_smaller_margin_is_shown_at_the_changed_line_and_is_not_a_finding() throws Exception {
     Repository shop = committed("etcd.yaml", etcd(5)).with("etcd.yaml", etcd(3));
 
     Map<String, Object> json =
@@ -125,7 +125,7 @@ class ChangesRunTest {
   }
 
   @Test
-  void a_repair_is_better_and_a_comment_is_no_change() throws Exception {
+  void a_fix_is_reported_as_an_improvement_and_a_comment_as_no_change() throws Exception {
     Repository shop = committed("compose.yaml", DATABASE);
 
     assertThat(shop.with("compose.yaml", DATABASE + VOLUME).validate("--since", "HEAD").out())

@@ -123,7 +123,8 @@ class ChartDownloadRunTest extends DownloadFixture {
   }
 
   @Test
-  void a_default_of_the_chart_is_reported_at_the_reference_and_never_edited() throws IOException {
+  void a_finding_about_a_chart_default_points_at_the_chart_reference_and_has_no_edit()
+      throws IOException {
     byte[] archive = publish("1.0.0", 3);
     release("1.0.0", "note: none");
     download();
@@ -161,7 +162,7 @@ class ChartDownloadRunTest extends DownloadFixture {
   }
 
   @Test
-  void a_dependency_of_an_own_chart_takes_its_locked_version_and_its_values() throws IOException {
+  void a_dependency_of_a_local_chart_uses_its_locked_version_and_its_values() throws IOException {
     publish("1.2.0", 2);
     String dependency = "dependencies: [{name: events, version: '%s', repository: '%s/charts'}]\n";
     shop.with("Chart.yaml", "name: shop\n" + dependency.formatted("1.x", server.url()))
@@ -174,7 +175,7 @@ class ChartDownloadRunTest extends DownloadFixture {
   }
 
   @Test
-  void a_chart_that_a_download_releases_needs_its_own_host_allowed() throws IOException {
+  void a_chart_referenced_by_a_downloaded_chart_needs_its_host_allowed() throws IOException {
     String application =
         "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: inner},"
             + " spec: {source: {chart: '%s/events-2.0.0.tgz'}}}";
@@ -197,7 +198,7 @@ class ChartDownloadRunTest extends DownloadFixture {
   }
 
   @Test
-  void an_item_that_the_cache_lacks_or_has_altered_is_not_checked() throws IOException {
+  void a_missing_or_modified_cache_entry_is_listed_as_not_checked() throws IOException {
     publish("1.0.0", 3);
     release("1.0.0", "note: none");
     download();
@@ -213,7 +214,7 @@ class ChartDownloadRunTest extends DownloadFixture {
   }
 
   @Test
-  void the_catalog_does_not_stand_in_for_a_locked_chart() throws IOException {
+  void the_catalog_is_not_used_in_place_of_a_locked_chart() throws IOException {
     String repository = "oci://registry-1.docker.io/bitnamicharts";
     shop.with(
         "Chart.yaml",
@@ -258,7 +259,8 @@ class ChartDownloadRunTest extends DownloadFixture {
 
   @ParameterizedTest
   @CsvSource({"y, 0", "n, 1"})
-  void a_person_is_shown_the_hosts_and_asked(String answer, int code) throws IOException {
+  void an_interactive_run_lists_the_hosts_and_asks_for_consent(String answer, int code)
+      throws IOException {
     publish("1.0.0", 2);
     release("1.0.0", "note: none");
     PrintWriter unread = new PrintWriter(new StringWriter());

@@ -79,7 +79,7 @@ class CiFilesTest {
   }
 
   @Test
-  void the_action_asks_only_for_what_we_have(@TempDir Path folder) throws Exception {
+  void the_action_has_valid_scripts_and_references(@TempDir Path folder) throws Exception {
     String text = Files.readString(ROOT.resolve("action.yml"));
     Object action = yaml(text);
     assertThat(text(action, "runs", "using")).isEqualTo("composite");
@@ -118,7 +118,7 @@ class CiFilesTest {
   }
 
   @Test
-  void the_command_line_of_the_action_is_ours() throws IOException {
+  void the_cli_accepts_the_command_line_of_the_action() throws IOException {
     List<String> words = new ArrayList<>();
     Matcher array =
         Pattern.compile("args\\+?=\\((.*)\\)")
@@ -150,7 +150,7 @@ class CiFilesTest {
   }
 
   @Test
-  void both_jobs_download_both_revisions_and_go_on_if_an_item_fails(@TempDir Path folder)
+  void both_jobs_download_both_revisions_and_continue_if_a_download_fails(@TempDir Path folder)
       throws Exception {
     String hosts = "*.example.com,charts.example.org";
     List<String> expected = List.of("download", ".", "--no-input", "--allow-host", hosts);
@@ -184,7 +184,7 @@ class CiFilesTest {
   }
 
   @Test
-  void the_hook_of_pre_commit_is_ours() throws IOException {
+  void the_pre_commit_hook_is_valid_and_matches_the_relevant_files() throws IOException {
     Object hooks = yaml(Files.readString(ROOT.resolve(".pre-commit-hooks.yaml")));
     assertThat((List<?>) hooks).hasSize(2);
     assertThat(text(hooks, 0, "id")).isEqualTo("godmode");
@@ -212,7 +212,7 @@ class CiFilesTest {
   }
 
   @Test
-  void what_init_writes_is_well_formed_and_ours(@TempDir Path folder) throws Exception {
+  void init_writes_well_formed_ci_files_with_valid_commands(@TempDir Path folder) throws Exception {
     Repository shop =
         new Repository(folder)
             .with("compose.yaml", "name: shop\nservices: {db: {image: 'postgres:17'}}\n")

@@ -84,7 +84,7 @@ class CiJobsTest {
   }
 
   @Test
-  void the_name_of_the_folder_stays_text() throws Exception {
+  void the_folder_name_is_escaped() throws Exception {
     Git.init().setDirectory(folder.toFile()).call().close();
     String name = "it's ${{ github.token }}: @STAGE@ #1";
     Repository top =

@@ -38,7 +38,7 @@ class CompletionTest {
   }
 
   @Test
-  void zsh_takes_the_script_of_bash() throws IOException {
+  void zsh_uses_the_bash_completion_script() throws IOException {
     assertThat(printed("zsh")).isEqualTo(printed("bash")).contains("bashcompinit");
   }
 

@@ -36,7 +36,7 @@ class DeliveriesRunTest {
   }
 
   @Test
-  void reports_for_people_have_a_row_for_each_path() throws Exception {
+  void human_readable_reports_have_a_row_for_each_path() throws Exception {
     Repository shop = shop();
     String path = "? → default → jobs";
     String reason = "lost if jobs stops during the work";

@@ -66,7 +66,7 @@ class EqualityRunTest {
    */
   @ParameterizedTest
   @CsvSource({"config-store, OPEN QUESTIONS, WITHHELD", "shop, NEEDS REVISION, NEEDS REVISION"})
-  void a_sample_comes_to_the_same_design_at_the_terminal_and_by_files(
+  void the_interview_and_an_answers_file_produce_the_same_design(
       String sample, String verdict, String withExamples) throws IOException {
     Repository typed = bare(sample, "typed");
     TypedSession session = TypedSession.on("xterm", "\r".repeat(80), typed, "--system", sample);

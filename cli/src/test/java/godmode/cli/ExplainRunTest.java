@@ -12,7 +12,7 @@ class ExplainRunTest {
   @TempDir private Path folder;
 
   @BeforeEach
-  void a_repository() throws IOException {
+  void create_a_repository() throws IOException {
     new Repository(folder)
         .with(
             "compose.yaml",
@@ -42,7 +42,7 @@ class ExplainRunTest {
   }
 
   @Test
-  void an_unknown_component_is_refused_with_the_checked_ones() {
+  void an_unknown_component_is_rejected_with_a_list_of_the_checked_components() {
     Repository.Run absent = explained("volatile-store", "cache");
 
     assertThat(absent.code()).isEqualTo(2);

@@ -68,7 +68,8 @@ class FailuresRunTest {
   }
 
   @Test
-  void a_validation_without_a_design_ends_with_what_it_established() throws IOException {
+  void validation_without_a_design_record_ends_with_a_summary_of_checked_stores()
+      throws IOException {
     String cluster =
         IntStream.rangeClosed(1, 3)
             .mapToObj(

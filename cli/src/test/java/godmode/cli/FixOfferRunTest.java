@@ -52,7 +52,7 @@ class FixOfferRunTest {
   }
 
   @Test
-  void yes_shows_the_edits_and_writes_none_that_is_not_accepted() throws IOException {
+  void yes_shows_the_edits_and_writes_only_accepted_ones() throws IOException {
     Repository shop = shop();
 
     String screen = interview(shop, "y\n", "n\n");

@@ -53,8 +53,7 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void a_renamed_function_keeps_its_decisions_and_a_dropped_one_leaves_the_record()
-      throws IOException {
+  void renaming_a_function_keeps_its_decisions_and_dropping_it_removes_them() throws IOException {
     Repository shop = shop().with(RECORD, TWO_FUNCTIONS);
     typing(ENTERS, shop);
 
@@ -67,7 +66,7 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void a_rejected_fix_leaves_the_reports_and_its_reason_stays_in_the_record() throws IOException {
+  void a_rejected_fix_is_omitted_from_reports_and_its_reason_is_recorded() throws IOException {
     Repository shop = shop().with(RECORD, TWO_FUNCTIONS);
     String first = typing(ENTERS, shop, "--dry-run").everything();
     int questions = first.split("\\[\\d of ", -1).length - 1;
@@ -153,7 +152,7 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void enter_claims_nothing_about_backups_and_connections_and_fails_no_later_run()
+  void accepting_defaults_records_no_backups_or_dependencies_and_later_runs_pass()
       throws IOException {
     Repository shop = shop();
 
@@ -210,7 +209,8 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void a_second_function_on_a_service_leaves_the_first_and_its_decisions() throws IOException {
+  void adding_a_second_function_to_a_service_keeps_the_first_and_its_decisions()
+      throws IOException {
     Repository shop =
         shop().with(RECORD, "schema: 1\nfunctions:\n  order: {covers: [orders], may-lose: true}\n");
 
@@ -243,7 +243,7 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void the_map_warns_once_about_its_own_deployment_and_shortens_no_name() throws IOException {
+  void the_topology_warns_once_about_its_deployment_and_truncates_no_name() throws IOException {
     String service = "orders-of-the-customers-in-all-regions-of-the-world";
     String services =
         """
@@ -273,8 +273,7 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void the_last_screen_counts_requirements_alike_and_names_a_step_that_meets_them()
-      throws IOException {
+  void the_last_screen_counts_unmet_requirements_consistently_and_names_a_fix() throws IOException {
     Repository shop = shop().with(RECORD, "schema: 1\nfunctions:\n  find: {covers: [reports]}\n");
 
     TypedSession ran = typing("\navailable\n\n" + ENTERS, shop);
@@ -301,7 +300,7 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void a_dependency_that_is_added_on_the_map_counts_in_the_questions() throws IOException {
+  void a_dependency_added_to_the_topology_affects_the_questions() throws IOException {
     Repository shop = shop().with(RECORD, TWO_FUNCTIONS);
 
     TypedSession ran =
@@ -318,7 +317,7 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void a_corrected_dependency_leaves_the_list_of_its_former_type() throws IOException {
+  void a_corrected_dependency_is_removed_from_the_list_of_its_former_type() throws IOException {
     Repository shop =
         shop()
             .with(
@@ -336,7 +335,8 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void a_reply_corrects_what_one_function_needs_and_costs_no_question() throws IOException {
+  void a_reply_corrects_the_dependencies_of_one_function_without_an_extra_question()
+      throws IOException {
     Repository shop = shop().with(RECORD, "schema: 1\nfunctions:\n  order: {covers: [orders]}\n");
 
     TypedSession ran =
@@ -367,7 +367,7 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void a_reply_that_is_not_understood_as_a_whole_records_nothing() throws IOException {
+  void a_partly_understood_reply_records_nothing() throws IOException {
     Repository shop = shop().with(RECORD, TWO_FUNCTIONS);
 
     TypedSession ran = typing("\nneeds db, search late\nneeds db nowhere\nnot e\n" + ENTERS, shop);
@@ -379,7 +379,7 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void the_map_corrects_the_needs_of_functions_that_are_decided_already() throws IOException {
+  void topology_corrections_update_functions_that_are_already_decided() throws IOException {
     Repository shop =
         shop()
             .with(
@@ -415,7 +415,7 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void a_record_with_operations_and_dependencies_is_not_asked_the_same_again() throws IOException {
+  void recorded_operations_and_dependencies_are_not_asked_about_again() throws IOException {
     Repository shop =
         shop()
             .with(
@@ -435,7 +435,7 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void nobody_is_asked_about_the_members_and_disks_of_a_serverless_store() throws IOException {
+  void does_not_ask_about_members_and_disks_of_a_serverless_store() throws IOException {
     Repository shop = shop().with(RECORD, TWO_FUNCTIONS);
 
     TypedSession ran = typing("add carts\ndynamodb\nord\n" + ENTERS, shop);
@@ -456,7 +456,7 @@ class FunctionInterviewRunTest {
   }
 
   @Test
-  void a_service_that_was_added_is_not_said_to_survive_a_failure() throws IOException {
+  void an_added_service_is_not_claimed_to_survive_a_failure() throws IOException {
     Repository shop =
         shop()
             .with(

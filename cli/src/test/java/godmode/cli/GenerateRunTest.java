@@ -75,7 +75,7 @@ class GenerateRunTest {
   }
 
   @Test
-  void nothing_is_written_over_without_force() throws IOException {
+  void existing_files_are_not_overwritten_without_force() throws IOException {
     generate("retry");
     Files.writeString(folder.resolve(MAIN), "mine");
     Files.delete(folder.resolve(TEST));
@@ -91,7 +91,7 @@ class GenerateRunTest {
   }
 
   @Test
-  void resources_are_made_in_the_namespace_that_is_asked_for() throws IOException {
+  void resources_use_the_requested_namespace() throws IOException {
     List<String> all =
         PatternRegistry.onClassPath().stream()
             .filter(pattern -> pattern.flavours().contains(Flavour.DEPLOYMENT))
@@ -145,7 +145,7 @@ class GenerateRunTest {
   }
 
   @Test
-  void what_cannot_be_written_is_told() throws IOException {
+  void reports_files_that_cannot_be_written() throws IOException {
     Path file = Files.writeString(folder.resolve("file"), "");
     Path inTheWay = Files.createDirectories(folder.resolve(MAIN));
 
@@ -162,7 +162,7 @@ class GenerateRunTest {
   }
 
   @Test
-  void python_is_written_where_it_is_there() throws IOException {
+  void generates_python_for_patterns_that_support_it() throws IOException {
     String out = folder.toString();
 
     assertThat(Repository.run("generate", "or-set", "--language=python", "--out", out).out())
@@ -205,7 +205,7 @@ class GenerateRunTest {
   }
 
   @Test
-  void a_pattern_is_found_by_a_word_of_it() {
+  void an_unknown_pattern_name_gets_suggestions() {
     assertThat(generate("outbux").err()).contains("; did you mean transactional-outbox? ");
     assertThat(generate("etcd").err())
         .contains("; did you mean etcd-lock, etcd-compose, etcd-kubernetes, etcd-operator? ");
@@ -213,7 +213,7 @@ class GenerateRunTest {
   }
 
   @Test
-  void every_pattern_is_on_one_screen() {
+  void the_pattern_list_fits_on_one_screen() {
     String list = Repository.run("generate", "--list").out();
 
     assertThat(list.lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
@@ -236,7 +236,7 @@ class GenerateRunTest {
   }
 
   @Test
-  void a_build_is_told_what_it_lacks() throws IOException {
+  void lists_the_dependencies_that_the_build_file_lacks() throws IOException {
     Path pom = folder.resolve("pom.xml");
     Files.writeString(pom, "<project><artifactId>junit-jupiter-api</artifactId></project>");
     assertThat(generate("retry").out()).doesNotContain("Needed");
@@ -268,7 +268,7 @@ class GenerateRunTest {
   }
 
   @Test
-  void members_wait_rather_than_share_a_zone_where_zones_are_counted() throws IOException {
+  void the_zones_option_sets_min_domains_and_is_validated() throws IOException {
     generate("etcd-kubernetes", "--zones=3");
     assertThat(Files.readString(folder.resolve("deploy/etcd-kubernetes/etcd.yaml")))
         .contains("minDomains: 3");
@@ -318,7 +318,7 @@ class GenerateRunTest {
       """;
 
   @Test
-  void what_follows_from_a_design_is_listed_with_its_reasons() throws IOException {
+  void lists_the_patterns_that_a_design_record_calls_for_with_reasons() throws IOException {
     Path record = Files.writeString(folder.resolve("design.yaml"), RECORD);
     Repository.Run run = Repository.run("generate", "--design", record.toString());
     assertThat(run.err()).isEmpty();
@@ -340,7 +340,7 @@ class GenerateRunTest {
   }
 
   @Test
-  void the_record_of_the_repository_names_and_sizes_what_is_deployed() throws IOException {
+  void the_design_record_sets_the_names_and_sizes_of_generated_deployments() throws IOException {
     Files.createDirectories(folder.resolve(".godmode"));
     Path record = Files.writeString(folder.resolve(".godmode/shop.design.yaml"), RECORD);
     assertThat(generate("etcd-kubernetes").code()).isZero();
@@ -366,7 +366,7 @@ class GenerateRunTest {
   }
 
   @Test
-  void every_decision_that_asks_for_a_pattern_is_one_that_a_record_can_hold() throws IOException {
+  void every_decision_that_triggers_a_pattern_is_valid_in_a_design_record() throws IOException {
     Path record = folder.resolve("design.yaml");
     int tried = 0;
     for (Pattern pattern : PatternRegistry.onClassPath()) {
@@ -384,7 +384,7 @@ class GenerateRunTest {
   }
 
   @Test
-  void a_folder_may_be_named_by_a_dot_or_through_a_link() throws IOException {
+  void the_folder_may_be_a_dot_or_a_symbolic_link() throws IOException {
     Path real = Files.createDirectories(folder.resolve("real"));
     Path link = Files.createSymbolicLink(folder.resolve("link"), real);
 

@@ -32,7 +32,7 @@ class InitRunTest {
   private Repository shop;
 
   @BeforeEach
-  void a_repository_with_findings() throws IOException {
+  void create_a_repository_with_findings() throws IOException {
     shop = new Repository(folder).with("compose.yaml", SHARED);
   }
 
@@ -47,7 +47,7 @@ class InitRunTest {
   }
 
   @Test
-  void it_says_what_it_wrote_and_the_check_is_green_after_it() throws IOException {
+  void lists_the_written_files_and_the_check_passes_afterwards() throws IOException {
     assertThat(shop.validate("--fail-on", "warning").code()).isEqualTo(1);
 
     Repository.Run init = shop.command("init");
@@ -110,7 +110,7 @@ class InitRunTest {
   }
 
   @Test
-  void a_configuration_of_people_is_kept_and_they_are_told_what_it_lacks() throws IOException {
+  void keeps_an_existing_configuration_and_lists_the_missing_lines() throws IOException {
     String own = "schema: 1\nfail-on: warning\n";
     shop.with(CONFIG, own);
 
@@ -185,7 +185,7 @@ class InitRunTest {
   }
 
   @Test
-  void without_a_publisher_no_workflow_is_written_that_could_not_run() throws IOException {
+  void writes_no_workflow_if_the_publisher_of_the_build_is_unknown() throws IOException {
     shop.with(".github/workflows/build.yml", "on: push\n");
 
     Repository.Run init = shop.command("init");
@@ -206,7 +206,7 @@ class InitRunTest {
   }
 
   @Test
-  void a_hook_that_is_there_is_left_alone_and_one_that_lacks_is_told_of() throws IOException {
+  void keeps_an_existing_hook_and_explains_how_to_add_a_missing_one() throws IOException {
     shop.with(".pre-commit-config.yaml", "repos:\n- repo: x\n  hooks:\n  - id: godmode\n");
     assertThat(shop.command("init", "--from", "acme/godmode@v1.2").out())
         .contains("kept        .pre-commit-config.yaml\n")
@@ -226,7 +226,7 @@ class InitRunTest {
   }
 
   @Test
-  void no_line_of_it_is_wider_than_a_terminal() throws IOException {
+  void no_output_line_is_wider_than_a_terminal() throws IOException {
     shop.with(".github/workflows/build.yml", "on: push\n").with("Jenkinsfile", "pipeline {}\n");
 
     assertThat(shop.command("init").out().lines())
@@ -235,7 +235,7 @@ class InitRunTest {
   }
 
   @Test
-  void where_nothing_is_found_nothing_is_written() throws IOException {
+  void writes_nothing_if_no_components_are_found() throws IOException {
     shop.without("compose.yaml");
 
     assertThat(shop.command("init").code()).isEqualTo(4);
@@ -243,7 +243,7 @@ class InitRunTest {
   }
 
   @Test
-  void nothing_is_written_through_links_or_over_what_is_in_the_way(@TempDir Path outside)
+  void does_not_write_through_symbolic_links_or_over_conflicting_files(@TempDir Path outside)
       throws IOException {
     Files.createSymbolicLink(folder.resolve(".godmode"), outside);
     Repository.Run linked = shop.command("init");

@@ -60,7 +60,7 @@ class InterviewRunTest {
   }
 
   @Test
-  void a_session_goes_from_nothing_to_a_verdict_in_few_questions() throws IOException {
+  void a_first_session_reaches_a_verdict_in_few_questions() throws IOException {
     Repository shop = shop("shop");
 
     TypedSession ran = typing(enters(60), shop);
@@ -87,8 +87,7 @@ class InterviewRunTest {
   }
 
   @Test
-  void a_second_session_asks_only_what_was_left_open_and_changes_no_byte_of_record_and_documents()
-      throws IOException {
+  void a_second_session_asks_only_open_questions_and_changes_no_files() throws IOException {
     Repository shop = shop("shop");
     typing(enters(60), shop);
     Map<String, String> before = texts(shop);
@@ -114,7 +113,7 @@ class InterviewRunTest {
 
   @Tag("once")
   @Test
-  void stopped_at_any_key_and_resumed_it_leaves_the_same_record() throws IOException {
+  void a_session_interrupted_at_any_key_resumes_to_the_same_record() throws IOException {
     Repository whole = shop("whole");
     typing(enters(60), whole);
     String expected = whole.text(RECORD);
@@ -147,7 +146,7 @@ class InterviewRunTest {
   }
 
   @Test
-  void a_resumed_session_starts_where_it_stopped_and_can_begin_anew() throws IOException {
+  void a_resumed_session_continues_where_it_stopped_and_can_be_restarted() throws IOException {
     Repository shop = shop("shop");
     TypedSession stopped = typing(enters(5) + CTRL_C, shop);
     assertThat(stopped.everything()).contains("[3 of about ");
@@ -217,7 +216,7 @@ class InterviewRunTest {
   }
 
   @Test
-  void what_stderr_says_is_no_wider_than_the_terminal() throws IOException {
+  void stderr_fits_the_terminal_width() throws IOException {
     Repository shop = shop("shop");
 
     TypedSession left = typing("q", shop);
@@ -255,8 +254,7 @@ class InterviewRunTest {
   }
 
   @Test
-  void on_a_terminal_that_could_plain_redraws_nothing_and_gives_the_same_record()
-      throws IOException {
+  void plain_mode_redraws_nothing_and_produces_the_same_record() throws IOException {
     Repository keyed = shop("keyed");
     typing(enters(60), keyed);
     Repository plain = shop("plain");
@@ -271,7 +269,7 @@ class InterviewRunTest {
   }
 
   @Test
-  void what_rested_on_a_changed_answer_is_marked_and_asked_again_and_then_clean()
+  void decisions_that_depend_on_a_changed_answer_are_marked_stale_and_asked_again()
       throws IOException {
     Repository shop = shop("shop");
     typing(enters(60), shop);
@@ -322,7 +320,7 @@ class InterviewRunTest {
   }
 
   @Test
-  void where_nothing_can_be_written_nobody_is_asked_for_nothing() throws IOException {
+  void fails_before_asking_questions_if_the_output_is_not_writable() throws IOException {
     Repository shop = shop("shop").with(".godmode/cache", "a file in the way\n");
 
     TypedSession ran = typing(enters(60), shop);
@@ -333,7 +331,7 @@ class InterviewRunTest {
   }
 
   @Test
-  void answers_that_exclude_each_other_are_refused_and_nothing_is_lost() throws IOException {
+  void contradictory_answers_are_rejected_without_losing_other_answers() throws IOException {
     Repository shop = shop("shop");
 
     Repository.Run run =
@@ -359,7 +357,7 @@ class InterviewRunTest {
   }
 
   @Test
-  void the_template_holds_every_question_and_counts_as_nothing_until_it_is_filled_in()
+  void the_template_lists_every_question_and_answers_none_until_it_is_filled_in()
       throws IOException {
     Repository shop = shop("shop");
     Repository.Run printed = shop.design("--answers-template");
@@ -379,7 +377,7 @@ class InterviewRunTest {
   }
 
   @Test
-  void opposite_answers_give_other_choices_findings_and_documents() throws IOException {
+  void opposite_answers_give_different_choices_findings_and_documents() throws IOException {
     String single = COMPOSE.replace(", deploy: {replicas: 3}", "");
     Repository careful = shop("careful").with("compose.yaml", single);
     Repository carefree = shop("carefree").with("compose.yaml", single);

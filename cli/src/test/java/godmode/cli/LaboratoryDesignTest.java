@@ -56,7 +56,7 @@ class LaboratoryDesignTest {
   }
 
   @Test
-  void members_and_time_outs_are_those_of_the_cluster() throws IOException {
+  void member_counts_and_timeouts_come_from_the_cluster() throws IOException {
     ran(
         simulate("", "raft"),
         "design=etcd, nodes=3, clients=3, duration=10s, heartbeat=200ms,"
@@ -67,7 +67,7 @@ class LaboratoryDesignTest {
   }
 
   @Test
-  void zones_are_sites_and_round_trips_stand_between_them() throws IOException {
+  void zones_become_sites_with_round_trip_times() throws IOException {
     String zones = "schema: 1\nconsensus:\n  members: 3\n  zones: [%s]\n";
     ran(
         simulate(zones.formatted("rack a, rack b"), "raft"),
@@ -85,7 +85,8 @@ class LaboratoryDesignTest {
   }
 
   @Test
-  void a_transaction_has_the_databases_of_a_service_and_a_saga_its_callees() throws IOException {
+  void two_phase_commit_uses_the_databases_of_a_service_and_a_saga_its_callees()
+      throws IOException {
     Run twoPhase = simulate("", "2pc", "--format", "timeline");
     ran(twoPhase, "design=orders, nodes=3, ");
     assertThat(twoPhase.out()).contains("orders -> orders-db", "orders -> stock-db");
@@ -95,7 +96,7 @@ class LaboratoryDesignTest {
   }
 
   @Test
-  void what_the_design_does_not_say_can_be_given_and_is_asked_for() throws IOException {
+  void values_missing_from_the_design_can_be_passed_or_cause_a_usage_error() throws IOException {
     ran(simulate("", "raft", "--nodes", "5"), "design=etcd, nodes=5, clients=3");
     refused(simulate("", "lock"), "no lock of shop has an owner with several instances");
     refused(simulate("", "lock", "--nodes", "4"), "several instances; remove --design");

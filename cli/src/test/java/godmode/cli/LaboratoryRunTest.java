@@ -42,7 +42,7 @@ class LaboratoryRunTest {
   }
 
   @Test
-  void a_sound_protocol_exits_with_0_and_says_what_was_checked() {
+  void a_correct_protocol_exits_with_0_and_lists_what_was_checked() {
     Run run = run("raft", "--nodes", "3", "--runs", "3", "--faults", "partition,crash");
 
     assertThat(run.err()).isEmpty();
@@ -63,7 +63,7 @@ class LaboratoryRunTest {
   }
 
   @Test
-  void a_mutant_meets_the_faults_that_show_what_is_left_out() {
+  void a_mutant_runs_with_faults_by_default_so_that_its_defect_shows() {
     Run faults = run("lock", "--mutant", "no-fencing", "--runs", "20");
     Run none = run("lock", "--mutant", "no-fencing", "--runs", "20", "--faults", "none");
 
@@ -90,7 +90,7 @@ class LaboratoryRunTest {
   }
 
   @Test
-  void the_shrunk_schedule_goes_wrong_again_when_it_is_given() throws IOException {
+  void replaying_the_shrunk_schedule_reproduces_the_violation() throws IOException {
     String shown = run(HALF).out();
     String faults =
         shown.substring(shown.indexOf("  faults:\n"), shown.indexOf("  godmode simulate"));
@@ -103,7 +103,7 @@ class LaboratoryRunTest {
   }
 
   @Test
-  void one_run_is_told_in_four_more_formats() {
+  void prints_a_run_as_timeline_mermaid_svg_and_json() {
     assertThat(run(half("--format", "timeline")).out())
         .contains("leads in term 1", "leader completeness is violated: n2 leads");
     assertThat(run(half("--format", "mermaid")).out())
@@ -120,7 +120,7 @@ class LaboratoryRunTest {
   }
 
   @Test
-  void drawn_faults_are_written_and_read_again_with_the_same_result() throws IOException {
+  void a_saved_random_fault_schedule_replays_with_the_same_result() throws IOException {
     String[] asked = {"quorum", "--sites", "eu=2,us=2,ap=1", "--seed", "5", "--runs", "1"};
     Run drawn = run(with(asked, "--faults", "site,crash", "--format", "schedule"));
     Run all = run(with(asked, "--faults", "site,crash", "--format", "timeline"));
@@ -142,7 +142,7 @@ class LaboratoryRunTest {
   }
 
   @Test
-  void the_network_is_told_on_the_command_line_and_in_the_file() throws IOException {
+  void network_settings_come_from_the_command_line_and_the_options_file() throws IOException {
     String file =
         file(
             "raft.yaml",
@@ -204,7 +204,7 @@ class LaboratoryRunTest {
   }
 
   @Test
-  void replicas_of_a_crdt_converge_and_the_summary_says_what_has_grown() {
+  void crdt_replicas_converge_and_the_summary_shows_state_growth() {
     Run run =
         run(
             "crdt",
@@ -247,7 +247,7 @@ class LaboratoryRunTest {
   }
 
   @Test
-  void mutants_of_a_crdt_are_caught_and_the_sound_type_is_not() {
+  void crdt_mutants_are_caught_and_the_correct_type_passes() {
     assertCaught("naive-merge", "g-counter", "the counter shows");
     assertCaught("wall-clock", "lww-register", "is shown, although write");
     assertCaught("no-tombstones", "or-set", "removed elements are back, 0 first");
@@ -266,7 +266,7 @@ class LaboratoryRunTest {
 
   /** A real process gets a real signal between two runs. */
   @Test
-  void ctrl_c_prints_the_runs_until_then_and_exits_with_130() throws Exception {
+  void ctrl_c_prints_the_completed_runs_and_exits_with_130() throws Exception {
     Process process =
         new ProcessBuilder(
                 "env",
@@ -299,7 +299,7 @@ class LaboratoryRunTest {
   }
 
   @Test
-  void what_cannot_be_is_refused_with_what_can() throws IOException {
+  void invalid_options_are_rejected_with_the_valid_values() throws IOException {
     refuses("--nodes 0 is out of range; use a whole number from 1 to 63", "raft", "--nodes", "0");
     refuses("unknown fault 'flood'; use one of partition,", "raft", "--faults", "flood");
     refuses("raft has no mutant 'x'; use one of old-term-commit", "raft", "--mutant", "x");

@@ -74,7 +74,7 @@ class ModuleDownloadRunTest extends DownloadFixture {
   }
 
   @Test
-  void facts_point_to_the_argument_that_decides_them() throws IOException {
+  void facts_point_to_the_argument_that_sets_them() throws IOException {
     call(inGit("v1"), "standby = false");
     assertThat(failures()).doesNotContain(STORE);
 
@@ -101,7 +101,7 @@ class ModuleDownloadRunTest extends DownloadFixture {
   }
 
   @Test
-  void what_is_not_pinned_or_needs_a_login_is_skipped() throws IOException {
+  void unpinned_modules_and_modules_that_need_a_login_are_skipped() throws IOException {
     Map<String, String> reasons =
         Map.of(
             inGit("main"),
@@ -181,7 +181,7 @@ class ModuleDownloadRunTest extends DownloadFixture {
   }
 
   @Test
-  void a_module_that_a_download_calls_needs_its_own_host_allowed() throws IOException {
+  void a_module_called_by_a_downloaded_module_needs_its_host_allowed() throws IOException {
     other.serve("/modules.git", git);
     String inner = "module \"db\" { source = \"git::%s/modules.git//db?ref=v1\" }\n";
     server.serve("/outer", PackageServer.archive(Map.of("main.tf", inner.formatted(other.url()))));

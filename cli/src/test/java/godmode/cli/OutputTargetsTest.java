@@ -29,7 +29,7 @@ class OutputTargetsTest {
   }
 
   @Test
-  void formats_and_files_that_are_none_are_refused() {
+  void rejects_unknown_formats_and_empty_file_names() {
     refused("unknown format 'yaml'; use one of calm, checkstyle, github", "yaml");
     refused("unknown format ''", "=x");
     refused("--format json= names no file", "json=");

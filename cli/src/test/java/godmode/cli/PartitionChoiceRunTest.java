@@ -30,7 +30,7 @@ class PartitionChoiceRunTest {
   }
 
   @Test
-  void serving_both_sides_is_refused_as_an_answer_about_a_store_that_votes() throws IOException {
+  void partition_serve_is_rejected_for_a_quorum_store() throws IOException {
     Repository.Run run =
         ledger("refuse").design("--no-input", "--cap", "--set", "data.records.partition=serve");
 
@@ -39,7 +39,7 @@ class PartitionChoiceRunTest {
   }
 
   @Test
-  void a_record_that_holds_the_answer_opens_and_is_reported() throws IOException {
+  void a_record_with_that_answer_still_loads_and_causes_a_finding() throws IOException {
     Repository ledger = ledger("serve");
 
     Repository.Run review = ledger.design("--no-input", "--validate");

@@ -17,7 +17,7 @@ class PathRunTest {
   private Repository shop;
 
   @BeforeEach
-  void a_part_of_a_repository() throws IOException {
+  void create_a_project_in_a_repository_subfolder() throws IOException {
     Files.createDirectory(folder.resolve(".git"));
     shop =
         new Repository(folder.resolve("services/shop"))
@@ -48,7 +48,7 @@ class PathRunTest {
   }
 
   @Test
-  void what_is_shown_in_a_repository_is_told_from_its_root() {
+  void github_gitlab_and_sarif_paths_are_relative_to_the_repository_root() {
     assertThat(printed("github")).contains("::warning file=" + WHOLE + ",line=");
     assertThat(printed("gitlab")).contains("\"path\": \"" + WHOLE + "\"");
     assertThat(printed("sarif"))
@@ -57,7 +57,7 @@ class PathRunTest {
   }
 
   @Test
-  void everything_else_is_told_from_the_reviewed_directory() {
+  void other_formats_use_paths_relative_to_the_reviewed_directory() {
     for (String format : new String[] {"json", "text", "markdown", "checkstyle"}) {
       assertThat(printed(format)).as(format).contains("compose.yaml").doesNotContain("services/");
     }

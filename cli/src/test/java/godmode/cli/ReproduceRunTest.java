@@ -39,7 +39,7 @@ class ReproduceRunTest {
   }
 
   @Test
-  void mistakes_are_named() throws IOException {
+  void usage_errors_name_the_mistake() throws IOException {
     assertThat(reproduce("  cache: {image: 'redis:7'}\n", "--on", "cash").err())
         .isEqualTo("godmode: there is no store 'cash'; found: cache\n");
     assertThat(Repository.run("reproduce", "volatile-store", "--fault", "member").err())

@@ -56,14 +56,14 @@ class RisksRunTest {
   }
 
   @Test
-  void replicas_that_usually_land_on_different_nodes_are_no_top_risk() throws Exception {
+  void replicas_that_usually_land_on_different_nodes_are_not_a_top_risk() throws Exception {
     Repository shop = new Repository(folder).with("api.yaml", API.formatted(3));
 
     assertThat(shop.validate().out()).doesNotContain("Greatest risks");
   }
 
   @Test
-  void the_result_is_no_bare_all_clear_while_data_would_be_lost() throws Exception {
+  void the_result_is_not_an_unqualified_all_clear_if_data_would_be_lost() throws Exception {
     Repository.Run run =
         new Repository(folder)
             .with(
@@ -97,7 +97,7 @@ class RisksRunTest {
   }
 
   @Test
-  void risks_that_the_revision_had_are_only_in_json() throws Exception {
+  void risks_that_existed_at_the_base_revision_appear_only_in_json() throws Exception {
     Repository shop = changed(1, 1);
 
     JsonNode json =

@@ -17,7 +17,7 @@ class RunOutcomeTest {
   private Repository shop;
 
   @BeforeEach
-  void a_repository_whose_worst_finding_is_an_error() throws IOException {
+  void create_a_repository_with_an_error_finding() throws IOException {
     shop =
         new Repository(folder)
             .with(
@@ -55,7 +55,7 @@ class RunOutcomeTest {
   }
 
   @Test
-  void a_finding_fails_at_its_own_level_and_below() throws IOException {
+  void a_finding_fails_the_run_if_fail_on_is_at_or_below_its_severity() throws IOException {
     assertThat(codes()).containsExactly(1, 1, 1, 0);
     worst("warning");
     assertThat(codes()).containsExactly(0, 1, 1, 0);
@@ -64,7 +64,7 @@ class RunOutcomeTest {
   }
 
   @Test
-  void the_last_line_says_which_code_and_why() throws IOException {
+  void the_last_line_gives_the_exit_code_and_its_reason() throws IOException {
     assertThat(shop.validate().out()).endsWith("), exit 1. More: --explain\n");
     assertThat(shop.validate("--fail-on", "never", "--open-questions", "allow").out())
         .contains("), exit 0.");
@@ -74,7 +74,7 @@ class RunOutcomeTest {
   }
 
   @Test
-  void the_configuration_is_outweighed_by_the_command_line() throws IOException {
+  void the_command_line_overrides_the_configuration() throws IOException {
     shop.with(".godmode/config.yaml", "schema: 1\nfail-on: never\nopen-questions: fail\n");
 
     assertThat(shop.validate().code()).isEqualTo(3);
@@ -94,7 +94,7 @@ class RunOutcomeTest {
   }
 
   @Test
-  void input_that_is_unread_fails_only_where_that_is_asked_for() throws IOException {
+  void unreadable_input_fails_the_run_only_on_request() throws IOException {
     worst("info");
     shop.with("docker-compose.prod.yml", "services: {a: [");
 
@@ -105,7 +105,7 @@ class RunOutcomeTest {
   }
 
   @Test
-  void what_cannot_be_written_is_a_usage_error_that_names_it() {
+  void an_unwritable_output_is_a_usage_error_that_names_the_path() {
     Repository.Run report = shop.validate("--format", "json=/proc/godmode/review.json");
     assertThat(report.code()).isEqualTo(2);
     assertThat(report.err()).startsWith("godmode: cannot write /proc/godmode/review.json: ");

@@ -43,7 +43,7 @@ class SettingStepsRunTest {
   }
 
   @Test
-  void the_fix_text_and_the_fix_command_give_them_once() throws Exception {
+  void the_fix_text_and_the_fix_command_print_the_steps_once() throws Exception {
     Repository shop = new Repository(folder).with("compose.yaml", queue("", "no"));
     assertThat(unwrapped(shop.validate("--explain")))
         .containsSubsequence(STEPS)

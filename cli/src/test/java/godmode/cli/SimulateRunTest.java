@@ -73,7 +73,7 @@ class SimulateRunTest {
   }
 
   @Test
-  void a_schedule_that_goes_wrong_is_printed_and_exits_with_1() {
+  void a_violating_schedule_is_printed_and_exits_with_1() {
     Run run = run(quorums("3", "1", "2"));
 
     assertThat(run.code()).isEqualTo(1);
@@ -86,7 +86,7 @@ class SimulateRunTest {
   }
 
   @Test
-  void what_holds_exits_with_0() {
+  void exits_with_0_if_no_violation_exists() {
     Run run = run(quorums("3", "2", "2"));
 
     assertThat(run.code()).isZero();
@@ -95,7 +95,7 @@ class SimulateRunTest {
   }
 
   @Test
-  void a_spent_budget_exits_with_3() {
+  void an_exhausted_search_budget_exits_with_3() {
     Run states = run(quorums("3", "2", "2", "--states", "5"));
     Run memory =
         plain(
@@ -124,7 +124,7 @@ class SimulateRunTest {
   }
 
   @Test
-  void time_ends_a_search_that_would_take_longer() {
+  void the_time_limit_stops_a_long_search() {
     AtomicLong now = new AtomicLong();
     Clock clock = new Hurried(now);
     StringWriter out = new StringWriter();
@@ -171,7 +171,7 @@ class SimulateRunTest {
   }
 
   @Test
-  void a_schedule_is_gone_through_again() {
+  void replay_reruns_a_schedule() {
     Run whole = run(quorums("3", "1", "2", "--replay", "0.0.0.1.3"));
     Run part = run(quorums("3", "1", "2", "--replay", "0.0", "--format", "json"));
     Run none = run(quorums("3", "1", "2", "--replay", "9"));
@@ -186,7 +186,7 @@ class SimulateRunTest {
   }
 
   @Test
-  void what_cannot_be_is_refused_with_what_and_why() {
+  void invalid_values_are_rejected_with_the_reason() {
     assertRefused(
         "orders-db waits for 5 responses (read-quorum) of 3 replicas", quorums("3", "5", "1"));
     assertRefused("orders-db has replication-factor = 0", quorums("0", "1", "1"));
@@ -222,7 +222,7 @@ class SimulateRunTest {
   }
 
   @Test
-  void nothing_to_analyse_exits_with_4() throws IOException {
+  void exits_with_4_if_there_is_nothing_to_analyze() throws IOException {
     Files.delete(folder.resolve("compose.yaml"));
 
     assertThat(run("single-copy").code()).isEqualTo(4);
@@ -241,7 +241,7 @@ class SimulateRunTest {
   }
 
   @Test
-  void a_model_of_its_own_needs_no_repository() {
+  void a_standalone_model_needs_no_repository() {
     Run inversion = plain("simulate", "quorum-register", "--with", "readers=2");
     Run repaired =
         plain("simulate", "quorum-register", "--with", "readers=2", "--with", "write-back=true");
@@ -255,7 +255,7 @@ class SimulateRunTest {
   }
 
   @Test
-  void a_model_refuses_numbers_that_cannot_be() {
+  void a_standalone_model_rejects_invalid_parameters() {
     Run none = plain("simulate", "quorum-register", "--with", "nodes=0");
     Run above = plain("simulate", "quorum-register", "--with", "read=4");
     Run unknown = plain("simulate", "saga", "--with", "read=4");
@@ -284,7 +284,7 @@ class SimulateRunTest {
 
   /** A real process gets a real signal while it searches. */
   @Test
-  void ctrl_c_prints_what_there_is_and_exits_with_130() throws Exception {
+  void ctrl_c_prints_partial_results_and_exits_with_130() throws Exception {
     Process process =
         new ProcessBuilder(
                 "env",

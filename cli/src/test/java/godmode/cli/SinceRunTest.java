@@ -39,7 +39,7 @@ class SinceRunTest {
   private Repository shop;
 
   @BeforeEach
-  void a_repository_with_one_commit() throws Exception {
+  void create_a_repository_with_one_commit() throws Exception {
     shop =
         new Repository(folder)
             .withCode("deploy/", "orders", "billing")
@@ -56,7 +56,7 @@ class SinceRunTest {
   }
 
   @Test
-  void what_was_there_at_the_revision_is_known_and_what_is_new_fails() throws IOException {
+  void findings_at_the_base_revision_are_known_and_new_findings_fail() throws IOException {
     shop.with("deploy/compose.yaml", HEAD + "# moved\n".repeat(50) + VOTERS + SHARED);
 
     Repository.Run run =
@@ -67,7 +67,7 @@ class SinceRunTest {
   }
 
   @Test
-  void nothing_new_is_green_and_the_verdict_judges_everything() throws IOException {
+  void passes_without_new_findings_while_the_verdict_covers_all_findings() throws IOException {
     shop.with("deploy/compose.yaml", HEAD + "# moved\n" + SHARED);
 
     Repository.Run run = shop.validateInCi("--since", "HEAD", "--fail-on", "info");
@@ -76,7 +76,7 @@ class SinceRunTest {
   }
 
   @Test
-  void a_part_of_a_repository_is_compared_with_the_same_part() throws IOException {
+  void a_subfolder_is_compared_with_the_same_subfolder_at_the_revision() throws IOException {
     Repository deploy = new Repository(folder.resolve("deploy"));
     deploy.with("compose.yaml", HEAD + VOTERS + SHARED);
 
@@ -85,7 +85,7 @@ class SinceRunTest {
   }
 
   @Test
-  void the_work_tree_is_left_alone() throws IOException {
+  void the_work_tree_is_not_modified() throws IOException {
     shop.with("deploy/compose.yaml", HEAD + VOTERS);
     shop.validateInCi("--since", "main");
 
@@ -125,7 +125,8 @@ class SinceRunTest {
   }
 
   @Test
-  void without_git_it_says_what_to_use(@TempDir Path elsewhere) throws IOException {
+  void outside_a_git_repository_the_error_suggests_an_alternative(@TempDir Path elsewhere)
+      throws IOException {
     Files.writeString(elsewhere.resolve("compose.yaml"), HEAD + SHARED);
 
     Repository.Run run = new Repository(elsewhere).validateInCi("--since", "main");

@@ -117,7 +117,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void an_empty_line_is_no_answer_where_nothing_is_proposed() throws IOException {
+  void an_empty_line_is_not_an_answer_without_a_default() throws IOException {
     Dialogue dialogue = dialogue("\nby hand\n", HEALING);
 
     assertThat(dialogue.said()).containsEntry("partition-plan.healing", "by hand");
@@ -125,7 +125,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void a_question_mark_says_why_it_is_asked_and_where_the_answer_goes() throws IOException {
+  void a_question_mark_shows_why_the_question_is_asked_and_where_it_is_stored() throws IOException {
     assertThat(dialogue("?\n1\n", GATE).shown())
         .contains("CAP: during a network partition, a store with replicas")
         .contains("Used by a-rule; 'godmode explain a-rule' shows how.")
@@ -133,13 +133,13 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void less_than_goes_back_and_q_ends() throws IOException {
+  void the_less_than_key_goes_back_and_q_finishes() throws IOException {
     assertThat(dialogue("<\n", HEALING).reply()).isEqualTo(Reply.BACK);
     assertThat(dialogue("q\n", HEALING).reply()).isEqualTo(Reply.ENOUGH);
   }
 
   @Test
-  void the_end_of_input_leaves_a_question_open_but_never_the_gate() throws IOException {
+  void end_of_input_skips_a_question_unless_it_is_required() throws IOException {
     assertThat(dialogue("", HEALING).reply()).isEqualTo(Reply.LEFT);
 
     Dialogue gate = dialogue("", GATE);
@@ -148,7 +148,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void not_knowing_takes_the_safe_value_but_never_at_the_gate() throws IOException {
+  void dont_know_uses_the_safe_value_except_for_required_questions() throws IOException {
     Dialogue load = dialogue("0\n", LOAD);
     assertThat(load.said()).containsEntry("load.size", "small");
     assertThat(load.shown()).contains("Using small; recorded as an open risk.");
@@ -158,8 +158,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void a_refused_answer_is_asked_for_again_with_the_reason_and_without_the_question()
-      throws IOException {
+  void a_rejected_answer_prompts_again_with_the_reason_but_not_the_question() throws IOException {
     Dialogue dialogue = dialogue("bogus\nlatest\n", GATE);
 
     assertThat(dialogue.said()).containsEntry(READS_PATH, "latest");
@@ -169,8 +168,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void a_form_is_filled_where_it_is_empty_changed_by_number_and_taken_by_enter()
-      throws IOException {
+  void a_form_asks_for_empty_fields_edits_by_number_and_accepts_on_enter() throws IOException {
     Dialogue dialogue = dialogue("\n5m\n2\n1\n3\n\n", FORM);
 
     assertThat(dialogue.said())
@@ -182,12 +180,12 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void a_form_that_nobody_knows_takes_the_safe_values() throws IOException {
+  void dont_know_is_accepted_for_a_whole_form() throws IOException {
     assertThat(dialogue("don't know\n", FORM).reply()).isEqualTo(Reply.NOT_KNOWN);
   }
 
   @Test
-  void an_interrupt_is_no_answer() throws IOException {
+  void an_interrupt_is_not_an_answer() throws IOException {
     try (Keys keys = Keys.typing("\003", 80, 24)) {
       TerminalAnswers people = TerminalAnswers.on(keys.terminal(), false, ReportRequest.WHOLE);
       assertThatThrownBy(
@@ -206,7 +204,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void arrow_keys_move_and_enter_takes() throws IOException {
+  void arrow_keys_move_and_enter_selects() throws IOException {
     try (Keys keys = Keys.typing(DOWN + DOWN + UP + DOWN + "\r", 80, 24)) {
       Reply reply = keyed(keys, GATE);
 
@@ -226,7 +224,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void the_cursor_stands_on_what_is_proposed() throws IOException {
+  void the_cursor_starts_on_the_default_option() throws IOException {
     try (Keys keys = Keys.typing("", 80, 24)) {
       keyed(keys, question(QuestionTopic.LOAD, field(READS_PATH, AnswerChoices.READS, "")));
 
@@ -235,8 +233,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void a_digit_moves_the_cursor_and_only_enter_takes_so_that_no_key_answers_twice()
-      throws IOException {
+  void a_digit_only_moves_the_cursor_and_enter_selects() throws IOException {
     try (Keys keys = Keys.typing("2", 80, 24)) {
       assertThat(new Dialogue(keyed(keys, LOAD), "").said()).isEmpty();
     }
@@ -250,7 +247,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void less_than_goes_back() throws IOException {
+  void the_less_than_key_goes_back() throws IOException {
     try (Keys keys = Keys.typing("<", 80, 24)) {
       assertThat(keyed(keys, LOAD)).isEqualTo(Reply.BACK);
     }
@@ -287,7 +284,7 @@ class TerminalAnswersTest {
       """;
 
   @Test
-  void a_typed_proposal_stands_in_the_line_and_can_be_edited() throws IOException {
+  void a_proposed_text_is_prefilled_and_editable() throws IOException {
     try (Keys keys = Keys.typing(BACKSPACES + "records\r", 80, 24)) {
       Reply reply = keyed(keys, TYPED);
 
@@ -303,7 +300,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void enter_confirms_a_typed_proposal_as_it_stands() throws IOException {
+  void enter_accepts_the_prefilled_text() throws IOException {
     Reply confirmed =
         new Reply.Answered(
             Map.of(PATH, new Reply.FieldValue(PROPOSED, Reply.Provenance.CONFIRMED, "")));
@@ -315,8 +312,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void commands_take_the_place_of_an_untouched_proposal_and_are_characters_elsewhere()
-      throws IOException {
+  void command_keys_work_on_unedited_prefilled_text_and_are_literal_otherwise() throws IOException {
     try (Keys keys = Keys.typing("?\r\r", 80, 24)) {
       assertThat(new Dialogue(keyed(keys, TYPED), "").said()).containsEntry(PATH, PROPOSED);
       assertThat(keys.screen()).contains("Stored in the design record as operations.");
@@ -333,7 +329,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void a_line_that_was_emptied_is_no_answer() throws IOException {
+  void an_emptied_line_is_not_an_answer() throws IOException {
     try (Keys keys = Keys.typing("\025\rbuy\r", 80, 24)) {
       assertThat(new Dialogue(keyed(keys, TYPED), "").said()).containsEntry(PATH, PROPOSED + "buy");
       assertThat(keys.screen())
@@ -342,7 +338,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void what_was_refused_stands_in_the_line_again() throws IOException {
+  void a_rejected_answer_is_prefilled_again() throws IOException {
     Progress picky =
         new Progress(
             4,
@@ -359,7 +355,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void in_plain_lines_every_answer_is_shown_with_what_was_asked() throws IOException {
+  void plain_mode_shows_every_answer_with_its_question() throws IOException {
     assertThat(dialogue("3\n", GATE).shown()).endsWith("    > data.orders.reads  any\n");
     assertThat(dialogue("\n", GATE).shown()).endsWith("    > data.orders.reads  latest\n");
     assertThat(dialogue("\n", TYPED).shown())
@@ -369,8 +365,7 @@ class TerminalAnswersTest {
   }
 
   @Test
-  void a_list_that_is_longer_than_the_terminal_shows_what_is_around_the_cursor()
-      throws IOException {
+  void a_list_taller_than_the_terminal_scrolls_with_the_cursor() throws IOException {
     Question levels =
         question(
             QuestionTopic.CONSISTENCY,

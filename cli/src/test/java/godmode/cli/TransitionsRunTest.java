@@ -42,7 +42,7 @@ class TransitionsRunTest {
   }
 
   @Test
-  void without_the_key_it_is_shown_and_fails_no_check() throws Exception {
+  void without_the_configuration_key_a_transition_is_shown_but_fails_no_check() throws Exception {
     Repository.Run run =
         renamedIn("compose.yaml").validate("--since", "HEAD", "--fail-on", "warning");
 
@@ -54,7 +54,7 @@ class TransitionsRunTest {
   }
 
   @Test
-  void it_fails_with_the_configuration_that_init_writes_until_it_is_accepted() throws Exception {
+  void a_transition_fails_with_the_init_configuration_until_it_is_accepted() throws Exception {
     Repository shop = renamedIn("compose.yaml");
     shop.command("init");
     assertThat(shop.validate("--since", "HEAD").code()).isEqualTo(1);
@@ -69,7 +69,7 @@ class TransitionsRunTest {
   }
 
   @Test
-  void in_development_it_fails_no_check_and_says_how_to_change_that() throws Exception {
+  void a_transition_in_development_fails_no_check_and_says_how_to_change_that() throws Exception {
     Repository shop = renamedIn("compose.dev.yaml").with(CONFIG, "schema: 1\ntransitions: error\n");
     Repository.Run run = shop.validate("--since", "HEAD", "--fail-on", "warning");
     assertThat(run.code()).isZero();
@@ -80,7 +80,7 @@ class TransitionsRunTest {
   }
 
   @Test
-  void every_format_has_it_with_its_steps() throws Exception {
+  void every_format_includes_the_transition_and_its_steps() throws Exception {
     Repository shop = renamedIn("compose.yaml");
     Map<String, String> starts =
         Map.of(
@@ -100,7 +100,7 @@ class TransitionsRunTest {
   }
 
   @Test
-  void the_review_operation_has_it() throws Exception {
+  void the_review_operation_includes_the_transition() throws Exception {
     renamedIn("compose.yaml");
     ReviewResponse response =
         (ReviewResponse)

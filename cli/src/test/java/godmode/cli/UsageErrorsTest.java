@@ -19,7 +19,7 @@ class UsageErrorsTest {
   }
 
   @Test
-  void a_value_that_is_none_is_shown_with_those_that_are() {
+  void an_invalid_value_is_reported_with_the_valid_values() {
     refused(
         "invalid value 'blue' for --color; use auto, always or never; run 'godmode distributed"
             + " --help' to see all options",
@@ -41,7 +41,7 @@ class UsageErrorsTest {
   }
 
   @Test
-  void a_word_that_is_not_known_comes_with_the_nearest_one() {
+  void an_unknown_word_gets_the_closest_match_as_a_suggestion() {
     refused(
         "unknown option '--valdate'; did you mean --validate? Run 'godmode distributed --help' to"
             + " see all options",
@@ -61,8 +61,7 @@ class UsageErrorsTest {
   }
 
   @Test
-  void decisions_that_are_open_are_listed_as_they_may_be_typed(@TempDir Path folder)
-      throws IOException {
+  void open_decisions_are_listed_as_set_options(@TempDir Path folder) throws IOException {
     Repository shop =
         new Repository(folder)
             .with(

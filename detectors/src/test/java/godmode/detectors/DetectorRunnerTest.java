@@ -89,7 +89,7 @@ class DetectorRunnerTest {
   }
 
   @Test
-  void refuses_a_kind_of_unit_that_nobody_reads() {
+  void rejects_a_kind_of_unit_that_has_no_reader() {
     assertThatThrownBy(() -> repository.of(Integer.class))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("nobody reads java.lang.Integer");
@@ -104,7 +104,7 @@ class DetectorRunnerTest {
   }
 
   @Test
-  void says_what_was_found_then_what_was_not_read() {
+  void returns_evidence_first_and_then_unreadable_files() {
     assertThat(
             DetectorRunner.run(List.of(new Saying()), repository, TechnologyLookup.of(List.of())))
         .extracting(evidence -> evidence.at() + " " + evidence.detector() + " " + evidence.claim())
@@ -134,7 +134,7 @@ class DetectorRunnerTest {
   }
 
   @Test
-  void finds_the_same_on_several_threads_as_on_one() {
+  void parallel_and_sequential_runs_give_the_same_result() {
     MemorySnapshot shop = new MemorySnapshot();
     for (String module : List.of("orders", "stock", "mail", "bills", "users", "rates")) {
       shop.with(module + "/pom.xml", POM.replace("NAME", module));

@@ -41,7 +41,7 @@ class ControlPlaneAnswersTest {
   }
 
   @Test
-  void a_real_control_plane_does_what_godmode_is_certain_of_and_that_is_most() throws IOException {
+  void certain_predictions_match_a_real_control_plane_and_cover_most_cases() throws IOException {
     List<String[]> rows = rows(OUTAGES);
     List<DrawnWorkload> workloads =
         rows.stream()

@@ -28,7 +28,7 @@ class KafkaSettingsTest {
   @TempDir private Path jars;
 
   @Test
-  void kafka_gets_its_allowed_settings_and_no_hostile_one() throws IOException {
+  void kafka_receives_only_allowlisted_settings() throws IOException {
     Files.writeString(
         repository.resolve("compose.yaml"),
         """

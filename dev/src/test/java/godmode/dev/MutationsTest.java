@@ -76,7 +76,7 @@ class MutationsTest {
   }
 
   @Test
-  void harmless_edits_keep_the_system() {
+  void harmless_edits_do_not_change_the_system() {
     assertThat(edited(STATEFUL_SET, Kind.PATCH_VERSION))
         .containsExactly(STATEFUL_SET.replace("3.5.9", "3.5.10"));
     assertThat(edited(COMPOSE, Kind.RENAME)).contains(COMPOSE.replace("db1", "new-db1"));

@@ -82,7 +82,7 @@ class RealServersTest {
   }
 
   @Test
-  void redis_gets_its_allowed_settings_and_no_hostile_one() throws IOException {
+  void redis_receives_only_allowlisted_settings() throws IOException {
     Path repository =
         repository(
             """
@@ -107,7 +107,7 @@ class RealServersTest {
   }
 
   @Test
-  void postgresql_gets_its_allowed_settings_and_no_hostile_one() throws IOException {
+  void postgresql_receives_only_allowlisted_settings() throws IOException {
     Path repository =
         repository(
             """
@@ -132,7 +132,7 @@ class RealServersTest {
   }
 
   @Test
-  void a_sound_etcd_survives_a_partition_and_gets_no_hostile_setting() throws IOException {
+  void a_healthy_etcd_survives_a_partition_and_receives_no_unsafe_setting() throws IOException {
     String member =
         """
           etcd-%d:
@@ -163,7 +163,7 @@ class RealServersTest {
   }
 
   @Test
-  void a_sound_configuration_is_not_reproduced() throws IOException {
+  void a_safe_configuration_does_not_reproduce_the_finding() throws IOException {
     Path repository =
         repository(
             "services:\n  cache: {image: 'redis:7.0', command: redis-server --maxmemory 1gb}\n");

@@ -39,7 +39,7 @@ class ReproductionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"redis", "etcd", "postgresql", "kafka", "mongodb"})
-  void drawn_stores_are_read_as_one_cluster(String product) throws IOException {
+  void randomly_generated_stores_are_read_as_one_cluster(String product) throws IOException {
     List<Experiment> experiments = FailureOracle.draw(product, 6, 1);
     assertThat(experiments).filteredOn(experiment -> experiment.name().equals("member")).hasSize(6);
     assertThat(experiments).anyMatch(experiment -> experiment.name().equals("partition"));

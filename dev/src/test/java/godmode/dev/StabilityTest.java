@@ -19,7 +19,7 @@ class StabilityTest {
   private static final List<Rule> RULES = Rules.onClassPath();
 
   @Test
-  void every_stability_is_earned() throws IOException {
+  void no_rule_has_a_higher_stability_than_its_labels_support() throws IOException {
     List<FindingLabel> labels = FindingLabel.read(Path.of("labels", FindingLabel.FILE));
     List<String> unearned = new ArrayList<>();
     for (Rule rule : RULES) {
@@ -40,7 +40,7 @@ class StabilityTest {
   }
 
   @Test
-  void labels_promote_and_demote() {
+  void labels_raise_and_lower_the_stability_of_a_rule() {
     assertThat(earned(14, 5, 1, false)).isEqualTo(Stability.STABLE);
     assertThat(earned(13, 7, 0, true)).isEqualTo(Stability.CHANGED_LINES);
     assertThat(earned(18, 0, 2, true)).isEqualTo(Stability.CHANGED_LINES);

@@ -68,7 +68,7 @@ class ArchitectureDocumentTest {
   }
 
   @Test
-  void a_requirement_refers_to_the_risk_that_has_its_change() throws IOException {
+  void an_unmet_requirement_refers_to_the_risk_that_lists_its_fix() throws IOException {
     assertThat(document(library(LIBRARY), "data.cache.rpo", "1d", "data.records.rpo", "0s"))
         .containsSubsequence(
             "## Requirements",
@@ -96,7 +96,7 @@ class ArchitectureDocumentTest {
   }
 
   @Test
-  void a_protocol_names_no_product() throws IOException {
+  void a_protocol_alone_does_not_identify_the_product() throws IOException {
     assertThat(document(library(LIBRARY.replace("postgres:17", "acme/ledger:3"))))
         .contains("PostgreSQL or compatible, 1 member");
   }
@@ -118,7 +118,7 @@ class ArchitectureDocumentTest {
   }
 
   @Test
-  void a_volume_that_may_hold_the_data_is_not_taken_for_granted() throws IOException {
+  void a_volume_that_only_might_hold_the_data_does_not_meet_the_rpo() throws IOException {
     Shop shop = library(LIBRARY.replace("db:/var/lib/postgresql/data", "./db:/mnt/state"));
 
     assertThat(document(shop, "data.records.rpo", "0s"))
@@ -162,7 +162,7 @@ class ArchitectureDocumentTest {
   }
 
   @Test
-  void replicas_of_sentinels_count_and_are_no_store() throws IOException {
+  void replicas_behind_sentinels_count_and_sentinels_are_not_a_store() throws IOException {
     assertThat(withRedis(sentinels("redis")))
         .contains("a replica takes over", "data of the application: watch.")
         .doesNotContain("1 Sentinel", "### watch");
@@ -176,7 +176,7 @@ class ArchitectureDocumentTest {
   }
 
   @Test
-  void a_container_that_only_prepares_files_is_no_store() throws IOException {
+  void a_container_that_only_prepares_files_is_not_a_store() throws IOException {
     String helper =
         """
         owner:
@@ -205,7 +205,7 @@ class ArchitectureDocumentTest {
   }
 
   @Test
-  void tests_are_no_users() throws IOException {
+  void test_containers_are_not_listed_as_users_of_a_store() throws IOException {
     String tests = "services:\n  api-tests: {image: acme/checks:1, environment: {DB_HOST: db}}\n";
 
     assertThat(document(library(LIBRARY.replace("services:\n", tests))))
@@ -223,7 +223,7 @@ class ArchitectureDocumentTest {
   }
 
   @Test
-  void it_starts_with_what_people_said_about_the_system() throws IOException {
+  void the_document_starts_with_the_recorded_description_of_the_system() throws IOException {
     assertThat(
             document(
                 library(LIBRARY), "system.purpose", "lends books", "system.availability", "99.5%"))
@@ -253,7 +253,8 @@ class ArchitectureDocumentTest {
   }
 
   @Test
-  void old_data_during_an_outage_is_an_exception_to_latest_reads() throws IOException {
+  void stale_reads_during_an_outage_are_described_as_an_exception_to_latest_reads()
+      throws IOException {
     assertThat(
             document(
                 library(LIBRARY),
@@ -266,7 +267,7 @@ class ArchitectureDocumentTest {
   }
 
   @Test
-  void an_accepted_finding_does_not_make_a_broken_requirement_sound() throws IOException {
+  void accepting_a_finding_does_not_satisfy_an_unmet_requirement() throws IOException {
     Shop shop =
         library(LIBRARY)
             .with(

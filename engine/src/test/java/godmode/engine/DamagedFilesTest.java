@@ -36,7 +36,7 @@ class DamagedFilesTest {
   }
 
   @Test
-  void no_damage_stops_a_review() {
+  void damaged_files_do_not_stop_a_review() {
     SplittableRandom random = new SplittableRandom(20_261_223);
     DamagedFiles.WHOLE.forEach(
         (path, text) -> {
@@ -51,7 +51,7 @@ class DamagedFilesTest {
 
   /** A regular expression that repeats a group takes stack for each character. */
   @Test
-  void no_long_value_stops_a_review() {
+  void very_long_values_do_not_stop_a_review() {
     String word = "aB3".repeat(5_000);
     DamagedFiles.WHOLE.forEach(
         (path, text) -> {
@@ -70,7 +70,7 @@ class DamagedFilesTest {
       pod.yaml | {apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: redis, env: [{name: v0, value: a}, | {name: v%d, value: "%s"}, | $(v%d) | ]}]}}
       src/main/java/A.java | class A { RestTemplate rest; String v0 = "http://a"; | String v%d = %s ""; | v%d + | }
       """)
-  void values_that_multiply_each_other_do_not_stop_a_review(
+  void exponentially_expanding_values_do_not_stop_a_review(
       String path, String first, String line, String reference, String last) {
     String text =
         IntStream.rangeClosed(1, 18)
@@ -81,7 +81,7 @@ class DamagedFilesTest {
   }
 
   @Test
-  void windows_writes_the_same_files() {
+  void windows_line_endings_give_the_same_results() {
     DamagedFiles.WHOLE.forEach(
         (path, text) ->
             assertThat(found(path, text.replace("\n", "\r\n")))

@@ -65,7 +65,8 @@ class DeclaredNeedsTest {
   }
 
   @Test
-  void what_lies_only_behind_a_denied_component_is_not_needed_either() throws IOException {
+  void dependencies_reached_only_through_an_unaffected_component_are_not_needed()
+      throws IOException {
     FunctionBehavior order = function(review(", without: {unaffected: [search]}", ""), 0);
 
     assertThat(needs(order)).containsExactly("web STOPS", "cache STOPS?");
@@ -74,7 +75,7 @@ class DeclaredNeedsTest {
   }
 
   @Test
-  void a_service_that_only_people_know_of_brings_its_store_as_a_guess() throws IOException {
+  void the_store_of_a_declared_dependency_is_an_uncertain_dependency() throws IOException {
     FunctionBehavior report =
         function(review("", ", without: {stops: [search, gone]}, needs-nothing-else: true"), 1);
 
@@ -96,7 +97,8 @@ class DeclaredNeedsTest {
   }
 
   @Test
-  void a_function_whose_own_service_is_denied_needs_nothing() throws IOException {
+  void a_function_that_is_declared_unaffected_by_its_own_service_needs_nothing()
+      throws IOException {
     assertThat(needs(function(review(", without: {unaffected: [web]}", ""), 0))).isEmpty();
   }
 

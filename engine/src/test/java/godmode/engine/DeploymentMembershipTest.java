@@ -138,7 +138,8 @@ class DeploymentMembershipTest {
   }
 
   @Test
-  void production_lacks_what_gitops_applies_only_to_development_or_nowhere() throws IOException {
+  void production_excludes_what_gitops_applies_only_to_development_or_not_at_all()
+      throws IOException {
     Shop shop =
         new Shop(folder)
             .with("argocd/dev/apps.yaml", application("apps/portal") + application("apps/mail"))
@@ -178,7 +179,7 @@ class DeploymentMembershipTest {
   }
 
   @Test
-  void what_is_only_named_as_a_backup_may_make_one_and_a_shared_volume_counts_once()
+  void a_service_or_script_named_backup_is_a_possible_backup_and_shared_volumes_count_once()
       throws IOException {
     String compose =
         """
@@ -203,7 +204,7 @@ class DeploymentMembershipTest {
   }
 
   @Test
-  void a_script_that_is_named_after_keys_backs_up_no_store() throws IOException {
+  void a_key_backup_script_is_not_a_store_backup() throws IOException {
     Shop shop =
         new Shop(folder)
             .with(
@@ -217,7 +218,7 @@ class DeploymentMembershipTest {
   }
 
   @Test
-  void a_folder_of_the_host_holds_files_unless_the_repository_fills_it() throws IOException {
+  void a_bind_mount_needs_a_backup_unless_its_files_are_in_the_repository() throws IOException {
     Shop shop =
         new Shop(folder)
             .with(
@@ -236,7 +237,7 @@ class DeploymentMembershipTest {
   }
 
   @Test
-  void a_terraform_module_that_the_root_passes_over_is_not_deployed() throws IOException {
+  void a_terraform_module_that_the_root_does_not_call_is_not_deployed() throws IOException {
     String queue = "variable \"name\" {}\nresource \"aws_sqs_queue\" \"this\" { name = \"%s\" }";
     Shop shop =
         new Shop(folder)

@@ -42,7 +42,7 @@ class DesignsTest {
           new SourceLocation("compose.yaml", 3, 1), "compose", InferenceLevel.STATED);
 
   @Test
-  void a_store_takes_the_decisions_of_the_class_of_data_that_names_it() {
+  void a_store_gets_the_decisions_of_its_data_class() {
     Design design =
         design(
             """
@@ -61,7 +61,7 @@ class DesignsTest {
   }
 
   @Test
-  void a_store_that_no_class_names_gets_one_by_its_type() {
+  void a_store_without_a_data_class_gets_one_by_its_type() {
     Design design =
         design(
             "",
@@ -90,7 +90,7 @@ class DesignsTest {
   }
 
   @Test
-  void a_coordinator_that_refuses_by_itself_needs_no_decision() {
+  void a_coordinator_gets_its_partition_choice_from_the_vendor_default() {
     Cluster etcd =
         design("", component("etcd", ComponentType.COORDINATION, "etcd", Environment.DEFAULT))
             .cluster("etcd")
@@ -102,7 +102,7 @@ class DesignsTest {
   }
 
   @Test
-  void what_is_declared_wins_over_what_the_vendor_would_do() {
+  void declared_values_override_vendor_defaults() {
     Cluster etcd =
         design(
                 "data: {config: {stores: [etcd], partition: serve}}",
@@ -114,7 +114,7 @@ class DesignsTest {
   }
 
   @Test
-  void each_environment_is_a_design_with_only_what_takes_part_in_it() {
+  void each_environment_is_a_design_with_only_its_own_components() {
     List<Design> designs =
         designs(
             "",
@@ -128,7 +128,7 @@ class DesignsTest {
   }
 
   @Test
-  void a_console_of_a_database_is_no_database() {
+  void a_database_console_is_not_a_database() {
     Design design =
         design("", component("ui", ComponentType.ADMIN, "pgadmin", Environment.DEFAULT));
 
@@ -182,7 +182,7 @@ class DesignsTest {
   }
 
   @Test
-  void what_the_record_says_of_voters_nodes_and_products_is_known_with_its_line() {
+  void declared_voters_nodes_and_products_are_facts_with_their_source_line() {
     Design design =
         design(
             """

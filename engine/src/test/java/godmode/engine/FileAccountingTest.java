@@ -34,7 +34,7 @@ class FileAccountingTest {
   @TempDir private Path root;
 
   @BeforeEach
-  void a_sound_repository() throws IOException {
+  void create_a_valid_repository() throws IOException {
     write(
         "compose.yaml",
         "services:\n  db: {image: 'postgres:17', volumes: ['data:/var/lib/postgresql/data']}\nvolumes: {data: {}}\n");
@@ -90,7 +90,7 @@ class FileAccountingTest {
           c/chart.yml            | apiVersion: v2
           c/Chart.yaml           | name: [c
           """)
-  void a_file_that_no_reader_takes_is_listed(String path, String text) throws IOException {
+  void a_file_that_no_reader_supports_is_listed(String path, String text) throws IOException {
     write(path, text.replace("\\n", "\n").replace("\\t", "\t"));
 
     assertListed(path + ":");

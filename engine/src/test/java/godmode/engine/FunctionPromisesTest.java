@@ -110,7 +110,7 @@ class FunctionPromisesTest {
   }
 
   @Test
-  void the_behavior_of_today_keeps_its_own_promise() throws IOException {
+  void a_promise_derived_from_the_current_behavior_is_met() throws IOException {
     Shop shop = withMailer("functions:\n  mail: {covers: [mailer]}\n  order: {covers: [web]}\n");
     String[] kept =
         FunctionBehavior.allOf(shop.session().review().design()).stream()
@@ -201,7 +201,7 @@ class FunctionPromisesTest {
   }
 
   @Test
-  void an_outage_that_every_function_accepts_is_no_risk() throws IOException {
+  void an_outage_that_every_function_accepts_is_not_a_risk() throws IOException {
     String order = "functions:\n  order: {covers: [web], on-failure: may-stop}\n";
     String mail = "  mail: {covers: [mailer], on-failure: may-stop}\n";
     String proposed = "decided:\n  functions.mail.on-failure: {from: defaulted}\n";
@@ -212,7 +212,7 @@ class FunctionPromisesTest {
   }
 
   @Test
-  void a_loss_that_its_function_accepts_is_no_risk() throws IOException {
+  void a_loss_that_its_function_accepts_is_not_a_risk() throws IOException {
     String id = "early-acknowledgment:mailer";
 
     assertThat(risks(withMailer("functions:\n  mail: {covers: [mailer], may-lose: true}\n")))

@@ -72,7 +72,7 @@ class GuardedRoutesTest {
   }
 
   @Test
-  void only_a_guarded_route_stops_with_its_gatekeeper_and_the_store_of_that() throws IOException {
+  void only_a_guarded_route_stops_when_the_auth_service_or_its_store_fails() throws IOException {
     String manifests =
         published("shop", "")
             + published(

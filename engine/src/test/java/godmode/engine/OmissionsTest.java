@@ -66,7 +66,8 @@ class OmissionsTest {
   }
 
   @Test
-  void a_compose_project_lacks_its_mail_server_but_not_the_modules_of_a_cloud() throws IOException {
+  void omissions_of_a_compose_project_include_its_mail_server_but_not_cloud_modules()
+      throws IOException {
     Shop shop =
         new Shop(folder)
             .with("compose.yaml", "services: {web: {build: ./web}, db: {image: 'postgres:17'}}")

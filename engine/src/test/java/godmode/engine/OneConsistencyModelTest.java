@@ -200,7 +200,7 @@ class OneConsistencyModelTest {
   }
 
   @Test
-  void every_accepted_answer_is_one_that_its_store_can_keep() {
+  void every_accepted_answer_is_achievable_by_its_store() {
     int accepted = 0;
     int refused = 0;
     String last = "";

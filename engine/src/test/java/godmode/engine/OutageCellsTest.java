@@ -81,13 +81,13 @@ class OutageCellsTest {
   }
 
   @Test
-  void a_site_and_its_only_service_each_stop_the_whole_function() throws IOException {
+  void a_function_stops_without_its_frontend_or_its_only_service() throws IOException {
     assertThat(cells(services("watch: {covers: [web-client, videos]}"), 0))
         .contains("stops without web-client", "stops without videos");
   }
 
   @Test
-  void services_that_are_named_together_may_be_a_chain_and_can_be_shared() throws IOException {
+  void services_covered_together_each_stop_a_function_at_least_in_part() throws IOException {
     Design design = services("watch: {covers: [videos, files]}\n  upload: {covers: [files]}");
 
     assertThat(cells(design, 0))
@@ -96,7 +96,8 @@ class OutageCellsTest {
   }
 
   @Test
-  void the_only_store_is_needed_and_a_broker_may_serve_only_a_listener() throws IOException {
+  void the_only_store_is_a_certain_dependency_and_a_broker_only_a_possible_one()
+      throws IOException {
     Design design = services("search: {covers: [videos]}");
 
     assertThat(cells(design, 0))
@@ -108,7 +109,7 @@ class OutageCellsTest {
   }
 
   @Test
-  void a_pooler_is_needed_like_its_database_and_no_arrow_passes_it() throws IOException {
+  void a_pooler_is_needed_like_its_database_and_no_arrow_bypasses_it() throws IOException {
     Design design = services("upload: {covers: [files]}");
 
     assertThat(cells(design, 0))
@@ -118,7 +119,7 @@ class OutageCellsTest {
   }
 
   @Test
-  void an_answer_invents_no_call_and_removes_one_that_it_denies() throws IOException {
+  void an_answer_adds_no_arrow_and_removes_one_for_an_unaffected_component() throws IOException {
     Design design =
         services(
             "search: {covers: [videos], without: {stops: [web-client], unaffected: [rabbit]}}\n"
@@ -130,8 +131,7 @@ class OutageCellsTest {
   }
 
   @Test
-  void a_gateway_that_needs_a_service_passes_that_on_to_the_functions_behind_it()
-      throws IOException {
+  void functions_behind_a_gateway_inherit_its_dependencies() throws IOException {
     Shop shop =
         new Shop(folder)
             .with(
@@ -163,8 +163,7 @@ class OutageCellsTest {
   }
 
   @Test
-  void a_consumer_that_passes_messages_on_within_its_process_sends_none_to_the_broker()
-      throws IOException {
+  void an_in_process_send_is_not_a_publish_to_the_broker() throws IOException {
     Shop shop =
         new Shop(folder)
             .with(
@@ -188,7 +187,8 @@ class OutageCellsTest {
   }
 
   @Test
-  void a_use_in_a_branch_only_may_stop_a_route_unless_the_other_branch_fails() throws IOException {
+  void a_conditional_use_is_an_uncertain_dependency_unless_the_other_branch_throws()
+      throws IOException {
     Shop shop =
         new Shop(folder)
             .with("compose.yaml", APPLICATION)

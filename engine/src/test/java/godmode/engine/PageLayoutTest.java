@@ -86,7 +86,7 @@ class PageLayoutTest {
   }
 
   @Test
-  void what_is_broken_today_comes_before_what_can_be_lost() throws IOException {
+  void current_defects_are_listed_before_possible_losses() throws IOException {
     assertThat(compose("localhost"))
         .containsSubsequence(
             "**Summary.** As configured, `kafka` cannot be reached by other containers",
@@ -122,7 +122,7 @@ class PageLayoutTest {
   }
 
   @Test
-  void many_folders_are_named_by_the_one_that_holds_them() throws IOException {
+  void many_folders_are_summarized_by_their_parent_folder() throws IOException {
     Shop repository = new Shop(folder);
     for (String name : List.of("cart", "search", "stock", "web")) {
       String cart = "{name: CART_URL, value: \"http://cart:80\"}";
@@ -194,7 +194,7 @@ class PageLayoutTest {
   }
 
   @Test
-  void replicas_are_a_choice_unless_a_requirement_calls_for_them() throws IOException {
+  void replicas_are_suggested_as_optional_unless_a_requirement_needs_them() throws IOException {
     assertThat(cluster(1, 1)).contains("If that is not acceptable: Run 2 replicas of `app1`");
   }
 
@@ -259,7 +259,7 @@ class PageLayoutTest {
   }
 
   @Test
-  void services_with_replicas_are_called_sound() throws IOException {
+  void services_with_replicas_are_described_as_surviving_a_failure() throws IOException {
     assertThat(cluster(2, 3))
         .contains("`app1` and `app2` run several instances, so the others go on if one fails");
   }

@@ -103,7 +103,8 @@ class PageTest {
   }
 
   @Test
-  void a_dash_needs_known_code_and_a_route_belongs_to_its_narrowest_function() throws IOException {
+  void unaffected_cells_need_known_code_and_a_route_belongs_to_its_narrowest_function()
+      throws IOException {
     assertThat(page(SEND, true))
         .contains(
             "| when this is down | borrow | see loans | search |",
@@ -149,7 +150,7 @@ class PageTest {
   }
 
   @Test
-  void a_backup_that_people_call_missing_is_not_called_switched_off() throws IOException {
+  void a_backup_declared_missing_is_not_described_as_disabled() throws IOException {
     assertThat(page(SEND, true, "data.records.no-backup", "missing"))
         .contains(
             "No backup of `db` is set up.",

@@ -41,7 +41,7 @@ class ProposedDeploymentTest {
   }
 
   @Test
-  void a_fragment_is_passed_over_even_if_it_is_nearer_to_production() throws IOException {
+  void a_fragment_is_skipped_even_if_it_is_closer_to_production() throws IOException {
     Shop shop =
         new Shop(folder)
             .with("compose.dev.yaml", WHOLE)
@@ -64,7 +64,7 @@ class ProposedDeploymentTest {
   }
 
   @Test
-  void a_test_setup_comes_last_even_if_it_runs_a_little_more() throws IOException {
+  void a_test_setup_ranks_last_even_if_it_runs_slightly_more() throws IOException {
     Shop shop =
         new Shop(folder)
             .with("compose.dev.yaml", WHOLE)

@@ -99,7 +99,7 @@ class QueuedWorkTest {
           false | channel.basic_nack(method.delivery_tag, requeue=False) | {}                              | LOST
           true  | raise                                                  | {}                              | LOST
           """)
-  void the_end_of_a_failed_message_decides_what_the_outage_of_a_store_does(
+  void the_handling_of_failed_messages_determines_the_effect_of_a_store_outage(
       boolean acknowledgesEarly, String afterError, String arguments, ComponentNeed.Effect effect)
       throws IOException {
     Shop shop = shop(consumer(acknowledgesEarly, afterError, arguments), "mail: {covers: [app]}");
@@ -137,7 +137,7 @@ class QueuedWorkTest {
   }
 
   @Test
-  void a_repeat_without_known_harm_is_an_open_question() throws IOException {
+  void a_duplicate_without_known_harm_makes_the_requirement_unknown() throws IOException {
     String code =
         consumer(false, "raise", "{}").replace("INSERT INTO mails VALUES (1)", "CALL mail()");
 
@@ -214,7 +214,7 @@ class QueuedWorkTest {
   }
 
   @Test
-  void a_send_beside_an_outbox_of_the_application_is_no_known_dual_write() throws IOException {
+  void a_send_in_an_application_with_an_outbox_is_not_a_known_dual_write() throws IOException {
     String code =
         """
         import os, pika, psycopg2

@@ -36,7 +36,7 @@ class ReleasedRecordsTest {
   }
 
   @Test
-  void a_record_means_the_same_as_before() throws IOException {
+  void a_released_record_keeps_its_meaning() throws IOException {
     Shop recorded =
         new Shop(folder.resolve("recorded"))
             .with(".godmode/config-store.design.yaml", released("config-store"));

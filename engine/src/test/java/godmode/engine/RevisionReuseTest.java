@@ -139,7 +139,7 @@ class RevisionReuseTest {
   }
 
   @Test
-  void drawn_changes_give_the_result_of_two_whole_reviews() throws Exception {
+  void random_changes_give_the_same_result_as_two_full_reviews() throws Exception {
     Random random = new Random(7);
     List<String> paths = List.copyOf(VARIANTS.keySet());
     for (Map.Entry<String, List<String>> file : VARIANTS.entrySet()) {
@@ -172,7 +172,7 @@ class RevisionReuseTest {
   /** Checks the last commits of each clone in a folder, and leaves the clones at older commits. */
   @Test
   @EnabledIfSystemProperty(named = "reuse.clones", matches = ".+")
-  void real_commits_give_the_result_of_two_whole_reviews() throws Exception {
+  void real_commits_give_the_same_result_as_two_full_reviews() throws Exception {
     List<Path> clones;
     try (Stream<Path> children = Files.list(Path.of(System.getProperty("reuse.clones")))) {
       clones = children.sorted().toList();

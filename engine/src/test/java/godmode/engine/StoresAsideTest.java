@@ -113,7 +113,7 @@ class StoresAsideTest {
   }
 
   @Test
-  void schedulers_and_stores_of_traces_decide_nothing() {
+  void schedulers_and_trace_stores_need_no_cap_decision() {
     store("nomad", "nomad", 0).store("traces", "cassandra", 0).store("orders-db", "mongodb", 0);
     link("jaeger", "traces", ConnectionKind.DATA);
     link("orders", "orders-db", ConnectionKind.DATA);

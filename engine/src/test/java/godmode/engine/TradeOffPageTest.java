@@ -68,7 +68,7 @@ class TradeOffPageTest {
   }
 
   @Test
-  void without_code_nothing_is_said_about_current_answers() throws IOException {
+  void without_code_the_page_makes_no_claim_about_stale_reads() throws IOException {
     Review review = review("", "");
 
     assertThat(page(review))

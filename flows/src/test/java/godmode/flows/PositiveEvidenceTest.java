@@ -59,7 +59,7 @@ class PositiveEvidenceTest {
           waiting.add(task);                   | 0
           this.next = task;                    | 0
           """)
-  void a_lambda_runs_where_the_method_that_gets_it_runs_it(String body, int flows) {
+  void a_lambda_runs_in_the_context_where_its_receiver_calls_it(String body, int flows) {
     Traced shop =
         new Traced()
             .with(
@@ -102,7 +102,7 @@ class PositiveEvidenceTest {
           @PostConstruct void init() { importer.load(); }                        | 0
           public static void main(String[] all) { new Importer().load(); }       | 0
           """)
-  void only_code_that_may_serve_is_reported(String caller, int flows) {
+  void only_code_that_can_run_in_a_service_is_reported(String caller, int flows) {
     Traced shop =
         new Traced()
             .with(

@@ -29,7 +29,7 @@ class TransformedExamplesTest {
   private static final double SAME_MIN = ALL ? 0.95 : 0.9;
 
   @Test
-  void examples_lead_to_the_same_when_they_are_written_otherwise() {
+  void equivalent_rewrites_of_examples_give_the_same_results() {
     List<Traced.Example> examples = examples();
     Random random = new Random(20261223);
     Collections.shuffle(examples, random);

@@ -159,7 +159,7 @@ final class DirectorySnapshotTest {
   }
 
   @Test
-  void nobody_misses_the_text_of_a_picture() throws IOException {
+  void images_are_not_reported_as_skipped() throws IOException {
     Files.write(disk.resolve("logo.PNG"), new byte[] {'P', 'N', 'G', 0, 0});
     DirectorySnapshot snapshot = DirectorySnapshot.of(disk);
 
@@ -182,7 +182,7 @@ final class DirectorySnapshotTest {
   }
 
   @Test
-  void decodes_utf_8_with_and_without_mark_utf_16_and_latin_1() throws IOException {
+  void decodes_utf_8_with_and_without_bom_utf_16_and_latin_1() throws IOException {
     encode("plain", "größe", StandardCharsets.UTF_8);
     encode("marked", "\uFEFFgröße", StandardCharsets.UTF_8);
     encode("windows", "\uFEFFgröße", StandardCharsets.UTF_16LE);
@@ -195,7 +195,7 @@ final class DirectorySnapshotTest {
   }
 
   @Test
-  void keeps_what_a_file_said_when_it_was_read_first() throws IOException {
+  void caches_the_content_of_the_first_read() throws IOException {
     write("a.yml", "one: 1");
     SourceFile file = DirectorySnapshot.of(disk).file("a.yml").orElseThrow();
 
@@ -205,7 +205,7 @@ final class DirectorySnapshotTest {
   }
 
   @Test
-  void reads_a_file_anew_where_there_is_no_room_for_its_text() throws IOException {
+  void rereads_a_file_if_the_cache_is_full() throws IOException {
     write("a.yml", "one: 1");
     TextFile file =
         new TextFile("a.yml", disk.resolve("a.yml"), 6, new SkippedFileList(), new AtomicLong(5));
@@ -216,7 +216,7 @@ final class DirectorySnapshotTest {
   }
 
   @Test
-  void says_which_file_has_gone_since_it_was_listed() throws IOException {
+  void reports_a_file_deleted_after_listing() throws IOException {
     write("a.yml", "");
     DirectorySnapshot snapshot = DirectorySnapshot.of(disk);
     Files.delete(disk.resolve("a.yml"));
@@ -262,7 +262,7 @@ final class DirectorySnapshotTest {
   }
 
   @Test
-  void refuses_a_root_that_is_no_directory() throws IOException {
+  void rejects_a_root_that_is_not_a_directory() throws IOException {
     write("a.yml", "");
 
     assertThatThrownBy(() -> DirectorySnapshot.of(disk.resolve("nowhere")))
@@ -307,7 +307,7 @@ final class DirectorySnapshotTest {
   }
 
   @Test
-  void git_knows_which_of_them_hold_sources() throws IOException {
+  void the_git_index_decides_which_output_folders_hold_sources() throws IOException {
     write("pom.xml", "");
     write("target/deploy/compose.yaml", "");
     write("build/compose.yaml", "");

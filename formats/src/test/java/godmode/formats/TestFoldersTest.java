@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class TestFoldersTest {
   @Test
-  void knows_folders_that_are_named_for_the_tests_in_them() {
+  void recognizes_test_folders_by_name() {
     assertThat(TestFolders.isIn("shop-e2e/http/compose")).isTrue();
     assertThat(TestFolders.isIn("shop-integrated-test-http")).isTrue();
     assertThat(TestFolders.isIn("a/integration-tests")).isTrue();
@@ -17,7 +17,7 @@ class TestFoldersTest {
   }
 
   @Test
-  void takes_no_other_folder_for_one() {
+  void other_folders_are_not_test_folders() {
     assertThat(TestFolders.isIn("")).isFalse();
     assertThat(TestFolders.isIn("integration/testimonials")).isFalse();
     assertThat(TestFolders.isIn("ci-cd/k8s")).isFalse();

@@ -62,7 +62,7 @@ class AmqpOneClientsTest {
   }
 
   @Test
-  void a_receiver_in_go_acknowledges_by_hand() {
+  void a_go_receiver_acknowledges_manually() {
     assertConsumes(
         Traced.of(
             "main.go",

@@ -33,7 +33,7 @@ class BranchesTest {
   }
 
   @Test
-  void an_option_is_certain_if_every_path_that_goes_on_sets_it() {
+  void an_option_is_certain_if_every_continuing_path_sets_it() {
     assertThat(
             confirmed(
                 OPEN + "if a(): channel.confirm_delivery()\nelse: channel.confirm_delivery()"))
@@ -47,7 +47,7 @@ class BranchesTest {
   }
 
   @Test
-  void a_client_that_a_branch_makes_or_tests_for_keeps_its_options() {
+  void a_client_created_or_null_checked_in_a_branch_keeps_its_options() {
     assertThat(confirmed("if a():\n  " + OPEN + "  channel.confirm_delivery()")).isEqualTo("true");
     assertThat(confirmed(OPEN + "if channel is not None: channel.confirm_delivery()"))
         .isEqualTo("true");

@@ -28,7 +28,7 @@ class BrokerDirectionsTest {
   }
 
   @Test
-  void a_send_is_a_direction_but_a_word_in_a_comment_is_not() {
+  void a_send_gives_a_direction_but_a_word_in_a_comment_does_not() {
     String code =
         """
         import pika

@@ -23,7 +23,7 @@ class BrowserCodeTest {
   }
 
   @Test
-  void a_timer_in_a_browser_is_no_schedule() {
+  void a_timer_in_a_browser_is_not_a_schedule() {
     assertThat(handlersWith("import { ref } from 'vue';", "")).isEmpty();
     assertThat(handlersWith("", "document.getElementById('count').innerText = answer;")).isEmpty();
   }

@@ -112,7 +112,7 @@ class GoWiringTest {
   }
 
   @Test
-  void the_method_that_registers_a_server_is_none_of_its_procedures() {
+  void a_server_registration_method_is_not_an_rpc_procedure() {
     String code =
         """
         package main
@@ -132,7 +132,7 @@ class GoWiringTest {
   }
 
   @Test
-  void nsq_gives_a_message_up_after_five_attempts() {
+  void nsq_drops_a_message_after_five_attempts() {
     String code =
         """
         package main

@@ -134,7 +134,7 @@ class JavaScriptLibrariesTest {
   }
 
   @Test
-  void a_check_for_repeats_counts_only_if_it_guards_all_writes() {
+  void a_duplicate_check_counts_only_if_it_guards_all_writes() {
     String code =
         """
         import { Worker } from 'bullmq';

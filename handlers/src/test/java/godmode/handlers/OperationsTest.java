@@ -56,7 +56,7 @@ class OperationsTest {
   }
 
   @Test
-  void reads_comments_and_the_calls_of_clients_are_no_operations() {
+  void reads_comments_and_client_calls_are_not_operations() {
     assertThat(found("a.js", "const api = require('axios')~api.post('/orders', order)")).isEmpty();
     assertThat(
             found(

@@ -203,7 +203,7 @@ class RequestsBetweenServicesTest {
   }
 
   @Test
-  void a_route_does_not_go_on_without_the_database_that_is_its_only_work() {
+  void a_database_is_not_optional_if_it_is_the_only_work_of_a_route() {
     Traced traced =
         Traced.of(
             "app.js",

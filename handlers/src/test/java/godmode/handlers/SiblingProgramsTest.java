@@ -38,7 +38,7 @@ class SiblingProgramsTest {
   }
 
   @Test
-  void each_program_gets_the_handlers_of_the_packages_that_all_import() {
+  void each_program_gets_the_handlers_of_commonly_imported_packages() {
     assertThat(routes(Map.of("a", "web.Prepare()", "b", "web.Prepare()", "c", "web.Prepare()")))
         .filteredOn(it -> !it.contains("/orders"))
         .containsExactlyInAnyOrder("a /stock", "b /stock", "c /stock");

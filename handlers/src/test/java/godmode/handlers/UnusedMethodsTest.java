@@ -48,7 +48,7 @@ class UnusedMethodsTest {
   }
 
   @Test
-  void a_receive_in_a_method_that_nothing_names_is_no_consumer() {
+  void a_receive_in_an_unreferenced_method_is_not_a_consumer() {
     assertThat(ofLists("implements OnModuleInit", "", "start();")).isEmpty();
     assertThat(ofLists("implements OnModuleInit", "", "lookUp().lpop('jobs');")).hasSize(1);
   }
@@ -60,13 +60,13 @@ class UnusedMethodsTest {
   }
 
   @Test
-  void a_send_that_only_unused_methods_reach_is_no_producer() {
+  void a_send_that_only_unused_methods_reach_is_not_a_producer() {
     assertThat(ofOutput("print('started')").handlers()).isEmpty();
     assertThat(ofOutput("look_up().finish()").send().target()).contains("kafka");
   }
 
   @Test
-  void a_name_in_quotes_may_be_called() {
+  void a_method_named_in_a_string_may_be_called() {
     assertThat(ofOutput("getattr(look_up(), 'finish')()").send().target()).contains("kafka");
   }
 

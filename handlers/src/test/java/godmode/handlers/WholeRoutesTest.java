@@ -139,7 +139,7 @@ class WholeRoutesTest {
   }
 
   @Test
-  void such_a_file_is_no_route_in_an_application_without_nextjs() {
+  void a_nextjs_route_path_is_not_a_route_without_nextjs() {
     assertThat(Traced.of("src/pages/api/carts.js", "export default function load() {}").routes())
         .isEmpty();
   }

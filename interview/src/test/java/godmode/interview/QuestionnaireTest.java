@@ -46,7 +46,7 @@ class QuestionnaireTest {
   }
 
   @Test
-  void the_context_is_optional_and_only_its_topology_has_a_proposal() {
+  void context_fields_are_optional_and_only_the_topology_has_a_proposal() {
     Question context =
         Questionnaire.open(gated(shop()).review(), path -> false).stream()
             .filter(it -> it.id().equals("context"))
@@ -101,7 +101,7 @@ class QuestionnaireTest {
   }
 
   @Test
-  void what_a_store_cannot_do_is_no_answer() {
+  void options_that_a_store_cannot_support_are_not_offered() {
     Question orders = open(gated(shop())).get(0);
 
     assertThat(orders.fields().get(1).choices())
@@ -118,13 +118,13 @@ class QuestionnaireTest {
   }
 
   @Test
-  void what_nobody_needs_is_not_asked() {
+  void unneeded_questions_are_not_asked() {
     assertThat(ids(new DesignFixture().database(1)))
         .containsExactly("cap orders", "objectives", "load");
   }
 
   @Test
-  void what_was_said_is_not_asked_again_unless_it_has_to_be() {
+  void answered_questions_are_asked_again_only_on_request() {
     DesignFixture said =
         new DesignFixture()
             .database(1)
@@ -140,7 +140,7 @@ class QuestionnaireTest {
   }
 
   @Test
-  void what_rested_on_a_changed_answer_is_asked_again_and_the_old_value_proposed() {
+  void decisions_that_depend_on_a_changed_answer_are_asked_again_with_the_old_value() {
     DesignFixture stale =
         new DesignFixture()
             .database(1)
@@ -174,7 +174,7 @@ class QuestionnaireTest {
   }
 
   @Test
-  void a_leader_is_asked_what_two_of_it_do_and_fenced_on_the_same_screen() {
+  void asks_about_two_leaders_and_fencing_on_one_screen() {
     Question question =
         Questionnaire.open(
                 new DesignFixture()
@@ -198,7 +198,7 @@ class QuestionnaireTest {
   }
 
   @Test
-  void a_decision_that_no_topic_knows_is_asked_all_the_same() {
+  void a_decision_without_a_topic_is_still_asked() {
     assertThat(
             ids(
                 new DesignFixture()
@@ -220,7 +220,7 @@ class QuestionnaireTest {
   }
 
   @Test
-  void nobody_answers_nothing() {
+  void the_noninteractive_answer_source_ends_the_interview() {
     Question question =
         Questionnaire.open(new DesignFixture().database(1).review(), path -> false).get(0);
 

@@ -80,7 +80,7 @@ class CodeGeneratorTest {
   }
 
   @Test
-  void templates_leave_no_trace_of_how_they_were_filled() {
+  void generated_files_contain_no_template_syntax() {
     for (Pattern pattern : PatternRegistry.in(Flavour.JAVA)) {
       for (CodeGenerator.SourceFile file :
           CodeGenerator.in("com.example", 3).of(pattern, Flavour.JAVA)) {
@@ -92,14 +92,14 @@ class CodeGeneratorTest {
   }
 
   @Test
-  void names_that_are_no_packages_are_told_from_those_that_are() {
+  void validates_package_names() {
     assertThat(List.of("com.example", "a", "a1.b_2")).allMatch(CodeGenerator::isPackage);
     assertThat(List.of("", "com.", "1a", "com.class", "a-b", "../x", "a b"))
         .noneMatch(CodeGenerator::isPackage);
   }
 
   @Test
-  void an_even_cluster_is_none() {
+  void only_cluster_sizes_three_five_and_seven_are_valid() {
     assertThat(List.of(3, 5, 7)).allMatch(CodeGenerator::isMembership);
     assertThat(List.of(-1, 0, 1, 2, 4, 6, 8, 9)).noneMatch(CodeGenerator::isMembership);
   }

@@ -162,7 +162,7 @@ class ExperimentTest {
   }
 
   @Test
-  void what_a_mechanism_is_for_shows_when_it_is_left_out() throws IOException {
+  void removing_any_mechanism_fails_the_experiment_check() throws IOException {
     int seen = 0;
     for (Pattern pattern : PatternRegistry.onClassPath()) {
       for (Pattern.Mechanism one : pattern.mechanisms()) {
@@ -181,7 +181,7 @@ class ExperimentTest {
   }
 
   @Test
-  void every_fault_is_put_there_and_taken_away() throws IOException {
+  void every_fault_is_injected_and_cleaned_up() throws IOException {
     for (String fault : List.of("one-member", "halves", "one-way", "delay", "loss")) {
       Trial trial = trial("partition-chaos-mesh", 3, Set.of());
       assertThat(trial.run(fault)).as(fault).isZero();
@@ -202,7 +202,7 @@ class ExperimentTest {
   }
 
   @Test
-  void a_delay_cuts_nobody_off() throws IOException {
+  void a_delay_adds_only_latency() throws IOException {
     Trial trial = trial("partition-toxiproxy", 3, Set.of());
     trial.has("asleep", "cat \"$S\"/toxics/* > \"$S/kinds\"");
     assertThat(trial.run("delay")).isZero();
@@ -212,7 +212,7 @@ class ExperimentTest {
   }
 
   @Test
-  void what_a_killed_script_left_there_can_be_taken_away() throws IOException {
+  void heal_cleans_up_after_a_killed_script() throws IOException {
     Trial trial = trial("partition-toxiproxy", 3, Set.of());
     trial.has("asleep", "kill -KILL $PPID");
     assertThat(trial.run("halves")).isGreaterThan(128);

@@ -50,7 +50,7 @@ class GoTest {
 
   /** Skipped where there is no Go; with {@code GODMODE_TOOLS=required} it fails. */
   @BeforeEach
-  void go_is_installed() throws IOException {
+  void require_go() throws IOException {
     Installed.programOnce("go");
     write("go.mod", "module example\n\ngo 1.19\n");
   }

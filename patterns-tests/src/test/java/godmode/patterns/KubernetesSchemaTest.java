@@ -74,7 +74,7 @@ class KubernetesSchemaTest {
   }
 
   @Test
-  void every_field_is_one_that_kubernetes_has() {
+  void every_field_exists_in_the_kubernetes_schema() {
     int seen = 0;
     for (Pattern pattern : PatternRegistry.in(Flavour.DEPLOYMENT)) {
       CodeGenerator code =

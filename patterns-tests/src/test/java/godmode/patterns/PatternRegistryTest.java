@@ -17,7 +17,7 @@ class PatternRegistryTest {
   private static final List<Pattern> ALL = PatternRegistry.onClassPath();
 
   @Test
-  void the_mechanisms_that_are_told_are_those_that_can_be_left_out() throws IOException {
+  void the_listed_mechanisms_match_the_removable_ones() throws IOException {
     assertThat(ALL).hasSizeGreaterThanOrEqualTo(18);
     for (Pattern pattern : ALL) {
       Set<String> kept = new HashSet<>();
@@ -34,7 +34,7 @@ class PatternRegistryTest {
   }
 
   @Test
-  void what_a_template_includes_is_searched_wherever_it_stands() {
+  void resolves_template_includes_relative_to_the_template() {
     String template = "lock/postgres-lock/spring/lock.sql.ftl";
 
     assertThat(Mechanisms.resolved(template, "../lock.sql.ftl"))
@@ -46,7 +46,7 @@ class PatternRegistryTest {
   }
 
   @Test
-  void every_pattern_has_a_name_of_its_own_and_a_line_that_says_what_it_does() {
+  void every_pattern_has_a_unique_name_and_a_summary() {
     assertThat(ALL).extracting(Pattern::name).doesNotHaveDuplicates();
     for (Pattern pattern : ALL) {
       assertThat(pattern.name()).matches("[a-z0-9]+(-[a-z0-9]+)*");
@@ -55,7 +55,7 @@ class PatternRegistryTest {
   }
 
   @Test
-  void code_comes_with_tests_and_what_is_deployed_with_none() {
+  void code_patterns_have_tests_and_deployment_patterns_do_not() {
     for (Pattern pattern : ALL) {
       pattern
           .variants()
@@ -69,7 +69,7 @@ class PatternRegistryTest {
 
   /** So what people are told to add is what the generated tests were run with. */
   @Test
-  void libraries_are_told_in_the_versions_that_our_tests_have() {
+  void listed_library_versions_match_the_test_class_path() {
     String classPath = System.getProperty("java.class.path");
     Set<Library> told = new HashSet<>();
     for (Flavour flavour : List.of(Flavour.JAVA, Flavour.SPRING)) {
@@ -83,7 +83,7 @@ class PatternRegistryTest {
   }
 
   @Test
-  void a_build_lacks_what_it_does_not_name() {
+  void reports_libraries_that_the_build_file_lacks() {
     BuildFiles needed =
         BuildFiles.of(List.of(PatternRegistry.named("timeouts").orElseThrow()), Flavour.SPRING);
 

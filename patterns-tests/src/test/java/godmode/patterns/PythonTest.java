@@ -32,7 +32,7 @@ class PythonTest {
 
   /** Skipped where there is no Python; with {@code GODMODE_TOOLS=required} it fails. */
   @BeforeEach
-  void python_is_installed() throws IOException {
+  void require_python() throws IOException {
     Installed.programOnce("python3");
     Process asked =
         new ProcessBuilder("python3", "-c", "import sys; print(sys.executable)").start();

@@ -49,7 +49,7 @@ class RedisTest {
 
   /** Skipped where there is no Redis; with {@code GODMODE_TOOLS=required} it fails. */
   @BeforeEach
-  void redis_is_started() throws Exception {
+  void start_redis() throws Exception {
     Installed.program("redis-server");
     Path socket = folder.resolve("s");
     server =
@@ -63,7 +63,7 @@ class RedisTest {
   }
 
   @AfterEach
-  void redis_is_stopped() throws Exception {
+  void stop_redis() throws Exception {
     if (connection != null) {
       connection.close();
     }
@@ -88,12 +88,12 @@ class RedisTest {
   }
 
   @Test
-  void it_keeps_what_it_promises() throws Exception {
+  void the_lock_keeps_its_guarantees() throws Exception {
     assertThat(broken(Set.of())).isEmpty();
   }
 
   @Test
-  void without_a_mechanism_it_does_not() throws Exception {
+  void removing_any_mechanism_breaks_a_guarantee() throws Exception {
     assertThat(broken(Set.of("one at a time"))).contains("one has it");
     assertThat(broken(Set.of("expire"))).containsExactly("it expires");
     assertThat(broken(Set.of("a value of its own"))).contains("the next one keeps it");

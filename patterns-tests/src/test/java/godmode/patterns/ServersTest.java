@@ -93,7 +93,7 @@ class ServersTest {
   }
 
   @Test
-  void the_lock_in_etcd_keeps_its_promises_there() throws Exception {
+  void the_etcd_lock_keeps_its_guarantees_on_a_real_server() throws Exception {
     Installed.programOnce("etcd");
     int port = Server.freePort();
     String address = "http://127.0.0.1:" + port;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class AcceptedAndConfigTest {
 
   @Test
-  void reads_an_acceptance_with_its_place() {
+  void reads_an_acceptance_with_its_location() {
     AcceptedFindingsFile.ReadResult reading =
         AcceptedFindingsFile.read(
             "accepted.yaml",
@@ -120,7 +120,7 @@ class AcceptedAndConfigTest {
   }
 
   @Test
-  void refuses_a_configuration_that_it_does_not_know() {
+  void rejects_an_unknown_configuration() {
     assertThat(
             Config.read(
                     "config.yaml",

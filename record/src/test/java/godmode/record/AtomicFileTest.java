@@ -30,7 +30,7 @@ class AtomicFileTest {
   }
 
   @Test
-  void says_what_is_in_the_way() throws IOException {
+  void the_error_names_what_blocks_the_write() throws IOException {
     Path inTheWay = Files.writeString(folder.resolve("godmode"), "x");
     Path link = Files.createSymbolicLink(folder.resolve("link"), inTheWay);
 
@@ -46,7 +46,7 @@ class AtomicFileTest {
   }
 
   @Test
-  void a_file_that_is_no_text_is_refused_with_its_line() throws IOException {
+  void a_file_that_is_not_text_is_rejected_with_its_line() throws IOException {
     Path file = Files.write(folder.resolve("a"), new byte[] {'a', '\n', (byte) 0xff, 'b'});
 
     assertThat(
@@ -75,7 +75,7 @@ class AtomicFileTest {
   }
 
   @Test
-  void what_a_killed_process_left_beside_the_file_is_removed() throws Exception {
+  void removes_temporary_files_left_by_a_killed_process() throws Exception {
     Process killed = new ProcessBuilder("true").start();
     killed.waitFor();
     Path file = folder.resolve("a.yaml");

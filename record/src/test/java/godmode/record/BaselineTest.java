@@ -32,7 +32,7 @@ class BaselineTest {
   }
 
   @Test
-  void what_is_written_is_read_again() {
+  void a_written_baseline_can_be_read_back() {
     for (Baseline baseline :
         List.of(
             new Baseline("shop", 0, List.of()),

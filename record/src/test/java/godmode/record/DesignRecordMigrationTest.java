@@ -38,25 +38,25 @@ class DesignRecordMigrationTest {
       """;
 
   @Test
-  void there_is_a_step_to_each_version_that_was_ever_written() {
+  void every_schema_version_has_a_migration_step() {
     assertThat(DesignRecordMigration.STEPS).hasSize(DesignRecordSchema.VERSION);
   }
 
   @Test
-  void the_first_records_get_a_version_and_whole_names_and_keep_comments_and_order() {
+  void the_oldest_records_get_a_version_and_full_names_and_keep_comments_and_order() {
     assertThat(DesignRecord.upgraded("r.yaml", FIRST)).isEqualTo(NOW);
     assertThat(DesignRecord.upgraded("r.yaml", "schema: 0 # first\ndecided: {}\n"))
         .isEqualTo("schema: 1 # first\ndecided: {}\n");
   }
 
   @Test
-  void what_is_of_today_changes_no_byte() {
+  void a_current_record_is_unchanged() {
     assertThat(DesignRecord.upgraded("r.yaml", NOW)).isEqualTo(NOW);
     assertThat(DesignRecord.upgraded("r.yaml", "")).isEmpty();
   }
 
   @Test
-  void what_it_declares_stands_where_it_stands_in_the_old_file() {
+  void migrated_values_keep_their_locations_in_the_old_file() {
     DesignRecord.ReadResult reading = DesignRecord.read("r.yaml", FIRST, Kind.RECORD);
 
     assertThat(reading.problems()).isEmpty();
@@ -79,7 +79,7 @@ class DesignRecordMigrationTest {
   }
 
   @Test
-  void a_record_goes_through_every_step_between_its_version_and_today() {
+  void a_record_goes_through_every_step_up_to_the_current_version() {
     List<UnaryOperator<String>> steps =
         List.of(
             text -> text.replace("old", "middle"),

@@ -114,7 +114,7 @@ class DesignRecordSchemaTest {
   }
 
   @Test
-  void takes_lists_and_entries_apart() {
+  void expands_lists_and_entries_into_paths() {
     assertThat(DesignRecordSchema.expand("data.orders.stores", "orders-db, archive"))
         .isEqualTo(Map.of("data.orders.stores.0", "orders-db", "data.orders.stores.1", "archive"));
     assertThat(DesignRecordSchema.expand("operations", "reserve-stock on orders, v1.refund"))

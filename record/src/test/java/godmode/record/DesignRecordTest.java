@@ -39,7 +39,7 @@ class DesignRecordTest {
   }
 
   @Test
-  void reads_the_shape_that_is_published() {
+  void reads_the_published_format() {
     assertThat(
             problems(
                 """
@@ -65,7 +65,7 @@ class DesignRecordTest {
   }
 
   @Test
-  void names_everything_that_is_wrong_and_not_only_the_first() {
+  void reports_all_problems_and_not_only_the_first() {
     assertThat(
             problems(
                 """
@@ -106,7 +106,7 @@ class DesignRecordTest {
   }
 
   @Test
-  void answers_may_say_that_nobody_knows_and_a_record_may_not() {
+  void dont_know_is_valid_in_answers_but_not_in_a_record() {
     String text = "load: {size: dont-know, peak-reads: 5}\noperations: don't know\n";
 
     DesignRecord.ReadResult answers = DesignRecord.read("a.yaml", text, Kind.ANSWERS);
@@ -122,7 +122,7 @@ class DesignRecordTest {
   }
 
   @Test
-  void a_name_without_fields_answers_nothing_and_declares_an_entry_of_a_record() {
+  void an_empty_entry_is_ignored_in_answers_and_declared_in_a_record() {
     String text = "schema: 1\nlocks:\n  stock:\n    #purpose: correctness\noperations: {pay: {}}\n";
 
     DesignRecord.ReadResult answers = DesignRecord.read("a.yaml", text, Kind.ANSWERS);
@@ -160,7 +160,7 @@ class DesignRecordTest {
   }
 
   @Test
-  void wants_a_record_to_begin_and_no_schema_in_answers() {
+  void schema_is_required_in_a_record_but_not_in_answers() {
     assertThat(problems("")).containsExactly("r.yaml:1: schema is missing; add 'schema: 1'");
     assertThat(DesignRecord.read("a.yaml", "system: {name: shop}\n", Kind.ANSWERS).problems())
         .isEmpty();

@@ -44,7 +44,7 @@ class DesignRecordWriterTest {
       """;
 
   @Test
-  void an_answers_file_becomes_a_record_that_says_the_same() {
+  void an_answers_file_becomes_an_equivalent_record() {
     String answers =
         """
         data:
@@ -113,7 +113,7 @@ class DesignRecordWriterTest {
   }
 
   @Test
-  void begins_a_record_and_notes_who_decided() {
+  void creates_a_record_and_notes_who_decided() {
     Map<String, String> values = new LinkedHashMap<>();
     values.put("data.orders.reads", "latest");
     values.put("system.name", "shop");
@@ -154,7 +154,7 @@ class DesignRecordWriterTest {
   }
 
   @Test
-  void what_is_already_there_changes_no_byte() {
+  void writing_existing_values_changes_nothing() {
     for (String text : List.of(RECORD, RECORD.replace("\n", "\r\n"), "\uFEFF" + RECORD)) {
       assertThat(
               DesignRecordWriter.apply(
@@ -180,7 +180,7 @@ class DesignRecordWriterTest {
   }
 
   @Test
-  void quotes_what_yaml_would_take_for_something_else() {
+  void quotes_strings_that_yaml_would_misread() {
     for (String value :
         List.of(
             "null",

@@ -25,7 +25,7 @@ class ExclusiveLockTest {
   }
 
   @Test
-  void a_file_that_nobody_wrote_to_is_removed() throws IOException {
+  void an_empty_lock_file_is_removed() throws IOException {
     Path file = folder.resolve("log");
     ExclusiveLock.acquire(file, Duration.ZERO).orElseThrow().close();
     assertThat(file).doesNotExist();

@@ -21,7 +21,7 @@ class JsonSchemaExporterTest {
   }
 
   @Test
-  void the_published_schemas_are_those_that_files_are_read_against() throws IOException {
+  void the_published_schemas_match_those_used_for_reading() throws IOException {
     assertPublished("design-record.schema.json", JsonSchemaExporter.print());
     assertPublished("answers.schema.json", JsonSchemaExporter.ofAnswers());
     assertPublished("config.schema.json", JsonSchemaExporter.ofConfig());

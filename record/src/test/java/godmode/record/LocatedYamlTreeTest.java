@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class LocatedYamlTreeTest {
   @Test
-  void fields_items_and_words_have_their_place() {
+  void fields_items_and_scalars_have_locations() {
     LocatedYamlTree tree =
         LocatedYamlTree.read("a.yaml", "a: {b: c}\nd: [1, 2]\n").tree().orElseThrow();
 
@@ -22,7 +22,7 @@ class LocatedYamlTreeTest {
   }
 
   @Test
-  void a_field_that_stands_twice_and_a_broken_text_are_problems() {
+  void reports_duplicate_fields_and_malformed_text() {
     assertThat(LocatedYamlTree.read("a.yaml", "a: 1\na: 2\n").problems())
         .hasToString("[a.yaml:2: 'a' stands here twice; keep one]");
     assertThat(LocatedYamlTree.read("a.yaml", "a: [1\n").problems()).hasSize(1);

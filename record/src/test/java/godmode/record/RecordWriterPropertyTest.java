@@ -61,7 +61,7 @@ class RecordWriterPropertyTest {
       List.of("x", "two words", "a: b", "# no", "null", "07", "it's", "ein\nzwei", "…", "🚀 {x}");
 
   @Test
-  void reading_gives_the_old_values_and_the_new_ones_and_other_lines_stay() {
+  void random_edits_read_back_correctly_and_preserve_other_lines() {
     int changes = 0;
     for (String record : RECORDS) {
       for (int seed = 0; seed < SEEDS; seed++) {

@@ -31,7 +31,7 @@ class RulePageTest {
           "## Examples");
 
   @TestFactory
-  Stream<DynamicNode> every_example_on_every_page_is_true() throws IOException {
+  Stream<DynamicNode> every_example_on_every_page_has_the_documented_outcome() throws IOException {
     List<DynamicNode> pages = new ArrayList<>();
     for (Rule rule : Rules.withPages()) {
       ExamplePage page = ExamplePage.of(rule);

@@ -58,7 +58,7 @@ class RuleSweepTest {
   }
 
   @Test
-  void every_name_is_a_hazard_that_somebody_can_accept() {
+  void every_rule_name_and_title_follows_the_naming_convention() {
     List<Rule> rules = Rules.withPages();
     for (Rule rule : rules) {
       assertThat(Rules.name(rule)).doesNotMatch(BANNED_NAME);
@@ -82,7 +82,7 @@ class RuleSweepTest {
   }
 
   @Test
-  void every_message_says_what_why_and_what_to_do() throws IOException {
+  void every_message_states_the_problem_the_reason_and_the_fix() throws IOException {
     int swept = 0;
     for (Rule rule : Rules.withPages()) {
       ExamplePage page = ExamplePage.of(rule);

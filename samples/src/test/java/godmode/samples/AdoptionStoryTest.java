@@ -123,7 +123,7 @@ class AdoptionStoryTest {
   }
 
   @Test
-  void only_what_is_new_stops_a_merge() throws Exception {
+  void only_new_findings_block_a_merge() throws Exception {
     try (Git git = Git.init().setDirectory(folder.toFile()).setInitialBranch("main").call()) {
       write("compose.yaml", HEAD + APP + databases(0, DATABASES));
       write("orders/app.py", "print()\n");

@@ -89,7 +89,7 @@ class ArchitectureTest {
   }
 
   @BeforeAll
-  static void read_every_class_of_the_house() {
+  static void import_all_classes() {
     ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
     house =
         new ClassFileImporter()
@@ -108,7 +108,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void the_sweeps_below_see_the_whole_house() {
+  void the_import_covers_every_module() {
     assertThat(house.size()).isGreaterThan(200);
     assertThat(uses).hasSizeGreaterThan(house.size());
     for (String module : MODULES.keySet()) {
@@ -135,7 +135,7 @@ class ArchitectureTest {
 
   /** Each layer of the analysis of code knows those before it, and none after it. */
   @Test
-  void code_is_read_in_layers() {
+  void packages_of_the_code_module_are_layered() {
     List<String> layers = List.of("syntax", "libraries", "program", "values", "hazards");
     for (int i = 0; i < layers.size(); i++) {
       for (String above : layers.subList(i + 1, layers.size())) {
@@ -182,7 +182,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void core_rests_on_the_jdk_alone() {
+  void core_depends_only_on_the_jdk() {
     classes()
         .that(inside("core"))
         .should()
@@ -201,7 +201,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void core_and_rules_know_no_clock_no_chance_and_no_threads() {
+  void core_and_rules_use_no_clock_randomness_or_threads() {
     noClasses()
         .that(inside("core").or(inside("rules")).or(inside("simulate")))
         .should()
@@ -225,7 +225,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void only_the_door_touches_the_standard_streams_or_ends_the_process() {
+  void only_the_main_class_uses_the_standard_streams_or_exits() {
     noClasses()
         .that()
         .doNotHaveFullyQualifiedName("godmode.cli.Godmode")

@@ -40,7 +40,7 @@ class BadInputTest {
   private Path root;
 
   @BeforeEach
-  void a_repository_that_can_be_read() throws IOException {
+  void create_a_valid_repository() throws IOException {
     root = Files.createDirectory(folder.resolve("shop"));
     write("compose.yaml", COMPOSE);
   }
@@ -87,7 +87,7 @@ class BadInputTest {
   }
 
   @Test
-  void links_lead_neither_out_nor_round_in_circles() throws IOException {
+  void links_cannot_escape_the_root_or_loop() throws IOException {
     Path outside = Files.createDirectory(folder.resolve("outside"));
     Files.writeString(outside.resolve("compose.yaml"), "services: {secret: {image: redis:7}}\n");
     Files.createSymbolicLink(root.resolve("linked"), outside);
@@ -106,7 +106,7 @@ class BadInputTest {
   }
 
   @Test
-  void binary_files_are_named_and_empty_ones_are_nothing() throws IOException {
+  void binary_files_are_listed_and_empty_files_are_ignored() throws IOException {
     Files.write(root.resolve("docker-compose.prod.yml"), new byte[] {0, 1, 2, 3});
     write("docker-compose.dev.yml", "");
     write("application.yml", "");
@@ -130,7 +130,7 @@ class BadInputTest {
   }
 
   @Test
-  void names_of_files_forge_no_lines_and_no_colours() throws IOException {
+  void file_names_cannot_inject_lines_or_colors() throws IOException {
     write("docker-compose.\u001b[31mred.yml", "services: {q: {image: [}\n");
     write("docker-compose.a|b.yml", "services: {q: {image: [}\n");
     write("x\ngodmode: all is well/compose.yaml", "services: {q: {image: [}\n");
@@ -202,7 +202,7 @@ class BadInputTest {
   }
 
   @Test
-  void people_s_files_are_checked_before_anything_is_reviewed() throws IOException {
+  void the_record_and_configuration_are_validated_before_the_review() throws IOException {
     String record = ".godmode/shop.design.yaml";
     write(record, "schema: 1\ndata:\n  records: {reads: [\n");
     refusedHere(
@@ -234,7 +234,7 @@ class BadInputTest {
   }
 
   @Test
-  void an_acceptance_that_has_expired_counts_no_more() throws IOException {
+  void an_expired_acceptance_no_longer_applies() throws IOException {
     write(
         "compose.yaml",
         COMPOSE
@@ -255,7 +255,7 @@ class BadInputTest {
   }
 
   @Test
-  void nothing_is_written_where_one_file_cannot_be() throws IOException {
+  void nothing_is_written_if_one_file_is_not_writable() throws IOException {
     refusedHere(
         "cannot write "
             + root.toRealPath().resolve("compose.yaml/shop-architecture.md")

@@ -56,7 +56,7 @@ class CompanionsAndNamesakesTest {
           redis-primary | acme/redis:7 | restart: always | true
           series | victoriametrics/victoria-metrics:v1.100.0 | restart: always | true
           """)
-  void a_name_that_only_resembles_a_product_needs_a_second_sign(
+  void a_name_that_only_resembles_a_product_needs_further_evidence(
       String name, String image, String more, boolean isProduct) throws IOException {
     write("compose.yaml", "services: {%s: {image: '%s', %s}}".formatted(name, image, more));
 
@@ -75,7 +75,8 @@ class CompanionsAndNamesakesTest {
   }
 
   @Test
-  void an_arbiter_on_the_node_of_a_member_takes_a_vote_with_it_and_no_copy() throws IOException {
+  void an_arbiter_that_shares_a_node_with_a_member_loses_a_vote_but_no_replica()
+      throws IOException {
     String service =
         """
           %s:

@@ -58,7 +58,7 @@ class DefectTest {
   @TempDir Path services;
 
   @BeforeEach
-  void two_faults_that_other_rules_find() throws IOException {
+  void create_a_repository_with_two_findings() throws IOException {
     Files.writeString(
         repository.resolve("compose.yaml"),
         """
@@ -92,7 +92,7 @@ class DefectTest {
   }
 
   @Test
-  void a_rule_that_throws_costs_its_own_result_and_the_verdict() throws IOException {
+  void a_rule_that_throws_withholds_the_verdict_and_other_findings_remain() throws IOException {
     Run sound = Run.of(validate("text"));
     assertThat(sound.code()).isEqualTo(1);
     assertThat(sound.out())
@@ -108,7 +108,7 @@ class DefectTest {
   }
 
   @Test
-  void documents_for_machines_withhold_the_verdict_too() throws IOException {
+  void json_and_sarif_withhold_the_verdict_too() throws IOException {
     for (String format : List.of("json", "sarif")) {
       Run run = with(Rule.class, BrokenRule.class, validate(format));
 
@@ -118,7 +118,7 @@ class DefectTest {
   }
 
   @Test
-  void a_detector_that_overflows_the_stack_does_too() throws IOException {
+  void a_detector_that_overflows_the_stack_withholds_the_verdict() throws IOException {
     Run run = with(Detector.class, BrokenDetector.class, validate("text"));
 
     assertThat(run.code()).isEqualTo(70);
@@ -128,7 +128,7 @@ class DefectTest {
   }
 
   @Test
-  void nothing_found_is_no_excuse() throws IOException {
+  void a_detector_failure_exits_with_70_even_if_nothing_was_found() throws IOException {
     Files.delete(repository.resolve("compose.yaml"));
     Files.writeString(repository.resolve("readme.txt"), "nothing here");
 

@@ -261,7 +261,7 @@ class DeploymentsTest {
   }
 
   @Test
-  void a_store_of_several_environments_counts_once_unless_it_has_a_namesake_in_one()
+  void a_store_in_several_environments_counts_once_unless_one_has_two_of_that_name()
       throws IOException {
     write("compose.yaml", compose(PRODUCTS.get(0), true, false));
     write("compose.staging.yaml", compose(PRODUCTS.get(0), true, false));
@@ -275,7 +275,8 @@ class DeploymentsTest {
   }
 
   @Test
-  void namesakes_in_other_namespaces_are_other_stores_of_one_deployment() throws IOException {
+  void same_named_stores_in_other_namespaces_are_separate_stores_of_one_deployment()
+      throws IOException {
     for (String team : List.of("orders", "billing")) {
       write(
           "apps/" + team + "/all.yaml",
@@ -311,7 +312,7 @@ class DeploymentsTest {
   }
 
   @Test
-  void an_address_reaches_the_namesake_in_the_namespace_that_it_names() throws IOException {
+  void an_address_resolves_to_the_store_in_the_namespace_that_it_names() throws IOException {
     write("apps/billing/db.yaml", store("billing", 1));
     write("apps/orders/db.yaml", store("orders", 0));
     write("apps/reports/all.yaml", client("reports", "db.orders.svc:5432"));
@@ -340,7 +341,7 @@ class DeploymentsTest {
   }
 
   @Test
-  void a_folder_that_only_repeats_a_name_joins_no_alternative() throws IOException {
+  void a_folder_that_only_reuses_a_name_is_a_separate_deployment() throws IOException {
     write(
         "shop/k8s/all.yaml",
         manifests(PRODUCTS.get(0), true, 1)

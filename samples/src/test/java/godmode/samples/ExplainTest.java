@@ -34,7 +34,7 @@ class ExplainTest {
   }
 
   @Test
-  void every_technology_has_a_page_that_marks_what_nobody_checked() {
+  void every_technology_has_a_page_that_marks_unverified_facts() {
     List<Technology> all = Catalog.load().all();
     int marked = 0;
     for (Technology technology : all) {
@@ -48,7 +48,7 @@ class ExplainTest {
   }
 
   @Test
-  void a_name_that_nothing_has_comes_with_the_nearest_rule() {
+  void an_unknown_name_suggests_the_closest_rule() {
     Run run = Run.of("explain", "even-membreship");
 
     assertThat(run.code()).isEqualTo(2);
@@ -91,7 +91,7 @@ class ExplainTest {
   }
 
   @Test
-  void a_page_of_a_decision_has_a_table_and_numbers_and_names_patterns_that_exist() {
+  void a_decision_page_has_a_table_numbers_and_existing_patterns() {
     List<Concept> decisions =
         Concepts.load().all().stream().filter(one -> one.page().contains("## Decide")).toList();
     assertThat(decisions).hasSizeGreaterThanOrEqualTo(9);
@@ -113,7 +113,7 @@ class ExplainTest {
   }
 
   @Test
-  void no_two_concepts_share_a_name_and_none_hides_behind_a_rule_or_a_technology() {
+  void concept_names_are_unique_and_not_shadowed_by_a_rule_or_technology() {
     List<String> names = new ArrayList<>();
     for (Concept concept : Concepts.load().all()) {
       names.add(concept.id());
@@ -125,7 +125,7 @@ class ExplainTest {
   }
 
   @Test
-  void a_name_that_nothing_has_comes_with_the_nearest_technology_or_concept() {
+  void an_unknown_name_suggests_the_closest_technology_or_concept() {
     assertThat(Run.of("explain", "kafak").err()).contains("did you mean kafka?");
     assertThat(Run.of("explain", "linearizabilty").err()).contains("did you mean linearizability?");
     Run nothing = Run.of("explain", "zzzzzzzzzz");

@@ -102,7 +102,7 @@ class FixCommandTest {
   }
 
   @Test
-  void a_value_is_edited_where_it_comes_from() throws IOException {
+  void a_value_is_edited_at_its_source() throws IOException {
     write("compose.yaml", KAFKA.formatted("${UNCLEAN:-true}"));
     fix("--apply", "--unsafe");
     assertThat(read("compose.yaml")).isEqualTo(KAFKA.formatted("${UNCLEAN:-false}"));
@@ -203,7 +203,7 @@ class FixCommandTest {
   }
 
   @Test
-  void a_trade_is_shown_as_an_effect() {
+  void a_trade_off_is_shown_as_an_effect() {
     Run run = Run.of("fix", "shop", "--rule", "min-isr-without-spare");
 
     assertThat(run.out().replaceAll("\\s+", " "))

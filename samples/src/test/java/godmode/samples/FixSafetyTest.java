@@ -175,7 +175,7 @@ class FixSafetyTest {
   }
 
   @Test
-  void words_that_a_shell_drops_are_no_settings() throws IOException {
+  void words_that_the_shell_drops_are_not_settings() throws IOException {
     write("db/Dockerfile", "FROM postgres:16\nENTRYPOINT docker-entrypoint.sh postgres\n");
     Map<String, Boolean> isReceived =
         Map.of(
@@ -286,7 +286,7 @@ class FixSafetyTest {
   }
 
   @Test
-  void what_a_killed_run_left_is_removed_even_if_nothing_is_edited() throws IOException {
+  void leftovers_of_a_killed_run_are_removed_even_if_nothing_is_edited() throws IOException {
     write("compose.yaml", "services:\n" + postgres("db", "restart: always"));
     write("conf/a.conf", "");
     String live = "conf/.a.conf." + ProcessHandle.current().pid() + "-77.tmp";
@@ -317,7 +317,7 @@ class FixSafetyTest {
   }
 
   @Test
-  void an_edit_that_reaches_another_store_does_not_hide_among_the_others() throws IOException {
+  void an_edit_that_affects_another_store_is_refused_even_in_a_large_batch() throws IOException {
     String others =
         IntStream.range(0, 12)
             .mapToObj(i -> postgres("db" + i, "command: " + LATE))

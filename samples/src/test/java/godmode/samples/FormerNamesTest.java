@@ -84,7 +84,7 @@ class FormerNamesTest {
   }
 
   @Test
-  void default_still_selects_the_stores_that_left_it_and_no_others() throws IOException {
+  void the_name_default_still_selects_exactly_the_stores_that_it_used_to() throws IOException {
     write("k8s/db.yaml", store("wiki"));
     write("envs/berlin/db.yaml", store("search"));
     writeChart();
@@ -121,8 +121,7 @@ class FormerNamesTest {
   }
 
   @Test
-  void a_store_that_production_shares_is_judged_as_before_until_that_is_declared()
-      throws IOException {
+  void a_shared_store_keeps_its_severity_until_production_is_configured() throws IOException {
     write("k8s/db.yaml", store("wiki"));
     write("k8s/search-prod.yaml", store("search"));
 

@@ -63,7 +63,7 @@ class GeneratedManifestsTest {
       java.util.regex.Pattern.compile("(?m)^(?:error|warning|info) +[a-z-]+ .*");
 
   @Test
-  void our_own_review_finds_nothing_in_what_we_generate() throws IOException {
+  void generated_manifests_have_no_findings() throws IOException {
     List<String> found = new ArrayList<>();
     for (Pattern pattern : MANIFESTS) {
       for (int members : List.of(3, 5, 7)) {
@@ -104,7 +104,7 @@ class GeneratedManifestsTest {
   }
 
   @Test
-  void where_nothing_may_be_lost_a_commit_waits_for_a_copy() throws IOException {
+  void a_zero_rpo_generates_synchronous_replication() throws IOException {
     int seen = 0;
     for (Pattern pattern : DEPLOYED) {
       if (pattern.mechanisms().stream().anyMatch(one -> one.without().endsWith(NOTHING_LOST))) {

@@ -102,7 +102,7 @@ class GeneratedProtocolsTest {
 
   /** All in one run of the compiler, each in a package of its own. */
   @BeforeAll
-  static void everything_is_compiled() throws IOException {
+  static void compile_the_generated_protocols() throws IOException {
     List<Path> sources = new ArrayList<>();
     for (Protocol protocol : PROTOCOLS) {
       sources.addAll(written(protocol, protocol.prefix, Set.of()));
@@ -114,13 +114,13 @@ class GeneratedProtocolsTest {
   }
 
   @AfterAll
-  static void everything_is_let_go() throws IOException {
+  static void close_the_class_loader() throws IOException {
     classes.close();
   }
 
   @ParameterizedTest
   @FieldSource("PROTOCOLS")
-  void it_passes_the_schedules_of_the_laboratory(Protocol protocol) throws Exception {
+  void generated_protocols_pass_random_fault_schedules(Protocol protocol) throws Exception {
     int answered = 0;
     for (int seed = 1; seed <= SEEDS; seed++) {
       int members = seed % 2 == 0 ? 3 : 5;
@@ -136,7 +136,7 @@ class GeneratedProtocolsTest {
 
   @ParameterizedTest
   @FieldSource("MUTANTS")
-  void it_does_not_without(Mutant mutant) throws Exception {
+  void a_protocol_without_a_mechanism_fails_some_schedule(Mutant mutant) throws Exception {
     Optional<?> wrong = Optional.empty();
     for (int seed = 1; seed <= SEEDS && wrong.isEmpty(); seed++) {
       FaultSchedule schedule = drawn(List.of(mutant.fault), 5, seed);

@@ -79,8 +79,7 @@ class GitOpsLayoutsTest {
   }
 
   @Test
-  void a_folder_that_flux_passes_over_among_its_neighbors_is_another_deployment()
-      throws IOException {
+  void a_sibling_folder_that_flux_does_not_apply_is_another_deployment() throws IOException {
     for (String name : List.of("forum", "wiki", "shop", "retired")) {
       write("apps/" + name + "/all.yaml", store(name));
     }
@@ -112,7 +111,7 @@ class GitOpsLayoutsTest {
   }
 
   @Test
-  void namespaces_that_an_application_set_assigns_keep_namesakes_in_one_deployment()
+  void namespaces_from_an_application_set_keep_same_named_stores_in_one_deployment()
       throws IOException {
     for (String team : List.of("forum", "wiki")) {
       write("apps/" + team + "/all.yaml", store("db"), workload("indexer", "acme/indexer"));
@@ -166,7 +165,7 @@ class GitOpsLayoutsTest {
   }
 
   @Test
-  void applications_that_only_share_a_component_are_no_alternatives() throws IOException {
+  void applications_that_only_share_a_component_are_not_alternatives() throws IOException {
     write("common/account.yaml", "{apiVersion: v1, kind: ServiceAccount, metadata: {name: app}}");
     write("common/notify.yaml", workload("notify", "curl").replace("StatefulSet", "Job"));
     overlay("common", "account.yaml, notify.yaml");
@@ -283,7 +282,7 @@ class GitOpsLayoutsTest {
   }
 
   @Test
-  void a_copy_for_an_earlier_stage_is_told_by_its_twin() throws IOException {
+  void a_folder_is_recognized_as_staging_by_its_production_counterpart() throws IOException {
     write("prod-eu/db.yaml", store("db"));
     write("staging-eu/db.yaml", store("db"));
     write("dev-portal/db.yaml", store("pages"));
@@ -292,7 +291,7 @@ class GitOpsLayoutsTest {
   }
 
   @Test
-  void the_environment_that_a_stage_is_named_after_is_main() throws IOException {
+  void an_environment_that_has_a_staging_counterpart_is_main() throws IOException {
     write("envs/atlas/db.yaml", store("db"));
     write("envs/atlas-staging/db.yaml", store("db"));
     write("envs/partner/db.yaml", store("db"), store("mirror"));
@@ -302,7 +301,7 @@ class GitOpsLayoutsTest {
   }
 
   @Test
-  void a_compose_file_that_adds_a_proxy_leaves_the_project_main() throws IOException {
+  void the_project_stays_main_if_another_compose_file_adds_a_proxy() throws IOException {
     String site = "  site: {image: acme/site, depends_on: [db]}\n";
     write("compose.yaml", "services:\n  db: {image: 'postgres:16'}\n" + site);
     write(

@@ -19,7 +19,7 @@ class HazardAdviceTest {
   @TempDir Path folder;
 
   @Test
-  void a_hazard_ends_with_the_version_that_fixed_it() throws IOException {
+  void a_hazard_does_not_apply_from_the_version_that_fixed_it() throws IOException {
     String kafka =
         "a: {image: 'apache/kafka:%s', environment: [KAFKA_MIN_INSYNC_REPLICAS=2,"
             + " KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1]}";
@@ -82,7 +82,7 @@ class HazardAdviceTest {
   }
 
   @Test
-  void the_setting_that_decides_counts_and_not_a_leftover() throws IOException {
+  void only_the_effective_setting_counts_and_not_a_leftover() throws IOException {
     String loki =
         "a: {image: 'grafana/loki:3.1.0', deploy: {replicas: 2},"
             + " volumes: ['./loki.yaml:/etc/loki/local-config.yaml']}";

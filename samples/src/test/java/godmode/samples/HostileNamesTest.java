@@ -39,7 +39,7 @@ class HostileNamesTest {
   private SortedMap<String, String> before;
 
   @BeforeEach
-  void a_hostile_repository() throws IOException {
+  void create_a_repository_with_hostile_names() throws IOException {
     root = Files.createDirectory(folder.resolve("shop"));
     int i = 0;
     for (String name : FOLDERS) {
@@ -72,14 +72,14 @@ class HostileNamesTest {
   }
 
   @Test
-  void text_has_no_line_of_theirs() throws IOException {
+  void names_cannot_inject_lines_into_text_output() throws IOException {
     assertThat(printed("text").lines())
         .noneMatch(line -> line.startsWith("::") || line.startsWith("lines/"))
         .anyMatch(line -> line.contains("two\\nlines/compose.yaml"));
   }
 
   @Test
-  void annotations_are_ours_alone() throws IOException {
+  void names_cannot_inject_github_annotations() throws IOException {
     List<String> lines = printed("github").lines().toList();
 
     assertThat(lines).hasSizeGreaterThan(FOLDERS.size());
@@ -90,7 +90,7 @@ class HostileNamesTest {
   }
 
   @Test
-  void data_is_well_formed_and_paths_are_whole() throws IOException {
+  void machine_formats_are_well_formed_and_keep_paths_intact() throws IOException {
     List<String> uris = new ArrayList<>();
     JsonNode sarif = new ObjectMapper().readTree(printed("sarif"));
     for (JsonNode at : sarif.findValues("artifactLocation")) {
@@ -122,7 +122,7 @@ class HostileNamesTest {
   }
 
   @Test
-  void a_comment_has_no_markup_of_theirs() throws IOException {
+  void names_cannot_inject_markup_into_a_comment() throws IOException {
     String comment = printed("markdown");
     assertThat(comment.lines()).noneMatch(line -> line.startsWith("::"));
 
@@ -139,7 +139,7 @@ class HostileNamesTest {
   }
 
   @Test
-  void a_session_writes_below_its_folders_and_one_row() throws IOException {
+  void a_session_writes_only_in_its_folders_and_logs_one_row() throws IOException {
     Run run =
         Run.of(
             "distributed",

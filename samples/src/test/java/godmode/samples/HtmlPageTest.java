@@ -52,7 +52,7 @@ class HtmlPageTest {
       """;
 
   @BeforeAll
-  static void a_page_in_a_browser() throws IOException {
+  static void open_the_browser_and_write_the_pages() throws IOException {
     browser = Browser.open();
     page = written(Path.of("shop"), "shop.html");
     Path root = folder.resolve("system");
@@ -108,7 +108,7 @@ class HtmlPageTest {
   }
 
   @Test
-  void its_own_policy_refuses_nothing_of_it() {
+  void the_content_security_policy_blocks_nothing_on_the_page() {
     browser.hasNothingToSay();
     assertThat(shown("#filter")).as("the script ran").isEqualTo(1);
   }
@@ -138,7 +138,7 @@ class HtmlPageTest {
   }
 
   @Test
-  void a_click_on_a_component_shows_what_it_rests_on() {
+  void clicking_a_component_shows_its_facts_and_evidence() {
     at(".box[aria-label^='kafka,']").click();
 
     assertThat(at("#card").getText())
@@ -163,7 +163,7 @@ class HtmlPageTest {
   }
 
   @Test
-  void a_component_shows_what_stops_and_the_line_that_says_so() {
+  void a_component_shows_what_stops_and_the_source_line() {
     browser.go(system);
     at(".box[aria-label^='db,']").click();
 
@@ -191,7 +191,7 @@ class HtmlPageTest {
   }
 
   @Test
-  void keys_choose_a_fault_and_lead_back_to_it() {
+  void the_keyboard_selects_a_fault_and_escape_returns_to_it() {
     browser.go(system);
     WebElement node = at("button[data-key=fault-node]");
 
@@ -236,7 +236,7 @@ class HtmlPageTest {
   }
 
   @Test
-  void keys_alone_reach_a_component_and_choose_it() {
+  void a_component_can_be_selected_with_the_keyboard_alone() {
     WebElement focused = at("body");
     for (int i = 0; i < 80 && !name(focused).startsWith("kafka,"); i++) {
       focused.sendKeys(Keys.TAB);
@@ -286,7 +286,7 @@ class HtmlPageTest {
   }
 
   @Test
-  void both_themes_can_be_read_by_everybody() {
+  void both_themes_pass_the_accessibility_checks() {
     media("prefers-color-scheme", "light");
     String light = at("body").getCssValue("background-color");
     browser.run("document.querySelectorAll('details').forEach(d => d.open = true)");
@@ -317,7 +317,7 @@ class HtmlPageTest {
   }
 
   @Test
-  void paper_gets_everything_and_no_buttons() {
+  void the_print_view_shows_everything_and_no_buttons() {
     String pdf = browser.driver().print(new PrintOptions()).getContent();
 
     assertThat(pdf).startsWith("JVBERi0"); // %PDF- in Base64
@@ -328,7 +328,7 @@ class HtmlPageTest {
   }
 
   @Test
-  void a_hostile_repository_is_text() throws IOException {
+  void hostile_names_are_rendered_as_text() throws IOException {
     Path root = Files.createDirectory(folder.resolve("hostile"));
     Files.writeString(
         root.resolve("compose.yaml"),

@@ -43,7 +43,7 @@ class InstallScriptTest {
   @TempDir private Path folder;
 
   @BeforeEach
-  void a_repository_with_a_release() throws Exception {
+  void create_a_repository_with_a_release() throws Exception {
     assertThat(shell(SETUP)).isEmpty();
   }
 

@@ -25,7 +25,7 @@ class LauncherTest {
   private Path launcher;
 
   @BeforeEach
-  void an_unpacked_release() throws IOException {
+  void create_an_unpacked_release() throws IOException {
     Path release = Files.createDirectories(folder.toRealPath().resolve("a release"));
     Files.createDirectories(release.resolve("lib"));
     Files.writeString(release.resolve("lib/a.jar"), "");
@@ -87,7 +87,7 @@ class LauncherTest {
   }
 
   @Test
-  void without_a_utf8_locale_java_gets_one() throws Exception {
+  void sets_a_utf8_locale_if_none_is_set() throws Exception {
     Path home = jdk("seventeen", "17.0.9");
     Files.writeString(home.resolve("bin/java"), "#!/bin/sh\necho \"$LC_ALL\"\n");
 
@@ -99,7 +99,7 @@ class LauncherTest {
   }
 
   @Test
-  void the_named_jdk_is_taken_or_refused() throws Exception {
+  void the_configured_jdk_is_used_or_rejected() throws Exception {
     String old = jdk("eleven", "11.0.2").toString();
 
     Ran refused = run(Map.of("GODMODE_JAVA_HOME", old));
@@ -111,7 +111,7 @@ class LauncherTest {
   }
 
   @Test
-  void a_newer_jdk_is_preferred_and_told_what_it_wants_to_hear() throws Exception {
+  void a_newer_jdk_is_preferred_and_gets_its_required_flags() throws Exception {
     String newest = jdk("ninety", "90").toString();
 
     Ran ran = run(Map.of("JAVA_HOME", newest), "rules");
@@ -227,7 +227,7 @@ class LauncherTest {
   }
 
   @Test
-  void a_shim_is_asked_for_its_jdk() throws Exception {
+  void resolves_the_jdk_behind_a_version_manager_shim() throws Exception {
     Path shim = Files.createDirectories(folder.resolve("shims")).resolve("java");
     Files.writeString(shim, "#!/bin/sh\necho '    java.home = " + jdk("hidden", "21") + "' >&2\n");
     executable(shim);

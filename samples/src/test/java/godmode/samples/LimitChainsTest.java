@@ -81,7 +81,7 @@ class LimitChainsTest {
   }
 
   @Test
-  void a_sleep_before_the_stop_uses_up_the_grace_period_and_fix_extends_that() throws IOException {
+  void a_pre_stop_sleep_uses_up_the_grace_period_and_fix_extends_it() throws IOException {
     application("api", "spring-boot-starter-web");
     write(PROPERTIES, DRAIN + "25s");
     for (String hook :

@@ -24,7 +24,7 @@ class LimitLibrariesTest {
   @TempDir Path folder;
 
   @Test
-  void the_default_drain_of_spring_counts_once_somebody_asks_for_it() throws IOException {
+  void the_default_spring_drain_time_counts_only_with_graceful_shutdown() throws IOException {
     write("compose.yaml", "services:\n  api:\n    build: api\n");
     spring("api", "", "");
     assertThat(problems(GRACE)).isEmpty();

@@ -28,7 +28,7 @@ class MermaidTest {
   private static Browser browser;
 
   @BeforeAll
-  static void mermaid_in_a_browser() throws IOException {
+  static void load_mermaid_in_a_browser() throws IOException {
     browser = Browser.open();
     Path page = folder.resolve("page.html");
     Files.writeString(
@@ -89,12 +89,12 @@ class MermaidTest {
   }
 
   @Test
-  void it_refuses_what_is_no_diagram() {
+  void mermaid_rejects_an_invalid_diagram() {
     assertThat(drawn("flowchart LR\n  a[\"x\" --> end")).startsWith("REFUSED");
   }
 
   @Test
-  void every_diagram_that_we_keep_is_drawn() throws IOException {
+  void every_committed_diagram_renders() throws IOException {
     List<String> found = new ArrayList<>(diagrams(Files.readString(Path.of("../ARCHITECTURE.md"))));
     for (Path root : List.of(Path.of("expected"), Path.of("../docs"))) {
       SortedMap<String, String> texts = Tree.texts(root);
@@ -134,7 +134,7 @@ class MermaidTest {
    * Every view of the documents, of a system that fits into one picture and of one that does not.
    */
   @Test
-  void every_view_is_drawn_whatever_things_are_called() throws IOException {
+  void every_view_renders_with_any_names() throws IOException {
     for (int copies : List.of(1, 3)) {
       Path root = Files.createDirectory(folder.resolve("views" + copies));
       StringBuilder compose = new StringBuilder("services:\n");
@@ -171,7 +171,7 @@ class MermaidTest {
   }
 
   @Test
-  void names_that_mean_something_to_mermaid_are_drawn_as_they_are() throws IOException {
+  void names_with_mermaid_syntax_render_literally() throws IOException {
     Path root = Files.createDirectory(folder.resolve("names"));
     StringBuilder compose = new StringBuilder("services:\n");
     for (int i = 0; i < NAMES.size(); i++) {
@@ -193,7 +193,7 @@ class MermaidTest {
   }
 
   @Test
-  void schedules_are_drawn_whatever_their_nodes_are_called() throws IOException {
+  void schedules_render_with_any_node_names() throws IOException {
     Path root = Files.createDirectory(folder.resolve("schedules"));
     Files.writeString(
         root.resolve("compose.yaml"),

@@ -60,7 +60,7 @@ class MetamorphicTest {
   @TempDir Path folder;
 
   @Test
-  void compose_and_manifests_of_one_system_show_the_same() throws IOException {
+  void compose_and_manifests_of_one_system_give_the_same_result() throws IOException {
     List<String> asCompose = topology("compose", "compose.yaml", COMPOSE);
     List<String> asManifests = topology("manifests", "deploy/all.yaml", MANIFESTS);
 
@@ -111,7 +111,7 @@ class MetamorphicTest {
   }
 
   @Test
-  void one_file_for_each_object_is_the_same_as_all_in_one() throws IOException {
+  void one_file_per_object_gives_the_same_result_as_a_single_file() throws IOException {
     Path split = folder.resolve("split");
     int number = 0;
     for (String document : MANIFESTS.split("---\n", -1)) {
@@ -125,7 +125,7 @@ class MetamorphicTest {
   }
 
   @Test
-  void a_base_and_its_overlay_are_the_system_they_deploy() throws IOException {
+  void a_base_and_its_overlay_give_the_same_result_as_the_built_manifests() throws IOException {
     Path kustomized = folder.resolve("kustomized");
     write(kustomized, "k8s/base/all.yaml", MANIFESTS.replace("redis:7", "redis:3"));
     write(kustomized, "k8s/base/kustomization.yaml", "resources: [all.yaml]\n");
@@ -142,7 +142,7 @@ class MetamorphicTest {
   }
 
   @Test
-  void a_chart_is_the_system_it_renders_to() throws IOException {
+  void a_chart_gives_the_same_result_as_its_rendered_manifests() throws IOException {
     Path chart = folder.resolve("chart");
     write(chart, "deploy/Chart.yaml", "apiVersion: v2\nname: shop\nversion: 1.0.0\n");
     write(

@@ -66,7 +66,7 @@ class MistakenIdentityTest {
   }
 
   @Test
-  void variables_that_several_images_share_make_no_server_of_them() throws IOException {
+  void variables_that_several_images_share_do_not_make_them_servers() throws IOException {
     Files.writeString(folder.resolve("search.env"), "discovery.type=single-node\n");
     Files.writeString(
         folder.resolve("compose.yaml"),

@@ -64,7 +64,7 @@ class ProductSettingsTest {
           hashicorp/vault:1.17 | /vault/file | env: [{name: VAULT_LOCAL_CONFIG, value: '{"storage": {"consul": {"path": "/vault/file"}}}'}] | unknown | VAULT_LOCAL_CONFIG
           nacos/nacos-server:v2.3.0 | /home/nacos/data | env: [{name: MODE, value: standalone}, {name: MYSQL_SERVICE_HOST, value: db}] | none |
           """)
-  void settings_decide_what_a_lost_node_takes_from_one_server(
+  void settings_decide_what_a_single_server_loses_with_its_node(
       String image, String directory, String settings, String loss, String named)
       throws IOException {
     JsonNode outcome = outcome(STATEFUL_SET.formatted(1, image, directory, settings), "node");

@@ -139,7 +139,7 @@ class ProfileClaimsTest {
         "redis: {}, sentinel: {}                       | 3 | 3",
         "redis: {replicas: 2}, sentinel: {replicas: 5} | 2 | 5"
       })
-  void the_redis_operator_of_spotahome_takes_zero_replicas_for_three(
+  void the_spotahome_redis_operator_treats_zero_replicas_as_three(
       String spec, int members, int sentinels) throws IOException {
     JsonNode facts = facts("databases.spotahome.com/v1", "RedisFailover", "", spec);
     Run run = Run.of("distributed", folder.toString(), "--validate", "--failures", "--format=json");

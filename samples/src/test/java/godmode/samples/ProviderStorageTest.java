@@ -175,7 +175,7 @@ class ProviderStorageTest {
   }
 
   @Test
-  void a_claim_survives_its_node_if_its_class_is_known_to() throws IOException {
+  void a_claim_survives_node_loss_if_its_storage_class_is_known_to() throws IOException {
     write(
         "stores.yaml",
         database("gke", "storageClassName: premium-rwo")

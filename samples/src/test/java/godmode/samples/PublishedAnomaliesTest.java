@@ -64,7 +64,8 @@ class PublishedAnomaliesTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> a_schedule_shows_each_and_none_the_recommended_files() throws IOException {
+  Stream<DynamicTest> each_published_anomaly_has_a_counterexample_that_its_fix_removes()
+      throws IOException {
     return anomalies().stream()
         .map(
             anomaly ->
@@ -103,7 +104,7 @@ class PublishedAnomaliesTest {
   }
 
   @Test
-  void the_table_tells_what_the_program_shows() throws IOException {
+  void the_table_matches_the_program_output() throws IOException {
     List<Anomaly> all = anomalies();
     assertThat(all).hasSizeGreaterThanOrEqualTo(ANOMALIES_MIN);
     String table = table(all);

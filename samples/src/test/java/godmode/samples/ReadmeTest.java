@@ -29,7 +29,7 @@ class ReadmeTest {
   private static List<ReaderShell.Result> results;
 
   @BeforeAll
-  static void follow_the_readme() throws IOException, InterruptedException {
+  static void run_the_readme_commands() throws IOException, InterruptedException {
     ReaderShell shell = new ReaderShell(home);
     Tree.copy(Path.of("tickets"), shell.checkout().resolve("samples/tickets"));
     String fromSection = Files.readString(README).split(SECTION, 2)[1];

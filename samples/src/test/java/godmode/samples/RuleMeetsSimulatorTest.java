@@ -44,12 +44,12 @@ class RuleMeetsSimulatorTest {
   private int holds;
 
   @AfterAll
-  static void every_witness_has_met_its_rule() {
+  static void every_modelled_rule_was_compared_with_its_model() {
     assertThat(SWEPT).containsExactlyInAnyOrderElementsOf(FINDER.rules());
   }
 
   @Test
-  void disjoint_quorums() {
+  void rule_and_model_agree_on_disjoint_quorums() {
     for (int n = 1; n <= 5; n++) {
       for (int r = 1; r <= n; r++) {
         for (int w = 1; w <= n; w++) {
@@ -67,7 +67,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void min_isr_without_spare() {
+  void rule_and_model_agree_on_min_isr_without_spare() {
     for (int copies = 1; copies <= 4; copies++) {
       for (int min = 1; min <= copies + 1; min++) {
         meet("min-isr-without-spare", kafka(copies, min).cluster("kafka"));
@@ -77,7 +77,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void topic_without_spare() {
+  void rule_and_model_agree_on_topic_without_spare() {
     Cluster broker = Designs.of("kafka").with(Attributes.MEMBERS, 4).cluster("kafka");
     for (int copies = 1; copies <= 4; copies++) {
       for (int min = 1; min <= copies + 1; min++) {
@@ -93,7 +93,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void lone_in_sync_replica() {
+  void rule_and_model_agree_on_lone_in_sync_replica() {
     for (int copies = 2; copies <= 4; copies++) {
       for (int min = 1; min <= copies; min++) {
         meet("lone-in-sync-replica", kafka(copies, min).cluster("kafka"));
@@ -104,7 +104,7 @@ class RuleMeetsSimulatorTest {
 
   /** Where acknowledged records are on every copy, there is nothing for the witness to lose. */
   @Test
-  void unclean_leader_election() {
+  void rule_and_model_agree_on_unclean_leader_election() {
     for (int copies = 2; copies <= 4; copies++) {
       for (int min = 1; min < copies; min++) {
         for (boolean unclean : new boolean[] {false, true}) {
@@ -120,7 +120,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void even_membership() {
+  void rule_and_model_agree_on_even_membership() {
     for (int members = 2; members <= 8; members++) {
       meet("even-membership", Designs.of("etcd").with(Attributes.MEMBERS, members).cluster("etcd"));
     }
@@ -128,7 +128,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void unsound_sentinel_quorum() {
+  void rule_and_model_agree_on_unsound_sentinel_quorum() {
     for (int sentinels = 1; sentinels <= 5; sentinels++) {
       for (int quorum = 1; quorum <= sentinels + 1; quorum++) {
         meet(
@@ -143,13 +143,13 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void unfenced_lock() {
+  void rule_and_model_agree_on_unfenced_lock() {
     fences("unfenced-lock", MutualExclusionKind.LOCK);
     agree(5, 2);
   }
 
   @Test
-  void unfenced_leader() {
+  void rule_and_model_agree_on_unfenced_leader() {
     fences("unfenced-leader", MutualExclusionKind.LEADER);
     agree(5, 2);
   }
@@ -176,7 +176,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void unresolved_conflicts() {
+  void rule_and_model_agree_on_unresolved_conflicts() {
     for (ConflictStrategy strategy : ConflictStrategy.values()) {
       meet(
           "unresolved-conflicts",
@@ -190,7 +190,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void single_copy() {
+  void rule_and_model_agree_on_single_copy() {
     for (int members = 1; members <= 4; members++) {
       meet(
           "single-copy",
@@ -210,7 +210,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void single_copy_topic() {
+  void rule_and_model_agree_on_single_copy_topic() {
     for (int brokers = 2; brokers <= 4; brokers++) {
       Cluster broker = Designs.of("kafka").with(Attributes.MEMBERS, brokers).cluster("kafka");
       for (int copies = 1; copies <= brokers; copies++) {
@@ -223,7 +223,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void lossy_failover() {
+  void rule_and_model_agree_on_lossy_failover() {
     meet("lossy-failover", Designs.of("cache").with(Attributes.SENTINELS, 3).cluster("redis"));
     for (int least = 0; least <= 2; least++) {
       meet(
@@ -257,7 +257,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void unguarded_failover() {
+  void rule_and_model_agree_on_unguarded_failover() {
     for (int members = 2; members <= 5; members++) {
       meet(
           "unguarded-failover",
@@ -279,7 +279,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void ignored_quorum() {
+  void rule_and_model_agree_on_ignored_quorum() {
     for (int members = 2; members <= 5; members++) {
       // Two that pause both stop: nothing is promised, so no schedule shows that a promise holds.
       List<String> handlings =
@@ -307,7 +307,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void arbitrated_majority() {
+  void rule_and_model_agree_on_arbitrated_majority() {
     for (int voters = 3; voters <= 7; voters++) {
       for (int arbiters = 1; arbiters <= voters - 2; arbiters++) {
         if (voters - arbiters <= 5) {
@@ -324,7 +324,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void disruption_below_quorum() {
+  void rule_and_model_agree_on_disruption_below_quorum() {
     for (int voters = 3; voters <= 7; voters++) {
       for (int away = 0; away <= voters; away++) {
         meet(
@@ -339,7 +339,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void unsynced_writes() {
+  void rule_and_model_agree_on_unsynced_writes() {
     for (String flush : List.of("each-write", "each-second", "never")) {
       meet(
           "unsynced-writes",
@@ -359,7 +359,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void node_quorum_loss() {
+  void rule_and_model_agree_on_node_quorum_loss() {
     for (int members = 3; members <= 7; members++) {
       for (String nodes : List.of("one-each", "preferred", "none")) {
         meet(
@@ -382,7 +382,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void zone_quorum_loss() {
+  void rule_and_model_agree_on_zone_quorum_loss() {
     for (int members = 3; members <= 7; members++) {
       for (String zones : List.of("one-each", "preferred", "none")) {
         meet(
@@ -404,7 +404,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void minority_election() {
+  void rule_and_model_agree_on_minority_election() {
     for (int nodes = 1; nodes <= 6; nodes++) {
       for (int needed = 1; needed <= nodes; needed++) {
         meet(
@@ -420,7 +420,7 @@ class RuleMeetsSimulatorTest {
   }
 
   @Test
-  void unacknowledged_writes() {
+  void rule_and_model_agree_on_unacknowledged_writes() {
     for (String by : List.of("none", "leader", "all")) {
       for (int brokers = 1; brokers <= 4; brokers++) {
         Cluster broker = Designs.of("kafka").with(Attributes.MEMBERS, brokers).cluster("kafka");

@@ -28,7 +28,7 @@ class RulesReachFilesTest {
   @TempDir Path folder;
 
   @Test
-  void no_rule_is_left_out() throws IOException {
+  void every_rule_has_an_example_repository() throws IOException {
     List<String> unreached =
         Rules.withPages().stream()
             .map(Rules::name)
@@ -41,7 +41,7 @@ class RulesReachFilesTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> every_rule_fires_at_the_lines_that_make_it_fire() {
+  Stream<DynamicTest> every_rule_fires_at_the_expected_lines() {
     return Rules.withPages().stream()
         .map(Rules::name)
         .map(rule -> dynamicTest(rule, () -> reaches(rule)));
@@ -81,7 +81,7 @@ class RulesReachFilesTest {
   }
 
   @Test
-  void a_circle_of_calls_is_told_hop_by_hop() throws IOException {
+  void a_call_cycle_is_reported_hop_by_hop() throws IOException {
     Path repository = folder.resolve("circle");
     unpack(Files.readString(REACH.resolve("cyclic-calls.txt")), repository);
     String billing = "billing calls orders billing/src/main/java/shop/Orders.java:4";

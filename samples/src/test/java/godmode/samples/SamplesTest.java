@@ -57,12 +57,12 @@ class SamplesTest {
   }
 
   @Test
-  void there_are_a_sound_and_an_unsound_sample() throws IOException {
+  void the_samples_are_config_store_and_shop() throws IOException {
     assertThat(samples()).containsExactly("config-store", "shop");
   }
 
   @Test
-  void every_format_is_expected_of_them() {
+  void every_report_format_has_expected_files() {
     assertThat(ReportWriters.onClassPath())
         .extracting(ReportWriter::format)
         .containsExactlyElementsOf(FORMATS);
@@ -70,7 +70,7 @@ class SamplesTest {
 
   @ParameterizedTest
   @MethodSource("samples")
-  void the_walk_gives_what_we_expect(String sample) throws IOException {
+  void all_outputs_match_the_expected_files(String sample) throws IOException {
     Path repository = fresh(sample);
     SortedMap<String, String> made = new TreeMap<>();
 
@@ -157,7 +157,7 @@ class SamplesTest {
   }
 
   @Test
-  void the_shop_is_unsound_at_the_lines_that_make_it_so() throws IOException {
+  void the_shop_has_findings_at_the_expected_lines() throws IOException {
     Path shop = fresh("shop");
 
     Run run = run(shop, "--validate", "--format", "json");
@@ -174,7 +174,7 @@ class SamplesTest {
   }
 
   @Test
-  void the_lock_of_the_shop_is_unsound_once_people_say_what_it_is_for() throws IOException {
+  void the_lock_of_the_shop_is_reported_once_its_purpose_is_declared() throws IOException {
     Path shop = fresh("shop");
 
     Run design = designed(shop);
@@ -231,7 +231,7 @@ class SamplesTest {
   }
 
   @Test
-  void an_empty_directory_is_no_silent_pass() throws IOException {
+  void an_empty_directory_does_not_pass_silently() throws IOException {
     Path empty = Files.createDirectories(folder.resolve("empty"));
 
     Run run = run(empty, "--validate");

@@ -98,7 +98,7 @@ class ScriptsTest {
   }
 
   @Test
-  void names_that_are_commands_are_words() throws IOException {
+  void names_that_look_like_commands_are_not_executed() throws IOException {
     Path root = Files.createDirectory(folder.resolve("hostile"));
     StringBuilder compose = new StringBuilder("services:\n");
     for (int i = 0; i < NAMES.size(); i++) {
@@ -124,7 +124,7 @@ class ScriptsTest {
   }
 
   @Test
-  void an_experiment_in_compose_is_done_and_undone() throws IOException {
+  void a_compose_experiment_is_applied_and_reverted() throws IOException {
     Path shop = Tree.copy(Path.of("shop"), folder.resolve("shop"), ".godmode", "docs");
     Run.of(
         "distributed",

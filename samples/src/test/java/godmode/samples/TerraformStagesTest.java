@@ -51,7 +51,7 @@ class TerraformStagesTest {
   }
 
   @Test
-  void a_local_names_the_environment_only_if_that_tells_roots_apart() throws IOException {
+  void a_local_names_the_environment_only_if_it_distinguishes_the_roots() throws IOException {
     write("paris/main.tf", "locals { env = \"prod\" }\n" + database("local.env"));
     assertThat(writes()).containsExactly("default continue");
 

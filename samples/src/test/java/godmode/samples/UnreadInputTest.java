@@ -98,7 +98,7 @@ class UnreadInputTest {
   }
 
   @Test
-  void spaces_that_yaml_takes_for_text_are_listed_wherever_they_stand() throws IOException {
+  void spaces_that_yaml_treats_as_text_are_listed_wherever_they_occur() throws IOException {
     List<String> damaged =
         List.of(
             VOTERS.replace(' ', '\u00A0'),

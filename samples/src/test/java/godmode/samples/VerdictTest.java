@@ -39,7 +39,7 @@ class VerdictTest {
   }
 
   @Test
-  void the_number_of_instances_must_be_known_of_stores_only() throws IOException {
+  void an_unknown_instance_count_is_a_gap_only_for_stores() throws IOException {
     String global = "deploy: {mode: global}";
     assertThat(
             review("compose.yaml", STORE.formatted("").replace("web: {", "web: {" + global + ", "))
@@ -61,7 +61,7 @@ class VerdictTest {
   }
 
   @Test
-  void a_weakness_of_a_development_setup_is_a_remark_for_those_who_ask() throws IOException {
+  void a_weakness_of_a_development_setup_is_an_info_finding_shown_on_request() throws IOException {
     String unsynced = STORE.formatted("\n    command: postgres -c fsync=off");
     assertThat(review("compose.dev.yaml", unsynced).out()).doesNotContain("unsynced-writes");
 

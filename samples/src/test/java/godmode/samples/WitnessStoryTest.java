@@ -41,7 +41,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void a_stale_read() {
+  void describes_a_stale_read() {
     Counterexample found =
         found(
             "disjoint-quorums",
@@ -73,7 +73,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void a_record_lost_in_an_unclean_election() {
+  void describes_a_record_lost_in_an_unclean_election() {
     assertThat(
             story(
                 "unclean-leader-election",
@@ -100,7 +100,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void a_producer_that_waits() {
+  void describes_a_producer_blocked_by_min_isr() {
     assertThat(
             story(
                 "min-isr-without-spare",
@@ -119,7 +119,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void a_record_lost_with_one_disk() {
+  void describes_a_record_lost_with_the_only_in_sync_disk() {
     assertThat(
             story(
                 "lone-in-sync-replica",
@@ -140,7 +140,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void a_late_holder() {
+  void describes_a_write_by_a_stale_lock_holder() {
     assertThat(
             story(
                 "unfenced-lock",
@@ -164,7 +164,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void a_late_leader_whose_token_nobody_compares() {
+  void describes_a_stale_leader_whose_token_is_not_checked() {
     assertThat(
             story(
                 "unfenced-leader",
@@ -190,7 +190,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void two_halves_without_a_leader() {
+  void describes_an_even_split_without_a_leader() {
     assertThat(
             story(
                 "even-membership", Designs.of("etcd").with(Attributes.MEMBERS, 4).cluster("etcd")))
@@ -207,7 +207,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void a_failover_that_one_sentinel_starts() {
+  void describes_a_failover_started_by_one_sentinel() {
     assertThat(
             story(
                 "unsound-sentinel-quorum",
@@ -230,7 +230,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void a_failover_that_never_comes() {
+  void describes_a_failover_blocked_by_too_few_sentinels() {
     assertThat(
             story(
                 "unsound-sentinel-quorum",
@@ -246,7 +246,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void two_changes_that_nobody_reconciles() {
+  void describes_unresolved_conflicting_writes() {
     assertThat(
             story(
                 "unresolved-conflicts",
@@ -270,7 +270,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void a_request_for_the_only_copy() {
+  void describes_the_outage_of_a_single_copy() {
     assertThat(story("single-copy", Designs.of("orders-db").with(Attributes.MEMBERS, 1).store()))
         .isEqualTo(
             """
@@ -281,7 +281,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void two_masters() {
+  void describes_two_masters() {
     assertThat(
             story(
                 "minority-election",
@@ -303,7 +303,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void a_record_that_the_leader_alone_had() {
+  void describes_a_lost_record_that_only_the_kafka_leader_had() {
     assertThat(waiting("leader", Designs.of("kafka").with(Attributes.MEMBERS, 3).cluster("kafka")))
         .isEqualTo(
             """
@@ -318,7 +318,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void a_write_that_the_primary_alone_had() {
+  void describes_a_lost_write_that_only_the_primary_had() {
     assertThat(
             waiting(
                 "leader", Designs.of("orders-db").with(Attributes.MEMBERS, 3).cluster("mongodb")))
@@ -334,7 +334,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void a_write_that_nobody_had() {
+  void describes_a_lost_unacknowledged_write() {
     assertThat(waiting("none", Designs.of("kafka").with(Attributes.MEMBERS, 3).cluster("kafka")))
         .isEqualTo(
             """
@@ -354,7 +354,7 @@ class WitnessStoryTest {
   }
 
   @Test
-  void a_token_that_names_no_choice_is_no_schedule() {
+  void an_invalid_replay_token_gives_no_schedule() {
     RuleSubject store = Designs.of("orders-db").with(Attributes.MEMBERS, 1).store();
     Design design = Designs.around(store);
 

@@ -13,7 +13,7 @@ class CounterexampleLineTest {
   }
 
   @Test
-  void what_several_nodes_do_alike_is_one_line_under_the_number_of_the_first() {
+  void identical_steps_of_several_nodes_merge_into_one_line() {
     List<CounterexampleLine> beats =
         CounterexampleLine.of(
             of(
@@ -29,7 +29,7 @@ class CounterexampleLineTest {
   }
 
   @Test
-  void a_fault_is_never_told_as_a_step_nor_a_node_as_its_own_follower() {
+  void faults_and_repeated_steps_of_one_node_are_not_merged() {
     List<CounterexampleLine> beats =
         CounterexampleLine.of(
             of(
@@ -41,7 +41,7 @@ class CounterexampleLineTest {
   }
 
   @Test
-  void of_what_changes_twice_the_last_counts() {
+  void a_merged_line_shows_the_last_state_change() {
     List<CounterexampleLine> beats =
         CounterexampleLine.of(
             of(

@@ -11,7 +11,7 @@ class GithubCommentTruncatorTest {
   }
 
   @Test
-  void a_longer_one_is_cut_between_lines_and_closes_what_is_open() {
+  void a_long_comment_is_cut_between_lines_and_open_markup_is_closed() {
     String cut =
         GithubCommentTruncator.truncate(
             "head\n<details><summary>x</summary>\n```\n" + "line\n".repeat(20_000));

@@ -16,7 +16,7 @@ class TopologyGraphTest {
   }
 
   @Test
-  void in_a_large_one_a_store_stands_inside_its_only_user() {
+  void in_a_large_system_a_store_is_drawn_inside_its_only_user() {
     TopologyGraph graph = TopologyGraph.of(Town.of(40));
 
     assertThat(graph.boxes()).hasSize(42);
@@ -28,7 +28,7 @@ class TopologyGraphTest {
   }
 
   @Test
-  void in_a_large_one_what_everybody_does_alike_is_in_the_background() {
+  void in_a_large_system_connections_common_to_all_services_are_background() {
     TopologyGraph graph = TopologyGraph.of(Town.of(40));
 
     assertThat(graph.arrows())

@@ -6,13 +6,13 @@ import org.junit.jupiter.api.Test;
 
 class UntrustedTextEscaperTest {
   @Test
-  void a_line_shows_what_a_terminal_would_act_on() {
+  void line_escapes_terminal_control_characters() {
     assertThat(UntrustedTextEscaper.line("a\u001b[31m\n\r\t\u007f\u009b\u202e\u2028\ud800\ufeff"))
         .isEqualTo("a\\u001b[31m\\n\\r\\t\\u007f\\u009b\\u202e\\u2028\\ud800\\ufeff");
   }
 
   @Test
-  void a_line_leaves_letters_and_emoji_alone() {
+  void line_escaping_keeps_letters_and_emoji() {
     assertThat(UntrustedTextEscaper.line("Größe 注文 😀 👩‍💻")).isEqualTo("Größe 注文 😀 👩‍💻");
   }
 
@@ -22,13 +22,13 @@ class UntrustedTextEscaperTest {
   }
 
   @Test
-  void clipping_counts_characters_and_not_halves() {
+  void clipping_does_not_split_surrogate_pairs() {
     assertThat(UntrustedTextEscaper.clipped("😀😀😀😀", 3)).isEqualTo("😀😀…");
     assertThat(UntrustedTextEscaper.clipped("abc", 3)).isEqualTo("abc");
   }
 
   @Test
-  void markdown_reads_as_it_is_written() {
+  void markdown_escapes_all_markup() {
     assertThat(UntrustedTextEscaper.markdown("a|b `c` *d* _e_ f_g <h> [i](http://j) \\ & ~k~ $l$"))
         .isEqualTo(
             "a\\|b \\`c\\` \\*d\\* \\_e\\_ f_g &lt;h&gt; \\[i\\](http&#58;//j) \\\\ &amp; \\~k\\~"

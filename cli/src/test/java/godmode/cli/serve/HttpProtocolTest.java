@@ -26,7 +26,7 @@ class HttpProtocolTest {
   @TempDir private Path root;
 
   @Test
-  void every_error_is_a_problem_and_405_names_the_allowed_methods() throws IOException {
+  void errors_use_problem_details_and_405_names_the_allowed_methods() throws IOException {
     try (HttpServer server = Interfaces.server(root, Optional.empty())) {
       URI at = server.address();
       assertThat(Interfaces.send(at, "GET /api/v1/review HTTP/1.1", "").headers())
@@ -59,7 +59,7 @@ class HttpProtocolTest {
   }
 
   @Test
-  void headers_and_bodies_have_a_deadline_however_they_trickle() throws Exception {
+  void slowly_sent_headers_and_bodies_hit_the_deadline() throws Exception {
     ServerSettings quick =
         new ServerSettings(
             ServerSettings.HOST,

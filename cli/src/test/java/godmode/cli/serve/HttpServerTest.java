@@ -30,7 +30,7 @@ class HttpServerTest {
   @TempDir private Path root;
 
   @Test
-  void each_problem_has_its_status() throws IOException {
+  void each_error_has_its_http_status() throws IOException {
     try (HttpServer server = Interfaces.server(root, Optional.empty())) {
       URI at = server.address();
       assertThat(Interfaces.post(at, HttpApi.SKILL, ADVICE).status()).isEqualTo(200);
@@ -62,7 +62,7 @@ class HttpServerTest {
   }
 
   @Test
-  void who_has_the_key_may_call_and_nobody_reads_it() throws IOException {
+  void requests_need_the_api_key_and_the_key_is_never_printed() throws IOException {
     try (HttpServer server = Interfaces.server(root, Optional.of(new ApiKey(KEY)))) {
       URI at = server.address();
       Answer without = Interfaces.post(at, HttpApi.SKILL, ADVICE);
@@ -81,7 +81,7 @@ class HttpServerTest {
   }
 
   @Test
-  void a_page_of_another_site_may_not_use_the_server_of_this_machine() throws IOException {
+  void cross_site_requests_to_the_local_server_are_rejected() throws IOException {
     try (HttpServer server = Interfaces.server(root, Optional.empty())) {
       URI at = server.address();
       String own = "Origin: http://" + at.getAuthority();
@@ -101,7 +101,7 @@ class HttpServerTest {
   }
 
   @Test
-  void without_a_key_only_this_machine_is_served() {
+  void without_an_api_key_only_local_clients_are_served() {
     ServerSettings everywhere = ServerSettings.of("0.0.0.0", 0, Optional.empty());
 
     assertThatThrownBy(
@@ -111,7 +111,7 @@ class HttpServerTest {
   }
 
   @Test
-  void a_client_and_the_server_do_only_so_much_at_a_time() throws Exception {
+  void concurrent_requests_are_limited_per_client_and_in_total() throws Exception {
     ServerSettings few =
         new ServerSettings(
             "", 0, Optional.empty(), 1, Duration.ZERO, Duration.ofSeconds(10), 1, 1, 2);
@@ -236,7 +236,7 @@ class HttpServerTest {
   }
 
   @Test
-  void the_published_description_is_that_of_the_server() throws IOException {
+  void the_published_api_description_matches_the_server() throws IOException {
     String described = RequestJson.write(OpenApi.of(Interfaces.operations(root)));
     Path published = Path.of("../docs/schema/openapi.json");
     if ("accept".equals(System.getProperty("golden"))) {
@@ -246,7 +246,7 @@ class HttpServerTest {
   }
 
   @Test
-  void the_page_needs_nothing_from_elsewhere_and_says_so() throws IOException {
+  void the_page_declares_and_uses_no_external_resources() throws IOException {
     try (HttpServer server = Interfaces.server(root, Optional.empty())) {
       Answer page = Interfaces.send(server.address(), "GET / HTTP/1.1", "");
       assertThat(page.headers()).contains("default-src 'none'", "script-src 'sha256-");

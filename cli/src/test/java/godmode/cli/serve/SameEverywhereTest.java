@@ -55,7 +55,7 @@ class SameEverywhereTest {
   }
 
   @Test
-  void the_command_line_http_and_mcp_answer_alike() throws Exception {
+  void cli_http_and_mcp_return_the_same_results() throws Exception {
     Map<String, String> requests = requests();
     List<String> byTool = tools(requests);
     int compared = 0;

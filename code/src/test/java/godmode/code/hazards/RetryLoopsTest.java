@@ -78,7 +78,7 @@ class RetryLoopsTest {
   }
 
   @Test
-  void a_loop_that_goes_on_after_a_success_does_other_work() {
+  void a_loop_that_continues_after_a_success_is_not_a_retry() {
     assertThat(
             in(
                 """
@@ -94,7 +94,7 @@ class RetryLoopsTest {
   }
 
   @Test
-  void a_worker_that_counts_failures_in_a_row_insists_on_its_work() {
+  void a_worker_that_counts_consecutive_failures_is_a_retry_loop() {
     String loop =
         "int n = 0; while (running) { try { bank.pay(batch); n = 0; } catch (Exception e) { n++; %s } }";
     assertThat(in(loop.formatted("Thread.sleep(n);"))).containsExactly("pay without end");
@@ -114,7 +114,7 @@ class RetryLoopsTest {
   }
 
   @Test
-  void a_setter_is_no_pause_and_an_inner_loop_counts_no_attempts() {
+  void a_setter_is_not_a_pause_and_an_inner_loop_is_not_an_attempt_limit() {
     String loop = "while (true) { try { bank.pay(order); return; } catch (IOException e) { %s } }";
     assertThat(in(loop.formatted("socket.setTcpNoDelay(true);")))
         .containsExactly("pay without end without pause");
@@ -123,7 +123,7 @@ class RetryLoopsTest {
   }
 
   @Test
-  void another_server_another_name_and_a_person_are_no_second_attempt() {
+  void trying_another_server_another_name_or_new_user_input_is_not_a_retry() {
     assertThat(
             in(
                 """
@@ -159,7 +159,7 @@ class RetryLoopsTest {
   }
 
   @Test
-  void what_is_thrown_to_end_the_loop_is_no_failure() {
+  void rethrown_interrupted_and_optimistic_locking_exceptions_are_not_retries() {
     assertThat(
             in(
                 "while (true) { try { bank.pay(order); return; } catch (IOException e) { throw e; }"
@@ -197,7 +197,7 @@ class RetryLoopsTest {
   }
 
   @Test
-  void a_method_that_calls_itself_with_something_else_is_none() {
+  void a_recursive_call_with_other_arguments_or_another_target_is_not_a_retry() {
     String attempt = "try { bank.pay(order); } catch (IOException e) { %s }";
     assertThat(in(attempt.formatted("send(order.parent());"))).isEmpty();
     assertThat(in(attempt.formatted("bank = spare; send(order);"))).isEmpty();
@@ -205,7 +205,7 @@ class RetryLoopsTest {
   }
 
   @Test
-  void a_timeout_is_a_pause_and_what_is_skipped_is_not_tried_again() {
+  void a_timeout_counts_as_a_pause_and_skipping_is_not_a_retry() {
     String loop =
         "for (int i = 0; i < 3; i++) { try { bank.pay(order); return; } catch (%s e) { %s } }";
     assertThat(in(loop.formatted("SocketTimeoutException", ""))).containsExactly("pay");

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class NamePatternTest {
   @Test
-  void answers_the_same_when_it_is_asked_again() {
+  void repeated_matching_gives_the_same_result() {
     NamePattern pattern = NamePattern.of("(?i).*lock.*");
 
     for (int i = 0; i < 2; i++) {

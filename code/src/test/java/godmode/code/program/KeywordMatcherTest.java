@@ -26,7 +26,7 @@ class KeywordMatcherTest {
   }
 
   @Test
-  void knows_where_a_name_ends() {
+  void respects_the_end_of_an_identifier() {
     KeywordMatcher words = new KeywordMatcher().with(AT_END, List.of("Dao"));
 
     assertThat(words.isIn("OrderDao orders;")).isTrue();
@@ -35,7 +35,7 @@ class KeywordMatcherTest {
   }
 
   @Test
-  void knows_an_annotation_with_its_package_and_without() {
+  void matches_qualified_and_unqualified_annotations() {
     KeywordMatcher words = new KeywordMatcher().with(ANNOTATION, List.of("Service"));
 
     assertThat(words.isIn("@Service class A {}")).isTrue();
@@ -46,7 +46,7 @@ class KeywordMatcherTest {
   }
 
   @Test
-  void takes_an_address_in_a_text_and_none_in_a_comment() {
+  void matches_a_url_in_a_string_but_not_in_a_comment() {
     KeywordMatcher words = new KeywordMatcher().with(QUOTED, List.of("http://"));
 
     assertThat(words.isIn("  String url = \"http://orders\";")).isTrue();
@@ -56,7 +56,7 @@ class KeywordMatcherTest {
   }
 
   @Test
-  void finds_what_a_pattern_of_alternatives_finds() {
+  void matches_the_same_as_a_regex_alternation() {
     String[] wanted = {"abb", "aba", "bbc", "cab", "abcabc", "ccc"};
     KeywordMatcher words = new KeywordMatcher().with(ANYWHERE, List.of(wanted));
     Pattern pattern = Pattern.compile(String.join("|", wanted));

@@ -11,7 +11,7 @@ class AstNodeTest {
   }
 
   @Test
-  void finds_the_attempts_that_would_handle_a_failure() {
+  void finds_the_try_blocks_that_would_catch_a_failure() {
     AstNode body =
         ParsedExample.body(
             "try { try { a(); } catch (E inner) { b(); } } catch (E outer) { c(); }");

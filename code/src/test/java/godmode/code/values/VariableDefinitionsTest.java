@@ -31,7 +31,7 @@ class VariableDefinitionsTest {
   }
 
   @Test
-  void knows_what_a_type_does_with_a_field() {
+  void finds_assignments_to_a_field_and_calls_on_it() {
     VariableDefinitions values =
         new VariableDefinitions(
             ParsedExample.of(

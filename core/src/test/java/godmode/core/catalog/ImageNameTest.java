@@ -18,7 +18,7 @@ class ImageNameTest {
     "${HOST:-docker.io}/${OWNER:-a}/redis:${TAG:?no tag}, a/redis",
     "${A:-${B:-redis}}, redis"
   })
-  void the_repository_is_what_stands_between_host_and_tag(String image, String repository) {
+  void the_repository_is_the_part_between_registry_host_and_tag(String image, String repository) {
     assertThat(ImageName.parse(image).map(ImageName::repository)).contains(repository);
   }
 
@@ -28,7 +28,7 @@ class ImageNameTest {
     "$HOST/a/redis, a/redis",
     "{{ .Values.host }}/redis, redis"
   })
-  void a_variable_in_front_hides_the_owner(String image, String repository) {
+  void a_leading_variable_makes_the_owner_unknown(String image, String repository) {
     assertThat(ImageName.parse(image))
         .hasValueSatisfying(
             name -> {
@@ -39,7 +39,7 @@ class ImageNameTest {
 
   @ParameterizedTest
   @CsvSource({"${IMAGE}", "a/${NAME}", "${HOST}/a/${NAME}:1", "${OPEN", "a//b", "/a", "a/"})
-  void a_name_with_a_hole_is_no_name(String image) {
+  void a_name_with_an_unresolved_part_is_not_parsed(String image) {
     assertThat(ImageName.parse(image)).isEmpty();
   }
 

@@ -69,7 +69,7 @@ class MemberCountsByEnvironmentTest {
   }
 
   @Test
-  void a_test_setup_of_unknown_size_does_not_count() {
+  void a_test_setup_of_unknown_size_is_ignored() {
     MemberCountsByEnvironment sizes = of(in("default", 1), in("test", UNKNOWN));
 
     assertThat(sizes.isOne()).isTrue();
@@ -78,7 +78,7 @@ class MemberCountsByEnvironmentTest {
   }
 
   @Test
-  void the_largest_of_files_that_disagree_counts() {
+  void the_largest_count_wins_if_files_disagree() {
     FactOrigin small =
         new FactOrigin.Detected(
             new SourceLocation("small/compose.yaml", 3, 1), "compose", InferenceLevel.STATED);

@@ -13,7 +13,7 @@ class StepTest {
   }
 
   @Test
-  void who_waits_for_the_issuer_of_tokens_needs_its_database_before_tokens_expire() {
+  void a_direct_dependency_outweighs_a_dependency_through_token_validation() {
     Step api = new Step("api", "", false, EdgeType.WAITS, true, null, "", List.of());
     Step checked = step("keycloak", api, false, Wiring.Basis.TOKENS);
     Step called = step("keycloak", api, true, Wiring.Basis.FILES);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class DeclaredValuesTest {
 
   @Test
-  void a_name_with_dots_or_of_digits_is_one_name() {
+  void a_name_with_dots_or_only_digits_is_one_key_segment() {
     for (String name : new String[] {"stock-lock", "orders.cleanup", "2024", "a\"b", ""}) {
       String path = DesignRecordKey.of("locks.*.purpose", name);
 
@@ -20,7 +20,7 @@ class DeclaredValuesTest {
   }
 
   @Test
-  void a_stronger_list_replaces_the_whole_list_below_it() {
+  void a_higher_priority_list_replaces_the_whole_lower_priority_list() {
     DeclaredValues weak =
         declarations(
             "data.orders.stores.0", "a", "data.orders.stores.1", "b", "data.other.stores.0", "c");

@@ -18,7 +18,7 @@ class AddressResolverTest {
   }
 
   @Test
-  void the_names_that_a_cluster_gives_are_names_of_the_component() {
+  void cluster_dns_names_resolve_to_the_component() {
     assertThat(target("db")).isEqualTo("db");
     assertThat(target("DB:5432")).isEqualTo("db");
     assertThat(target("db.shop")).isEqualTo("db");
@@ -30,13 +30,13 @@ class AddressResolverTest {
   }
 
   @Test
-  void a_host_of_the_outside_world_is_no_component_of_ours() {
+  void an_external_host_does_not_resolve_to_an_internal_component() {
     assertThat(target("db.example.com")).isEqualTo("db.example.com");
     assertThat(target("db.com")).isEqualTo("db.com");
   }
 
   @Test
-  void an_outside_host_is_a_component_of_the_type_that_its_protocol_tells() {
+  void an_external_host_becomes_a_component_typed_by_its_protocol() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -58,7 +58,7 @@ class AddressResolverTest {
   }
 
   @Test
-  void what_nothing_defines_is_left_out_with_a_line() {
+  void an_unresolvable_address_is_dropped_with_a_note() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -78,7 +78,7 @@ class AddressResolverTest {
   }
 
   @Test
-  void a_technology_stands_for_the_only_component_that_runs_it_or_speaks_its_protocol() {
+  void a_technology_reference_resolves_to_the_only_compatible_component() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -93,7 +93,7 @@ class AddressResolverTest {
   }
 
   @Test
-  void a_database_that_nobody_deploys_is_one_for_all_that_use_it() {
+  void clients_of_the_same_undeployed_database_share_one_component() {
     Files files = new Files();
     files
         .application("a/app.yml")
@@ -119,7 +119,7 @@ class AddressResolverTest {
   }
 
   @Test
-  void servers_that_nobody_deploys_are_one_each_for_all_that_use_them() {
+  void clients_of_the_same_undeployed_server_share_one_component() {
     Files files = new Files();
     files
         .application("a/app.yml")
@@ -140,7 +140,7 @@ class AddressResolverTest {
   }
 
   @Test
-  void what_is_deployed_without_a_store_is_given_none() {
+  void no_store_is_invented_for_a_service_that_is_deployed_without_one() {
     Files files = new Files();
     files.compose("compose.yml").deploys("app").uses("app", "tech:postgresql", "postgresql", "app");
 
@@ -148,7 +148,7 @@ class AddressResolverTest {
   }
 
   @Test
-  void of_several_components_of_a_technology_none_is_guessed() {
+  void an_ambiguous_technology_reference_is_not_resolved() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -164,7 +164,7 @@ class AddressResolverTest {
   }
 
   @Test
-  void a_technology_is_looked_for_where_the_caller_runs() {
+  void a_technology_reference_resolves_in_the_environment_of_the_caller() {
     Files files = new Files();
     files
         .compose("dev.yml", Environment.DEV)
@@ -178,7 +178,7 @@ class AddressResolverTest {
   }
 
   @Test
-  void of_samples_side_by_side_each_uses_the_server_in_its_own_folder() {
+  void sibling_samples_each_use_the_server_in_their_own_folder() {
     Files files = new Files();
     files.application("one/registry/App.java").builds("path:one/registry", "eureka");
     files.application("two/registry/App.java").builds("path:two/registry", "eureka");
@@ -201,7 +201,7 @@ class AddressResolverTest {
   }
 
   @Test
-  void schemas_of_one_database_that_nobody_deploys_are_in_one_server() {
+  void schemas_of_an_undeployed_database_share_one_server() {
     Files files = new Files();
     files.application("a/pom.xml").builds("path:a", "spring-boot");
     files.application("b/pom.xml").builds("path:b", "spring-boot");

@@ -25,7 +25,7 @@ class ArchitectureStyleClassifierTest {
   }
 
   @Test
-  void a_collection_of_samples_is_no_single_system() {
+  void a_collection_of_samples_is_not_a_single_system() {
     for (String sample : List.of("blog", "chat", "shop")) {
       files
           .compose(sample + "/compose.yml")
@@ -41,7 +41,7 @@ class ArchitectureStyleClassifierTest {
   }
 
   @Test
-  void what_supports_one_system_makes_no_collection() {
+  void supporting_deployments_do_not_turn_a_system_into_a_collection() {
     files.compose("shop/compose.yml").deploys("a").deploys("b").deploys("c").deploys("d");
     files.compose("logs/compose.yml").deploys("search");
     files.compose("load/compose.yml").deploys("load");
@@ -50,7 +50,7 @@ class ArchitectureStyleClassifierTest {
   }
 
   @Test
-  void a_store_of_several_nodes_is_a_system_of_its_own() {
+  void a_multi_node_store_is_a_system_of_its_own() {
     compose.deploys("k1", "kafka").deploys("k2", "kafka").deploys("k3", "kafka");
     compose.states(new Claim.ClusterSeen("kafka", List.of("k1", "k2", "k3")));
 
@@ -119,14 +119,14 @@ class ArchitectureStyleClassifierTest {
   }
 
   @Test
-  void a_broker_that_is_only_deployed_is_enough() {
+  void a_deployed_broker_makes_a_system_event_driven() {
     compose.deploys("a").deploys("b").deploys("kafka", "kafka");
 
     assertThat(kind()).isEqualTo("event-driven: 2 services (a, b) and 1 broker (kafka)");
   }
 
   @Test
-  void a_broker_for_metrics_and_configuration_is_not_enough() {
+  void a_broker_used_only_for_metrics_and_configuration_is_not_event_driven() {
     compose
         .deploys("a")
         .deploys("b")
@@ -138,7 +138,7 @@ class ArchitectureStyleClassifierTest {
   }
 
   @Test
-  void a_broker_of_an_environment_without_services_is_not_enough() {
+  void a_broker_in_an_environment_without_services_is_not_event_driven() {
     compose.deploys("a").deploys("b");
     files.compose("compose.tracing.yml", Environment.named("tracing")).deploys("mq", "rabbitmq");
 
@@ -146,7 +146,7 @@ class ArchitectureStyleClassifierTest {
   }
 
   @Test
-  void a_load_generator_is_no_service() {
+  void a_load_generator_is_not_a_service() {
     compose.deploys("app").deploys("load", ComponentType.JOB).deploys("db", "mysql");
 
     assertThat(kind())
@@ -156,7 +156,7 @@ class ArchitectureStyleClassifierTest {
   }
 
   @Test
-  void stores_alone_do_not_tell_what_system_uses_them() {
+  void the_style_is_unknown_if_there_are_only_stores() {
     compose.deploys("kafka", "kafka").deploys("db", "mysql");
 
     assertThat(kind()).isEqualTo("unknown: no service and 2 stores (db, kafka)");

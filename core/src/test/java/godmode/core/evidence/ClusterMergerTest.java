@@ -52,7 +52,7 @@ class ClusterMergerTest {
   }
 
   @Test
-  void members_in_files_of_their_own_are_pieces_and_files_with_a_common_member_are_alternatives() {
+  void files_with_disjoint_members_add_up_and_overlapping_files_are_alternatives() {
     Files pieces = new Files();
     pieces.compose("a/one.yml").deploys("kafka1", "kafka");
     pieces.compose("b/two.yml").deploys("kafka2", "kafka");
@@ -69,7 +69,7 @@ class ClusterMergerTest {
   }
 
   @Test
-  void facts_of_members_that_agree_are_one_and_those_that_differ_are_disputed() {
+  void equal_member_facts_are_merged_and_different_ones_are_disputed() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -88,7 +88,7 @@ class ClusterMergerTest {
   }
 
   @Test
-  void a_stateful_set_that_lists_its_own_pods_is_no_cluster_of_several() {
+  void a_stateful_set_that_lists_its_own_pods_is_not_merged() {
     Files files = new Files();
     files
         .manifests("k8s/zk.yaml")
@@ -102,7 +102,7 @@ class ClusterMergerTest {
   }
 
   @Test
-  void a_component_of_another_technology_is_no_member() {
+  void a_component_of_another_technology_is_not_a_member() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -114,7 +114,7 @@ class ClusterMergerTest {
   }
 
   @Test
-  void letters_that_names_have_in_common_by_chance_are_no_name() {
+  void an_accidental_common_prefix_is_not_used_as_the_cluster_name() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -127,7 +127,7 @@ class ClusterMergerTest {
   }
 
   @Test
-  void where_another_component_has_the_common_name_the_first_member_names_the_cluster() {
+  void the_first_member_names_the_cluster_if_the_common_name_is_taken() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -140,7 +140,7 @@ class ClusterMergerTest {
   }
 
   @Test
-  void one_node_of_the_same_name_is_another_deployment_of_its_own_system_only() {
+  void a_single_node_with_the_cluster_name_is_merged_only_within_the_same_system() {
     Files files = new Files();
     files.compose("shop/one.yml").deploys("kafka", "kafka");
     files

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class ComponentAliasGroupsTest {
 
   @Test
-  void names_compare_without_case_and_ties_reach_over_files() {
+  void aliases_ignore_case_and_are_transitive_across_files() {
     Files files = new Files();
     files.compose("compose.yml").deploys("Orders").is("orders", "shop-orders");
     files.manifests("k8s/orders.yaml").deploys("shop-orders").is("shop-orders", "orders-svc");
@@ -19,7 +19,7 @@ class ComponentAliasGroupsTest {
   }
 
   @Test
-  void containers_of_one_module_in_one_file_are_two_components_that_share_what_it_says() {
+  void two_containers_of_one_module_are_separate_components_with_its_facts() {
     Files files = new Files();
     files
         .compose("compose.yml")

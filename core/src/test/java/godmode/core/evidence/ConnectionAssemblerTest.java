@@ -10,7 +10,7 @@ class ConnectionAssemblerTest {
   private static final Environment PRODUCTION = Environment.PRODUCTION;
 
   @Test
-  void equal_connections_are_one_with_every_place() {
+  void equal_connections_are_merged_and_keep_all_locations() {
     Files files = new Files();
     files.compose("compose.yml").deploys("a").deploys("b").connects("a", "b", call(), "http");
     files.application("a/A.java").connects("A", "b:80", call(), "http");
@@ -21,7 +21,7 @@ class ConnectionAssemblerTest {
   }
 
   @Test
-  void a_connection_without_protocol_is_one_with_that_of_the_same_kind() {
+  void a_connection_without_a_protocol_merges_with_one_of_the_same_kind() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -36,7 +36,7 @@ class ConnectionAssemblerTest {
   }
 
   @Test
-  void start_order_counts_only_where_nothing_better_is_known() {
+  void start_order_is_used_only_if_no_other_connection_is_known() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -52,7 +52,7 @@ class ConnectionAssemblerTest {
   }
 
   @Test
-  void a_plain_call_gives_way_to_what_is_known_to_be_fetched_there() {
+  void a_generic_call_is_replaced_by_a_more_specific_connection() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -75,7 +75,7 @@ class ConnectionAssemblerTest {
   }
 
   @Test
-  void a_call_of_infrastructure_is_what_that_is_there_for() {
+  void a_call_to_infrastructure_gets_its_kind_from_the_target_type() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -103,7 +103,7 @@ class ConnectionAssemblerTest {
   }
 
   @Test
-  void the_database_behind_a_connection_is_a_fact_of_it() {
+  void the_database_name_is_a_fact_of_the_connection() {
     Files files = new Files();
     files.compose("compose.yml").deploys("a").deploys("db", "mysql");
     files.application("a.yml").uses("a", "db", "mysql", "orders");
@@ -114,7 +114,7 @@ class ConnectionAssemblerTest {
   }
 
   @Test
-  void the_environment_that_names_another_database_does_not_use_the_general_one() {
+  void an_environment_specific_database_replaces_the_default_one() {
     Files files = new Files();
     files.compose("compose.yml").deploys("a").deploys("db", "mysql");
     files
@@ -130,7 +130,7 @@ class ConnectionAssemblerTest {
   }
 
   @Test
-  void a_profile_that_nothing_deploys_holds_where_both_run_unless_it_is_for_development() {
+  void an_undeployed_profile_applies_to_the_default_environment_unless_it_is_dev() {
     Files files = new Files();
     files.compose("compose.yml").deploys("a").deploys("b").deploys("c");
     files
@@ -148,7 +148,7 @@ class ConnectionAssemblerTest {
   }
 
   @Test
-  void a_store_beside_its_user_ties_only_those_that_run_together() {
+  void a_colocated_store_links_only_services_that_are_deployed_together() {
     Files files = new Files();
     files
         .application("application.yml")
@@ -170,7 +170,7 @@ class ConnectionAssemblerTest {
   }
 
   @Test
-  void a_client_library_counts_only_where_nothing_says_whom_it_is_for() {
+  void a_client_library_implies_a_connection_only_if_no_address_names_the_server() {
     Files files = new Files();
     files.compose("compose.yml").deploys("a").deploys("b").deploys("c");
     files
@@ -188,7 +188,7 @@ class ConnectionAssemblerTest {
   }
 
   @Test
-  void a_client_library_says_what_flows_to_the_one_broker_that_an_address_names() {
+  void a_client_library_gives_the_message_direction_for_a_single_addressed_broker() {
     Files files = new Files();
     files.compose("compose.yml").deploys("a").deploys("b");
     files
@@ -209,7 +209,7 @@ class ConnectionAssemblerTest {
   }
 
   @Test
-  void what_is_started_by_hand_uses_the_containers_for_development() {
+  void an_undeployed_application_uses_the_development_containers() {
     Files files = new Files();
     files.compose("compose.dev.yml", Environment.DEV).deploys("events", "kafka");
     files

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class ExternalEntryPointsTest {
 
   @Test
-  void users_come_in_at_the_gateway_where_there_is_one() {
+  void users_enter_through_the_gateway_if_there_is_one() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -25,7 +25,7 @@ class ExternalEntryPointsTest {
   }
 
   @Test
-  void users_come_in_by_the_gateway_that_routes_to_a_service_elsewhere() {
+  void users_enter_through_the_gateway_that_routes_to_a_service_elsewhere() {
     Files files = new Files();
     files
         .manifests("gateway/k8s/a.yaml")
@@ -40,7 +40,7 @@ class ExternalEntryPointsTest {
   }
 
   @Test
-  void without_a_gateway_users_come_in_at_the_services() {
+  void without_a_gateway_users_reach_the_services_directly() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -54,7 +54,7 @@ class ExternalEntryPointsTest {
   }
 
   @Test
-  void users_come_in_at_a_gateway_whose_port_no_file_publishes() {
+  void users_enter_through_a_gateway_even_without_a_published_port() {
     Files files = new Files();
     files.compose("compose.yml").deploys("gateway", "zuul").deploys("order").publishes("order");
 
@@ -72,7 +72,7 @@ class ExternalEntryPointsTest {
   }
 
   @Test
-  void a_service_called_user_goes_by_another_name_that_says_so() {
+  void a_service_named_user_is_renamed_to_its_service_alias() {
     Files files = new Files();
     files.compose("compose.yml").deploys("user").is("user", "user-service").publishes("user");
 

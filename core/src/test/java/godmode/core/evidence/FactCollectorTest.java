@@ -17,7 +17,7 @@ class FactCollectorTest {
   }
 
   @Test
-  void manifests_are_believed_before_compose_files() {
+  void manifests_take_precedence_over_compose_files() {
     Files files = new Files();
     files.compose("compose.yml").deploys("db", "mysql").members("db", 1);
     files.manifests("k8s/db.yaml").deploys("db", "mysql").members("db", 3);
@@ -26,7 +26,7 @@ class FactCollectorTest {
   }
 
   @Test
-  void what_manifests_deploy_takes_no_setting_from_a_compose_file() {
+  void a_component_deployed_by_manifests_ignores_compose_settings() {
     Files files = new Files();
     ObservedValue<Integer> peers =
         ObservedValue.stated(Attributes.PEERS, 1, SourceLocation.startOf("compose.yml"));
@@ -43,7 +43,7 @@ class FactCollectorTest {
   }
 
   @Test
-  void a_weaker_file_that_agrees_is_a_further_reason() {
+  void a_lower_priority_file_that_agrees_adds_evidence() {
     Files files = new Files();
     files.compose("compose.yml").deploys("db", "mysql").members("db", 3);
     files.manifests("k8s/db.yaml").deploys("db", "mysql").members("db", 3);
@@ -52,7 +52,7 @@ class FactCollectorTest {
   }
 
   @Test
-  void files_of_one_kind_that_differ_dispute_it() {
+  void conflicting_files_of_the_same_kind_make_the_fact_disputed() {
     Files files = new Files();
     files.compose("a.yml").deploys("db", "mysql").members("db", 1);
     files.compose("b.yml").deploys("db", "mysql").members("db", 2);
@@ -61,7 +61,7 @@ class FactCollectorTest {
   }
 
   @Test
-  void one_unit_does_not_contradict_itself() {
+  void the_first_value_wins_within_one_file() {
     Files files = new Files();
     files.compose("a.yml").deploys("db", "mysql").members("db", 2).members("db", 1);
 
@@ -69,7 +69,7 @@ class FactCollectorTest {
   }
 
   @Test
-  void what_cannot_be_read_is_unknown_and_listed_unless_a_file_of_that_kind_knows() {
+  void an_unreadable_value_is_unknown_and_listed_unless_an_equal_rank_file_has_it() {
     Files files = new Files();
     files.compose("a.yml").deploys("db", "mysql").states(unread("${N} has no value"));
     assertThat(members(files)).isEqualTo("unknown: ${N} has no value");
@@ -82,7 +82,7 @@ class FactCollectorTest {
   }
 
   @Test
-  void a_compose_file_does_not_answer_what_manifests_leave_open() {
+  void a_compose_file_does_not_fill_in_values_that_are_unreadable_in_manifests() {
     Files files = new Files();
     files.compose("a.yml").deploys("db", "mysql").members("db", 1);
     files.manifests("k8s/db.yaml").deploys("db", "mysql").states(unread("a template sets it"));
@@ -91,7 +91,7 @@ class FactCollectorTest {
   }
 
   @Test
-  void what_the_application_says_in_general_holds_in_every_environment_that_is_silent() {
+  void application_defaults_apply_in_environments_that_do_not_override_them() {
     Files files = new Files();
     files.compose("a.yml").deploys("db", "mysql");
     files.compose("p.yml", Environment.PRODUCTION).deploys("db", "mysql").members("db", 3);
@@ -105,7 +105,7 @@ class FactCollectorTest {
   }
 
   @Test
-  void one_gap_in_two_copies_of_a_manifest_is_one_line() {
+  void the_same_gap_in_two_copies_of_a_manifest_is_reported_once() {
     Files files = new Files();
     files.manifests("k8s/a.yaml").deploys("db", "mysql").states(unread("a scaler decides"));
     files.manifests("k8s/all.yaml").deploys("db", "mysql").states(unread("a scaler decides"));

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class FilePatternTest {
   @Test
-  void a_file_is_meant_by_its_path_however_it_is_written() {
+  void equivalent_spellings_of_a_path_match_the_same_file() {
     for (String written :
         new String[] {"a/b.yml", "./a/b.yml", "a//b.yml", "a/./b.yml", ".//./a/b.yml"}) {
       assertThat(fits(written, "a/b.yml")).as(written).isTrue();
@@ -16,7 +16,7 @@ class FilePatternTest {
   }
 
   @Test
-  void a_folder_with_a_slash_means_all_that_is_in_it() {
+  void a_trailing_slash_matches_everything_in_the_folder() {
     assertThat(fits("samples/", "samples/shop/compose.yaml")).isTrue();
     assertThat(fits("./samples/", "samples/a")).isTrue();
     assertThat(fits("samples/", "other/samples/a")).isFalse();
@@ -24,7 +24,7 @@ class FilePatternTest {
   }
 
   @Test
-  void a_pattern_means_what_it_does_elsewhere() {
+  void supports_standard_glob_syntax() {
     assertThat(fits("**/application-*.yml", "application-dev.yml")).isTrue();
     assertThat(fits("**/application-*.yml", "orders/src/application-dev.yml")).isTrue();
     assertThat(fits("*.yml", "orders/a.yml")).isFalse();
@@ -32,7 +32,7 @@ class FilePatternTest {
   }
 
   @Test
-  void a_name_with_signs_of_a_pattern_means_itself() {
+  void a_file_name_with_glob_characters_matches_literally() {
     assertThat(fits("pages/[id].yml", "pages/[id].yml")).isTrue();
     assertThat(fits("a.yml", "a\u0000.yml")).isFalse();
   }

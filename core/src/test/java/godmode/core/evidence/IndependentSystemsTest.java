@@ -33,7 +33,7 @@ class IndependentSystemsTest {
   }
 
   @Test
-  void services_of_the_same_usual_name_do_not_make_two_samples_one() {
+  void services_with_the_same_generic_name_do_not_merge_two_samples() {
     Files files = new Files();
     files.compose("one/compose.yml").deploys("app").deploys("db", "mysql");
     files.compose("two/compose.yml").deploys("app").deploys("db", "mysql");
@@ -107,7 +107,7 @@ class IndependentSystemsTest {
   }
 
   @Test
-  void systems_that_share_no_name_are_joined_by_what_they_address() {
+  void systems_without_common_names_are_joined_by_their_addresses() {
     Files files = new Files();
     files
         .manifests("order/k8s/order.yaml")
@@ -120,7 +120,7 @@ class IndependentSystemsTest {
   }
 
   @Test
-  void an_address_that_two_foreign_systems_define_is_not_guessed() {
+  void an_address_defined_by_two_other_systems_is_not_resolved() {
     Files files = new Files();
     files.compose("one/compose.yml").deploys("a").deploys("db", "mysql");
     files.compose("two/compose.yml").deploys("b").deploys("db", "mysql");
@@ -136,7 +136,7 @@ class IndependentSystemsTest {
   }
 
   @Test
-  void namesakes_are_told_apart_by_the_nearest_folder_that_does() {
+  void components_with_the_same_name_are_prefixed_with_the_nearest_distinct_folder() {
     Files files = new Files();
     for (String chapter : List.of("one", "two", "three")) {
       files
@@ -151,7 +151,7 @@ class IndependentSystemsTest {
   }
 
   @Test
-  void namesakes_in_two_namespaces_are_two_components() {
+  void the_same_name_in_two_namespaces_gives_two_components() {
     Files files = new Files();
     for (String team : List.of("a", "b")) {
       files

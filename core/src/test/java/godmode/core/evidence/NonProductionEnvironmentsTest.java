@@ -10,7 +10,7 @@ class NonProductionEnvironmentsTest {
   private static final Environment DEFAULT = Environment.DEFAULT;
 
   @Test
-  void what_is_for_developers_is_no_answer_for_users() {
+  void development_files_do_not_affect_the_default_environment() {
     Files files = new Files();
     files.manifests("k8s/db.yaml").deploys("db", "postgresql").members("db", 3);
     files
@@ -27,7 +27,7 @@ class NonProductionEnvironmentsTest {
   }
 
   @Test
-  void one_component_of_a_unit_may_be_for_developers() {
+  void a_single_component_of_a_file_can_be_marked_as_development_only() {
     Files files = new Files();
     files
         .manifests("chart")
@@ -43,7 +43,7 @@ class NonProductionEnvironmentsTest {
   }
 
   @Test
-  void variants_keep_their_names_and_stages_stay_what_they_are() {
+  void variants_get_a_prefix_and_production_and_test_stay_unchanged() {
     assertThat(new Environment("mysql").within(Environment.DEMO).name()).isEqualTo("demo-mysql");
     assertThat(Environment.PRODUCTION.within(Environment.DEMO)).isEqualTo(Environment.PRODUCTION);
     assertThat(Environment.TEST.within(Environment.DEMO)).isEqualTo(Environment.TEST);

@@ -12,7 +12,7 @@ class ResolvedComponentTypeTest {
   }
 
   @Test
-  void what_is_deployed_counts_before_what_is_built() {
+  void a_deployed_type_takes_precedence_over_a_built_type() {
     Files files = new Files();
     files.application("pom.xml").states(is(ComponentType.GATEWAY, ExistenceEvidenceKind.BUILT));
     files.compose("compose.yml").infers(is(ComponentType.WEB_APP, ExistenceEvidenceKind.DEPLOYED));
@@ -22,7 +22,7 @@ class ResolvedComponentTypeTest {
   }
 
   @Test
-  void what_is_stated_counts_before_what_is_inferred() {
+  void a_stated_type_takes_precedence_over_an_inferred_type() {
     Files files = new Files();
     files
         .compose("compose.yml")
@@ -33,7 +33,7 @@ class ResolvedComponentTypeTest {
   }
 
   @Test
-  void infrastructure_counts_before_a_plain_service() {
+  void an_infrastructure_type_takes_precedence_over_a_plain_service() {
     Files files = new Files();
     files.application("pom.xml").builds("x", "spring-boot").builds("x", "zuul");
 
@@ -43,7 +43,7 @@ class ResolvedComponentTypeTest {
   }
 
   @Test
-  void of_equally_strong_contradictions_the_earlier_place_counts_and_a_line_says_so() {
+  void the_first_of_two_conflicting_types_wins_and_the_conflict_is_reported() {
     Files files = new Files();
     files.compose("compose.yml").deploys("x", "redis").deploys("x", "mysql");
 

@@ -14,13 +14,13 @@ class SameNameComponentsTest {
           "store", List.of("shop-store", "store"));
 
   @Test
-  void of_those_that_share_a_name_one_is_counted() {
+  void components_that_share_a_name_are_counted_once() {
     assertThat(SameNameComponents.distinct(List.of("store", "gateway-app", "gateway"), NAMES::get))
         .containsExactly("gateway", "store");
   }
 
   @Test
-  void those_with_names_of_their_own_are_all_counted() {
+  void components_with_distinct_names_are_all_counted() {
     assertThat(SameNameComponents.distinct(List.of("store", "gateway-app"), NAMES::get))
         .containsExactly("gateway-app", "store");
     assertThat(SameNameComponents.distinct(List.of(), NAMES::get)).isEmpty();

@@ -94,7 +94,7 @@ class TopologyAssemblerTest {
   }
 
   @Test
-  void lists_every_name_of_a_component_and_shows_of_a_path_its_end() {
+  void lists_every_name_of_a_component_and_shortens_paths_to_their_last_segment() {
     assertThat(shop().topology().component("order").orElseThrow().names())
         .containsExactly("ORDER-SERVICE", "order");
   }
@@ -132,7 +132,7 @@ class TopologyAssemblerTest {
   }
 
   @Test
-  void what_is_only_built_is_a_component_and_what_is_only_used_is_none() {
+  void a_built_module_is_a_component_but_a_merely_used_technology_is_not() {
     Files files = new Files();
     files
         .application("pom.xml")
@@ -149,7 +149,7 @@ class TopologyAssemblerTest {
   }
 
   @Test
-  void names_that_are_only_called_also_are_listed_and_join_nothing() {
+  void secondary_names_are_listed_but_do_not_merge_components() {
     Files files = new Files();
     files
         .compose("docker-compose.yml")
@@ -164,7 +164,7 @@ class TopologyAssemblerTest {
   }
 
   @Test
-  void unreadable_files_are_listed_once_and_by_place() {
+  void unreadable_files_are_listed_once_and_sorted_by_location() {
     Files files = new Files();
     files.compose("docker-compose.yml").states(new Claim.Unreadable("not YAML: remove the tab"));
     List<Evidence> twice = new ArrayList<>(files.evidence());
@@ -212,7 +212,7 @@ class TopologyAssemblerTest {
   }
 
   @Test
-  void topics_of_a_broker_that_nothing_runs_keep_its_technology() {
+  void topics_of_an_undeployed_broker_keep_its_technology() {
     Files files = new Files();
     files
         .application("order/Events.java")
@@ -232,7 +232,7 @@ class TopologyAssemblerTest {
   }
 
   @Test
-  void a_guard_in_a_library_is_named_as_unread() {
+  void a_lock_in_a_library_that_nothing_runs_is_reported_as_not_checked() {
     Files files = new Files();
     files
         .application("common/Lock.java")

@@ -10,7 +10,7 @@ class FactsTest {
   private static final FactOrigin THERE = detected("deploy.yaml", 7);
 
   @Test
-  void what_nobody_said_is_unknown() {
+  void a_fact_without_evidence_is_unknown() {
     assertThat(Facts.none("kafka").get(Attributes.MEMBERS))
         .isEqualTo(
             new Fact.Unknown<>(
@@ -22,7 +22,7 @@ class FactsTest {
   }
 
   @Test
-  void two_files_that_agree_are_two_reasons_for_one_fact() {
+  void two_agreeing_files_are_two_origins_of_one_fact() {
     Facts facts =
         Facts.about("kafka")
             .add(Attributes.MEMBERS, 3, HERE)
@@ -35,7 +35,7 @@ class FactsTest {
   }
 
   @Test
-  void two_files_that_disagree_are_a_dispute_and_no_value() {
+  void two_conflicting_files_make_the_fact_disputed() {
     Fact<Integer> members =
         Facts.about("kafka")
             .add(Attributes.MEMBERS, 3, HERE)
@@ -56,7 +56,7 @@ class FactsTest {
   }
 
   @Test
-  void a_value_wins_over_one_that_could_not_be_read_in_either_order() {
+  void a_readable_value_wins_over_an_unreadable_one_in_either_order() {
     Fact<Integer> before =
         Facts.about("db")
             .unknown(Attributes.MEMBERS, "${REPLICAS} has no value")
@@ -90,7 +90,7 @@ class FactsTest {
   }
 
   @Test
-  void confidence_is_that_of_the_weakest_reason() {
+  void confidence_is_that_of_the_weakest_origin() {
     assertThat(Confidence.weakest(List.of())).isEqualTo(Confidence.CERTAIN);
     assertThat(
             Confidence.weakest(List.of(Confidence.CERTAIN, Confidence.POSSIBLE, Confidence.LIKELY)))
@@ -100,7 +100,7 @@ class FactsTest {
   }
 
   @Test
-  void attribute_names_are_unique_and_decisions_can_be_asked() {
+  void attribute_names_are_unique_and_every_decision_has_a_question() {
     assertThat(Attributes.all()).hasSizeGreaterThan(35).doesNotHaveDuplicates();
     assertThat(Attributes.all().stream().map(Attribute::name)).doesNotHaveDuplicates();
     assertThat(Attributes.all())

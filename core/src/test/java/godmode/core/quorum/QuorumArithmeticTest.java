@@ -24,7 +24,7 @@ class QuorumArithmeticTest {
   }
 
   @Test
-  void two_majorities_always_meet_and_two_smaller_groups_need_not() {
+  void two_majorities_always_overlap_but_smaller_groups_may_not() {
     for (int n = 1; n <= 50; n++) {
       assertThat(QuorumOverlap.isCertain(n, Majority.of(n), Majority.of(n))).isTrue();
       assertThat(QuorumOverlap.isCertain(n, Majority.of(n) - 1, Majority.of(n) - 1)).isFalse();

@@ -68,7 +68,7 @@ class ChartDefaultFindingMergerTest {
   }
 
   @Test
-  void a_value_that_is_only_a_circumstance_moves_no_finding() {
+  void a_chart_value_that_is_only_context_does_not_relocate_a_finding() {
     List<Finding> findings =
         List.of(finding("mailer", "members = 3"), finding("web", "members = 3"));
 

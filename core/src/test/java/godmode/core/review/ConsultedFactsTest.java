@@ -94,7 +94,7 @@ class ConsultedFactsTest {
   }
 
   @Test
-  void one_known_match_decides_any_and_otherwise_all_must_be_known() {
+  void any_is_decided_by_one_known_match_or_when_all_facts_are_known() {
     var counts = List.of(FACTS.get(Attributes.SENTINELS), FACTS.get(Attributes.MEMBERS));
 
     assertThat(findingAfter(facts -> facts.any(counts, n -> n == 2)))

@@ -69,7 +69,7 @@ class CounterexampleTest {
   }
 
   @Test
-  void of_two_subjects_with_one_name_the_modelled_one_is_searched() {
+  void searches_the_modelled_subject_if_two_subjects_share_a_name() {
     Design design =
         new Design(
             "shop",

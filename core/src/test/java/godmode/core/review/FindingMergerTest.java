@@ -87,7 +87,7 @@ class FindingMergerTest {
   }
 
   @Test
-  void errors_rest_on_statements_and_documented_defaults() {
+  void errors_require_stated_facts_or_documented_defaults() {
     assertThat(grade(error(read(InferenceLevel.STATED)), InferenceLevel.INFERRED))
         .isEqualTo("error, certain");
     assertThat(grade(error(read(InferenceLevel.DEFAULT)), InferenceLevel.STATED))
@@ -105,7 +105,7 @@ class FindingMergerTest {
   }
 
   @Test
-  void a_fact_is_as_strong_as_its_best_origin() {
+  void a_fact_is_as_strong_as_its_strongest_origin() {
     assertThat(
             grade(
                 error(read(InferenceLevel.INFERRED), read(InferenceLevel.STATED)),

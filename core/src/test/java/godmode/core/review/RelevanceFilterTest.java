@@ -61,14 +61,14 @@ class RelevanceFilterTest {
   }
 
   @Test
-  void a_deployment_is_told_what_to_change_and_not_what_is_worth_knowing() {
+  void errors_and_warnings_are_reported_by_default_but_info_findings_are_not() {
     assertThat(isTold(Severity.ERROR, Environment.DEFAULT)).isTrue();
     assertThat(isTold(Severity.WARNING, Environment.DEFAULT)).isTrue();
     assertThat(isTold(Severity.INFO, Environment.DEFAULT)).isFalse();
   }
 
   @Test
-  void whoever_asks_for_remarks_gets_them() {
+  void info_findings_are_reported_on_request() {
     RuleOutcome remark = found(Severity.INFO);
     assertThat(
             new RelevanceFilter(ChartValueOrigins.NONE, true)
@@ -77,13 +77,13 @@ class RelevanceFilterTest {
   }
 
   @Test
-  void a_setup_for_development_has_to_work_and_no_more() {
+  void only_errors_are_reported_for_a_development_setup() {
     assertThat(isTold(Severity.ERROR, Environment.DEMO)).isTrue();
     assertThat(isTold(Severity.WARNING, Environment.DEMO)).isFalse();
   }
 
   @Test
-  void a_chart_of_others_is_theirs() {
+  void findings_in_third_party_charts_are_suppressed() {
     ChartValueOrigins others = new ChartValueOrigins(Set.of(TEMPLATE), Set.of());
     assertThat(
             new RelevanceFilter(others, false)

@@ -25,14 +25,14 @@ class ReviewCoverageTest {
   private static final ArchitectureStyle KIND = new ArchitectureStyle("unknown", "one store");
 
   @Test
-  void of_a_store_whose_members_and_data_are_known_only_the_product_can_be_missing() {
+  void an_unknown_product_is_the_only_gap_if_members_and_storage_are_known() {
     assertThat(gaps(Environment.DEFAULT, known()))
         .extracting(UncheckedPart::why)
         .containsExactly("godmode does not know this product");
   }
 
   @Test
-  void each_part_that_is_not_known_is_listed_with_what_to_do() {
+  void each_unchecked_part_is_listed_with_a_remedy() {
     Facts none = Facts.none("db");
 
     assertThat(gaps(Environment.DEFAULT, none))

@@ -124,7 +124,7 @@ class ReviewerTest {
   }
 
   @Test
-  void equal_findings_of_two_environments_are_one() {
+  void equal_findings_in_two_environments_are_merged() {
     Review review =
         review(
             design(Environment.DEFAULT, cluster(1, "a.yaml", 3)),
@@ -140,7 +140,7 @@ class ReviewerTest {
   }
 
   @Test
-  void what_is_worse_in_one_environment_is_not_said_again_for_a_milder_one() {
+  void a_finding_is_reported_only_for_the_environment_with_the_highest_severity() {
     FactOrigin sure =
         new FactOrigin.Detected(
             new SourceLocation("a.yaml", 3, 1), "compose", InferenceLevel.STATED);
@@ -175,7 +175,7 @@ class ReviewerTest {
   }
 
   @Test
-  void what_is_only_possible_is_no_error() {
+  void a_finding_with_possible_confidence_is_not_an_error() {
     FactOrigin guess = new FactOrigin.VendorDefault("acme", "", false);
     Facts facts = Facts.about("db").add(Attributes.MEMBERS, 1, guess).facts();
 
@@ -186,7 +186,7 @@ class ReviewerTest {
   }
 
   @Test
-  void findings_of_a_rule_are_no_worse_than_people_let_them_be() {
+  void the_configuration_caps_the_severity_of_a_rule() {
     Review review =
         new Reviewer(List.of(new TooFewCopies()))
             .review(
@@ -206,7 +206,7 @@ class ReviewerTest {
   }
 
   @Test
-  void a_fingerprint_survives_moved_lines_and_tells_subjects_apart() {
+  void fingerprints_are_stable_across_moved_lines_and_differ_by_subject() {
     String before =
         review(design(Environment.DEFAULT, cluster(1, "a.yaml", 3)))
             .findings()
@@ -228,7 +228,7 @@ class ReviewerTest {
   }
 
   @Test
-  void a_rule_that_throws_is_a_defect_and_the_others_go_on() {
+  void a_rule_that_throws_is_reported_and_the_other_rules_still_run() {
     Review review =
         new Reviewer(List.of(new Broken(), new TooFewCopies()))
             .review(
@@ -247,7 +247,7 @@ class ReviewerTest {
   }
 
   @Test
-  void what_only_can_go_wrong_answers_no_item() {
+  void a_rule_that_only_detects_violations_does_not_pass_a_checklist_item() {
     Review review =
         new Reviewer(List.of(new TooManyCopies()))
             .review(
@@ -263,7 +263,7 @@ class ReviewerTest {
   }
 
   @Test
-  void an_item_that_does_not_apply_says_so_with_a_rule_that_could_answer_it() {
+  void an_inapplicable_checklist_item_gives_the_reason() {
     Cluster gateway =
         new Cluster(
             "edge",

@@ -33,7 +33,7 @@ class UnusedCodeDowngradeTest {
   }
 
   @Test
-  void a_hazard_in_code_that_nothing_uses_is_a_remark_that_says_so() {
+  void a_hazard_in_unused_code_is_downgraded_to_info_with_a_note() {
     FactOrigin seen = new FactOrigin.Detected(AT, "java", InferenceLevel.INFERRED);
     Facts facts =
         Facts.about("Bank.pay").add(Attributes.ONLY_USED_BY, OnlyUser.TESTS, seen).facts();
@@ -46,7 +46,7 @@ class UnusedCodeDowngradeTest {
   }
 
   @Test
-  void all_others_are_told_as_they_are() {
+  void other_findings_are_unchanged() {
     assertThat(told(Facts.none("Bank.pay"))).isSameAs(FOUND);
   }
 }

@@ -86,7 +86,7 @@ class SecretPositionsTest {
   }
 
   @Test
-  void a_value_is_hidden_that_another_file_declares_or_uses_as_a_secret() {
+  void hides_a_value_that_another_file_declares_or_uses_as_a_secret() {
     Map<String, String> files =
         Map.ofEntries(
             Map.entry("tf/db/variables.tf", "variable \"a\" {\n  sensitive = true\n}"),

@@ -73,7 +73,7 @@ class SecretsTest {
           "key: abcdefghijabcdefghij1234hunter2x");
 
   @Test
-  void no_way_to_write_a_secret_on_one_line_prints_it() {
+  void hides_single_line_secrets_in_every_syntax() {
     assertThat(SECRET)
         .allSatisfy(
             line ->
@@ -82,7 +82,7 @@ class SecretsTest {
   }
 
   @Test
-  void a_value_is_hidden_whose_name_stands_on_another_line() {
+  void hides_a_value_whose_key_is_on_another_line() {
     assertThat(shown(List.of("- name: DB_PASSWORD", "  value: hunter2"), 1))
         .isEqualTo("  value: *");
     assertThat(shown(List.of("- value: hunter2", "  name: DB_PASSWORD"), 0))
@@ -98,7 +98,7 @@ class SecretsTest {
   }
 
   @Test
-  void what_is_no_secret_is_shown_whole() {
+  void text_without_secrets_is_unchanged() {
     for (String line :
         List.of(
             "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3",
@@ -133,7 +133,7 @@ class SecretsTest {
   }
 
   @Test
-  void what_follows_a_secret_stays() {
+  void text_after_a_secret_is_preserved() {
     assertThat(Secrets.redact("redis-server --requirepass hunter2 --appendonly no"))
         .isEqualTo("redis-server --requirepass *** --appendonly no");
     assertThat(Secrets.redact("jdbc:mysql://db/a?password=hunter2&ssl=true"))
@@ -154,7 +154,7 @@ class SecretsTest {
   }
 
   @Test
-  void a_line_made_to_be_slow_is_not() {
+  void pathological_lines_are_scanned_quickly() {
     for (String piece :
         List.of(
             "mysql ",

@@ -203,7 +203,7 @@ class UseNotVisibilityTest {
           config.json ~ {"urls": {"stock": "http://stock", "bills": "http://bills"}}
           config.yaml ~ {stock: {url: "http://stock"}, bills: {url: "http://bills"}}
           """)
-  void code_must_name_an_entry_of_a_block_of_urls(String file, String text) {
+  void an_entry_in_a_block_of_urls_counts_only_if_code_refers_to_it(String file, String text) {
     node("cart", "express", "call(config.stock)");
     snapshot.with("compose.yaml", COMPOSE).with("cart/" + file, text);
 
@@ -216,7 +216,7 @@ class UseNotVisibilityTest {
     "call(process.env.STOCK_URL + settings.billsUrl), cart > bills",
     "call(process.env[name + '_URL']), cart > bills"
   })
-  void code_that_names_its_variables_must_name_the_address(String code, String bills) {
+  void an_address_counts_only_if_code_that_lists_its_variables_reads_it(String code, String bills) {
     node("cart", "express", code);
     String variables = "environment: {STOCK_URL: 'http://stock', BILLS_URL: 'http://bills'}";
     snapshot.with("compose.yaml", COMPOSE.replace("build: cart", "build: cart, " + variables));
@@ -240,7 +240,7 @@ class UseNotVisibilityTest {
   }
 
   @Test
-  void a_shared_anchor_connects_each_module_of_one_build_context_to_what_it_reads() {
+  void a_shared_anchor_connects_each_module_only_to_the_addresses_it_reads() {
     node("cart", "express", "call(process.env.STOCK_URL)");
     node("mail", "express", "send()");
     snapshot.with(
@@ -339,7 +339,7 @@ class UseNotVisibilityTest {
   }
 
   @Test
-  void a_module_whose_programs_are_deployed_is_no_further_component() {
+  void a_module_whose_programs_are_deployed_is_not_an_extra_component() {
     snapshot
         .with("go.mod", "module example.org/shop\n")
         .with("Dockerfile", "FROM scratch\n")

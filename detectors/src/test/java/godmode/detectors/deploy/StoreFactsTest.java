@@ -190,7 +190,7 @@ services:
   }
 
   @Test
-  void a_chart_brings_its_coordinator() {
+  void a_chart_includes_its_coordinator() {
     Topology topology =
         topology(
             "Chart.yaml",
@@ -204,7 +204,7 @@ services:
   }
 
   @Test
-  void the_files_of_a_server_are_enough_to_show_it() {
+  void server_configuration_files_alone_are_enough_to_detect_a_store() {
     Topology topology =
         topology(
             "config.d/cluster.xml",

@@ -23,7 +23,7 @@ class SystemNameTest {
   }
 
   @Test
-  void a_project_of_compose_says_what_the_system_is_called() throws IOException {
+  void the_compose_project_name_is_the_system_name() throws IOException {
     artifact("orders-parent");
     Files.writeString(folder.resolve("compose.yaml"), "name: shop\nservices: {a: {image: a}}\n");
 
@@ -31,14 +31,14 @@ class SystemNameTest {
   }
 
   @Test
-  void the_module_at_the_root_is_named_without_its_place_in_the_build() throws IOException {
+  void the_parent_suffix_is_removed_from_the_root_module_name() throws IOException {
     artifact("orders-parent");
 
     assertThat(suggested()).isEqualTo("orders");
   }
 
   @Test
-  void a_module_called_parent_is_called_as_its_folder() throws IOException {
+  void a_module_named_parent_uses_its_folder_name() throws IOException {
     artifact("parent");
 
     assertThat(suggested()).isEqualTo("tea-shop");

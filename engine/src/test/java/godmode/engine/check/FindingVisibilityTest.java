@@ -43,7 +43,7 @@ class FindingVisibilityTest {
   }
 
   @Test
-  void a_warning_is_shown_as_the_stability_of_its_rule_says() {
+  void the_stability_of_a_rule_decides_whether_its_warning_is_shown() {
     Finding onChangedLines = finding(released(Stability.CHANGED_LINES), Severity.WARNING);
 
     assertThat(DEFAULT.shows(finding(released(Stability.STABLE), Severity.WARNING))).isTrue();
@@ -53,13 +53,13 @@ class FindingVisibilityTest {
   }
 
   @Test
-  void what_failed_a_released_check_still_does() {
+  void findings_that_failed_a_check_in_a_release_still_fail_it() {
     assertThat(DEFAULT.shows(finding(released(Stability.PREVIEW), Severity.ERROR))).isTrue();
     assertThat(STRICT.shows(finding(released(Stability.PREVIEW), Severity.WARNING))).isTrue();
   }
 
   @Test
-  void a_new_rule_fails_no_check_until_it_is_named() {
+  void a_new_rule_fails_no_check_until_it_is_enabled_by_name() {
     Finding error = finding("brand-new", Severity.ERROR);
 
     assertThat(STRICT.shows(error)).isFalse();

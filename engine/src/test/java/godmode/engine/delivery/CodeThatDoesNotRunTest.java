@@ -80,7 +80,7 @@ class CodeThatDoesNotRunTest {
   }
 
   @Test
-  void a_listener_for_a_broker_that_is_not_deployed_is_listed_but_is_no_risk() {
+  void a_listener_for_an_undeployed_broker_is_listed_but_is_not_a_risk() {
     Shop shop = Shop.withRabbitMq(folder);
     SystemAnalysis optional = shop.running(losing("mailer", "kafka", ""));
 

@@ -72,7 +72,7 @@ class DeliveriesTest {
   }
 
   @Test
-  void only_a_known_consumer_can_rule_out_a_repeat() {
+  void only_a_known_consumer_can_rule_out_duplicates() {
     Handler unconfirmed = producer(send("confirmed=false"));
     assertThat(verdict(shop, unconfirmed, EARLY_CONSUMER)).startsWith("at-most-once");
     assertThat(shop.running(unconfirmed).deliveries())
@@ -81,7 +81,7 @@ class DeliveriesTest {
   }
 
   @Test
-  void the_time_of_the_acknowledgment_decides_between_a_loss_and_a_repeat() {
+  void the_time_of_the_acknowledgment_decides_between_loss_and_duplicates() {
     String early = "at-most-once [acknowledged-before-work]";
     assertThat(receiving("acknowledges=on-delivery", Ending.THROWS, WORK)).isEqualTo(early);
     assertThat(receiving("acknowledges=manual", Ending.THROWS, ACK, WORK)).isEqualTo(early);
@@ -92,7 +92,7 @@ class DeliveriesTest {
   }
 
   @Test
-  void a_failed_message_is_lost_unless_it_comes_again_or_is_kept() {
+  void a_failed_message_is_lost_unless_it_is_redelivered_or_kept() {
     String manual = "acknowledges=manual";
     assertThat(receiving(LATE, Ending.RETURNS, WORK)).isEqualTo(losing("dropped-after-failure"));
     assertThat(receiving(manual, Ending.REJECTS, WORK, ACK))
@@ -145,7 +145,7 @@ class DeliveriesTest {
   }
 
   @Test
-  void what_the_broker_loses_is_lost_on_its_paths() {
+  void a_broker_that_loses_data_loses_the_messages_on_its_paths() {
     Handler producer = producer(send(""));
     Handler consumer =
         new Handler(
@@ -197,7 +197,7 @@ class DeliveriesTest {
   }
 
   @Test
-  void ends_are_joined_by_their_channel_or_by_a_binding_of_their_exchange() {
+  void producers_and_consumers_are_joined_by_channel_or_exchange_binding() {
     Handler bound =
         consumer(LATE + " channel=inbox exchange=shop binding=order.*", Ending.THROWS, WORK);
     assertThat(Shop.paths(shop.running(producer(send("exchange=shop channel=order.paid")), bound)))
@@ -207,7 +207,7 @@ class DeliveriesTest {
   }
 
   @Test
-  void a_repeat_is_a_risk_only_with_evidence_that_it_does_harm() {
+  void a_duplicate_is_a_risk_only_with_evidence_of_harm() {
     Effect increment = effect(WRITE, "idempotent=false");
     assertThat(risks(SAFE_PRODUCER, SAFE_CONSUMER)).isEmpty();
     assertThat(risks(SAFE_PRODUCER, consumer(LATE, Ending.THROWS, increment)))
@@ -259,7 +259,7 @@ class DeliveriesTest {
   }
 
   @Test
-  void a_queue_that_ends_with_its_consumer_loses_the_message_and_repeats_nothing() {
+  void a_queue_deleted_with_its_consumer_loses_messages_and_causes_no_duplicates() {
     Handler consumer = consumer("channel=(temporary) durable=false " + LATE, Ending.THROWS, WORK);
 
     assertThat(Shop.verdict(shop.running(consumer).deliveries().get(0)))

@@ -125,7 +125,7 @@ class DeliveryPropertiesTest {
   }
 
   @Test
-  void one_more_precaution_is_never_a_weakening_and_the_first_loss_always_is() {
+  void adding_a_precaution_never_weakens_a_guarantee_and_a_first_loss_always_does() {
     Shop shop = Shop.withRabbitMq(folder);
     Random random = new Random(SEED);
     int firstLosses = 0;

@@ -68,13 +68,13 @@ class TransferTest {
   }
 
   @Test
-  void a_silent_server_ends_at_either_time_limit() throws IOException {
+  void a_silent_server_hits_either_timeout() throws IOException {
     assertFails("db", new DownloadLimits(1, 1, SHORT, LONG), exchange -> {}, "sent nothing");
     assertFails("db", new DownloadLimits(1, 1, LONG, SHORT), exchange -> {}, "takes more than");
   }
 
   @Test
-  void what_is_not_an_index_or_lacks_the_version_is_named() throws IOException {
+  void reports_an_invalid_index_or_a_missing_version() throws IOException {
     assertFails("db", SMALL, sending("<html>Sign in</html>"), "not the index");
     assertFails("db", SMALL, sending(""), "not the index");
     assertFails("db", SMALL, sending("entries: {db: ["), "not valid YAML");
@@ -82,7 +82,7 @@ class TransferTest {
   }
 
   @Test
-  void redirects_end_and_stay_on_http() throws IOException {
+  void redirects_are_limited_and_stay_on_http() throws IOException {
     assertFails("db", SMALL, redirecting("/again"), "redirects more than 8 times");
     assertFails("db", SMALL, redirecting("file:///absent/index.yaml"), "not an HTTP or HTTPS URL");
     assertThatIOException()

@@ -109,7 +109,7 @@ class ComparisonWithGapsTest {
   }
 
   @Test
-  void voters_that_no_file_listed_before_are_not_counted_as_none() {
+  void newly_listed_voters_are_not_compared_with_zero() {
     String broker = "db kafka members=1 storage=claim PODS";
 
     assertThat(lines(broker + " replication-family=in-sync-replicas", broker + " voters=1"))

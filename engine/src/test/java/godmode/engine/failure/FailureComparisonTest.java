@@ -97,7 +97,7 @@ class FailureComparisonTest {
   }
 
   @Test
-  void renamed_stores_and_users_are_no_change() {
+  void renamed_stores_and_users_are_not_a_change() {
     String facts = " etcd members=3 storage=claim" + PODS;
 
     assertThat(
@@ -118,7 +118,7 @@ class FailureComparisonTest {
   }
 
   @Test
-  void a_further_user_of_a_database_is_worse() {
+  void an_additional_user_of_a_database_is_worse() {
     String db = "db postgresql members=1";
 
     assertThat(
@@ -141,7 +141,7 @@ class FailureComparisonTest {
   }
 
   @Test
-  void new_and_removed_stores_are_neutral() {
+  void new_and_removed_stores_are_neutral_changes() {
     assertThat(compare(design("a etcd members=3" + PODS), design("b postgresql members=1")))
         .map(FailureComparisonTest::line)
         .containsExactly(

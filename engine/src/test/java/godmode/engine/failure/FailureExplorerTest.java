@@ -100,7 +100,7 @@ class FailureExplorerTest {
   }
 
   @Test
-  void a_zone_stops_writes_if_the_others_cannot_elect() {
+  void a_zone_failure_stops_writes_if_the_remaining_voters_cannot_elect_a_leader() {
     agree(
         random -> {
           int n = random.nextInt(2, 8);
@@ -132,7 +132,7 @@ class FailureExplorerTest {
   }
 
   @Test
-  void in_sync_replicas_answer_after_the_loss_of_a_broker_if_one_is_spare() {
+  void writes_continue_after_a_broker_failure_if_an_in_sync_replica_is_spare() {
     agree(
         random -> {
           int copies = random.nextInt(1, 4);

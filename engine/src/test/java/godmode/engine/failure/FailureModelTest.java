@@ -145,7 +145,7 @@ class FailureModelTest {
   }
 
   @Test
-  void a_compose_host_takes_every_member_and_volume() {
+  void a_compose_host_failure_stops_every_member_and_loses_every_volume() {
     StoreAnalysis store =
         analyze("db etcd members=3 joined=true orchestrator=compose storage=node");
 
@@ -182,7 +182,7 @@ class FailureModelTest {
   }
 
   @Test
-  void instances_that_do_not_know_each_other_are_no_cluster() {
+  void instances_that_are_not_joined_are_not_a_cluster() {
     StoreAnalysis store = analyze("db mongodb members=3 joined=false");
 
     assertThat(store.replication().voters().value()).contains(0);
@@ -191,7 +191,7 @@ class FailureModelTest {
   }
 
   @Test
-  void an_outcome_names_its_numbers_places_and_everyone_who_waits() {
+  void an_outcome_lists_its_numbers_evidence_and_affected_callers() {
     FailureOutcome outcome =
         analyze(
                 "kafka kafka members=3 replication-factor=3 min-insync-replicas=3" + PODS,

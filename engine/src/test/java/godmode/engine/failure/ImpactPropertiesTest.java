@@ -155,7 +155,7 @@ class ImpactPropertiesTest {
   }
 
   @Test
-  void a_further_replica_never_makes_it_worse() {
+  void an_additional_replica_never_increases_the_impact() {
     Random random = new Random(1);
     assertNeverWorse(
         graph -> {
@@ -167,7 +167,7 @@ class ImpactPropertiesTest {
   }
 
   @Test
-  void a_removed_edge_never_makes_it_worse() {
+  void removing_an_edge_never_increases_the_impact() {
     Random random = new Random(2);
     assertNeverWorse(
         graph -> {

@@ -35,7 +35,7 @@ class OutagesTest {
   @TempDir private Path folder;
 
   @Test
-  void replicas_stop_only_if_they_can_share_the_place_that_fails() throws IOException {
+  void replicas_all_stop_only_if_they_can_share_the_failed_node_or_zone() throws IOException {
     String spread =
         "topologySpreadConstraints: [{maxSkew: 1, topologyKey: %s, labelSelector: {matchLabels: {app: spread}}}]";
     assertThat(
@@ -308,7 +308,7 @@ class OutagesTest {
   }
 
   @Test
-  void replicas_that_only_follow_each_other_are_not_bound_to_their_node() throws IOException {
+  void replicas_with_affinity_only_to_each_other_are_not_pinned_to_a_node() throws IOException {
     String together =
         "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: api}}}]}}";
     Design design = design("all.yaml", workload("Deployment", "api", "replicas: 2", together));

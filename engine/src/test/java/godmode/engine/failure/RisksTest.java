@@ -99,7 +99,7 @@ class RisksTest {
   }
 
   @Test
-  void several_replicas_without_constraints_are_no_risk() throws IOException {
+  void several_replicas_without_constraints_are_not_a_risk() throws IOException {
     assertThat(risks(api(3), "")).isEmpty();
   }
 
@@ -155,7 +155,7 @@ class RisksTest {
   }
 
   @Test
-  void what_the_design_record_accepts_is_no_risk() throws IOException {
+  void what_the_design_record_accepts_is_not_a_risk() throws IOException {
     String workloads = api(2, "postgres://db:5432/shop") + workload("db", "postgres:16", 1);
 
     assertThat(risks(workloads, "data: {scratch: {stores: [db], survives: 0, disposable: true}}"))
@@ -163,7 +163,7 @@ class RisksTest {
   }
 
   @Test
-  void a_new_risk_leaves_out_the_services_that_had_its_cause_before() throws IOException {
+  void a_new_risk_omits_services_that_already_had_its_cause() throws IOException {
     String api = api(1, "http://search");
 
     assertThat(
@@ -196,7 +196,7 @@ class RisksTest {
   }
 
   @Test
-  void a_change_names_a_further_dependency() throws IOException {
+  void a_change_reports_a_new_dependency() throws IOException {
     String search = workload("search", "acme/finder:1", 2);
 
     assertThat(changes(api(2) + search, api(2, "http://search") + search))
@@ -206,7 +206,7 @@ class RisksTest {
   }
 
   @Test
-  void a_change_names_a_lost_tolerance_and_its_reverse_names_nothing() throws IOException {
+  void a_change_reports_lost_fault_tolerance_and_its_reverse_reports_nothing() throws IOException {
     List<SystemChanges> changes = changes(api(2), api(1));
 
     assertThat(changes)

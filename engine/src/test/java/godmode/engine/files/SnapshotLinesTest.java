@@ -17,14 +17,14 @@ class SnapshotLinesTest {
   }
 
   @Test
-  void lines_end_as_they_do_on_any_system() throws IOException {
+  void supports_all_line_endings() throws IOException {
     write("shop/a.yaml", "one\r\n\ttwo\nthree");
 
     assertThat(lines().of("a.yaml")).containsExactly("one", "\ttwo", "three");
   }
 
   @Test
-  void nothing_is_read_that_the_review_does_not_have() throws IOException {
+  void files_outside_the_snapshot_or_unreadable_files_give_no_lines() throws IOException {
     write("outside.yaml", "secret");
     write("shop/binary.yaml", "a\u0000b");
     write("shop/large.yaml", "x\n".repeat(600_000));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ProposalsTest {
   @Test
-  void an_edit_that_gives_anything_up_is_not_safe() {
+  void an_edit_that_makes_anything_worse_is_not_safe() {
     assertThat(applicability(ChangeDirection.BETTER, false)).isEqualTo(Applicability.SAFE);
     assertThat(applicability(ChangeDirection.NEUTRAL, false)).isEqualTo(Applicability.SAFE);
     assertThat(applicability(ChangeDirection.WORSE, false)).isEqualTo(Applicability.NEEDS_STEPS);

@@ -54,7 +54,7 @@ class SpliceTest {
   }
 
   @Test
-  void entries_of_one_collection_are_added_together_but_a_key_is_opened_once() {
+  void several_entries_can_be_added_to_a_collection_but_each_key_only_once() {
     String text = "volumes:\n  a:\n";
     SpliceSet set = SpliceSet.of(Splice.between("f", text, text + "  b:\n"));
 

@@ -57,7 +57,7 @@ class SyntaxCheckTest {
   }
 
   @Test
-  void an_error_that_the_file_had_before_is_no_problem() {
+  void a_preexisting_syntax_error_is_not_a_problem() {
     assertThat(SyntaxCheck.problem("a.yaml", "a: 1\na: 2\n", "a: 1\na: 3\n")).isEmpty();
     assertThat(SyntaxCheck.problem("a.yaml", "a: 1\na: 2\n", "a: 1\na: 2\na: 3\n"))
         .contains("a.yaml would not be valid YAML after the edit");

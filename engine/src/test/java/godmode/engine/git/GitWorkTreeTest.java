@@ -15,7 +15,7 @@ class GitWorkTreeTest {
   private Path top;
 
   @BeforeEach
-  void a_repository_with_two_services() throws IOException {
+  void create_a_repository_with_two_services() throws IOException {
     top = folder.toRealPath().resolve("top");
     Files.createDirectories(top.resolve(".git"));
     Files.createDirectories(top.resolve("services/shop"));
@@ -23,14 +23,14 @@ class GitWorkTreeTest {
   }
 
   @Test
-  void a_directory_is_told_from_the_root_of_its_work_tree() {
+  void the_prefix_is_the_path_from_the_work_tree_root() {
     assertThat(GitWorkTree.prefix(List.of(top))).isEmpty();
     assertThat(GitWorkTree.prefix(List.of(top.resolve("services/shop"))))
         .isEqualTo("services/shop/");
   }
 
   @Test
-  void several_directories_are_told_from_their_parent_if_they_have_one() {
+  void the_prefix_of_several_directories_is_their_common_parent() {
     Path shop = top.resolve("services/shop");
 
     assertThat(GitWorkTree.prefix(List.of(shop, top.resolve("services/bank"))))
@@ -48,7 +48,7 @@ class GitWorkTreeTest {
   }
 
   @Test
-  void outside_of_a_work_tree_nothing_stands_before_a_path() throws IOException {
+  void the_prefix_is_empty_outside_a_work_tree() throws IOException {
     Path lone = Files.createDirectories(folder.toRealPath().resolve("lone/shop"));
 
     assertThat(GitWorkTree.around(lone)).isEmpty();

@@ -37,7 +37,7 @@ class InterviewTest {
   private final List<String> remarks = new ArrayList<>();
 
   @BeforeEach
-  void a_repository() throws IOException {
+  void create_a_repository() throws IOException {
     session = Shop.replicated(folder).session();
   }
 
@@ -81,7 +81,7 @@ class InterviewTest {
   }
 
   @Test
-  void of_several_services_none_is_proposed_as_an_operation() throws IOException {
+  void no_operation_is_proposed_if_there_are_several_services() throws IOException {
     Shop shop = Shop.replicated(folder);
     String worker = "  beat: {image: acme/beat, environment: {DB: 'postgresql://db:5432/app'}}\n";
     Session several = shop.with("compose.yaml", shop.text("compose.yaml") + worker).session();
@@ -95,7 +95,7 @@ class InterviewTest {
   }
 
   @Test
-  void nobody_at_the_gate_ends_it() {
+  void the_interview_ends_if_a_required_question_is_unanswered() {
     Interview interview = new Interview(session, List.of(), ENOUGH);
 
     interview.run((question, progress) -> Reply.LEFT);
@@ -118,7 +118,7 @@ class InterviewTest {
   }
 
   @Test
-  void what_is_left_open_behind_the_gate_is_asked_once() {
+  void a_skipped_optional_question_is_not_asked_again() {
     Interview interview = new Interview(session, List.of(), ENOUGH);
 
     interview.run(
@@ -135,7 +135,7 @@ class InterviewTest {
   }
 
   @Test
-  void going_back_puts_the_question_before_again_and_keeps_every_answer() {
+  void going_back_repeats_the_previous_question_and_keeps_all_answers() {
     Interview interview = new Interview(session, List.of(), 3);
     AnswerSource answers = people(Map.of());
 
@@ -154,7 +154,7 @@ class InterviewTest {
   }
 
   @Test
-  void not_knowing_takes_the_safe_value_and_notes_that_nobody_knew() {
+  void dont_know_uses_the_safe_value_and_records_an_assumption() {
     Interview interview = new Interview(session, List.of(), ENOUGH);
     AnswerSource answers = people(Map.of());
 
@@ -168,8 +168,7 @@ class InterviewTest {
   }
 
   @Test
-  void answers_that_exclude_each_other_put_cap_again_and_then_what_rests_on_it()
-      throws IOException {
+  void contradictory_answers_repeat_the_cap_question_and_then_its_dependents() throws IOException {
     session = new Shop(folder).session("operations", "pay on records");
     Interview interview = new Interview(session, List.of(), ENOUGH);
 
@@ -194,8 +193,7 @@ class InterviewTest {
   }
 
   @Test
-  void whoever_insists_on_answers_that_exclude_each_other_is_not_asked_for_ever()
-      throws IOException {
+  void repeated_contradictory_answers_do_not_cause_an_endless_loop() throws IOException {
     session = new Shop(folder).session("operations", "pay on records");
     Interview interview = new Interview(session, List.of(), ENOUGH);
     Map<String, String> stubborn =
@@ -243,7 +241,7 @@ class InterviewTest {
   }
 
   @Test
-  void an_answer_that_a_rule_refuses_is_put_once_more_and_may_be_kept() throws IOException {
+  void an_answer_that_violates_a_rule_is_asked_once_more_and_may_be_kept() throws IOException {
     Session locking = locking();
     Interview interview = new Interview(locking, List.of(), ENOUGH);
 
@@ -262,7 +260,7 @@ class InterviewTest {
   }
 
   @Test
-  void an_answer_that_was_put_again_and_changed_is_kept() throws IOException {
+  void an_answer_that_was_asked_again_and_changed_is_kept() throws IOException {
     Session locking = locking();
     Interview interview = new Interview(locking, List.of(), ENOUGH);
     AnswerSource first = people(UNFENCED);
@@ -289,7 +287,7 @@ class InterviewTest {
   }
 
   @Test
-  void another_option_withdraws_the_values_of_the_one_before() throws IOException {
+  void choosing_another_option_withdraws_the_values_of_the_previous_one() throws IOException {
     Session single = Shop.in(folder.resolve("single")).session();
     Deque<String> choices = new ArrayDeque<>(List.of("once", "back", "keep"));
 
@@ -316,7 +314,7 @@ class InterviewTest {
   }
 
   @Test
-  void a_person_who_has_had_enough_is_not_asked_further() {
+  void no_more_questions_are_asked_after_the_user_finishes_early() {
     Interview interview = new Interview(session, List.of(), ENOUGH);
     AnswerSource answers = people(Map.of());
 
@@ -329,7 +327,7 @@ class InterviewTest {
   }
 
   @Test
-  void a_part_needs_its_own_decisions_and_the_gate() {
+  void a_section_needs_its_own_decisions_and_the_cap_decisions() {
     assertThat(new Interview(session, List.of(ReviewSection.SHARD), ENOUGH).open())
         .extracting(OpenDecision::path)
         .containsExactly(
@@ -341,7 +339,7 @@ class InterviewTest {
   }
 
   @Test
-  void a_part_asks_what_its_recommendations_need_and_no_more() {
+  void a_section_asks_only_what_its_recommendations_need() {
     Interview interview = new Interview(session, List.of(ReviewSection.SHARD), ENOUGH);
 
     interview.run(people(Map.of()));

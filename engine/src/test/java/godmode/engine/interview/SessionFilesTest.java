@@ -29,7 +29,7 @@ class SessionFilesTest {
   private Shop shop;
 
   @BeforeEach
-  void a_repository() throws IOException {
+  void create_a_repository() throws IOException {
     shop = Shop.in(folder);
   }
 
@@ -42,7 +42,7 @@ class SessionFilesTest {
   }
 
   @Test
-  void a_plan_names_what_writing_leaves_and_writes_nothing() throws IOException {
+  void a_plan_lists_the_files_to_be_written_and_writes_nothing() throws IOException {
     List<String> planned = artifacts("docs").planned().paths();
     assertThat(Files.exists(folder.resolve(".godmode"))).isFalse();
 
@@ -81,7 +81,7 @@ class SessionFilesTest {
   }
 
   @Test
-  void a_check_with_the_same_answers_finds_what_was_written_fresh() throws IOException {
+  void a_check_with_the_same_answers_finds_the_written_files_up_to_date() throws IOException {
     String[] said = {"operations", "pay on records", "operations.pay.duplicates", "unique-key"};
     DocumentRequest whole = DocumentRequest.whole("docs");
     new SessionFiles(shop.session(said), whole, "ada", NOW).write();
@@ -169,8 +169,7 @@ class SessionFilesTest {
   }
 
   @Test
-  void a_document_of_an_earlier_version_is_updated_and_keeps_what_people_wrote()
-      throws IOException {
+  void a_document_from_an_earlier_version_is_updated_and_keeps_manual_edits() throws IOException {
     String plan = "docs/shop-partition-plan.md";
     Files.createDirectories(folder.resolve("docs"));
     Files.writeString(
@@ -190,7 +189,7 @@ class SessionFilesTest {
   }
 
   @Test
-  void a_folder_outside_is_refused() {
+  void rejects_an_output_folder_outside_the_repository() {
     assertThatThrownBy(() -> artifacts("../elsewhere"))
         .isInstanceOf(UserError.class)
         .hasMessageContaining("leads out of");

@@ -29,7 +29,7 @@ class SessionLogFileTest {
   }
 
   @Test
-  void a_row_that_a_kill_cut_off_does_not_swallow_the_next_one() throws IOException {
+  void a_truncated_row_does_not_corrupt_the_next_one() throws IOException {
     Path file = folder.resolve("results.tsv");
     Files.writeString(file, "a\tb\n1\t");
 
@@ -39,7 +39,7 @@ class SessionLogFileTest {
   }
 
   @Test
-  void two_processes_worth_of_rows_all_arrive_whole() throws Exception {
+  void rows_written_concurrently_are_all_complete() throws Exception {
     Path file = folder.resolve("results.tsv");
     String row = "x".repeat(3000) + "\n";
     ExecutorService both = Executors.newFixedThreadPool(2);

@@ -46,14 +46,14 @@ class RuleNameResolverTest {
   }
 
   @Test
-  void a_rule_answers_to_its_name_and_to_those_it_had() {
+  void a_rule_is_found_by_its_current_and_former_names() {
     assertThat(names.find("new-hazard")).isPresent();
     assertThat(names.find("old-hazard")).isEqualTo(names.find("new-hazard"));
     assertThat(names.find("hazard")).isEmpty();
   }
 
   @Test
-  void acceptances_and_ceilings_by_a_former_name_go_on() {
+  void acceptances_and_severity_limits_still_apply_under_a_former_rule_name() {
     TreeMap<String, Severity> ceilings = new TreeMap<>();
     ceilings.put("old-hazard", Severity.INFO);
 
@@ -62,7 +62,7 @@ class RuleNameResolverTest {
   }
 
   @Test
-  void a_name_that_no_rule_has_is_refused_where_it_stands() {
+  void an_unknown_rule_name_is_rejected_with_its_location() {
     assertThatThrownBy(() -> names.current(accepted("nwe-hazard")))
         .isInstanceOf(UserError.class)
         .hasMessage(

@@ -63,7 +63,7 @@ class OperationsTest {
   }
 
   @Test
-  void advice_ends_with_a_choice_that_always_fits_and_names_what_exists() {
+  void advice_ends_with_a_fallback_choice_and_refers_to_existing_patterns() {
     List<String> patterns = PatternRegistry.onClassPath().stream().map(Pattern::name).toList();
     Map<String, AdviceTopic> topics = AdviceCatalog.load().topics();
     assertThat(topics.keySet())
@@ -107,7 +107,7 @@ class OperationsTest {
   }
 
   @Test
-  void guarantees_that_exclude_each_other_are_told_with_an_execution() {
+  void contradictory_guarantees_are_explained_with_an_execution() {
     SkillResponse both =
         advise(
             "{\"topic\":\"cap\",\"system\":{\"consistency\":\"strong\",\"partition\":\"serve\"}}");
@@ -139,7 +139,7 @@ class OperationsTest {
   }
 
   @Test
-  void what_a_terminal_would_act_on_is_escaped_in_responses() {
+  void terminal_control_characters_are_escaped_in_responses() {
     assertThat(RequestJson.write(Map.of("id", "a\u202eb\u009bc")))
         .isEqualTo("{\n  \"id\": \"a\\u202Eb\\u009Bc\"\n}\n");
   }

@@ -25,7 +25,7 @@ class ChangedLinesTest {
   }
 
   @Test
-  void edits_insertions_and_the_neighbors_of_deletions_are_touched() {
+  void edits_insertions_and_lines_next_to_deletions_count_as_changed() {
     assertThat(touched("a b c d ", "a B c d ")).containsExactly(2);
     assertThat(touched("a b c ", "a x y b c ")).containsExactly(2, 3);
     assertThat(touched("a b c d e ", "a b d e ")).containsExactly(2, 3);

@@ -71,7 +71,7 @@ class CounterexampleRunnerTest {
   }
 
   @Test
-  void a_violated_rule_gets_its_schedule_and_one_that_holds_its_bounds() throws IOException {
+  void a_violated_rule_gets_a_counterexample_and_a_passed_rule_a_model_check() throws IOException {
     Review review = session(true).withCounterexamples();
 
     assertThat(shown(review)).containsExactly("min-isr-without-spare");
@@ -85,7 +85,7 @@ class CounterexampleRunnerTest {
   }
 
   @Test
-  void rule_and_model_agree_on_a_copy_that_is_deployed_apart(@TempDir Path pair)
+  void rule_and_model_agree_on_a_separately_deployed_replica(@TempDir Path pair)
       throws IOException {
     Files.writeString(
         pair.resolve("compose.yaml"),
@@ -97,14 +97,14 @@ class CounterexampleRunnerTest {
   }
 
   @Test
-  void nothing_is_searched_where_nobody_wants_it() throws IOException {
+  void no_search_runs_if_counterexamples_are_disabled() throws IOException {
     Session session = session(false);
 
     assertThat(session.withCounterexamples()).isSameAs(session.review());
   }
 
   @Test
-  void the_same_review_shows_the_same() {
+  void counterexamples_are_deterministic() {
     ScenarioCounterexampleFinder models = ScenarioCounterexampleFinder.onClassPath();
 
     assertThat(CounterexampleRunner.shown(plain, models))
@@ -112,7 +112,7 @@ class CounterexampleRunnerTest {
   }
 
   @Test
-  void a_spent_budget_is_said_and_then_nothing_more_is_tried() {
+  void an_exhausted_budget_is_reported_and_ends_the_search() {
     Review review =
         CounterexampleRunner.shown(plain, ScenarioCounterexampleFinder.onClassPath(), 30);
 
@@ -124,7 +124,7 @@ class CounterexampleRunnerTest {
   }
 
   @Test
-  void a_model_that_contradicts_its_rule_is_heard() {
+  void a_model_that_contradicts_its_rule_causes_a_notice() {
     Counterexample wrong =
         new Counterexample(
             "c",

@@ -22,7 +22,7 @@ class SessionTest {
   private Shop shop;
 
   @BeforeEach
-  void a_repository() throws IOException {
+  void create_a_repository() throws IOException {
     shop = Shop.in(folder);
   }
 
@@ -64,7 +64,7 @@ class SessionTest {
   }
 
   @Test
-  void stores_that_somebody_names_are_left_as_they_are() throws IOException {
+  void explicitly_named_stores_are_not_changed() throws IOException {
     Session session =
         shop.session("data.orders.stores", "cache, db", "data.orders.reads", "latest");
     assertThat(session.answers().answered())
@@ -89,7 +89,7 @@ class SessionTest {
   }
 
   @Test
-  void an_acceptance_of_a_rule_that_nobody_knows_is_refused_with_its_line() throws IOException {
+  void an_acceptance_of_an_unknown_rule_is_rejected_with_its_line() throws IOException {
     shop.with(
         ".godmode/accepted.yaml",
         """
@@ -116,7 +116,7 @@ class SessionTest {
   }
 
   @Test
-  void severities_are_for_rules_that_there_are() throws IOException {
+  void configured_severities_apply_and_must_name_existing_rules() throws IOException {
     shop.besideKept();
     shop.with(".godmode/config.yaml", "schema: 1\nseverities: {volatile-store: info}\n");
     assertThat(
@@ -135,7 +135,7 @@ class SessionTest {
   }
 
   @Test
-  void the_system_is_named_by_its_record_else_by_its_files() throws IOException {
+  void the_system_name_comes_from_the_record_or_else_from_the_files() throws IOException {
     assertThat(shop.session().system()).isEqualTo("shop");
 
     shop.with(".godmode/store.design.yaml", "schema: 1\nsystem: {name: store}\n");

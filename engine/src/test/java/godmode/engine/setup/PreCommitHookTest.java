@@ -14,7 +14,7 @@ class PreCommitHookTest {
   }
 
   @Test
-  void a_file_as_pre_commit_prints_it_keeps_its_wide_dashes() {
+  void keeps_the_indentation_of_a_file_generated_by_pre_commit() {
     assertThat(
             added(
                 """
@@ -35,7 +35,7 @@ class PreCommitHookTest {
   }
 
   @Test
-  void a_file_with_two_spaces_keeps_them_and_a_part_of_the_repository_is_named() {
+  void keeps_two_space_indentation_and_passes_the_subfolder_as_an_argument() {
     assertThat(
             added(
                 """
@@ -73,7 +73,7 @@ class PreCommitHookTest {
   }
 
   @Test
-  void it_is_recognised_in_every_form_but_not_in_a_comment() {
+  void an_existing_hook_is_recognized_in_every_form_but_not_in_a_comment() {
     for (String there :
         List.of(
             "    - id: godmode\n",

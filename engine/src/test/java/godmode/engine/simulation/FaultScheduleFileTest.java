@@ -35,7 +35,7 @@ class FaultScheduleFileTest {
   }
 
   @Test
-  void what_is_printed_is_read_again() {
+  void a_printed_schedule_can_be_read_back() {
     FaultSchedule schedule = read(EVERY_KIND);
     String printed =
         schedule.faults().stream()
@@ -47,7 +47,7 @@ class FaultScheduleFileTest {
   }
 
   @Test
-  void one_node_may_stand_without_brackets_and_words_have_defaults() {
+  void a_single_node_needs_no_brackets_and_omitted_options_have_defaults() {
     assertThat(read("faults: [{at: 1ms, partition: n2, for: 1ms}]").faults())
         .containsExactly(
             new Fault.Partition(1_000_000, 1_000_000, List.of(1), Fault.Direction.BOTH));
@@ -56,14 +56,14 @@ class FaultScheduleFileTest {
   }
 
   @Test
-  void a_site_is_cut_off_with_everybody_there() {
+  void a_site_fault_cuts_off_all_nodes_of_the_site() {
     assertThat(read("faults: [{at: 1ms, site: us, for: 1ms}]").faults())
         .containsExactly(
             new Fault.Site(1_000_000, 1_000_000, "us", List.of(2, 5), Fault.Direction.BOTH));
   }
 
   @Test
-  void what_cannot_be_is_refused_with_place_and_remedy() {
+  void invalid_input_is_rejected_with_location_and_remedy() {
     refuses("faults: [{at: 1ms, crash: n7}]", "s.yaml:1: unknown node 'n7'; use one of n1, n2");
     refuses("faults: [{at: 1ms, flood: n1}]", "a fault is one of clock, clog, crash, partition");
     refuses(

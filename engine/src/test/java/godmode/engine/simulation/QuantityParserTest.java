@@ -16,7 +16,7 @@ class QuantityParserTest {
   }
 
   @Test
-  void latencies_have_four_shapes() {
+  void parses_four_latency_distributions() {
     assertThat(QuantityParser.latency("l", "5ms")).isEqualTo(new Latency.Constant(5_000_000));
     assertThat(QuantityParser.latency("l", "30ms..40ms"))
         .isEqualTo(new Latency.Uniform(30_000_000, 40_000_000));
@@ -27,7 +27,7 @@ class QuantityParserTest {
   }
 
   @Test
-  void what_cannot_be_is_refused() {
+  void rejects_invalid_quantities() {
     assertThatThrownBy(() -> QuantityParser.latency("l", "40ms..30ms"))
         .hasMessageContaining("a range such as 30ms..40ms");
     assertThatThrownBy(() -> QuantityParser.latency("l", "lognormal:5ms:9"))

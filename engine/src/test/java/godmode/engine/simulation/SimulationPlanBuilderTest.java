@@ -40,7 +40,7 @@ class SimulationPlanBuilderTest {
   }
 
   @Test
-  void sites_have_servers_and_the_published_times_between_them() throws IOException {
+  void sites_get_their_servers_and_the_published_latencies() throws IOException {
     ExperimentPlan plan = plan("raft", at("eu=2,us-east-1=1", "aws-2017"), List.of(), Map.of());
 
     assertThat(plan.names()).containsExactly("eu-1", "eu-2", "us-east-1-1");
@@ -54,7 +54,7 @@ class SimulationPlanBuilderTest {
   }
 
   @Test
-  void every_pair_of_a_published_matrix_is_known_both_ways() throws IOException {
+  void published_round_trip_times_are_symmetric() throws IOException {
     int pairs = 0;
     for (String name : RoundTripTimes.PUBLISHED) {
       RoundTripTimes roundTrips = RoundTripTimes.named(name, Optional.empty());
@@ -71,7 +71,7 @@ class SimulationPlanBuilderTest {
   }
 
   @Test
-  void one_way_times_and_distributions_of_a_file_stand_for_themselves() {
+  void one_way_times_and_distributions_in_a_file_are_used_as_written() {
     RoundTripTimes roundTrips =
         RoundTripTimes.of(
             "m.yaml",
@@ -93,7 +93,7 @@ class SimulationPlanBuilderTest {
   }
 
   @Test
-  void rates_and_faults_are_those_that_were_asked_for() throws IOException {
+  void the_plan_has_the_requested_rates_and_faults() throws IOException {
     ExperimentPlan plan =
         plan(
             "raft",
@@ -123,7 +123,7 @@ class SimulationPlanBuilderTest {
   }
 
   @Test
-  void what_cannot_be_is_refused_with_what_can() {
+  void invalid_options_are_rejected_with_the_valid_values() {
     refuses("list each site once with its number of servers: eu=2,us=2,ap=1", at("eu=2,eu=1", ""));
     refuses("--sites eu is 'x'; use a whole number from 1 to 63", at("eu=x", ""));
     refuses("has no round-trip time from eu to mars; it contains ap, ", at("eu,mars", ""));

@@ -70,7 +70,7 @@ class ClusterTransitionsTest {
   }
 
   @Test
-  void brokers_take_their_replicas_with_them() {
+  void removing_brokers_does_not_move_their_replicas() {
     assertThat(shrink(5, 3, ClusterTransitionsTest::kafka))
         .containsExactly(
             "does-not-start: some partitions of kafka stop accepting writes when it goes from 5"

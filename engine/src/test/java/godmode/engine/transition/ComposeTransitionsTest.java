@@ -43,7 +43,8 @@ class ComposeTransitionsTest {
           ./pg     | ./data/pg |                                     | starts-empty: db starts empty on the folder stack/data/pg; its data stays in the folder stack/pg
           data     | pg        | volumes: {pg: {external: true}}     | not judged: it moves from the volume data to the volume pg, whose contents the files do not show
           """)
-  void the_source_of_the_mount_changes(String before, String after, String more, String expected) {
+  void judges_a_change_of_the_mount_source(
+      String before, String after, String more, String expected) {
     assertThat(
             describe(
                 Map.of(FILE, database(before)),
@@ -122,7 +123,7 @@ class ComposeTransitionsTest {
   }
 
   @Test
-  void a_removed_service_leaves_its_volume_and_is_no_danger() {
+  void a_removed_service_keeps_its_volume_and_is_not_dangerous() {
     assertThat(
             describe(
                 Map.of(FILE, database("data")), Map.of(FILE, "services:\n  web: {image: nginx}\n")))

@@ -69,7 +69,7 @@ class KubernetesServerTransitionsTest {
           postgres:15   | readOnly: false | env: [{name: PGDATA, value: /var/lib/postgresql/data/pg}] | "" | ""
           postgres:15   | subPath: pg | env: [{name: PGDATA, value: /var/lib/postgresql/data/pg}] | "" | starts-empty
           """)
-  void a_stateful_set_changes(
+  void judges_server_changes_in_a_stateful_set(
       String image, String mount, String container, String pod, String expected) {
     check(
         statefulSet("postgres:15", "subPath: pg", "", ""),
@@ -114,7 +114,7 @@ class KubernetesServerTransitionsTest {
           rabbitmq   | 15.0.0  | replicaCount: 3 | 15.0.0 | replicaCount: 1 | does-not-start?
           etcd       | 11.1.0  | replicaCount: 3 | 11.1.0 | replicaCount: 1 | ""
           """)
-  void a_public_chart_changes(
+  void judges_server_changes_in_a_public_chart(
       String chart, String old, String oldValues, String version, String values, String expected) {
     check(release(chart, old, oldValues), release(chart, version, values), expected);
   }
@@ -137,7 +137,7 @@ class KubernetesServerTransitionsTest {
           rabbitmq.com/v1beta1 | RabbitmqCluster | replicas: %s | 5 | 3 | rejected
           rabbitmq.com/v1beta1 | RabbitmqCluster | replicas: %s | 3 | 0 | ""
           """)
-  void the_resource_of_an_operator_changes(
+  void judges_server_changes_in_an_operator_resource(
       String api, String kind, String spec, String before, String after, String expected) {
     String resource =
         "{apiVersion: %s, kind: %s, metadata: {name: store}, spec: {%s}}"

@@ -102,7 +102,7 @@ class KubernetesTransitionsTest {
   }
 
   @Test
-  void a_namespace_that_was_left_to_the_applier_may_be_the_one_that_is_now_written() {
+  void omitting_the_namespace_is_not_treated_as_a_move() {
     assertThat(edit(LEDGER, ", namespace: bank", "")).isEmpty();
   }
 
@@ -275,7 +275,7 @@ class KubernetesTransitionsTest {
   }
 
   @Test
-  void values_that_move_out_of_sight_are_not_judged() {
+  void values_that_move_to_an_unreadable_file_are_not_judged() {
     String replicated = HELMFILE.replace("standalone", "replication");
     assertThat(edit("helmfile.yaml", replicated, "{architecture: replication}", "../private.yaml"))
         .containsExactly(

@@ -109,7 +109,7 @@ class PruningTransitionsTest {
   }
 
   @Test
-  void a_renamed_kustomization_takes_its_claims_along() {
+  void renaming_a_kustomization_prunes_its_claims() {
     assertThat(describe(FLUX, edited(FLUX, APPLIER, "name: site", "name: web")))
         .containsExactly(
             "destroys: applying this deletes the claim pages with its data: Flux prunes the"
@@ -161,7 +161,7 @@ class PruningTransitionsTest {
   }
 
   @Test
-  void forcing_changes_is_no_change_itself_and_lets_a_statefulset_be_recreated() {
+  void enabling_force_is_not_a_change_itself_and_lets_a_statefulset_be_recreated() {
     Map<String, String> files = with(FLUX, "site/ledger.yaml", LEDGER);
     Map<String, String> forced = edited(files, APPLIER, "prune", "force: true, prune");
     assertThat(describe(files, edited(forced, "site/ledger.yaml", "2Gi", "3Gi"))).isEmpty();

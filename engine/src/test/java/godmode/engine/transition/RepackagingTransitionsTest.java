@@ -138,7 +138,7 @@ class RepackagingTransitionsTest {
     "${var.stage}-eu-carts, ${var.prefix}-carts, not judged",
     "${var.stage}-carts, ${var.stage}-carts, ''"
   })
-  void a_name_with_an_unknown_part_changes_if_its_known_ends_do(
+  void a_name_with_an_unknown_part_changes_if_its_known_prefix_or_suffix_does(
       String old, String name, String expected) {
     String queue =
         """

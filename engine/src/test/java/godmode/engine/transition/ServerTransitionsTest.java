@@ -96,7 +96,7 @@ class ServerTransitionsTest {
   }
 
   @Test
-  void a_version_that_the_files_do_not_fix_is_not_judged_and_only_if_it_changes() {
+  void an_unpinned_version_is_listed_as_not_judged_only_if_it_changes() {
     check(
         """
         /var/lib/postgresql/data | postgres:latest | postgres |

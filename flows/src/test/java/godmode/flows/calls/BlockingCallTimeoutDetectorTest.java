@@ -40,7 +40,7 @@ class BlockingCallTimeoutDetectorTest {
   }
 
   @Test
-  void follows_a_request_to_a_client_that_nothing_cuts_off() {
+  void traces_a_request_to_a_client_without_a_circuit_breaker() {
     assertThat(of("", "return stock.of(item);"))
         .containsExactly(
             "Stock: called=stock-service, call-chain=stock-service, circuit-breaker=nothing | Shop:4, Shop:4,"
@@ -48,7 +48,7 @@ class BlockingCallTimeoutDetectorTest {
   }
 
   @Test
-  void a_ring_of_very_many_services_is_followed_without_running_out_of_stack() {
+  void a_long_cycle_of_services_does_not_overflow_the_stack() {
     int services = 1_000;
     Traced ring = new Traced();
     for (int i = 0; i < services; i++) {
@@ -73,7 +73,7 @@ class BlockingCallTimeoutDetectorTest {
   }
 
   @Test
-  void sees_breakers_and_handlers_that_go_on_without() {
+  void detects_circuit_breakers_and_fallback_handlers() {
     assertThat(of("@CircuitBreaker(name = \"stock\")", "return stock.of(item);"))
         .containsExactly(
             "Stock: called=stock-service, call-chain=stock-service, circuit-breaker=a circuit breaker | Shop:4,"
@@ -107,7 +107,7 @@ class BlockingCallTimeoutDetectorTest {
   }
 
   @Test
-  void does_not_know_what_a_library_in_the_module_protects() {
+  void protection_is_unknown_if_the_module_uses_a_circuit_breaker_library() {
     assertThat(
             shop("", "return stock.of(item);")
                 .with(
@@ -146,7 +146,7 @@ class BlockingCallTimeoutDetectorTest {
   }
 
   @Test
-  void leaves_calls_that_no_request_waits_for() {
+  void ignores_calls_that_no_request_waits_for() {
     assertThat(of("@Async", "return stock.of(item);")).isEmpty();
     assertThat(
             new Traced()
@@ -171,7 +171,7 @@ class BlockingCallTimeoutDetectorTest {
   }
 
   @Test
-  void names_the_module_that_answers_what_grpc_asks() {
+  void names_the_module_that_implements_a_called_grpc_service() {
     assertThat(
             new Traced()
                 .with(
@@ -191,7 +191,7 @@ class BlockingCallTimeoutDetectorTest {
   }
 
   @Test
-  void follows_a_request_to_whom_the_answering_method_calls() {
+  void follows_the_call_chain_through_the_called_endpoint() {
     Traced shop =
         new Traced()
             .with(

@@ -40,7 +40,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void leaves_alone_what_reads_only_what_runs_aside_and_what_suspends_the_transaction() {
+  void ignores_read_only_transactions_async_calls_and_suspended_transactions() {
     assertThat(
             shop(
                     "",
@@ -58,7 +58,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void reads_what_a_class_imports_for_its_transactions() {
+  void resolves_statically_imported_transaction_types() {
     String service =
         """
         import static jakarta.transaction.Transactional.TxType.%s;
@@ -80,7 +80,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void follows_helpers_that_no_proxy_is_asked_for() {
+  void follows_self_calls_that_bypass_the_proxy() {
     assertThat(
             shop(
                     "@Transactional",
@@ -96,7 +96,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void finds_messages_to_people_that_a_vendor_sends() {
+  void finds_notifications_sent_through_a_vendor_sdk() {
     Traced shop =
         shop(
             "",
@@ -138,7 +138,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void sees_what_coordinates_the_transaction() {
+  void detects_a_distributed_transaction_coordinator() {
     assertThat(
             shop(
                     "",
@@ -151,7 +151,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void takes_no_class_for_the_function_of_the_jdk_that_a_caller_was_given() {
+  void a_jdk_function_parameter_is_not_resolved_to_an_implementing_class() {
     assertThat(
             shop(
                     "",
@@ -172,7 +172,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void knows_that_mongodb_alone_has_no_transactions() {
+  void mongodb_alone_has_no_transactions() {
     String pom =
         "<project><artifactId>orders</artifactId><dependencies><dependency>"
             + "<groupId>org.springframework.boot</groupId>"
@@ -195,7 +195,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void knows_libraries_of_providers_by_their_imports() {
+  void recognizes_libraries_of_providers_by_their_imports() {
     String shop =
         """
         import %s;
@@ -232,7 +232,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void knows_the_parts_that_a_client_of_a_provider_hands_out() {
+  void recognizes_sub_clients_returned_by_a_provider_client() {
     String shop =
         """
         import cn.binarywang.wx.miniapp.api.WxMaService;
@@ -254,7 +254,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void follows_components_that_a_configuration_makes() {
+  void follows_beans_created_by_a_configuration_class() {
     String files =
         """
         package shop.files;
@@ -298,7 +298,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void does_not_guess_what_a_register_of_all_gives_out() {
+  void does_not_guess_the_implementation_of_a_raw_generic_type() {
     String step =
         """
         import org.springframework.stereotype.Component;
@@ -380,7 +380,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void knows_clients_of_micronaut_by_their_import() {
+  void recognizes_clients_of_micronaut_by_their_import() {
     String client =
         """
         import io.micronaut.http.annotation.*;
@@ -416,7 +416,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void tells_of_a_write_only_if_it_comes_before_the_call() {
+  void reports_a_write_only_if_it_precedes_the_call() {
     String shop =
         """
         import org.springframework.data.jpa.repository.JpaRepository;
@@ -450,7 +450,7 @@ class CallInTransactionDetectorTest {
   }
 
   @Test
-  void leaves_an_interface_that_the_module_answers_itself() {
+  void ignores_an_interface_that_the_module_implements_itself() {
     String place = "  @Transactional public void place() { payments.pay(1); }\n";
     assertThat(
             shop("", place)

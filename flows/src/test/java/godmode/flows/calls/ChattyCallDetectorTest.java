@@ -34,7 +34,7 @@ class ChattyCallDetectorTest {
   }
 
   @Test
-  void tells_a_call_for_each_of_several() {
+  void reports_a_call_per_collection_element() {
     assertThat(of("for (Line line : order.getLines()) {\n line.set(stock.of(line.item()));\n}"))
         .containsExactly(
             "Shop.show: called=stock, calls-made=once per element of lines | Shop:7, Shop:9");
@@ -48,7 +48,7 @@ class ChattyCallDetectorTest {
   }
 
   @Test
-  void counts_calls_that_all_run() {
+  void counts_only_calls_that_run_on_the_same_path() {
     assertThat(of("stock.of(\"a\");\nstock.of(\"b\");\nstock.of(\"c\");"))
         .containsExactly(
             "Shop.show: called=stock, calls-made=3 times | Shop:7, Shop:8, Shop:9, Shop:10");
@@ -57,14 +57,14 @@ class ChattyCallDetectorTest {
   }
 
   @Test
-  void does_not_know_a_host_that_each_brings() {
+  void the_target_is_unknown_if_each_element_supplies_the_host() {
     assertThat(
             of("for (String host : hosts) {\n rest.getForObject(host + \"/up\", String.class);\n}"))
         .containsExactly("Shop.show: calls-made=once per element of hosts | Shop:7, Shop:9");
   }
 
   @Test
-  void leaves_what_is_called_once_or_a_fixed_number_of_times() {
+  void ignores_single_calls_and_loops_of_fixed_length() {
     assertThat(of("return stock.all(order.getItems());")).isEmpty();
     assertThat(of("return one.map(item -> stock.of(item));")).isEmpty();
     assertThat(of("for (String item : List.of(\"a\", \"b\")) { stock.of(item); }")).isEmpty();
@@ -80,7 +80,7 @@ class ChattyCallDetectorTest {
   }
 
   @Test
-  void counts_no_beans_for_several() {
+  void a_list_of_beans_is_not_treated_as_a_data_collection() {
     String handlers =
         """
         @RestController class Shop {
@@ -106,7 +106,7 @@ class ChattyCallDetectorTest {
   }
 
   @Test
-  void leaves_a_loop_over_beans_of_which_each_is_asked_once() {
+  void ignores_a_loop_that_calls_each_bean_once() {
     assertThat(
             new Traced()
                 .with(

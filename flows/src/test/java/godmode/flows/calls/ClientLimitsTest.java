@@ -36,12 +36,12 @@ class ClientLimitsTest {
   }
 
   @Test
-  void leaves_templates_that_another_class_limits() {
+  void ignores_templates_whose_timeout_another_class_sets() {
     assertThat(of("client.setRequestFactory(factory);")).isEmpty();
   }
 
   @Test
-  void sees_clients_that_a_library_of_the_application_asks_for() {
+  void detects_clients_that_are_injected_into_a_library_of_the_application() {
     String pom =
         "<project><groupId>shop</groupId><artifactId>%s</artifactId><dependencies>%s</dependencies>"
             + "</project>";
@@ -67,7 +67,7 @@ class ClientLimitsTest {
   }
 
   @Test
-  void sees_a_limit_on_the_factory_that_a_client_of_reactor_netty_is_given_to() {
+  void detects_a_timeout_on_the_factory_that_wraps_a_reactor_netty_client() {
     String probe =
         """
         import reactor.netty.http.client.HttpClient;
@@ -86,7 +86,7 @@ class ClientLimitsTest {
   }
 
   @Test
-  void leaves_connections_that_only_try_whether_somebody_is_there() {
+  void ignores_connections_that_only_test_reachability() {
     String ask =
         """
         class Health {

@@ -41,7 +41,7 @@ class ClientUsesTest {
   }
 
   @Test
-  void names_the_calls_of_the_object_that_a_client_is_given_to() {
+  void reports_the_calls_of_the_object_that_receives_a_client() {
     assertThat(shop("").by(new RemoteClientDetector()))
         .containsExactly(
             "Clients.stock: client=WebClient, response-timeout=none | Clients:5, Stock:7",
@@ -49,7 +49,7 @@ class ClientUsesTest {
   }
 
   @Test
-  void leaves_a_client_whose_answers_are_waited_for_only_so_long() {
+  void ignores_a_client_whose_callers_wait_with_a_timeout() {
     assertThat(
             new Traced()
                 .with(
@@ -66,7 +66,7 @@ class ClientUsesTest {
   }
 
   @Test
-  void tells_beans_of_one_type_by_their_names() {
+  void distinguishes_beans_of_one_type_by_name() {
     assertThat(
             new Traced()
                 .with(
@@ -103,7 +103,7 @@ class ClientUsesTest {
   }
 
   @Test
-  void follows_a_client_of_jax_rs_to_who_has_it_made() {
+  void follows_a_jax_rs_client_from_its_factory_to_its_user() {
     String factory =
         """
         import jakarta.ws.rs.client.*;

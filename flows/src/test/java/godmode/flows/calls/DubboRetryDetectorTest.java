@@ -39,7 +39,7 @@ class DubboRetryDetectorTest {
   }
 
   @Test
-  void sees_stock_that_is_taken_once_for_each_try_of_dubbo() {
+  void detects_a_stock_decrement_that_dubbo_retries() {
     assertThat(of("@DubboReference", STOCKS))
         .containsExactly(
             "Orders.place: retried-by=Dubbo, effect=writes StockMapper, idempotent-by=nothing"
@@ -47,7 +47,7 @@ class DubboRetryDetectorTest {
   }
 
   @Test
-  void leaves_references_and_services_that_say_how_often() {
+  void ignores_references_and_services_with_retries_disabled() {
     assertThat(of("@DubboReference(retries = 0)", STOCKS)).isEmpty();
     assertThat(of("@DubboReference(cluster = \"failfast\")", STOCKS)).isEmpty();
     assertThat(of("@DubboReference", STOCKS.replace("@DubboService", "@DubboService(retries = 0)")))

@@ -30,7 +30,7 @@ class FeignRetryTest {
   }
 
   @Test
-  void sees_a_post_that_feign_repeats() {
+  void detects_a_post_that_feign_retries() {
     assertThat(of("new Retryer.Default(100, 1000, 3)", "@PostMapping(\"/payments\")"))
         .containsExactly(
             "Clients.retryer: retried-by=a Retryer, effect=sends a POST, idempotent-by=nothing"
@@ -38,13 +38,13 @@ class FeignRetryTest {
   }
 
   @Test
-  void leaves_questions_and_what_is_never_repeated() {
+  void ignores_get_requests_and_disabled_retries() {
     assertThat(of("new Retryer.Default(100, 1000, 3)", "@GetMapping(\"/payments\")")).isEmpty();
     assertThat(of("Retryer.NEVER_RETRY", "@PostMapping(\"/payments\")")).isEmpty();
   }
 
   @Test
-  void sees_what_a_builder_is_given() {
+  void detects_a_retryer_passed_to_a_builder() {
     assertThat(
             new Traced()
                 .with(
@@ -63,7 +63,7 @@ class FeignRetryTest {
   }
 
   @Test
-  void sees_a_post_that_a_client_inherits() {
+  void detects_a_post_that_a_client_inherits() {
     assertThat(
             new Traced()
                 .with(
@@ -86,7 +86,7 @@ class FeignRetryTest {
   }
 
   @Test
-  void leaves_clients_that_the_module_does_not_call() {
+  void ignores_clients_that_the_module_does_not_call() {
     Traced shop =
         new Traced()
             .with(

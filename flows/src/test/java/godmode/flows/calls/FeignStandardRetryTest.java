@@ -36,7 +36,7 @@ class FeignStandardRetryTest {
   }
 
   @Test
-  void old_clients_repeat_a_post_by_themselves() {
+  void old_clients_retry_a_post_by_default() {
     assertThat(of("1.0.3.RELEASE", "POST")).hasSize(1);
     assertThat(of("1.0.3.RELEASE", "GET")).isEmpty();
     assertThat(of("1.4.7.RELEASE", "POST")).isEmpty();

@@ -23,7 +23,7 @@ class HardcodedAddressDetectorTest {
   }
 
   @Test
-  void tells_hosts_and_ports_that_clients_are_given() {
+  void reports_hosts_and_ports_passed_to_clients() {
     assertThat(
             of(
                 """
@@ -35,7 +35,7 @@ class HardcodedAddressDetectorTest {
   }
 
   @Test
-  void leaves_what_a_service_asks_itself_for() {
+  void ignores_calls_to_the_own_port() {
     String asking =
         "@Service class Client { RestTemplate rest; void a() { rest.delete(\"http://localhost:%s/a\"); } }";
     Traced shop =
@@ -48,7 +48,7 @@ class HardcodedAddressDetectorTest {
   }
 
   @Test
-  void tells_the_address_of_a_feign_client() {
+  void reports_the_address_of_a_feign_client() {
     assertThat(
             new Traced()
                 .with(
@@ -64,13 +64,13 @@ class HardcodedAddressDetectorTest {
   }
 
   @Test
-  void says_that_the_configuration_decides() {
+  void reports_a_configurable_address_with_its_placeholder() {
     assertThat(of("int of(String i) { return rest.getForObject(url + \"/\" + i, Integer.class); }"))
         .containsExactly("Client: address=${stock.url:http://localhost:8081}/{} | Client:6");
   }
 
   @Test
-  void leaves_what_is_looked_up_public_or_not_called() {
+  void ignores_discovered_public_and_uncalled_addresses() {
     assertThat(of("int a() { return rest.getForObject(\"http://stock/items\", Integer.class); }"))
         .isEmpty();
     assertThat(
@@ -82,7 +82,7 @@ class HardcodedAddressDetectorTest {
   }
 
   @Test
-  void leaves_names_that_the_repository_gives_its_own_services() {
+  void ignores_names_of_services_in_the_repository() {
     Traced shop =
         new Traced()
             .with(
@@ -111,7 +111,7 @@ class HardcodedAddressDetectorTest {
   }
 
   @Test
-  void leaves_a_host_that_no_client_gets() {
+  void ignores_a_host_that_is_passed_to_no_client() {
     assertThat(of("void a(AuthCache a) { a.put(new HttpHost(\"localhost\", 8082), new Basic()); }"))
         .isEmpty();
   }

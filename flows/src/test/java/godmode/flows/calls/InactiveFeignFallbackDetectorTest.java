@@ -42,7 +42,7 @@ class InactiveFeignFallbackDetectorTest {
   }
 
   @Test
-  void leaves_a_fallback_of_calls_that_nothing_makes() {
+  void ignores_the_fallback_of_an_unused_client() {
     String calls =
         "@Service class Orders { Stock stock; private int count() { return stock.left(); } }";
 
@@ -54,7 +54,7 @@ class InactiveFeignFallbackDetectorTest {
   }
 
   @Test
-  void names_the_setting_that_a_release_asks_for() {
+  void names_the_setting_that_the_spring_cloud_release_requires() {
     assertThat(of("Dalston.SR1", "a: 1\n"))
         .containsExactly(FOUND.formatted("feign.hystrix.enabled"));
     assertThat(of("2021.0.3", "feign.hystrix.enabled: true\n"))
@@ -68,7 +68,7 @@ class InactiveFeignFallbackDetectorTest {
   }
 
   @Test
-  void goes_by_the_version_of_feign_where_a_module_names_one() {
+  void uses_the_feign_version_if_the_module_declares_one() {
     String pom =
         """
         <project><artifactId>orders</artifactId><dependencies><dependency>
@@ -89,7 +89,7 @@ class InactiveFeignFallbackDetectorTest {
   }
 
   @Test
-  void leaves_fallbacks_that_a_breaker_runs() {
+  void ignores_fallbacks_that_a_breaker_runs() {
     assertThat(of("Camden.SR7", "a: 1\n")).isEmpty();
     assertThat(of("Dalston.SR1", "feign: {hystrix: {enabled: true}}\n")).isEmpty();
     assertThat(of("Hoxton.SR9", "feign.sentinel.enabled: true\n")).isEmpty();
@@ -103,7 +103,7 @@ class InactiveFeignFallbackDetectorTest {
   }
 
   @Test
-  void does_not_know_configuration_that_lies_elsewhere() {
+  void reports_nothing_if_the_configuration_is_external() {
     String remote = "spring-cloud-starter-alibaba-nacos-config";
 
     assertThat(shop("2021.0.3", "a: 1\n", remote).by(new InactiveFeignFallbackDetector()))
@@ -122,7 +122,7 @@ class InactiveFeignFallbackDetectorTest {
   }
 
   @Test
-  void leaves_clients_that_code_makes_by_a_builder_of_its_own() {
+  void ignores_clients_built_with_a_custom_builder() {
     assertThat(
             shop("2021.0.3", "a: 1\n", "any")
                 .with("Clients", "class Clients { @Bean Feign.Builder own() { return make(); } }\n")

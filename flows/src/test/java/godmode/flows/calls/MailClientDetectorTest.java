@@ -25,7 +25,7 @@ class MailClientDetectorTest {
   }
 
   @Test
-  void finds_sessions_whose_properties_set_no_limit() {
+  void finds_sessions_whose_properties_set_no_timeout() {
     String send =
         """
         void send(Message message) {
@@ -58,7 +58,7 @@ class MailClientDetectorTest {
   }
 
   @Test
-  void leaves_sessions_that_are_given_their_properties_or_send_nothing() {
+  void ignores_sessions_that_receive_their_properties_or_send_nothing() {
     assertThat(
             of(
                 """
@@ -93,7 +93,7 @@ class MailClientDetectorTest {
   }
 
   @Test
-  void reads_the_limits_of_the_sender_that_spring_boot_makes() {
+  void reads_the_timeouts_of_the_spring_boot_mail_sender() {
     String send = "JavaMailSender sender;\nvoid send(Message message) { sender.send(message); }\n";
     String found = "Post.send: client=JavaMail, %s | Post:6, application.yml:1";
     String file = "orders/src/main/resources/application.yml";

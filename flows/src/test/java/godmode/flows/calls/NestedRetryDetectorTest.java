@@ -28,7 +28,7 @@ class NestedRetryDetectorTest {
   }
 
   @Test
-  void multiplies_the_tries_of_layers() {
+  void multiplies_the_attempts_of_nested_retries() {
     assertThat(shop("@Retryable(maxAttempts = 5)").by(new NestedRetryDetector()))
         .containsExactly(
             "Checkout.place: max-attempts=15, retried-by=@Retry in Checkout.place and @Retryable in"
@@ -36,7 +36,7 @@ class NestedRetryDetectorTest {
   }
 
   @Test
-  void counts_the_first_time_where_the_annotation_counts_repetitions() {
+  void adds_the_first_attempt_if_the_annotation_counts_retries() {
     assertThat(shop("@Retryable(maxRetries = 2)").by(new NestedRetryDetector()))
         .singleElement()
         .asString()
@@ -84,7 +84,7 @@ class NestedRetryDetectorTest {
   }
 
   @Test
-  void says_nothing_of_one_layer_or_of_numbers_it_does_not_know() {
+  void ignores_a_single_layer_and_unknown_attempt_counts() {
     assertThat(shop("").by(new NestedRetryDetector())).isEmpty();
     assertThat(
             shop("@Retryable(maxAttemptsExpression = \"${tries}\")").by(new NestedRetryDetector()))

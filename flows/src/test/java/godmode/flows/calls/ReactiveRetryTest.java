@@ -29,7 +29,7 @@ class ReactiveRetryTest {
   }
 
   @Test
-  void sees_a_post_that_a_stream_repeats() {
+  void detects_a_post_that_a_reactive_stream_retries() {
     assertThat(of("pay", POST, ALL))
         .containsExactly(
             "Payments.pay: retried-by=retryWhen, effect=sends a POST, idempotent-by=nothing"
@@ -37,7 +37,7 @@ class ReactiveRetryTest {
   }
 
   @Test
-  void knows_a_key_and_leaves_what_may_be_done_twice() {
+  void detects_an_idempotency_key_and_ignores_safe_requests() {
     String keyed = POST.replace("post()", "post().header(\"Idempotency-Key\", order.id())");
     assertThat(of("pay", keyed, ALL)).singleElement().asString().contains("idempotent-by=a key");
     assertThat(of("pay", POST.replace("post()", "get()"), ALL)).isEmpty();
@@ -45,7 +45,7 @@ class ReactiveRetryTest {
   }
 
   @Test
-  void leaves_retries_of_what_was_not_begun() {
+  void ignores_retries_limited_to_connection_failures() {
     assertThat(of("pay", POST, "Retry.max(3).filter(e -> e instanceof ConnectException)"))
         .isEmpty();
   }

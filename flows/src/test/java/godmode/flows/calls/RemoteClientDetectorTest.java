@@ -32,7 +32,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void finds_clients_that_wait_for_ever_unless_they_get_an_unknown_factory() {
+  void finds_clients_without_a_timeout_unless_they_get_an_unknown_factory() {
     assertThat(
             of(
                 """
@@ -51,7 +51,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void knows_the_limit_of_feign_where_no_other_library_can_have_one() {
+  void uses_the_feign_default_timeout_if_no_other_library_can_set_one() {
     assertThat(feign("name = \"bank\", url = \"https://bank\"", "a: 1\n"))
         .containsExactly("Bank: client=Feign, response-timeout=60 s | Bank:2");
     assertThat(feign("\"bank\"", "a: 1\n"))
@@ -78,7 +78,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void tells_the_limit_of_feign_by_the_release_of_spring_cloud() {
+  void derives_the_feign_timeout_from_the_spring_cloud_release() {
     String limit = "Bank: client=Feign, response-timeout=%s | Bank:2";
     String ribbon = limit.formatted("until Ribbon's timeout");
 
@@ -89,7 +89,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void says_nothing_of_feign_where_a_server_may_give_it_a_limit() {
+  void ignores_feign_if_a_config_server_may_set_its_timeout() {
     String fetching = "spring.cloud.nacos.config.server-addr: nacos:8848\n";
     Traced shop =
         new Traced()
@@ -104,7 +104,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void knows_a_release_that_a_list_of_versions_of_the_repository_imports() {
+  void reads_the_release_from_a_bom_in_the_repository() {
     String importing =
         """
         <project><groupId>%s</groupId><artifactId>%s</artifactId><version>1</version>
@@ -138,7 +138,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void tells_interfaces_that_one_setting_limits_together() {
+  void groups_interfaces_that_share_one_timeout_setting() {
     assertThat(
             new Traced()
                 .with(
@@ -154,7 +154,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void knows_that_a_server_limits_the_clients_that_it_brings() {
+  void recognizes_the_default_timeout_of_an_application_server() {
     String pom =
         """
         <project><artifactId>orders</artifactId><packaging>war</packaging><build><plugins><plugin>
@@ -183,7 +183,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void reads_the_limits_of_feign_from_the_configuration() {
+  void reads_feign_timeouts_from_the_configuration() {
     assertThat(feign("\"bank\"", "spring.cloud.openfeign.client.config.bank.readTimeout: 2000\n"))
         .containsExactly("Bank: client=Feign, longest-call=PT2S | Bank:2");
     assertThat(feign("name = \"bank\"", "feign.hystrix.enabled: true\n"))
@@ -215,7 +215,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void reads_the_limits_of_a_shared_interface_where_it_is_called() {
+  void reads_the_timeouts_of_a_shared_interface_in_the_calling_module() {
     String set = "feign.client.config.default.readTimeout: 2000\n";
     String found = "Bank: client=Feign, response-timeout=%s | Bank:2";
 
@@ -226,7 +226,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_feign_interfaces_that_nobody_asks_for() {
+  void ignores_feign_interfaces_that_are_never_injected() {
     String factory =
         """
         @Component class Spare implements FallbackFactory<Bank> {
@@ -246,12 +246,12 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_beans_that_nobody_asks_for() {
+  void ignores_beans_that_are_never_injected() {
     assertThat(of("@Bean RestTemplate unused() { return new RestTemplate(); }\n")).isEmpty();
   }
 
   @Test
-  void leaves_beans_that_are_not_meant_by_their_names() {
+  void ignores_beans_that_no_name_or_qualifier_selects() {
     String beans =
         """
         @Bean RestTemplate http() { return new RestTemplate(); }
@@ -279,7 +279,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void knows_that_ribbon_limits_the_templates_that_it_carries() {
+  void recognizes_the_ribbon_timeout_of_load_balanced_templates() {
     Traced shop =
         new Traced()
             .with(
@@ -303,7 +303,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void says_nothing_of_limits_that_another_class_makes() {
+  void ignores_clients_whose_timeouts_come_from_another_class() {
     assertThat(
             new Traced()
                 .with(
@@ -322,7 +322,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_clients_of_other_libraries_that_have_the_same_names() {
+  void ignores_clients_of_other_libraries_that_have_the_same_names() {
     for (String library :
         List.of("org.elasticsearch.client.RestClient", "io.vertx.ext.web.client.WebClient")) {
       String name = library.replaceAll(".*\\.", "");
@@ -341,7 +341,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_what_dubbo_carries_and_annotations_that_stand_for_others() {
+  void ignores_dubbo_transported_templates_and_meta_annotations() {
     assertThat(
             of(
                 """
@@ -357,7 +357,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_feign_interfaces_that_dubbo_carries() {
+  void ignores_feign_interfaces_transported_by_dubbo() {
     for (String more : List.of("", "@DubboTransported(protocol = \"dubbo\") ")) {
       assertThat(
               new Traced()
@@ -369,7 +369,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_what_runs_in_a_breaker_that_limits_the_time() {
+  void ignores_calls_inside_a_circuit_breaker_with_a_timeout() {
     Traced shop =
         new Traced()
             .with(
@@ -396,7 +396,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_clients_whose_every_call_is_ended_by_something_else() {
+  void ignores_clients_whose_calls_all_have_an_outer_timeout() {
     String hystrix = "@HystrixCommand ";
     assertThat(stock(hystrix, "")).isEmpty();
     assertThat(stock("@CircuitBreaker ", "")).hasSize(1);
@@ -434,7 +434,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_feign_interfaces_whose_every_call_is_ended_by_something_else() {
+  void ignores_feign_interfaces_whose_calls_all_have_an_outer_timeout() {
     String shop =
         """
         import io.github.resilience4j.timelimiter.annotation.TimeLimiter;
@@ -458,7 +458,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_web_clients_whose_answers_pass_a_time_limiter() {
+  void ignores_web_clients_wrapped_in_a_time_limiter() {
     String proxy =
         """
         import org.springframework.web.reactive.function.client.WebClient;
@@ -483,7 +483,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void sees_clients_from_builders_that_the_framework_hands_in() {
+  void detects_clients_from_injected_builders() {
     String client =
         """
         RestTemplate http;
@@ -510,7 +510,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void sees_connections_that_nothing_limits() {
+  void detects_connections_without_a_timeout() {
     String ask =
         """
         void ask(URL url) {
@@ -530,7 +530,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void sees_stubs_without_a_deadline() {
+  void detects_stubs_without_a_deadline() {
     String stubs =
         """
         @GrpcClient("seats") SeatsGrpc.SeatsBlockingStub seats;
@@ -547,7 +547,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void names_who_waits_for_a_stub_that_a_constructor_makes() {
+  void reports_the_callers_of_a_stub_created_in_a_constructor() {
     assertThat(
             of(
                 """
@@ -583,7 +583,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void knows_that_spring_ends_calls_over_jetty_and_reactor_netty_after_ten_seconds() {
+  void applies_the_ten_second_spring_default_for_jetty_and_reactor_netty() {
     for (String starter : List.of("webflux", "reactor-netty")) {
       assertThat(
               new Traced()
@@ -608,7 +608,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void knows_that_the_fifth_client_of_apache_waits_three_minutes() {
+  void applies_the_three_minute_default_of_apache_http_client_5() {
     String own = "Clients.%s, response-timeout=3 min, calls-untraced=true | Clients:7";
 
     assertThat(withApache("Object a = HttpClients.createDefault();\n"))
@@ -628,7 +628,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_private_methods_that_nothing_runs() {
+  void ignores_unused_private_methods() {
     String ask = "private void ask(URL url) { new RestTemplate().put(url, null); }\n";
 
     assertThat(of(ask)).isEmpty();
@@ -652,7 +652,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_programs_that_somebody_tries_at_a_terminal() {
+  void ignores_one_shot_command_line_programs() {
     assertThat(program("ask();", "ask()")).isEmpty();
     assertThat(program("while (true) { ask(); }", "ask()")).hasSize(1);
     assertThat(program("server.start(); ask();", "ask()")).hasSize(1);
@@ -676,7 +676,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void sees_limits_that_are_those_of_something_else() {
+  void unrelated_timeouts_do_not_count_for_a_client() {
     assertThat(
             new Traced()
                 .with(
@@ -700,7 +700,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void sees_web_clients_that_no_thread_waits_for_and_beans_that_are_called() {
+  void detects_nonblocking_web_clients_and_directly_called_bean_methods() {
     String clients =
         """
         import org.springframework.web.client.RestTemplate;
@@ -725,7 +725,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void follows_connections_that_a_method_gives_back() {
+  void follows_connections_returned_by_a_method() {
     String open =
         """
         HttpURLConnection open(URL url) {
@@ -745,7 +745,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void sees_templates_that_are_given_no_limit_with_what_else_they_are_given() {
+  void detects_templates_that_are_configured_without_a_timeout() {
     String none = ": client=RestTemplate, response-timeout=none, calls-untraced=true | Clients:%d";
     assertThat(
             of(
@@ -795,7 +795,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void names_the_calls_that_wait_for_a_bean_made_elsewhere() {
+  void reports_the_calls_that_use_a_bean_defined_elsewhere() {
     assertThat(
             new Traced()
                 .with(
@@ -823,7 +823,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void sees_factories_that_are_made_without_a_limit_and_templates_that_send_nothing() {
+  void detects_factories_without_a_timeout_and_ignores_unused_templates() {
     String set =
         """
         RestTemplate a() {
@@ -853,7 +853,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void sees_clients_of_apache_that_a_constructor_makes() {
+  void detects_apache_clients_created_with_a_constructor() {
     String http = "org.apache.http.impl.client.DefaultHttpClient";
     String ask = "void ask(HttpGet a) { HttpClient c = new DefaultHttpClient(); %s c.execute(a); }";
 
@@ -876,7 +876,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void sees_clients_of_commons() {
+  void detects_commons_http_clients() {
     String ask =
         """
         import org.apache.commons.httpclient.*;
@@ -900,7 +900,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void sees_copies_of_builders_that_the_framework_hands_out() {
+  void detects_copies_of_injected_builders() {
     String copied =
         """
         import org.springframework.web.reactive.function.client.WebClient;
@@ -929,7 +929,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void says_nothing_of_a_builder_that_its_caller_may_have_limited() {
+  void ignores_a_builder_whose_caller_may_have_set_a_timeout() {
     String clients =
         """
         import org.springframework.web.reactive.function.client.WebClient;
@@ -959,7 +959,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void takes_the_time_to_connect_for_no_limit_of_jax_rs() {
+  void a_jax_rs_connect_timeout_is_not_a_response_timeout() {
     String clients =
         """
         import jakarta.ws.rs.client.*;
@@ -989,7 +989,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_feign_interfaces_that_nothing_makes_clients_of() {
+  void ignores_feign_interfaces_for_which_no_client_is_created() {
     String bank =
         """
         import org.springframework.cloud.openfeign.FeignClient;
@@ -1002,7 +1002,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void knows_the_library_behind_a_builder_only_from_a_build() {
+  void the_library_behind_a_builder_is_known_only_from_a_build_file() {
     String clients =
         """
         import org.springframework.web.client.RestTemplate;
@@ -1038,7 +1038,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_a_client_of_one_method_that_blocks_for_a_limited_time() {
+  void ignores_a_local_client_that_blocks_with_a_timeout() {
     String clients =
         """
         import org.springframework.web.reactive.function.client.WebClient;
@@ -1060,7 +1060,7 @@ class RemoteClientDetectorTest {
   }
 
   @Test
-  void leaves_a_client_of_the_jdk_that_is_only_handed_on() {
+  void ignores_a_jdk_client_that_is_only_passed_on() {
     assertThat(of("void start() { new Scripts(HttpClient.newHttpClient()).load(); }\n")).isEmpty();
   }
 }

@@ -29,7 +29,7 @@ class RemoteProcedureDetectorTest {
   }
 
   @Test
-  void finds_who_answers_the_stubs_of_grpc() {
+  void resolves_grpc_stubs_to_the_implementing_service() {
     module(
         "travel",
         "Travel",
@@ -42,7 +42,7 @@ class RemoteProcedureDetectorTest {
   }
 
   @Test
-  void finds_who_answers_the_references_of_dubbo() {
+  void resolves_dubbo_references_to_the_implementing_service() {
     module(
         "travel",
         "Travel",
@@ -64,7 +64,7 @@ class RemoteProcedureDetectorTest {
   }
 
   @Test
-  void says_nothing_where_several_offer_the_same_or_spring_has_the_annotation() {
+  void ignores_ambiguous_providers_and_the_spring_service_annotation() {
     module("travel", "Travel", "@Service class Travel { SeatsGrpc.SeatsBlockingStub seats; }\n");
     module("old", "Old", "@GrpcService class Old extends SeatsGrpc.SeatsImplBase {}\n");
     module("seats", "Seats", "@GrpcService class Seats extends SeatsGrpc.SeatsImplBase {}\n");

@@ -22,7 +22,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void sees_a_payment_that_is_made_again() {
+  void detects_a_retried_payment() {
     assertThat(of("@Retry(name = \"b\")\nvoid pay(String o) { bank.charge(o); }\n"))
         .containsExactly(
             "Payments.pay: retried-by=@Retry, effect=sends a state-changing HTTP request,"
@@ -30,7 +30,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void sees_the_key_of_a_request() {
+  void detects_an_idempotency_key() {
     assertThat(of("@Retryable void pay(String idempotencyKey) { bank.charge(idempotencyKey); }\n"))
         .containsExactly(
             "Payments.pay: retried-by=@Retryable, effect=sends a state-changing HTTP request,"
@@ -38,7 +38,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void leaves_questions_and_races_in_the_own_database() {
+  void ignores_reads_and_retries_of_optimistic_locking_failures() {
     assertThat(
             of(
                 """
@@ -50,7 +50,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void leaves_retries_that_only_the_object_itself_would_use() {
+  void ignores_retry_annotations_bypassed_by_self_invocation() {
     String shop =
         """
         import org.springframework.retry.annotation.Retryable;
@@ -68,7 +68,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void leaves_what_writes_the_same_row_again() {
+  void ignores_an_idempotent_row_update() {
     String orders =
         """
         import org.springframework.data.jpa.repository.JpaRepository;
@@ -109,7 +109,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void sees_what_is_handed_to_a_template() {
+  void detects_calls_passed_to_a_retry_template() {
     String buy = "Bill buy(Order o) { return again.execute(c -> %s); }\n";
     String told =
         "Shop.buy: retried-by=a RetryTemplate, effect=sends a state-changing HTTP request,"
@@ -134,7 +134,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void tells_what_a_helper_repeats_for_others_once() {
+  void reports_a_shared_retry_helper_once() {
     assertThat(
             template(
                 """
@@ -149,7 +149,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void leaves_templates_that_are_made_for_lost_races() {
+  void ignores_templates_that_retry_only_optimistic_locking_failures() {
     assertThat(
             template(
                 """
@@ -162,7 +162,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void takes_a_channel_of_redis_for_a_broker_and_its_values_for_a_cache() {
+  void treats_a_redis_publish_as_a_send_and_a_redis_set_as_a_cache_write() {
     String shop =
         """
         import org.springframework.data.redis.core.StringRedisTemplate;
@@ -180,7 +180,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void leaves_a_retry_after_a_lost_race_in_the_own_database() {
+  void ignores_a_retry_after_a_local_database_conflict() {
     String shop =
         """
         import org.springframework.web.client.RestTemplate;
@@ -195,7 +195,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void leaves_a_message_that_is_sent_when_nothing_can_fail_any_more() {
+  void ignores_a_send_that_is_the_last_step_that_can_fail() {
     String shop =
         """
         import org.springframework.amqp.rabbit.core.RabbitTemplate;
@@ -223,7 +223,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void sees_a_refund_that_gets_another_number_with_each_try() {
+  void detects_a_refund_that_gets_a_new_id_on_each_attempt() {
     String refund =
         """
         com.alipay.api.AlipayClient alipay;
@@ -244,7 +244,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void sees_a_client_that_repeats_what_was_sent() {
+  void detects_a_client_that_retries_sent_requests() {
     String client = "Object retry() { return new DefaultHttpRequestRetryHandler(3, %s); }\n";
     Traced shop = new Traced();
     String type = "@Service class Clients { " + client + "}";
@@ -255,7 +255,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void leaves_an_object_that_is_overwritten_and_a_search_by_post() {
+  void ignores_an_object_that_is_overwritten_and_a_search_by_post() {
     String files =
         """
         import com.amazonaws.services.s3.AmazonS3;
@@ -272,7 +272,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void leaves_questions_that_are_sent_by_post() {
+  void ignores_queries_sent_by_post() {
     String client =
         """
         import org.springframework.web.client.RestTemplate;
@@ -287,7 +287,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void leaves_a_template_whose_listener_may_end_the_attempts() {
+  void ignores_a_template_whose_listener_may_end_the_attempts() {
     String client =
         """
         import org.springframework.retry.support.RetryTemplate;
@@ -303,7 +303,7 @@ class RetriedCallDetectorTest {
   }
 
   @Test
-  void leaves_a_row_that_a_failed_transaction_takes_back() {
+  void ignores_a_write_that_the_failed_transaction_rolls_back() {
     String cargo =
         """
         import io.github.resilience4j.retry.annotation.Retry;

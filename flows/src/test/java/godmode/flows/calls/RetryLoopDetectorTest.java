@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class RetryLoopDetectorTest {
   @Test
-  void tells_whether_a_request_waits_for_a_loop() {
+  void reports_whether_a_request_waits_for_the_loop() {
     assertThat(
             new Traced()
                 .with(

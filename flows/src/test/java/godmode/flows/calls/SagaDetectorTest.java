@@ -27,7 +27,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void sees_a_charge_that_stays_when_the_order_is_not_stored() {
+  void detects_a_charge_that_remains_if_saving_the_order_fails() {
     assertThat(of("void buy(Order o) {\nbank.charge(o);\norders.save(o);\n}\n"))
         .containsExactly(
             "Shop.buy: steps=Bank.charge, then Order.save, compensated-by=nothing"
@@ -35,7 +35,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void leaves_classes_that_only_tell_people_something() {
+  void ignores_notification_classes() {
     String notifier = "@Service class ChatAlerts {\nBank bank;\n%s}\n";
     assertThat(
             new Traced()
@@ -48,7 +48,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void sees_what_undoes_the_charge() {
+  void detects_a_compensation_for_the_charge() {
     assertThat(
             of(
                 "void buy(Order o) {\nbank.charge(o);\ntry { orders.save(o); }"
@@ -59,7 +59,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void leaves_branches_of_which_one_runs() {
+  void ignores_mutually_exclusive_branches() {
     assertThat(
             of(
                 """
@@ -99,7 +99,7 @@ class SagaDetectorTest {
         if (!paid) { orders.save(o); }
         """
       })
-  void leaves_a_step_that_takes_the_place_of_a_failed_one(String steps) {
+  void ignores_a_fallback_for_a_failed_step(String steps) {
     assertThat(of("void buy(Order o) { " + steps + " }\n")).isEmpty();
   }
 
@@ -112,12 +112,12 @@ class SagaDetectorTest {
             + " orders.save(o); }",
         "boolean free = false; bank.charge(o); if (!free) { orders.save(o); }"
       })
-  void sees_a_step_that_follows_a_success(String steps) {
+  void detects_a_step_that_follows_a_success(String steps) {
     assertThat(of("void buy(Order o) { " + steps + " }\n")).hasSize(1);
   }
 
   @Test
-  void leaves_what_is_noted_before_a_failure() {
+  void ignores_a_write_that_precedes_a_deliberate_throw() {
     String buy =
         """
         void buy(Order o) {
@@ -133,7 +133,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void leaves_a_stored_object_that_no_row_names() {
+  void ignores_an_upload_that_would_only_leave_an_unreferenced_object() {
     String shop =
         """
         import com.amazonaws.services.s3.AmazonS3;
@@ -161,7 +161,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void leaves_caches_that_are_emptied_and_questions_that_are_sent_by_post() {
+  void ignores_cache_evictions_and_queries_sent_by_post() {
     assertThat(
             of(
                 """
@@ -174,7 +174,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void leaves_calls_that_a_helper_is_told_not_to_make() {
+  void ignores_calls_that_a_helper_skips_for_the_given_arguments() {
     String pay =
         """
         private void pay(Order o, boolean real) {
@@ -205,7 +205,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void leaves_posts_whose_answer_changes_nothing() {
+  void ignores_posts_whose_handler_changes_nothing() {
     for (String answer : List.of("return rates.findOne(o);", "rates.save(o); return null;")) {
       assertThat(
               new Traced()
@@ -243,7 +243,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void takes_a_mapping_without_a_method_for_a_change_where_it_sends_a_body() {
+  void treats_a_mapping_without_an_http_method_as_a_write_if_it_has_a_body() {
     String client =
         """
         @FeignClient("stock") interface Stock {
@@ -264,7 +264,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void knows_that_a_global_transaction_of_another_service_undoes_the_steps_of_this_one() {
+  void a_global_transaction_in_another_service_compensates_the_steps() {
     Traced shop =
         new Traced()
             .file(
@@ -305,7 +305,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void sees_steps_that_grpc_and_dubbo_carry() {
+  void detects_steps_over_grpc_and_dubbo() {
     String remote =
         """
         import org.apache.dubbo.config.annotation.DubboReference;
@@ -344,7 +344,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void leaves_what_a_process_asks_of_itself() {
+  void ignores_calls_of_a_process_to_itself() {
     String setup =
         """
         import org.springframework.web.client.RestTemplate;
@@ -365,7 +365,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void sees_the_one_of_two_stores_that_a_file_leaves_and_leaves_payments_that_lapse() {
+  void detects_a_remote_delete_or_refund_and_ignores_payment_orders_that_expire() {
     String shop =
         """
         import com.aliyun.oss.OSS;
@@ -392,7 +392,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void sees_steps_in_other_threads_that_are_waited_for() {
+  void detects_steps_in_other_threads_that_are_waited_for() {
     String client =
         """
         import org.springframework.web.client.RestTemplate;
@@ -441,12 +441,12 @@ class SagaDetectorTest {
   }
 
   @Test
-  void leaves_a_question_that_is_sent_by_post() {
+  void ignores_a_query_sent_by_post() {
     assertThat(of("void refundQuery(Order o) {\nbank.charge(o);\norders.save(o);\n}\n")).isEmpty();
   }
 
   @Test
-  void leaves_a_second_attempt_at_the_same_step() {
+  void ignores_a_second_attempt_at_the_same_step() {
     String twice =
         "void buy(Order o, Order p) { bank.charge(o); if (o.open()) bank.charge(%s); }\n";
     assertThat(of(twice.formatted("o"))).isEmpty();
@@ -454,7 +454,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void leaves_a_later_request_whose_failure_is_only_logged() {
+  void ignores_a_later_request_whose_failure_is_only_logged() {
     String buy = "void buy(Order o, Order fee) { bank.charge(o); %s }\n";
     String tried = "try { %s; } catch (Exception e) { %s }";
     String log = "log.warn(e);";
@@ -472,7 +472,7 @@ class SagaDetectorTest {
   }
 
   @Test
-  void leaves_steps_that_only_delete() {
+  void ignores_steps_that_only_delete() {
     String closing =
         """
         import org.springframework.web.client.RestTemplate;

@@ -25,7 +25,7 @@ class StaticCallTest {
   }
 
   @Test
-  void finds_requests_of_hutool_without_a_time_and_tells_them_together() {
+  void reports_hutool_requests_without_a_timeout_together() {
     assertThat(
             of(
                 """
@@ -38,7 +38,7 @@ class StaticCallTest {
   }
 
   @Test
-  void leaves_requests_with_a_time_and_those_that_nobody_sends() {
+  void ignores_requests_with_a_timeout_and_unsent_requests() {
     assertThat(
             of(
                 """
@@ -53,7 +53,7 @@ class StaticCallTest {
   }
 
   @Test
-  void knows_the_limit_of_all_requests_of_hutool() {
+  void recognizes_the_global_hutool_timeout() {
     assertThat(
             shop("String price() { return HttpUtil.get(URL); }\n")
                 .with(

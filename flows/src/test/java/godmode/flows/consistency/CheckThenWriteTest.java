@@ -73,24 +73,24 @@ class CheckThenWriteTest {
   }
 
   @Test
-  void finds_a_row_that_is_written_because_of_the_state_it_was_in() {
+  void finds_a_write_that_depends_on_a_previously_read_state() {
     assertThat(bills("id = #{id,jdbcType=BIGINT}", PAY, CANCEL))
         .containsExactly(
             "Bills.pay: value=Bill.status, conflict-check=nothing | Bills:6, Bills:10");
   }
 
   @Test
-  void leaves_a_row_whose_statement_asks_for_the_state_again() {
+  void ignores_an_update_whose_statement_rechecks_the_state() {
     assertThat(bills("id = #{id,jdbcType=BIGINT} and status = #{before}", PAY, CANCEL)).isEmpty();
   }
 
   @Test
-  void leaves_a_state_that_only_one_method_gives() {
+  void ignores_a_state_that_only_one_method_sets() {
     assertThat(bills("id = #{id}", PAY)).isEmpty();
   }
 
   @Test
-  void leaves_a_question_whether_anything_is_to_do() {
+  void ignores_a_check_that_only_skips_a_redundant_write() {
     assertThat(
             bills(
                 "id = #{id}",
@@ -127,7 +127,7 @@ class CheckThenWriteTest {
   }
 
   @Test
-  void tells_a_new_object_with_the_changed_fields_only_if_the_state_is_one_of_them() {
+  void reports_a_partial_update_only_if_it_changes_the_state_field() {
     String fresh =
         """
         void change(Long id) {
@@ -170,7 +170,7 @@ class CheckThenWriteTest {
   }
 
   @Test
-  void sees_what_the_end_of_a_transaction_writes_and_a_version() {
+  void detects_writes_flushed_at_commit_and_version_fields() {
     assertThat(jpa(""))
         .containsExactly("Bills.pay: value=Bill.status, conflict-check=nothing | Bills:6, Bills:7");
     assertThat(jpa("@Version long version;"))
@@ -180,7 +180,7 @@ class CheckThenWriteTest {
   }
 
   @Test
-  void finds_an_object_that_asks_for_its_own_state() {
+  void finds_an_entity_that_checks_its_own_state() {
     assertThat(
             new Traced()
                 .with(
@@ -217,7 +217,7 @@ class CheckThenWriteTest {
   }
 
   @Test
-  void finds_an_object_that_fails_in_all_states_but_one() {
+  void finds_an_entity_that_throws_in_all_states_but_one() {
     assertThat(
             new Traced()
                 .with(
@@ -259,7 +259,7 @@ class CheckThenWriteTest {
   }
 
   @Test
-  void leaves_what_is_only_switched_on_and_off() {
+  void ignores_a_simple_on_off_toggle() {
     assertThat(
             bills(
                 "id = #{id}",
@@ -269,7 +269,7 @@ class CheckThenWriteTest {
   }
 
   @Test
-  void follows_the_question_into_the_method_that_asks_it() {
+  void follows_the_check_into_a_helper_method() {
     String write =
         "  bills.updateByPrimaryKeySelective(new Bill().setId(id).setStatus(Status.PAID));\n}\n";
     assertThat(

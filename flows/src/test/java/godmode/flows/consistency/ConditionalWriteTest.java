@@ -23,31 +23,31 @@ class ConditionalWriteTest {
   private static final String IGNORING = "boolean take() { stocks.change(1, 2); return true; }\n";
 
   @Test
-  void finds_an_amount_that_may_not_be_there_and_a_count_that_nobody_reads() {
+  void finds_a_conditional_decrement_whose_update_count_is_ignored() {
     assertThat(stock(TAKE, IGNORING))
         .containsExactly("Stock.take: called=change, conflict-check=nothing | Stock:4");
   }
 
   @Test
-  void sees_that_the_count_is_read() {
+  void detects_that_the_update_count_is_checked() {
     assertThat(stock(TAKE, "boolean take() { return stocks.change(1, 2) == 1; }\n"))
         .containsExactly("Stock.take: called=change, conflict-check=its result | Stock:4");
   }
 
   @Test
-  void leaves_updates_without_a_condition_and_what_finds_nothing_to_undo() {
+  void ignores_unconditional_updates_and_cancellations() {
     assertThat(stock("update stock set n = n - #{n} where id = #{id}", IGNORING)).isEmpty();
     assertThat(stock(TAKE, IGNORING.replace("take", "cancel"))).isEmpty();
   }
 
   @Test
-  void leaves_a_state_that_a_row_may_have_already() {
+  void ignores_a_state_change_that_may_already_have_happened() {
     String close = "update stock set state = 2 where id = #{id} and state = 1";
     assertThat(stock(close, IGNORING)).isEmpty();
   }
 
   @Test
-  void sees_that_only_the_first_of_several_is_counted() {
+  void detects_that_only_the_first_result_of_a_batch_is_checked() {
     assertThat(
             new Traced()
                 .with("StockMapper", "interface StockMapper { int updateAll(List<Take> takes); }\n")
@@ -78,7 +78,7 @@ class ConditionalWriteTest {
   }
 
   @Test
-  void leaves_updates_of_any_number_of_rows() {
+  void ignores_updates_of_any_number_of_rows() {
     assertThat(stock("update stock set n = n + #{n} where shelf = #{id} and n >= #{n}", IGNORING))
         .isEmpty();
   }

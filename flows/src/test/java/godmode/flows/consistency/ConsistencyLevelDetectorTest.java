@@ -91,7 +91,7 @@ class ConsistencyLevelDetectorTest {
   }
 
   @Test
-  void reads_what_repositories_are_told() {
+  void reads_consistency_levels_declared_on_repositories() {
     assertThat(
             new Traced()
                 .file("orders/src/main/resources/schema.cql", KEYSPACE)
@@ -121,7 +121,7 @@ class ConsistencyLevelDetectorTest {
   }
 
   @Test
-  void does_not_know_levels_and_copies_that_are_decided_elsewhere() {
+  void levels_and_replication_factors_set_elsewhere_are_unknown() {
     assertThat(
             orders(WRITE + READ)
                 .with(
@@ -142,7 +142,7 @@ class ConsistencyLevelDetectorTest {
   }
 
   @Test
-  void leaves_changes_that_all_copies_decide_on() {
+  void ignores_lightweight_transactions() {
     assertThat(of(WRITE.replace("VALUES (?)", "VALUES (?) IF NOT EXISTS") + READ)).isEmpty();
   }
 }

@@ -33,7 +33,7 @@ class KeyValueReadModifyWriteTest {
   }
 
   @Test
-  void leaves_a_cache_that_answers_first_whatever_its_variables_are_called() {
+  void ignores_cache_aside_code_regardless_of_variable_names() {
     assertThat(
             of(
                 """
@@ -53,7 +53,7 @@ class KeyValueReadModifyWriteTest {
   }
 
   @Test
-  void finds_sums_that_are_put_back() {
+  void finds_sums_that_are_written_back() {
     assertThat(
             of(
                 """
@@ -79,7 +79,7 @@ class KeyValueReadModifyWriteTest {
   }
 
   @Test
-  void finds_objects_that_are_changed_and_put_back() {
+  void finds_objects_that_are_modified_and_written_back() {
     assertThat(
             of(
                 """
@@ -99,7 +99,7 @@ class KeyValueReadModifyWriteTest {
   }
 
   @Test
-  void finds_versions_that_code_compares_itself_and_locks_that_two_may_find_free() {
+  void finds_nonatomic_version_checks_and_check_then_set_locks() {
     assertThat(
             of(
                 """
@@ -118,7 +118,7 @@ class KeyValueReadModifyWriteTest {
   }
 
   @Test
-  void leaves_caches_that_are_filled_and_values_that_do_not_rest_on_the_old_one() {
+  void ignores_cache_fills_and_values_independent_of_the_old_one() {
     assertThat(
             of(
                 """
@@ -152,7 +152,7 @@ class KeyValueReadModifyWriteTest {
   }
 
   @Test
-  void leaves_writes_that_compare_and_sees_locks() {
+  void ignores_compare_and_set_writes_and_detects_locks() {
     assertThat(
             of(
                 """
@@ -183,7 +183,7 @@ class KeyValueReadModifyWriteTest {
   }
 
   @Test
-  void knows_clients_of_other_libraries_that_are_called_after_redis() {
+  void recognizes_other_clients_with_redis_in_their_name() {
     String counter =
         """
         import %s;

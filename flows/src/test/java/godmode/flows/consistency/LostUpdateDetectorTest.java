@@ -41,14 +41,14 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void a_conditional_update_whose_count_nobody_reads_is_traced() {
+  void traces_a_conditional_update_whose_count_is_ignored() {
     assertThat(stock("stocks.updateWithVersion(stock);").by(new LostUpdateDetector()))
         .containsExactly(
             "StockService.take: called=updateWithVersion, conflict-check=nothing | StockService:7");
   }
 
   @Test
-  void one_whose_count_is_read_is_checked() {
+  void a_conditional_update_whose_count_is_read_counts_as_checked() {
     assertThat(
             stock("if (stocks.updateWithVersion(stock) == 0) throw new IllegalStateException();")
                 .by(new LostUpdateDetector()))
@@ -57,7 +57,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void a_swap_in_the_memory_of_the_class_is_no_update_of_a_store() {
+  void an_in_memory_compare_and_set_is_not_a_store_update() {
     assertThat(stock("compareAndSetState(1);").by(new LostUpdateDetector())).isEmpty();
   }
 
@@ -101,7 +101,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void finds_one_that_the_entity_computes_itself() {
+  void finds_a_number_that_the_entity_computes_itself() {
     assertThat(
             items(
                 ITEM,
@@ -140,7 +140,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void finds_a_count_in_a_row_that_stores_itself() {
+  void finds_a_counter_in_an_active_record() {
     assertThat(
             records(
                 """
@@ -165,7 +165,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void leaves_a_text_that_is_replaced_and_a_row_that_is_new() {
+  void ignores_replaced_text_and_new_rows() {
     assertThat(
             records(
                 """
@@ -239,7 +239,7 @@ class LostUpdateDetectorTest {
       """;
 
   @Test
-  void leaves_a_row_with_a_version_one_that_is_new_and_one_that_was_read() {
+  void ignores_versioned_new_and_freshly_read_rows() {
     assertThat(accounts("@Version int version;", UPDATE))
         .containsExactly("Account: value=version, conflict-check=the framework | Account:3");
     assertThat(accounts("", UPDATE.replaceAll("(?m)^  if .*$", ""))).isEmpty();
@@ -252,7 +252,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void leaves_a_sum_in_another_row_that_takes_over_what_is_no_key() {
+  void ignores_a_sum_in_a_new_row_that_copies_only_non_key_fields() {
     assertThat(
             items(
                 ITEM,
@@ -266,7 +266,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void finds_one_that_is_written_into_another_object() {
+  void finds_a_number_written_through_another_object_with_the_same_id() {
     assertThat(
             items(
                 ITEM,
@@ -288,7 +288,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void leaves_what_is_written_to_another_row() {
+  void ignores_a_value_written_to_another_row() {
     assertThat(
             items(
                 ITEM,
@@ -303,7 +303,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void sees_what_keeps_two_apart() {
+  void detects_versions_and_locks_that_prevent_the_conflict() {
     String body =
         """
         void take(Long id, int n) {
@@ -328,7 +328,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void finds_a_version_that_is_counted_and_that_nothing_compares() {
+  void finds_a_version_that_is_incremented_but_never_compared() {
     String item =
         "@Table class Item { Integer version; Integer getVersion() { return version; } }\n";
     String body =
@@ -348,7 +348,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void leaves_texts_that_grow_and_what_is_written_before() {
+  void ignores_appended_text_and_changes_after_the_save() {
     assertThat(
             items(
                 "@Entity class Item { String note; int count; int getCount() { return count; } }\n",
@@ -407,7 +407,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void leaves_a_copied_value_beside_which_something_else_is_added() {
+  void ignores_a_copied_value_despite_unrelated_arithmetic() {
     String copy =
         """
         import java.util.*;
@@ -438,7 +438,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void sees_a_version_that_only_the_statement_compares() {
+  void detects_a_version_that_only_the_statement_compares() {
     assertThat(
             new Traced()
                 .with("Item", ITEM.replace("@Entity", "@Table"))
@@ -471,7 +471,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void finds_a_count_under_a_key_that_gets_its_sum_before_it_is_put_back() {
+  void finds_a_redis_counter_that_is_incremented_in_code_and_written_back() {
     assertThat(
             new Traced()
                 .with(
@@ -535,7 +535,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void follows_an_interface_to_the_class_that_has_the_statements_of_all_entities() {
+  void follows_an_interface_to_a_generic_mapper_implementation() {
     assertThat(overAll("SELECT * FROM item WHERE id = #{id}"))
         .containsExactly("Stock.take: value=Item.count, conflict-check=nothing | Stock:6, Stock:7");
     String locked =
@@ -550,7 +550,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void knows_that_a_transaction_of_mongodb_ends_where_another_one_wrote() {
+  void a_mongodb_transaction_counts_as_a_conflict_check() {
     String take =
         """
         @Transactional public void take(Long id, int n) {
@@ -599,7 +599,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void finds_a_sum_in_a_new_object_that_has_the_id_by_which_the_row_was_found() {
+  void finds_a_sum_in_a_new_object_with_the_id_of_the_read_row() {
     String body =
         """
         void add(Wish wish) {
@@ -636,7 +636,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void finds_an_amount_that_a_tool_adds_in_a_service_with_its_mapper() {
+  void finds_an_amount_added_by_a_utility_in_a_mybatis_plus_service() {
     String service =
         """
         import com.baomidou.mybatisplus.extension.service.impl.ServiceImpl;
@@ -728,7 +728,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void knows_the_version_of_what_a_row_belongs_to() {
+  void recognizes_the_version_of_a_parent_entity() {
     String account =
         """
         interface Accounts extends JpaRepository<Account, Long> {}
@@ -763,7 +763,7 @@ class LostUpdateDetectorTest {
   }
 
   @Test
-  void a_number_is_computed_however_that_is_written() {
+  void recognizes_all_notations_of_a_computed_number() {
     for (String body :
         List.of(
             "int left = item.getStock(); left -= n; item.setStock(left);",
@@ -796,7 +796,7 @@ class LostUpdateDetectorTest {
       import io.quarkus.mongodb.panache.PanacheMongoRepository; @ApplicationScoped class Items implements PanacheMongoRepository<Item> {}
       import org.jooq.DSLContext; @Repository class Items { DSLContext sql; Item getById(long id) { return sql.fetchOne(ITEM); } void update(Item item) { sql.executeUpdate(item); } }
       """)
-  void knows_stores_of_other_libraries(String items) {
+  void recognizes_stores_of_other_libraries(String items) {
     String shop =
         """
         @Entity class Item { int stock; }

@@ -32,7 +32,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_what_a_schedule_hands_over() {
+  void ignores_a_buffer_that_a_scheduled_job_drains() {
     String seen =
         """
         import java.util.*;
@@ -58,7 +58,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_running_work_and_variants_of_a_store_that_are_in_memory_by_name() {
+  void ignores_live_clients_and_explicitly_in_memory_store_variants() {
     String put = "kept.put(id, made(item));";
     assertThat(of("Map<String, String> kept = new HashMap<>();", put)).hasSize(1);
     assertThat(of("Map<String, KafkaProducer<String, String>> kept = new HashMap<>();", put))
@@ -95,7 +95,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_what_nobody_reads() {
+  void ignores_state_that_is_never_read() {
     String carts =
         """
         import java.util.*;
@@ -115,13 +115,13 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void follows_a_request_to_a_map_that_is_all_that_remembers_it() {
+  void finds_request_data_kept_only_in_a_map() {
     assertThat(of("Map<String, String> carts = new HashMap<>();", "carts.put(id, item);"))
         .containsExactly("Carts.carts: local-state-holder=Map<String,String> | Carts:6, Carts:4");
   }
 
   @Test
-  void names_what_keeps_tokens_in_memory() {
+  void reports_an_in_memory_token_store() {
     assertThat(of("Object tokens = new InMemoryTokenStore();", ""))
         .containsExactly("Carts.tokens: local-state-holder=InMemoryTokenStore | Carts:4");
     assertThat(of("Object tokens = signed ? new JwtTokenStore() : new InMemoryTokenStore();", ""))
@@ -129,7 +129,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void names_what_forgets_how_far_a_connector_has_read() {
+  void reports_an_in_memory_connector_offset_store() {
     String name = "org.apache.kafka.connect.storage.MemoryOffsetBackingStore";
     assertThat(of("Object at = settings.with(\"offset.storage\", \"" + name + "\");", ""))
         .containsExactly("Carts.at: local-state-holder=MemoryOffsetBackingStore | Carts:4");
@@ -138,7 +138,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void follows_a_request_to_a_queue_that_holds_what_was_accepted() {
+  void finds_accepted_requests_held_in_a_queue() {
     assertThat(
             of("BlockingQueue<String> carts = new LinkedBlockingQueue<>();", "carts.offer(item);"))
         .containsExactly(
@@ -151,7 +151,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_caches_clients_of_others_and_what_is_stored_as_well() {
+  void ignores_caches_client_maps_and_data_that_is_also_persisted() {
     assertThat(of("Map<String, String> cache = new HashMap<>();", "cache.put(id, item);"))
         .isEmpty();
     assertThat(of("Map<String, String> clients = new HashMap<>();", "clients.put(id, item);"))
@@ -166,7 +166,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void knows_state_whose_name_only_contains_the_word_for_something_of_the_process() {
+  void matches_names_of_process_local_data_only_as_whole_words() {
     assertThat(of("Map<String, String> adoptions = new HashMap<>();", "adoptions.put(id, item);"))
         .containsExactly(
             "Carts.adoptions: local-state-holder=Map<String,String> | Carts:6, Carts:4");
@@ -178,7 +178,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void follows_a_request_to_a_list_of_the_controller() {
+  void finds_request_data_kept_in_a_controller_list() {
     assertThat(of("static List<String> carts = new ArrayList<>();", "carts.add(item);"))
         .containsExactly("Carts.carts: local-state-holder=List<String> | Carts:6, Carts:4");
     assertThat(of("List<String> carts;", "List<String> found = new ArrayList<>();\nfound.add(id);"))
@@ -186,13 +186,13 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_what_the_code_itself_fills_in() {
+  void ignores_constant_entries() {
     assertThat(of("Map<String, String> options = new HashMap<>();", "options.put(\"a\", \"b\");"))
         .isEmpty();
   }
 
   @Test
-  void knows_a_request_that_names_its_method() {
+  void reads_the_http_method_of_a_request_mapping() {
     assertThat(
             new Traced()
                 .with(
@@ -213,7 +213,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void follows_a_question_only_to_what_a_later_request_takes_out() {
+  void a_read_request_counts_only_if_a_later_request_removes_its_entry() {
     String store =
         """
         import java.util.*;
@@ -243,13 +243,13 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_a_keeper_that_is_there_only_if_nobody_gave_another() {
+  void ignores_an_in_memory_store_used_only_as_a_fallback() {
     assertThat(of("Object tokens;", "if (tokens == null) {\ntokens = new InMemoryTokenStore();\n}"))
         .isEmpty();
   }
 
   @Test
-  void leaves_what_belongs_to_a_connection() {
+  void ignores_state_tied_to_a_connection() {
     assertThat(of("Map<String, WebSocketSession> open = new HashMap<>();", "open.put(id, on);"))
         .isEmpty();
   }
@@ -259,7 +259,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_what_another_object_was_asked_for_by_the_same_key() {
+  void ignores_memoized_lookups() {
     assertThat(
             filled(
                 "Map<String, Price> known = new HashMap<>();",
@@ -280,7 +280,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_code_and_what_waits_for_an_answer() {
+  void ignores_callbacks_and_pending_responses() {
     assertThat(of("Map<String, Runnable> undo = new HashMap<>();", "undo.put(id, () -> {});"))
         .isEmpty();
     assertThat(of("Map<String, Import> runs = new HashMap<>();", "runs.put(id, new Import());"))
@@ -299,7 +299,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_what_lives_as_long_as_a_session_or_a_request() {
+  void ignores_session_and_request_scoped_state() {
     String counted =
         """
         import java.util.*;
@@ -326,7 +326,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void follows_a_callback_only_to_those_of_its_type() {
+  void follows_a_callback_only_to_implementations_of_its_type() {
     String code =
         """
         import java.util.*; import shop.a.*;
@@ -349,7 +349,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void follows_codes_that_a_user_has_to_come_back_with() {
+  void finds_verification_codes_kept_in_memory() {
     String body = "http.put(\"http://sms\", item);\nCodes.keep(id, item);";
     String codes =
         """
@@ -366,7 +366,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void follows_amounts_that_add_up_in_a_map_whatever_else_is_written() {
+  void finds_running_totals_in_a_map_despite_other_writes() {
     String fields = "Map<String, Integer> stock = new HashMap<>();\nRestTemplate http;";
     String body = "http.put(\"http://carts\", item);\nint left = stock.get(id);\n";
     assertThat(of(fields, body + "stock.put(id, left - item.length());"))
@@ -375,7 +375,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void knows_a_map_that_the_constructor_makes() {
+  void recognizes_a_map_created_in_the_constructor() {
     assertThat(
             of(
                 "final Map<String, String> carts;\nCarts() { this.carts = new HashMap<>(); }",
@@ -412,7 +412,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_memories_of_work_under_way_and_those_before_a_store() {
+  void ignores_in_flight_markers_and_sets_backed_by_a_store_check() {
     assertThat(
             paid(
                 "if (!seen.add(payment.getEventId())) return; payments.save(payment);"
@@ -454,7 +454,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_what_is_heard_again_after_a_restart_or_stored_and_what_only_counts() {
+  void ignores_state_that_is_replayed_after_a_restart_persisted_or_only_statistics() {
     String field = "Map<String, Integer> wins = new HashMap<>();";
     String ask = "@GetMapping(\"/wins\") int of(String name) { return wins.get(name); }\n";
     String group =
@@ -508,12 +508,12 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_a_flag_that_is_only_taken_back_by_a_restart() {
+  void ignores_a_flag_that_is_reset_only_at_startup() {
     assertThat(flags("@PostConstruct void open(long id)")).isEmpty();
   }
 
   @Test
-  void knows_codes_by_the_type_that_a_map_holds() {
+  void recognizes_verification_codes_by_the_value_type_of_a_map() {
     String fields = "static final Map<Long, %s> PENDING = new HashMap<>();\nRestTemplate http;";
     String body = "http.put(\"http://sms\", item);\nPENDING.put(id, item);";
 
@@ -524,7 +524,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_what_stands_in_for_a_store_elsewhere() {
+  void ignores_local_substitutes_for_a_real_store() {
     String store =
         """
         %s @RestController class Carts {
@@ -569,7 +569,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_connections_that_only_they_ask_for_or_that_each_process_is_told_of() {
+  void ignores_connections_that_are_used_only_locally_or_fed_by_a_broadcast() {
     assertThat(chat("client.user()", "remove", "")).isEmpty();
     assertThat(
             chat("client.user()", "find", "@KafkaListener(topics = \"said\") void on(String s) {}"))
@@ -577,7 +577,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void follows_a_request_to_what_waits_for_its_time() {
+  void finds_request_data_in_a_delay_queue() {
     String rides =
         """
         import java.util.concurrent.*;
@@ -615,7 +615,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_what_a_new_object_is_filled_with() {
+  void ignores_state_filled_during_construction() {
     String labels =
         """
         import java.util.*;
@@ -644,7 +644,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void finds_what_one_process_remembers_so_that_it_is_not_done_again() {
+  void finds_in_memory_deduplication() {
     assertThat(paid("if (!seen.add(payment.getEventId())) return; payments.save(payment);"))
         .containsExactly("Payments.seen: local-state-holder=Set<String> | Payments:7, Payments:4");
     assertThat(
@@ -655,7 +655,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_objects_that_no_field_holds() {
+  void ignores_objects_that_no_field_holds() {
     String sheets =
         """
         import java.util.*;
@@ -674,7 +674,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void leaves_what_is_reloaded() {
+  void ignores_reloaded_caches() {
     String prices =
         """
         import java.util.*;
@@ -706,7 +706,7 @@ class ProcessLocalStateDetectorTest {
   }
 
   @Test
-  void sees_request_ids_in_a_cache_that_is_asked_as_a_map() {
+  void detects_request_ids_in_a_cache_accessed_as_a_map() {
     String ledger =
         """
         interface Entries extends JpaRepository<Entry, Long> {}

@@ -27,7 +27,7 @@ class ReplicaReadDetectorTest {
       "Document item = items.withReadPreference(ReadPreference.secondary()).find(id).first();\n";
 
   @Test
-  void follows_what_a_secondary_says_into_a_write() {
+  void traces_a_read_from_a_secondary_into_a_write() {
     assertThat(of(READ + "items.updateOne(eq(id), set(\"stock\", item.get(\"stock\")));\n"))
         .containsExactly("Stock.take: value=item, conflict-check=nothing | Stock:7, Stock:8");
     assertThat(of(READ + "if (item.getBoolean(\"free\")) {\nitems.deleteOne(eq(id));\n}\n"))
@@ -35,14 +35,14 @@ class ReplicaReadDetectorTest {
   }
 
   @Test
-  void sees_that_the_write_names_a_version() {
+  void detects_that_the_write_names_a_version() {
     assertThat(
             of(READ + "items.updateOne(and(eq(id), eq(\"version\", item.get(\"version\"))), x);\n"))
         .containsExactly("Stock.take: value=item, conflict-check=a version | Stock:7, Stock:8");
   }
 
   @Test
-  void leaves_reads_of_the_primary_and_writes_of_something_else() {
+  void ignores_reads_of_the_primary_and_writes_of_something_else() {
     assertThat(of("Document item = items.find(id).first();\nitems.insertOne(item);\n")).isEmpty();
     assertThat(of(READ + "show(item);\nitems.insertOne(other);\n")).isEmpty();
   }

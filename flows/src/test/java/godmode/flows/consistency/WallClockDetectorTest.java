@@ -14,13 +14,13 @@ class WallClockDetectorTest {
   }
 
   @Test
-  void sees_a_clock_that_gives_versions() {
+  void detects_a_wall_clock_used_for_versions() {
     assertThat(of("void a(Item i) { i.setVersion(System.currentTimeMillis()); }\n"))
         .containsExactly("Store.a: clock=the wall clock, decides=which version it gets | Store:3");
   }
 
   @Test
-  void sees_stamps_of_writers_that_decide_which_write_counts() {
+  void detects_last_writer_wins_by_writer_timestamps() {
     assertThat(
             of(
                 """
@@ -37,7 +37,7 @@ class WallClockDetectorTest {
   }
 
   @Test
-  void leaves_clocks_that_measure_or_are_only_shown() {
+  void ignores_clocks_that_measure_or_are_only_shown() {
     assertThat(
             of(
                 """
@@ -49,7 +49,7 @@ class WallClockDetectorTest {
   }
 
   @Test
-  void sees_a_clock_that_gives_keys() {
+  void detects_a_wall_clock_used_for_keys() {
     assertThat(
             of(
                 """
@@ -63,7 +63,7 @@ class WallClockDetectorTest {
   }
 
   @Test
-  void leaves_stamps_that_keep_nothing_and_logical_clocks() {
+  void ignores_timestamp_comparisons_without_a_write_and_logical_clocks() {
     assertThat(
             of(
                 """
@@ -101,7 +101,7 @@ class WallClockDetectorTest {
       "clock=the wall clock, decides=whether the lock of another process has expired";
 
   @Test
-  void sees_a_clock_that_ends_the_lock_of_another_process() {
+  void detects_a_wall_clock_that_expires_the_lock_of_another_process() {
     String take = "boolean take(Date end) { return leases.take(new Date(), end, me) > 0; }\n";
     assertThat(leases("l.expiresAt < :now", take))
         .containsExactly("Leases.take: " + ENDED + " | Leases:4");
@@ -109,7 +109,7 @@ class WallClockDetectorTest {
   }
 
   @Test
-  void leaves_what_ends_and_is_no_lock() {
+  void ignores_expiry_checks_that_are_not_locks() {
     assertThat(
             of(
                 """
@@ -123,7 +123,7 @@ class WallClockDetectorTest {
   }
 
   @Test
-  void sees_ids_that_are_the_time_and_a_few_digits() {
+  void detects_ids_made_of_the_time_and_a_few_digits() {
     assertThat(
             of(
                 """
@@ -151,7 +151,7 @@ class WallClockDetectorTest {
   }
 
   @Test
-  void leaves_ids_that_nobody_asks_for_or_that_are_only_answered() {
+  void ignores_ids_that_are_unused_or_only_returned_in_a_response() {
     assertThat(
             of(
                 """
@@ -166,7 +166,7 @@ class WallClockDetectorTest {
   }
 
   @Test
-  void leaves_ids_with_many_digits_and_those_of_one_process_or_user() {
+  void ignores_ids_with_many_digits_and_those_of_one_process_or_user() {
     assertThat(
             of(
                 """

@@ -40,7 +40,7 @@ class WriteConcernDetectorTest {
   }
 
   @Test
-  void reads_what_a_service_waits_for() {
+  void reads_the_write_concern_of_a_service() {
     assertThat(of("WriteConcern.W1")).containsExactly("path:orders -> tech:mongodb leader");
     assertThat(of("WriteConcern.UNACKNOWLEDGED"))
         .containsExactly("path:orders -> tech:mongodb none");
@@ -48,7 +48,7 @@ class WriteConcernDetectorTest {
   }
 
   @Test
-  void leaves_what_the_server_decides_or_nobody_can_read() {
+  void ignores_the_server_default_and_unresolved_values() {
     assertThat(of("WriteConcern.ACKNOWLEDGED")).isEmpty();
     assertThat(of("concern")).isEmpty();
   }

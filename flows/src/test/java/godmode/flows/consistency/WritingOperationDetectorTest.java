@@ -19,7 +19,7 @@ class WritingOperationDetectorTest {
   }
 
   @Test
-  void finds_requests_that_change_something_with_their_path() {
+  void finds_state_changing_requests_with_their_path() {
     assertThat(
             found(
                 "OrderController",
@@ -52,7 +52,7 @@ class WritingOperationDetectorTest {
   }
 
   @Test
-  void finds_what_messages_and_clocks_start() {
+  void finds_writes_triggered_by_messages_and_schedules() {
     assertThat(
             found(
                 "Work",
@@ -70,7 +70,7 @@ class WritingOperationDetectorTest {
   }
 
   @Test
-  void reads_what_an_interface_says_and_the_annotations_of_jax_rs() {
+  void reads_mappings_from_interfaces_and_jax_rs_annotations() {
     assertThat(
             found(
                 "OrderResource",
@@ -94,7 +94,7 @@ class WritingOperationDetectorTest {
   }
 
   @Test
-  void names_topics_that_the_configuration_gives() {
+  void resolves_topic_names_from_the_configuration() {
     assertThat(
             new Traced()
                 .with(

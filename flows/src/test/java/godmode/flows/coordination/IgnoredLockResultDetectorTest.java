@@ -29,7 +29,7 @@ class IgnoredLockResultDetectorTest {
   }
 
   @Test
-  void finds_work_that_goes_on_without_the_answer() {
+  void finds_work_that_ignores_the_result_of_a_lock_attempt() {
     assertThat(
             of(
                 """
@@ -74,7 +74,7 @@ class IgnoredLockResultDetectorTest {
   }
 
   @Test
-  void finds_keys_and_methods_of_its_own_that_say_no() {
+  void finds_ignored_results_of_redis_keys_and_custom_lock_methods() {
     assertThat(
             of(
                 """
@@ -103,7 +103,7 @@ class IgnoredLockResultDetectorTest {
   }
 
   @Test
-  void leaves_answers_that_decide_and_locks_that_are_waited_for() {
+  void ignores_checked_results_and_blocking_locks() {
     assertThat(
             of(
                 """

@@ -15,7 +15,7 @@ class LeaderElectionDetectorTest {
   }
 
   @Test
-  void follows_a_question_for_leadership_to_what_is_done_then() {
+  void traces_a_leadership_check_to_the_guarded_work() {
     assertThat(
             of(
                 """
@@ -32,7 +32,7 @@ class LeaderElectionDetectorTest {
   }
 
   @Test
-  void sees_whether_a_listener_gives_up_when_its_connection_is_lost() {
+  void detects_whether_a_listener_steps_down_on_connection_loss() {
     assertThat(
             of(
                 """
@@ -55,7 +55,7 @@ class LeaderElectionDetectorTest {
   }
 
   @Test
-  void names_the_lock_of_an_election_and_leaves_questions_without_effects() {
+  void reports_the_election_lock_and_ignores_checks_without_effects() {
     assertThat(
             of(
                 """
@@ -69,7 +69,7 @@ class LeaderElectionDetectorTest {
   }
 
   @Test
-  void follows_leadership_that_is_waited_for_to_work_that_is_given() {
+  void traces_awaited_leadership_to_a_passed_task() {
     assertThat(
             of(
                 """
@@ -86,7 +86,7 @@ class LeaderElectionDetectorTest {
   }
 
   @Test
-  void finds_work_that_goes_on_when_the_wait_of_a_leader_is_interrupted() {
+  void finds_work_that_continues_when_the_leader_is_interrupted() {
     String leader =
         """
         class Leader extends LeaderSelectorListenerAdapter {
@@ -103,7 +103,7 @@ class LeaderElectionDetectorTest {
   }
 
   @Test
-  void finds_work_that_the_callback_for_the_loss_only_tells_of() {
+  void finds_work_that_continues_because_the_loss_callback_only_logs() {
     String leader =
         """
         class Leader {

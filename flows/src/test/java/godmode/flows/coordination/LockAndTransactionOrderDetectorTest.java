@@ -38,7 +38,7 @@ class LockAndTransactionOrderDetectorTest {
   }
 
   @Test
-  void sees_a_lock_given_back_before_the_transaction_around_it_ends() {
+  void detects_a_lock_released_before_its_transaction_commits() {
     assertThat(
             of(
                 """
@@ -58,7 +58,7 @@ class LockAndTransactionOrderDetectorTest {
   }
 
   @Test
-  void sees_a_transaction_inside_of_the_lock() {
+  void detects_a_transaction_inside_of_the_lock() {
     assertThat(
             of(
                 """
@@ -74,7 +74,7 @@ class LockAndTransactionOrderDetectorTest {
   }
 
   @Test
-  void leaves_locks_of_this_process_and_what_writes_nothing_under_them() {
+  void ignores_process_local_locks_and_locks_without_writes() {
     assertThat(
             of(
                 """

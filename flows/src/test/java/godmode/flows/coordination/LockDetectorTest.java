@@ -25,7 +25,7 @@ class LockDetectorTest {
   }
 
   @Test
-  void finds_a_lock_with_an_end_and_a_key_that_anybody_deletes() {
+  void finds_a_fixed_lease_and_a_key_released_without_an_owner_check() {
     assertThat(
             of(
                 """
@@ -65,7 +65,7 @@ class LockDetectorTest {
   }
 
   @Test
-  void leaves_locks_that_are_renewed_and_keys_that_are_no_locks() {
+  void ignores_renewed_locks_and_keys_that_are_not_locks() {
     assertThat(
             of(
                 """
@@ -79,7 +79,7 @@ class LockDetectorTest {
   }
 
   @Test
-  void finds_a_key_of_jedis_that_anybody_deletes() {
+  void finds_a_jedis_key_released_without_an_owner_check() {
     assertThat(
             new Traced()
                 .with(
@@ -125,7 +125,7 @@ class LockDetectorTest {
   }
 
   @Test
-  void finds_the_script_that_a_variable_or_a_method_stands_for() {
+  void resolves_a_script_from_a_variable_or_a_method() {
     String take =
         """
         %s
@@ -156,7 +156,7 @@ class LockDetectorTest {
   }
 
   @Test
-  void finds_a_key_that_a_tool_of_the_repository_sets() {
+  void finds_a_key_set_by_a_utility_class() {
     assertThat(
             new Traced()
                 .with(
@@ -188,7 +188,7 @@ class LockDetectorTest {
   }
 
   @Test
-  void finds_a_key_by_the_name_of_the_answer() {
+  void recognizes_a_lock_key_by_the_name_of_the_result_variable() {
     String keys =
         """
         import redis.clients.jedis.Jedis;
@@ -235,7 +235,7 @@ class LockDetectorTest {
   }
 
   @Test
-  void takes_a_clock_for_no_lock() {
+  void the_words_clock_and_block_are_not_mistaken_for_lock() {
     assertThat(
             new Traced()
                 .with(
@@ -252,7 +252,7 @@ class LockDetectorTest {
   }
 
   @Test
-  void finds_a_mutex_that_is_handed_on_with_what_holds_it() {
+  void finds_a_mutex_that_is_returned_inside_a_holder() {
     assertThat(
             new Traced()
                 .with(
@@ -275,7 +275,7 @@ class LockDetectorTest {
   }
 
   @Test
-  void leaves_who_makes_a_lock_for_others() {
+  void ignores_a_factory_that_only_creates_a_lock() {
     String locks =
         """
         import org.redisson.*; import org.redisson.api.*;
@@ -299,7 +299,7 @@ class LockDetectorTest {
   }
 
   @Test
-  void leaves_a_window_in_which_nobody_may_repeat_something() {
+  void ignores_a_time_window_that_blocks_repeated_submissions() {
     String window =
         """
         Object once(ProceedingJoinPoint call, String key, int seconds) {
@@ -320,7 +320,7 @@ class LockDetectorTest {
   }
 
   @Test
-  void finds_a_key_that_another_method_deletes_for_anybody() {
+  void finds_a_key_that_another_method_releases_without_an_owner_check() {
     String unlock =
         """
         boolean tryLock(String key) { return redis.opsForValue().setIfAbsent(key, "1"); }
@@ -335,7 +335,7 @@ class LockDetectorTest {
   }
 
   @Test
-  void finds_a_lease_on_a_name_that_its_last_owner_deletes() {
+  void finds_a_leased_name_that_is_deleted_without_an_owner_check() {
     assertThat(
             new Traced()
                 .with(
@@ -367,7 +367,7 @@ class LockDetectorTest {
   }
 
   @Test
-  void takes_a_key_that_expires_and_is_never_deleted_for_a_marker() {
+  void a_key_that_expires_and_is_never_deleted_is_a_marker_not_a_lock() {
     String round =
         """
         import org.springframework.data.redis.core.StringRedisTemplate;

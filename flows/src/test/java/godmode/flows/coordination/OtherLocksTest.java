@@ -24,7 +24,7 @@ class OtherLocksTest {
   }
 
   @Test
-  void tells_a_lock_of_hazelcast_whose_token_nobody_uses() {
+  void reports_a_hazelcast_lock_whose_token_is_unused() {
     String imported = "com.hazelcast.cp.lock.FencedLock";
     assertThat(of(imported, "FencedLock lock;", "lock.lock();\nitems.save(item);\nlock.unlock();"))
         .containsExactly(
@@ -38,7 +38,7 @@ class OtherLocksTest {
   }
 
   @Test
-  void tells_a_lock_of_a_registry() {
+  void reports_a_lock_from_a_lock_registry() {
     assertThat(
             of(
                 "org.springframework.integration.redis.util.RedisLockRegistry",
@@ -54,7 +54,7 @@ class OtherLocksTest {
   }
 
   @Test
-  void sees_that_a_repository_renews_the_locks_of_a_registry() {
+  void detects_that_a_repository_renews_the_locks_of_a_registry() {
     assertThat(
             new Traced()
                 .with("Items", "interface Items extends JpaRepository<Item, Long> {}")
@@ -86,7 +86,7 @@ class OtherLocksTest {
   }
 
   @Test
-  void tells_locks_of_etcd_and_dynamodb_that_protect_a_write() {
+  void reports_etcd_and_dynamodb_locks_that_protect_a_write() {
     assertThat(
             of(
                 "io.etcd.jetcd.Lock",
@@ -112,7 +112,7 @@ class OtherLocksTest {
   }
 
   @Test
-  void knows_that_others_call_a_lock_so_too() {
+  void ignores_an_unrelated_class_with_the_name_of_a_known_lock() {
     assertThat(
             of(
                 "shop.queue.DistributedLock",
@@ -122,7 +122,7 @@ class OtherLocksTest {
   }
 
   @Test
-  void leaves_locks_of_one_process_and_those_that_protect_nothing_outside() {
+  void ignores_process_local_locks_and_locks_without_external_effects() {
     assertThat(
             of(
                 "java.util.concurrent.locks.ReentrantLock",
@@ -134,7 +134,7 @@ class OtherLocksTest {
   }
 
   @Test
-  void tells_a_lock_of_consul() {
+  void reports_a_consul_lock() {
     assertThat(
             of(
                 "com.orbitz.consul.KeyValueClient",
@@ -145,7 +145,7 @@ class OtherLocksTest {
   }
 
   @Test
-  void sees_locks_of_a_registry_that_a_service_lends() {
+  void detects_registry_locks_wrapped_by_a_service() {
     String lending =
         """
         import java.util.concurrent.locks.Lock;

@@ -30,7 +30,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_a_schedule_that_the_configuration_switches_off() {
+  void ignores_a_schedule_that_the_configuration_switches_off() {
     String job =
         """
         import org.springframework.data.repository.CrudRepository;
@@ -50,7 +50,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void finds_what_every_copy_does_when_the_clock_strikes() {
+  void finds_scheduled_work_that_runs_on_every_instance() {
     assertThat(
             jobs(
                     "@Component",
@@ -60,7 +60,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void sees_the_lock_of_a_helper_that_is_given_the_work() {
+  void detects_a_lock_in_a_helper_that_runs_the_work() {
     String job =
         """
         @Scheduled(fixedRate = 1) void run() { alone(() -> orders.save(null)); }
@@ -78,7 +78,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_a_clock_that_makes_up_what_it_writes() {
+  void ignores_a_job_that_generates_random_data() {
     String job = "  Random random;\n  @Scheduled(fixedRate = 1) void run() { %s }\n";
     String make = "orders.save(new Order(random.nextInt()));";
 
@@ -95,7 +95,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void a_lock_of_shedlock_guards_only_where_it_is_switched_on() {
+  void shedlock_guards_a_job_only_if_it_is_enabled() {
     String job =
         """
         import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
@@ -118,7 +118,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void sees_what_guards_it() {
+  void detects_the_guard_of_a_job() {
     assertThat(
             jobs(
                     "@Component",
@@ -130,7 +130,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_alone_classes_that_nobody_makes_and_work_that_bears_a_second_run() {
+  void ignores_classes_that_are_not_beans_and_idempotent_work() {
     assertThat(
             jobs("", "  @Scheduled(fixedRate = 1) void run() { orders.save(null); }\n")
                 .by(new ScheduledWorkDetector()))
@@ -147,7 +147,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_what_each_copy_says_of_itself() {
+  void ignores_heartbeats_and_per_instance_writes() {
     assertThat(
             jobs(
                     "@Component",
@@ -159,7 +159,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void sees_rows_that_one_copy_claims() {
+  void detects_rows_claimed_by_one_instance() {
     String job =
         """
         interface Events extends org.springframework.data.repository.CrudRepository<Event, Long> {
@@ -195,7 +195,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void finds_a_job_of_quartz_that_each_copy_starts_for_itself() {
+  void finds_a_quartz_job_that_every_instance_starts() {
     assertThat(quartz("@Bean").by(new ScheduledWorkDetector()))
         .containsExactly(
             "MailJob.execute: effect=sends mail, guarded-by=nothing | MailJob:6, MailJob:6");
@@ -203,7 +203,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void follows_the_start_to_where_it_schedules_the_jobs_of_a_table() {
+  void follows_startup_code_that_schedules_jobs_from_a_table() {
     String runner =
         """
         import org.springframework.boot.ApplicationRunner;
@@ -223,7 +223,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void finds_what_a_job_does_with_a_bean_that_it_asks_for() {
+  void follows_a_bean_that_a_job_looks_up() {
     String outbox =
         """
         import org.springframework.mail.javamail.JavaMailSender;
@@ -248,7 +248,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void follows_the_rows_of_a_table_to_jobs_that_run_what_they_name() {
+  void finds_jobs_that_run_a_task_named_in_a_table_row() {
     Traced rows =
         new Traced()
             .with(
@@ -298,7 +298,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void reads_whether_the_code_lets_copies_share_the_store_of_quartz() {
+  void reads_quartz_clustering_settings_from_code() {
     String settings =
         """
         import org.quartz.*;
@@ -321,7 +321,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void sees_that_copies_share_the_store_of_quartz() {
+  void detects_a_clustered_quartz_store() {
     assertThat(
             quartz("@Bean")
                 .file(
@@ -344,7 +344,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_work_that_finds_itself_done_and_what_only_begins_to_listen() {
+  void ignores_work_with_an_existence_check_and_jobs_that_only_subscribe() {
     assertThat(
             jobs(
                     "@Component",
@@ -357,7 +357,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void finds_what_the_clock_starts_to_watch_over() {
+  void reports_a_job_named_watch_if_it_writes() {
     assertThat(
             jobs("@Component", "  @Scheduled(fixedRate = 1) void watch() { orders.save(null); }\n")
                 .by(new ScheduledWorkDetector()))
@@ -365,7 +365,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void takes_a_claim_for_a_guard_only_if_a_database_answers_it() {
+  void a_claim_is_a_guard_only_if_it_runs_in_a_database() {
     String job =
         """
         interface Events extends org.springframework.data.repository.CrudRepository<Event, Long> {
@@ -389,7 +389,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void sees_rows_that_a_method_on_the_way_claims() {
+  void detects_rows_claimed_by_a_called_method() {
     String job =
         """
         import org.springframework.jdbc.core.JdbcTemplate;
@@ -429,7 +429,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void sees_that_quarkus_shares_its_schedules() {
+  void detects_a_clustered_quarkus_scheduler() {
     assertThat(
             new Traced()
                 .with(
@@ -452,7 +452,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void sees_what_a_pool_repeats_from_the_start_on() {
+  void detects_recurring_executor_tasks_scheduled_at_startup() {
     String job =
         """
         import org.springframework.scheduling.TaskScheduler;
@@ -474,7 +474,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_rows_that_are_those_of_the_copy_itself() {
+  void ignores_rows_owned_by_the_instance() {
     String job =
         """
         interface Events extends JpaRepository<Event, Long> { List<Event> instanceId(String id); }
@@ -492,7 +492,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void takes_a_request_by_message_for_no_publication() {
+  void a_request_reply_message_is_not_treated_as_a_publication() {
     String job =
         """
         import org.springframework.amqp.rabbit.core.RabbitTemplate;
@@ -516,7 +516,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void follows_a_relay_from_the_clock_to_the_message() {
+  void follows_a_scheduled_relay_to_its_message() {
     String relay =
         """
         import org.springframework.amqp.rabbit.core.RabbitTemplate;
@@ -554,7 +554,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_rows_that_get_the_same_state_again() {
+  void ignores_rows_that_are_set_to_the_same_state_again() {
     String job =
         """
         interface Coupons extends JpaRepository<Coupon, Long> { List<Coupon> findByEndBefore(Date now); }
@@ -582,7 +582,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_what_each_copy_asks_for_itself_by_post() {
+  void ignores_a_post_whose_handler_only_reads() {
     String job =
         """
         @FeignClient("${keys.service}") interface Keys {
@@ -619,7 +619,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void finds_what_is_written_beside_the_rows_that_were_found() {
+  void finds_writes_other_than_to_the_queried_rows() {
     String job =
         """
         interface Orders extends org.springframework.data.repository.CrudRepository<Order, Long> {}
@@ -643,7 +643,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void takes_the_count_of_rows_that_are_always_there_for_no_guard() {
+  void the_row_count_of_an_insert_is_not_a_guard() {
     String job =
         """
         interface OrderMapper extends BaseMapper<Order> { int insert(Order o); int close(Order o); }
@@ -661,7 +661,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void knows_the_clocks_of_other_frameworks() {
+  void recognizes_schedulers_of_other_frameworks() {
     String job =
         """
         import %s;
@@ -704,7 +704,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void finds_what_a_timer_repeats() {
+  void finds_recurring_timer_tasks() {
     String job =
         """
         import java.util.*;
@@ -723,7 +723,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_what_has_gathered_in_the_memory_of_the_copy() {
+  void ignores_flushing_of_an_in_memory_buffer() {
     String job =
         """
         interface Events extends org.springframework.data.repository.CrudRepository<Event, Long> {}
@@ -749,7 +749,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_a_copy_that_asks_to_be_let_in() {
+  void ignores_a_token_refresh() {
     String job =
         """
         @Component class Job {
@@ -772,7 +772,7 @@ class ScheduledWorkDetectorTest {
   private static final String IMPORTED = "import org.springframework.web.client.RestTemplate;\n";
 
   @Test
-  void finds_a_row_that_is_made_where_none_was_found() {
+  void finds_an_insert_after_a_failed_lookup() {
     String job =
         """
         import org.springframework.data.repository.CrudRepository;
@@ -800,7 +800,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void follows_a_function_of_two_things_that_is_handed_on() {
+  void follows_a_two_argument_function_passed_as_a_value() {
     String job =
         """
         import org.springframework.data.repository.CrudRepository;
@@ -828,7 +828,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void takes_rows_that_are_locked_for_later_work_for_no_guard() {
+  void row_locks_do_not_guard_work_that_ran_before_them() {
     String job =
         """
         import org.springframework.data.jpa.repository.*;
@@ -858,7 +858,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_schedules_that_nothing_switches_on() {
+  void ignores_schedules_if_scheduling_is_not_enabled() {
     String job =
         """
         import org.springframework.scheduling.annotation.Scheduled;
@@ -875,7 +875,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_a_job_that_reads_its_own_folder_or_deletes_elsewhere() {
+  void ignores_a_job_that_reads_a_local_folder_or_only_deletes_remotely() {
     String job =
         "  %s inbox;\n  @Scheduled(fixedDelay = 9) void run() { for (var f : inbox.listFiles()) orders.save(f); }\n";
     assertThat(jobs("@Component", job.formatted("File")).by(new ScheduledWorkDetector())).isEmpty();
@@ -890,7 +890,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_a_row_that_is_added_only_if_its_table_has_none() {
+  void ignores_a_row_that_is_added_only_if_its_table_has_none() {
     String job = "@Scheduled(cron = \"0 0 0 * * ?\") void run() { %s orders.save(new Order()); }\n";
 
     assertThat(
@@ -904,7 +904,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void leaves_a_search_that_is_sent_by_post() {
+  void ignores_a_search_that_is_sent_by_post() {
     String job =
         "RestTemplate http;\n@Scheduled(fixedDelay = 9)"
             + " void run() { http.postForObject(\"http://stock/items/%s\", all, Items.class); }\n";
@@ -918,7 +918,7 @@ class ScheduledWorkDetectorTest {
   }
 
   @Test
-  void takes_a_method_that_locks_the_rows_it_reads_for_a_guard() {
+  void a_method_that_locks_the_rows_it_reads_is_a_guard() {
     String relay =
         """
         interface Events extends JpaRepository<Event, Long> { List<Event> %1$s(int n); }

@@ -38,14 +38,14 @@ class TimeLimitedCallDetectorTest {
       """;
 
   @Test
-  void compares_a_lock_with_the_default_of_the_client_under_it() {
+  void compares_a_lease_with_the_default_timeout_of_the_client() {
     assertThat(shop(LEASED).by(new TimeLimitedCallDetector()))
         .containsExactly(
             "Billing.charge: lease-time=PT5S, longest-call=PT1M | Billing:9, Billing:10");
   }
 
   @Test
-  void knows_times_that_constants_and_the_configuration_give() {
+  void resolves_durations_from_constants_and_the_configuration() {
     String settings = "orders/src/main/resources/application.properties";
     String shown = "Billing.charge: lease-time=PT%dS, longest-call=PT1M | ";
 
@@ -79,7 +79,7 @@ class TimeLimitedCallDetectorTest {
   }
 
   @Test
-  void knows_no_time_that_may_change_or_is_not_configured() {
+  void mutable_or_unconfigured_durations_are_unknown() {
     assertThat(
             shop("long lease = 5; void set(long l) { lease = l; }\n"
                     + LEASED.replace("(5,", "(lease,"))
@@ -92,7 +92,7 @@ class TimeLimitedCallDetectorTest {
   }
 
   @Test
-  void takes_the_limits_of_both_from_the_configuration() {
+  void reads_both_timeouts_from_the_configuration() {
     assertThat(
             shop("@TimeLimiter(name = \"bank\") void charge(String o) { bank.charge(o); }\n")
                 .file(
@@ -107,7 +107,7 @@ class TimeLimitedCallDetectorTest {
   }
 
   @Test
-  void says_nothing_of_limits_it_does_not_know() {
+  void reports_nothing_for_unknown_timeouts() {
     assertThat(
             shop(LEASED)
                 .with(
@@ -149,7 +149,7 @@ class TimeLimitedCallDetectorTest {
   private static final String POST = "rest.postForObject(\"http://bank/a\", order, String.class);";
 
   @Test
-  void knows_how_long_a_rest_template_of_the_module_waits() {
+  void reads_the_timeout_of_a_rest_template_in_the_module() {
     assertThat(
             clients(
                     "@Bean RestTemplate rest(RestTemplateBuilder builder) {\n"
@@ -172,7 +172,7 @@ class TimeLimitedCallDetectorTest {
   }
 
   @Test
-  void knows_the_limits_of_other_clients() {
+  void reads_the_timeouts_of_other_clients() {
     assertThat(
             clients(
                     "",
@@ -194,7 +194,7 @@ class TimeLimitedCallDetectorTest {
   }
 
   @Test
-  void does_not_guess_among_clients_that_wait_differently() {
+  void does_not_choose_among_clients_with_different_timeouts() {
     assertThat(
             clients(
                     "@Bean RestTemplate a(RestTemplateBuilder b) {"
@@ -215,7 +215,7 @@ class TimeLimitedCallDetectorTest {
   }
 
   @Test
-  void knows_numbers_that_another_class_names() {
+  void resolves_numbers_defined_in_another_class() {
     assertThat(
             shop(LEASED.replace("(5,", "(Limits.LEASE_SECONDS,"))
                 .with("Limits", "class Limits { static final int LEASE_SECONDS = 3 * 10; }\n")
@@ -225,7 +225,7 @@ class TimeLimitedCallDetectorTest {
   }
 
   @Test
-  void compares_a_lock_with_a_client_that_nothing_limits() {
+  void compares_a_lease_with_a_client_without_a_timeout() {
     String http =
         "org.springframework.web.client.RestTemplate http"
             + " = new org.springframework.web.client.RestTemplate(%s);\n";

@@ -29,7 +29,7 @@ class AcknowledgementDetectorTest {
   }
 
   @Test
-  void tells_an_acknowledgement_before_the_effect_from_one_after_it() {
+  void distinguishes_acknowledging_before_and_after_the_effect() {
     assertThat(
             of(
                 """
@@ -51,7 +51,7 @@ class AcknowledgementDetectorTest {
   }
 
   @Test
-  void sees_functions_that_rabbitmq_is_given_and_acknowledge_in_any_case() {
+  void detects_rabbitmq_callbacks_that_always_acknowledge() {
     assertThat(
             of(
                 """
@@ -66,7 +66,7 @@ class AcknowledgementDetectorTest {
   }
 
   @Test
-  void sees_commits_of_what_was_polled_and_is_handled_later() {
+  void detects_offsets_committed_before_the_records_are_handled() {
     String loop =
         """
         void run() {
@@ -85,12 +85,12 @@ class AcknowledgementDetectorTest {
   }
 
   @Test
-  void leaves_commits_outside_of_any_handling() {
+  void ignores_commits_outside_message_handling() {
     assertThat(of("void stop() { consumer.commitSync(); orders.save(last); }\n")).isEmpty();
   }
 
   @Test
-  void sees_messages_that_are_deleted_before_they_are_handled() {
+  void detects_messages_that_are_deleted_before_they_are_handled() {
     String loop =
         """
         software.amazon.awssdk.services.sqs.SqsClient sqs;
@@ -107,7 +107,7 @@ class AcknowledgementDetectorTest {
   }
 
   @Test
-  void sees_a_failure_that_is_acknowledged_and_only_logged() {
+  void detects_a_failure_that_is_acknowledged_and_only_logged() {
     String listener =
         """
         @RabbitListener(queues = "a") void on(Order order, Channel channel, long tag) {
@@ -129,7 +129,7 @@ class AcknowledgementDetectorTest {
   }
 
   @Test
-  void sees_a_failure_that_a_called_method_keeps_to_itself() {
+  void detects_a_failure_swallowed_by_a_called_method() {
     String listener =
         """
         @KafkaListener(topics = "a") void on(Order order, Acknowledgment ack) {

@@ -37,7 +37,7 @@ class AutomaticAcknowledgementTest {
   }
 
   @Test
-  void sees_queues_whose_messages_count_as_handled_when_they_are_sent() {
+  void detects_queues_consumed_with_automatic_acknowledgement() {
     assertThat(of("void run(Channel c) { c.basicConsume(\"orders\", true, work, tag -> {}); }\n"))
         .containsExactly("Reader.run: acknowledged=before | Reader:5");
     assertThat(
@@ -55,7 +55,7 @@ class AutomaticAcknowledgementTest {
   }
 
   @Test
-  void sees_listeners_that_rabbitmq_does_not_wait_for() {
+  void detects_rabbitmq_listeners_without_acknowledgement() {
     String listener =
         """
         interface Orders extends JpaRepository<Order, Long> {}
@@ -69,7 +69,7 @@ class AutomaticAcknowledgementTest {
   }
 
   @Test
-  void leaves_queues_that_end_with_the_connection_and_those_that_wait_for_an_acknowledgement() {
+  void ignores_temporary_queues_and_manual_acknowledgement() {
     assertThat(
             of(
                 """
@@ -83,7 +83,7 @@ class AutomaticAcknowledgementTest {
   }
 
   @Test
-  void sees_consumers_of_kafka_that_the_failure_of_a_record_closes() {
+  void detects_auto_commit_kafka_consumers_that_close_on_a_failure() {
     assertThat(of(polling("\"true\"", "try (var consumer = new KafkaConsumer<>(settings)) {", "}")))
         .containsExactly("Reader.run: acknowledged=at a failure | Reader:7, Reader:9");
     assertThat(of(polling("true", "try {", "} finally { consumer.close(); }")))
@@ -91,7 +91,7 @@ class AutomaticAcknowledgementTest {
   }
 
   @Test
-  void leaves_poll_loops_that_nothing_closes_and_commits_that_are_not_automatic() {
+  void ignores_poll_loops_that_never_close_and_manual_commits() {
     assertThat(of(polling("true", "{", "}"))).isEmpty();
     assertThat(
             of(polling("\"false\"", "try (var consumer = new KafkaConsumer<>(settings)) {", "}")))

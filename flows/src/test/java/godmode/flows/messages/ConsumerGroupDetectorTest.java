@@ -14,7 +14,7 @@ class ConsumerGroupDetectorTest {
   }
 
   @Test
-  void tells_a_binding_without_a_group_from_one_with() {
+  void distinguishes_bindings_with_and_without_a_group() {
     assertThat(
             of(
                 """
@@ -31,7 +31,7 @@ class ConsumerGroupDetectorTest {
   }
 
   @Test
-  void takes_the_group_for_all() {
+  void uses_the_default_group() {
     assertThat(
             of(
                 """
@@ -42,7 +42,7 @@ class ConsumerGroupDetectorTest {
   }
 
   @Test
-  void knows_that_rocketmq_has_a_group_for_each_destination() {
+  void rocketmq_has_a_group_for_each_destination() {
     assertThat(
             of(
                 """
@@ -54,7 +54,7 @@ class ConsumerGroupDetectorTest {
   }
 
   @Test
-  void knows_that_kafka_streams_has_a_group_without_a_word() {
+  void kafka_streams_has_an_implicit_group() {
     Traced orders =
         new Traced()
             .file(
@@ -94,7 +94,7 @@ class ConsumerGroupDetectorTest {
   }
 
   @Test
-  void leaves_what_every_copy_is_to_see() {
+  void ignores_broadcasts_meant_for_every_instance() {
     assertThat(of("spring.cloud.stream.bindings.in-0.destination: cache-changes\n")).isEmpty();
   }
 }

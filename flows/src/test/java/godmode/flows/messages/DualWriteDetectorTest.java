@@ -63,7 +63,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void sees_that_the_message_is_a_row_of_an_outbox() {
+  void detects_that_the_message_is_a_row_of_an_outbox() {
     assertThat(
             shop("  private final OutboxRepository outbox;\n"
                     + "  void place(Order order) {\n    orders.save(order);\n"
@@ -79,7 +79,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void leaves_alone_what_only_saves_only_sends_or_sends_after_a_failure() {
+  void ignores_a_lone_save_a_lone_send_and_a_send_after_a_failure() {
     assertThat(
             shop("  void store(Order order) { orders.save(order); }\n"
                     + "  void tell(Order order) { events.placed(order); }\n"
@@ -93,7 +93,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void leaves_a_message_beside_which_only_its_audit_is_written() {
+  void ignores_a_message_accompanied_only_by_an_audit_row() {
     String repository =
         """
         import org.springframework.data.jpa.repository.JpaRepository;
@@ -112,7 +112,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void leaves_a_row_that_the_next_question_makes_as_well() {
+  void ignores_a_get_or_create_write() {
     String ask = "  Order %s(Order order) { return orders.save(order); }\n";
     String tell = "  void tell(Order order) { %s(order); events.placed(order); }\n";
 
@@ -124,7 +124,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void leaves_a_message_that_is_sent_where_nothing_was_written() {
+  void ignores_a_message_that_is_sent_where_nothing_was_written() {
     String sold = "  void sell(Order order) { if (%s) { events.placed(order); } }\n";
     for (String none : List.of("orders.deleteByKey(order) < 1", "!orders.deleteByKey(order)")) {
       assertThat(shop(sold.formatted(none)).by(new DualWriteDetector())).as(none).isEmpty();
@@ -135,7 +135,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void leaves_a_reply_whose_absence_the_requester_notices() {
+  void ignores_a_reply_whose_absence_the_requester_notices() {
     String answer =
         """
           org.springframework.amqp.core.AmqpTemplate amqp;
@@ -151,7 +151,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void takes_the_lists_of_one_request_for_units_of_their_own() {
+  void different_lists_of_one_request_are_independent_writes() {
     String both =
         """
           void take(Request request) {
@@ -164,7 +164,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void knows_that_an_event_of_the_application_runs_its_listener_at_once() {
+  void an_application_event_runs_its_listener_synchronously() {
     assertThat(
             shop("  private final org.springframework.context.ApplicationEventPublisher"
                     + " publisher;\n"
@@ -188,7 +188,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void knows_that_no_event_comes_to_a_class_of_which_no_container_has_an_object() {
+  void events_are_not_delivered_to_a_class_that_is_not_a_bean() {
     Traced shop =
         shop("""
               private final org.springframework.context.ApplicationEventPublisher publisher;
@@ -255,7 +255,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void sees_events_that_a_framework_sends_for_an_interface() {
+  void detects_sends_through_a_declarative_client_interface() {
     assertThat(
             new Traced()
                 .with("Orders", ORDERS)
@@ -272,7 +272,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void sees_a_sink_whose_stream_a_supplier_sends() {
+  void detects_a_sink_whose_stream_a_supplier_sends() {
     String sinks =
         """
         class OrderService {
@@ -298,7 +298,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void takes_what_a_clock_sends_and_then_marks_for_an_outbox() {
+  void a_scheduled_send_followed_by_marking_the_row_is_an_outbox() {
     String relay =
         """
         import java.util.concurrent.ScheduledExecutorService;
@@ -321,7 +321,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void knows_statements_that_are_inherited_from_generic_types() {
+  void recognizes_statements_that_are_inherited_from_generic_types() {
     String both = "void place(Order order) { %s.%s(order); events.placed(order); }\n";
     String found = "%s: written-type=%s, message-client=KafkaTemplate, outbox=false";
     String mapper =
@@ -369,7 +369,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void leaves_what_a_broker_delivers_again_when_it_was_not_finished() {
+  void ignores_a_listener_whose_message_is_redelivered_on_failure() {
     String service = "  void place(Order order) { orders.save(order); events.placed(order); }\n";
     String listener =
         """
@@ -398,7 +398,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void sees_senders_and_mappers_in_files_without_annotations() {
+  void detects_senders_and_mappers_in_files_without_annotations() {
     assertThat(
             shop("")
                 .with("Rows", "interface Rows<T> { int update(T one); }\n")
@@ -430,7 +430,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void takes_rows_that_a_transaction_marks_around_the_send_for_an_outbox() {
+  void a_scheduled_transaction_that_marks_and_sends_rows_is_an_outbox() {
     String relay =
         """
         @Service class Relay {
@@ -456,7 +456,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void takes_stored_events_that_a_clock_publishes_the_same_way_for_an_outbox() {
+  void stored_events_that_a_scheduled_job_republishes_are_an_outbox() {
     String code =
         """
         @Entity class SaleEvent { String status; }
@@ -478,7 +478,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void takes_rows_that_say_where_they_go_and_are_sent_again_for_an_outbox() {
+  void rows_that_store_their_destination_and_are_resent_are_an_outbox() {
     String jobs =
         """
         @Component class Jobs {
@@ -511,7 +511,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void knows_repositories_and_clients_of_micronaut() {
+  void recognizes_repositories_and_clients_of_micronaut() {
     assertThat(
             new Traced()
                 .with(
@@ -540,7 +540,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void knows_a_clock_that_looks_for_the_state_before_a_message() {
+  void a_scheduled_job_that_retries_rows_in_the_pre_send_state_is_an_outbox() {
     String relay =
         """
         @Component class Relay {
@@ -567,7 +567,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void knows_stores_and_brokers_of_many_libraries() {
+  void recognizes_stores_and_brokers_of_many_libraries() {
     String desk =
         """
         import %s;
@@ -608,7 +608,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void knows_statements_of_jdbi() {
+  void recognizes_statements_of_jdbi() {
     assertThat(
             shop("")
                 .with(
@@ -636,7 +636,7 @@ class DualWriteDetectorTest {
   }
 
   @Test
-  void counts_a_message_that_is_delivered_again_only_if_nothing_is_added_twice() {
+  void redelivery_excuses_a_dual_write_only_if_the_write_is_idempotent() {
     String stock =
         """
         @Service class Stock {

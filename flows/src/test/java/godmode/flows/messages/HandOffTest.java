@@ -25,7 +25,7 @@ class HandOffTest {
   }
 
   @Test
-  void a_listener_that_spring_runs_aside_acknowledges_before_its_work() {
+  void an_async_spring_listener_acknowledges_before_its_work() {
     Traced listener =
         new Traced()
             .with(
@@ -52,7 +52,7 @@ class HandOffTest {
   }
 
   @Test
-  void sees_records_that_another_thread_handles_after_the_commit() {
+  void detects_records_that_another_thread_handles_after_the_commit() {
     assertThat(
             of(
                 """
@@ -76,7 +76,7 @@ class HandOffTest {
   }
 
   @Test
-  void leaves_work_inside_the_poll_loop_and_work_that_is_waited_for() {
+  void ignores_work_inside_the_poll_loop_and_work_that_is_waited_for() {
     assertThat(
             of(
                 """
@@ -96,7 +96,7 @@ class HandOffTest {
   }
 
   @Test
-  void says_nothing_where_the_class_commits_by_itself() {
+  void reports_nothing_where_the_class_commits_by_itself() {
     assertThat(
             of(
                 """
@@ -113,7 +113,7 @@ class HandOffTest {
   }
 
   @Test
-  void waits_for_a_method_that_nobody_runs_aside() {
+  void an_async_method_is_synchronous_unless_async_is_enabled() {
     String reader =
         """
         import org.springframework.scheduling.annotation.Async;
@@ -164,7 +164,7 @@ class HandOffTest {
   }
 
   @Test
-  void sees_a_reactive_chain_that_nobody_waits_for() {
+  void detects_a_reactive_chain_that_is_not_awaited() {
     assertThat(
             reactive(
                 """
@@ -183,7 +183,7 @@ class HandOffTest {
   }
 
   @Test
-  void leaves_a_chain_that_is_done_when_it_was_started() {
+  void ignores_a_reactive_chain_that_completes_synchronously() {
     assertThat(
             of(
                 """
@@ -238,7 +238,7 @@ class HandOffTest {
   }
 
   @Test
-  void follows_a_class_of_the_repository_that_is_only_called_like_a_pool() {
+  void follows_a_local_class_that_is_only_named_like_an_executor() {
     String bills =
         """
         interface Bills extends JpaRepository<Bill, Long> {}

@@ -20,7 +20,7 @@ class InMemoryQueueDetectorTest {
   }
 
   @Test
-  void finds_pools_and_queues_without_a_limit_that_requests_fill() {
+  void finds_unbounded_pools_and_queues_that_requests_fill() {
     assertThat(
             of("ExecutorService pool = Executors.newFixedThreadPool(4);", "pool.submit(() -> 1);"))
         .containsExactly(
@@ -37,7 +37,7 @@ class InMemoryQueueDetectorTest {
   }
 
   @Test
-  void says_what_the_limit_is() {
+  void reports_the_queue_capacity() {
     assertThat(
             of("BlockingQueue<String> queue = new LinkedBlockingQueue<>(100);", "queue.put(to);"))
         .containsExactly(
@@ -45,7 +45,7 @@ class InMemoryQueueDetectorTest {
   }
 
   @Test
-  void leaves_what_requests_do_not_fill_and_limits_it_does_not_know() {
+  void ignores_queues_that_requests_do_not_fill_and_unknown_capacities() {
     assertThat(of("ExecutorService pool = Executors.newCachedThreadPool();", "")).isEmpty();
     assertThat(of("BlockingQueue<String> q = new LinkedBlockingQueue<>(MAX);", "q.put(to);"))
         .isEmpty();

@@ -48,12 +48,12 @@ class ListenerErrorPoliciesTest {
   private static final String YAML = "orders/src/main/resources/application.yml";
 
   @Test
-  void rabbit_gets_back_what_is_thrown_at() {
+  void rabbitmq_redelivers_a_message_when_the_listener_throws() {
     assertThat(of(rabbit())).containsExactly(told("redelivered immediately and indefinitely"));
   }
 
   @Test
-  void a_rejected_message_is_gone_where_the_queue_has_no_dead_letters() {
+  void a_rejected_message_is_lost_without_a_dead_letter_queue() {
     Traced rejecting =
         rabbit().file(YAML, "spring.rabbitmq.listener.simple.default-requeue-rejected: false\n");
     assertThat(of(rejecting)).containsExactly(UNKNOWN);
@@ -69,7 +69,7 @@ class ListenerErrorPoliciesTest {
   }
 
   @Test
-  void retries_of_rabbit_end_in_nothing_without_dead_letters() {
+  void rabbitmq_drops_a_message_after_its_retries_without_a_dead_letter_queue() {
     assertThat(
             of(
                 rabbit()
@@ -81,7 +81,7 @@ class ListenerErrorPoliciesTest {
   }
 
   @Test
-  void an_error_handler_of_rabbit_decides() {
+  void a_rabbitmq_error_handler_determines_the_outcome() {
     assertThat(
             of(
                 rabbit()
@@ -119,7 +119,7 @@ class ListenerErrorPoliciesTest {
   }
 
   @Test
-  void a_handler_that_throws_again_keeps_nothing() {
+  void a_handler_that_rethrows_causes_redelivery() {
     assertThat(
             of(
                 shop(
@@ -132,7 +132,7 @@ class ListenerErrorPoliciesTest {
   }
 
   @Test
-  void a_binding_of_stream_tries_three_times() {
+  void a_stream_binding_makes_three_attempts() {
     String imported = "org.springframework.cloud.stream.annotation.StreamListener";
     String binding = "spring.cloud.stream.bindings.input: {destination: orders, group: shop}\n";
     assertThat(of(shop(imported, "@StreamListener(\"input\")", SAVE).file(YAML, binding)))
@@ -150,7 +150,7 @@ class ListenerErrorPoliciesTest {
   }
 
   @Test
-  void a_function_of_stream_is_a_listener_if_it_is_bound() {
+  void a_stream_function_is_a_listener_if_it_is_bound() {
     String bean =
         """
         @Configuration class Functions {

@@ -25,7 +25,7 @@ class MessageFailureDetectorTest {
       "@KafkaListener(topics = \"orders\") void on(Order order) { orders.save(order); }\n";
 
   @Test
-  void knows_that_a_container_without_a_handler_drops_what_fails_ten_times() {
+  void a_container_without_an_error_handler_drops_a_message_after_ten_failures() {
     assertThat(shop(PLAIN).by(new MessageFailureDetector()))
         .containsExactly(
             "Listener.on: effect=writes Order, on-failure=dropped after 10 attempts | Listener:6,"
@@ -33,7 +33,7 @@ class MessageFailureDetectorTest {
   }
 
   @Test
-  void knows_retry_topics_and_the_error_handlers_of_a_module() {
+  void recognizes_retry_topics_and_the_error_handlers_of_a_module() {
     assertThat(shop("@RetryableTopic " + PLAIN).by(new MessageFailureDetector()))
         .containsExactly(
             "Listener.on: effect=writes Order, on-failure=a retry topic | Listener:6, Listener:6");
@@ -53,7 +53,7 @@ class MessageFailureDetectorTest {
   }
 
   @Test
-  void says_nothing_where_failures_are_caught_or_nothing_is_changed() {
+  void reports_nothing_where_failures_are_caught_or_nothing_is_changed() {
     assertThat(
             shop("""
             @KafkaListener(topics = "a") void caught(Order order) {
@@ -66,7 +66,7 @@ class MessageFailureDetectorTest {
   }
 
   @Test
-  void tells_of_any_broker_that_a_listener_which_only_logs_has_handled_all() {
+  void a_listener_that_only_logs_failures_always_acknowledges_with_any_broker() {
     String listener =
         """
         import org.apache.rocketmq.spring.annotation.RocketMQMessageListener;
@@ -87,7 +87,7 @@ class MessageFailureDetectorTest {
   }
 
   @Test
-  void sees_a_failure_that_is_only_logged_beside_one_that_is_known() {
+  void detects_a_failure_that_is_only_logged_beside_one_that_is_known() {
     String listener =
         """
         import org.springframework.kafka.annotation.KafkaListener;
@@ -135,7 +135,7 @@ class MessageFailureDetectorTest {
   }
 
   @Test
-  void reports_many_listeners_whose_messages_end_alike_once() {
+  void reports_listeners_with_the_same_failure_outcome_once() {
     String listeners =
         """
         import org.springframework.amqp.rabbit.annotation.RabbitListener;

@@ -21,7 +21,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_an_insert_for_each_delivery() {
+  void detects_an_insert_for_each_delivery() {
     assertThat(
             of(
                 """
@@ -35,7 +35,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_an_insert_whose_result_replaces_the_new_object() {
+  void detects_an_insert_whose_result_replaces_the_new_object() {
     assertThat(
             of(
                 """
@@ -53,7 +53,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void takes_any_question_to_a_store_before_an_insert_for_a_check() {
+  void any_store_query_before_an_insert_counts_as_a_duplicate_check() {
     assertThat(
             told(
                 """
@@ -74,7 +74,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void leaves_a_log_with_a_row_for_each_attempt() {
+  void ignores_a_log_with_a_row_for_each_attempt() {
     assertThat(
             told(
                 """
@@ -89,7 +89,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_a_check_for_a_second_delivery() {
+  void detects_a_duplicate_check() {
     assertThat(
             of(
                 """
@@ -105,7 +105,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void knows_the_key_that_mybatis_plus_numbers() {
+  void recognizes_ids_generated_by_mybatis_plus() {
     Traced shop =
         new Traced()
             .with("Orders", "@Mapper interface Orders extends BaseMapper<Order> {}\n")
@@ -129,7 +129,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void says_nothing_of_listeners_that_change_nothing() {
+  void ignores_listeners_that_change_nothing() {
     assertThat(of("@KafkaListener(topics = \"a\") void on(String text) { log(text); }\n"))
         .isEmpty();
   }
@@ -166,7 +166,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_an_amount_that_is_taken_off_again() {
+  void detects_an_amount_that_is_deducted_again() {
     String take =
         """
         @KafkaListener(topics = "a") void on(Order order) { if (order.getStatus() == NEW) { take(order); } }
@@ -188,7 +188,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_functions_that_a_stream_is_bound_to_and_rows_made_before() {
+  void detects_bound_stream_functions_that_insert_new_rows() {
     assertThat(
             accounts(
                 """
@@ -207,7 +207,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void leaves_entities_that_are_written_under_the_id_of_the_message() {
+  void ignores_entities_that_are_written_under_the_id_of_the_message() {
     assertThat(
             accounts(
                 """
@@ -217,7 +217,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_an_amount_that_is_taken_off_in_a_function() {
+  void detects_an_amount_deducted_in_a_function() {
     assertThat(
             accounts(
                 """
@@ -253,7 +253,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_a_statement_that_counts_each_delivery() {
+  void detects_a_statement_that_counts_each_delivery() {
     assertThat(counted("amount = amount - 1"))
         .containsExactly(
             "Listener.on: effect=writes Stocks, idempotent-by=nothing | Listener:4, Listener:4");
@@ -262,7 +262,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_a_row_under_an_id_that_is_another_one_each_time() {
+  void detects_a_row_with_a_new_id_on_each_delivery() {
     String save =
         """
         @KafkaListener(topics = "a") void on(String text, String key) {
@@ -286,7 +286,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_an_entity_that_stores_itself() {
+  void detects_an_entity_that_stores_itself() {
     assertThat(
             new Traced()
                 .with(
@@ -311,7 +311,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void knows_a_list_of_handled_messages_in_redis_or_in_a_table() {
+  void recognizes_processed_message_ids_in_redis_or_a_table() {
     assertThat(
             of(
                 """
@@ -338,7 +338,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void takes_the_only_function_of_a_stream_for_bound() {
+  void the_only_stream_function_is_assumed_to_be_bound() {
     String function =
         """
         @Configuration class Functions {
@@ -375,7 +375,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void tells_a_list_of_messages_from_a_row_that_is_made_where_it_is_missing() {
+  void distinguishes_a_deduplication_table_from_a_get_or_create_write() {
     String listener =
         """
         @Component class Listener {
@@ -397,7 +397,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void knows_that_what_was_found_or_has_another_state_ends_the_second_delivery() {
+  void an_existence_or_state_check_stops_the_second_delivery() {
     String listener =
         """
         @Component class Listener {
@@ -443,7 +443,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void takes_a_row_that_has_to_be_there_for_no_sign_of_a_second_delivery() {
+  void a_lookup_that_throws_on_a_missing_row_is_not_a_duplicate_check() {
     String found = "Listener.on: effect=writes Order, idempotent-by=%s | Listener:4, Listener:6";
 
     assertThat(of(event(".orElseThrow()"))).containsExactly(found.formatted("nothing"));
@@ -451,7 +451,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_a_process_that_each_delivery_begins() {
+  void detects_a_workflow_started_by_each_delivery() {
     String starter =
         """
         import io.camunda.zeebe.client.ZeebeClient;
@@ -476,7 +476,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void begins_at_interfaces_that_a_container_calls() {
+  void treats_listener_interfaces_as_entry_points() {
     String listener =
         """
         import %s.MessageListener;
@@ -503,7 +503,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void knows_that_a_second_delivery_does_not_find_what_the_first_took_out() {
+  void removing_the_input_after_processing_counts_as_a_duplicate_check() {
     String body =
         """
         Cache cache;
@@ -520,7 +520,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_a_key_that_each_delivery_makes() {
+  void detects_a_key_generated_on_each_delivery() {
     String listener =
         """
         import org.springframework.data.jpa.repository.JpaRepository;
@@ -553,7 +553,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_a_row_that_another_method_makes_of_the_message() {
+  void detects_a_row_that_another_method_builds_from_the_message() {
     String listener =
         """
         import org.springframework.data.jpa.repository.JpaRepository;
@@ -572,7 +572,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_an_amount_that_a_store_of_the_repository_writes() {
+  void detects_an_amount_written_through_a_custom_store_class() {
     String give =
         """
         AccountStore store;
@@ -598,7 +598,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void takes_a_method_that_asks_whether_a_row_exists_for_a_check() {
+  void an_existence_check_method_counts_as_a_duplicate_check() {
     String wallets =
         """
         @Entity class Wallet { @Id @GeneratedValue long id; }
@@ -617,7 +617,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void sees_a_number_that_a_chain_of_mybatis_plus_changes() {
+  void detects_a_number_that_a_chain_of_mybatis_plus_changes() {
     String stock =
         """
         import com.baomidou.mybatisplus.extension.service.impl.ServiceImpl;
@@ -633,7 +633,7 @@ class RedeliveryDetectorTest {
   }
 
   @Test
-  void follows_a_message_to_each_of_the_objects_that_a_container_gives() {
+  void follows_a_message_to_every_injected_bean() {
     Traced shop =
         new Traced()
             .with("Step", "interface Step { void on(Event one); }\n")

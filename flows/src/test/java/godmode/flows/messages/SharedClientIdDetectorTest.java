@@ -19,7 +19,7 @@ class SharedClientIdDetectorTest {
   }
 
   @Test
-  void tells_a_fixed_identity_from_one_of_each_copy() {
+  void distinguishes_a_fixed_client_id_from_a_per_instance_one() {
     assertThat(of("\"orders\"")).containsExactly("Config.set: identity=orders | Config:4");
     assertThat(of("\"orders-\" + host"))
         .containsExactly("Config.set: identity=one of its own | Config:4");
@@ -27,7 +27,7 @@ class SharedClientIdDetectorTest {
   }
 
   @Test
-  void leaves_other_settings() {
+  void ignores_other_settings() {
     assertThat(
             new Traced()
                 .with(

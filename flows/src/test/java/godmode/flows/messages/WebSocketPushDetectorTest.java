@@ -33,14 +33,14 @@ class WebSocketPushDetectorTest {
   }
 
   @Test
-  void follows_a_request_to_the_connections_of_one_process() {
+  void finds_a_request_that_pushes_to_the_connections_of_one_process() {
     assertThat(asked("@PostMapping(\"/pay\")", "").by(new WebSocketPushDetector()))
         .containsExactly(
             "Orders.tell: local-state-holder=Set<Orders> | Shop:5, Shop:5, Orders:8, Orders:4");
   }
 
   @Test
-  void leaves_what_a_broker_or_a_clock_has_every_process_write() {
+  void ignores_pushes_that_a_broker_or_schedule_triggers_on_every_process() {
     assertThat(asked("@KafkaListener(topics = \"paid\")", "").by(new WebSocketPushDetector()))
         .isEmpty();
     assertThat(asked("@Scheduled(fixedRate = 1)", "").by(new WebSocketPushDetector())).isEmpty();
@@ -51,7 +51,7 @@ class WebSocketPushDetectorTest {
   }
 
   @Test
-  void finds_a_conversation_that_others_cannot_hear() {
+  void finds_a_chat_limited_to_the_connections_of_one_process() {
     String chat =
         """
         import org.springframework.web.socket.WebSocketSession;
@@ -74,7 +74,7 @@ class WebSocketPushDetectorTest {
   }
 
   @Test
-  void knows_that_the_simple_broker_is_one_for_each_process() {
+  void the_simple_broker_is_local_to_each_process() {
     String broker =
         """
         @Configuration class Sockets {
@@ -102,7 +102,7 @@ class WebSocketPushDetectorTest {
   }
 
   @Test
-  void knows_frameworks_that_write_to_all_connections_of_a_process() {
+  void recognizes_frameworks_that_write_to_all_connections_of_a_process() {
     String chat =
         """
         import %s;
@@ -131,7 +131,7 @@ class WebSocketPushDetectorTest {
   }
 
   @Test
-  void knows_that_socket_io_reaches_the_rooms_of_its_process() {
+  void socket_io_reaches_the_rooms_of_its_process() {
     String chat =
         """
         import com.corundumstudio.socketio.*;

@@ -17,7 +17,7 @@ class LibrarySideEffectsTest {
   }
 
   @Test
-  void reads_each_file_that_speaks_to_a_library_it_knows() {
+  void reads_each_file_that_uses_a_known_library() {
     Set<String> types = new TreeSet<>(LibraryNames.of("locks.yaml").table("types").keySet());
     types.addAll(LibraryNames.of("listeners.yaml").all("interfaces"));
     LibraryNames.of("effects.yaml")
@@ -32,7 +32,7 @@ class LibrarySideEffectsTest {
   }
 
   @Test
-  void reads_each_file_with_a_listener_it_knows() {
+  void reads_each_file_with_a_known_listener() {
     assertThat(LibraryNames.of("listeners.yaml").all("methods"))
         .isNotEmpty()
         .allMatch(name -> isRead("class Plain { @" + name + " void on() {} }"));

@@ -11,7 +11,7 @@ class MethodMentionsTest {
   }
 
   @Test
-  void tells_calls_from_declarations() {
+  void distinguishes_calls_from_declarations() {
     assertThat(of("void pay(Order o) {}")).isEqualTo("declares ");
     assertThat(of("List<Bill> pay() {}")).isEqualTo("declares ");
     assertThat(of("return pay(o);")).isEqualTo("calls ");
@@ -22,7 +22,7 @@ class MethodMentionsTest {
   }
 
   @Test
-  void tells_comments_from_addresses_and_patterns() {
+  void distinguishes_comments_from_urls_and_patterns() {
     assertThat(of("// shop.pay(o);")).isEmpty();
     assertThat(of("a(); /* b();\n shop.pay(o); */")).isEmpty();
     assertThat(of("/** May pay twice. */ void a() {}")).isEmpty();

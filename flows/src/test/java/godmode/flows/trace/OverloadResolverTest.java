@@ -38,7 +38,7 @@ class OverloadResolverTest {
   }
 
   @Test
-  void a_call_runs_the_one_that_takes_what_it_gives() {
+  void selects_the_overload_by_argument_type() {
     assertThat(changedBy("User")).isEqualTo("Store.users");
     assertThat(changedBy("Role")).isEqualTo("Store.roles");
     assertThat(changedBy("String")).isEqualTo("Store.notes");

@@ -50,7 +50,7 @@ class TypeNameResolverTest {
   }
 
   @Test
-  void a_name_that_means_two_types_keeps_both_apart() {
+  void distinguishes_two_types_with_the_same_simple_name() {
     String twoOfOneName =
         """
         import org.springframework.web.client.RestTemplate;
@@ -68,7 +68,7 @@ class TypeNameResolverTest {
   }
 
   @Test
-  void all_types_of_a_package_may_be_imported() {
+  void resolves_wildcard_imports() {
     assertThat(
             calls(
                 service(
@@ -83,7 +83,7 @@ class TypeNameResolverTest {
   }
 
   @Test
-  void a_type_inside_another_is_told_from_its_namesake() {
+  void distinguishes_a_nested_type_from_another_type_of_the_same_name() {
     Traced files =
         new Traced()
             .with(
@@ -110,7 +110,7 @@ class TypeNameResolverTest {
   }
 
   @Test
-  void a_method_may_be_imported_or_belong_to_the_type_around() {
+  void resolves_statically_imported_methods_and_methods_of_the_enclosing_type() {
     String bank =
         """
         import org.springframework.web.client.RestTemplate;
@@ -162,7 +162,7 @@ class TypeNameResolverTest {
   }
 
   @Test
-  void a_module_means_its_own_type_also_where_that_is_not_read() {
+  void a_module_prefers_its_own_type_even_if_that_file_is_not_parsed() {
     String orders =
         "@Service class Orders { Bank bank; @Transactional void place() { bank.pay(); } }";
     Traced files =

@@ -36,14 +36,14 @@ class UncalledMethodsTest {
   }
 
   @Test
-  void leaves_what_is_left_over_of_a_class_that_others_use() {
+  void ignores_uncalled_methods_of_a_used_class() {
     assertThat(found(shop("shop.list(); shop.pay();", "", ""))).containsExactly("Shop.pay");
     assertThat(found(shop("shop.list();", "", ""))).isEmpty();
     assertThat(found(shop("shop.list(); /* shop.pay(); */", "", ""))).isEmpty();
   }
 
   @Test
-  void leaves_a_private_method_whose_name_only_a_library_has_called() {
+  void ignores_a_private_method_whose_name_appears_only_in_a_library_call() {
     String ask = "private void %s { http.postForObject(\"http://bank\", null, Bill.class); }\n%s";
     String asked = "@Transactional void post%s() { %s }";
     assertThat(found(shop("", "", ask.formatted("postForObject(Bill b)", "")))).hasSize(1);
@@ -52,7 +52,7 @@ class UncalledMethodsTest {
   }
 
   @Test
-  void keeps_what_a_class_has_that_nothing_uses_yet() {
+  void keeps_the_methods_of_a_class_that_is_not_used_yet() {
     assertThat(found(shop("", "", ""))).containsExactly("Shop.pay");
   }
 
@@ -82,7 +82,7 @@ class UncalledMethodsTest {
   }
 
   @Test
-  void leaves_it_to_a_library_to_call_what_a_class_implements_of_one() {
+  void keeps_methods_that_implement_a_library_interface() {
     assertThat(found(shop("shop.list();", "implements Payments", "@Override")))
         .containsExactly("Shop.pay");
     assertThat(
@@ -93,7 +93,7 @@ class UncalledMethodsTest {
   }
 
   @Test
-  void leaves_the_methods_of_a_library_to_its_users() {
+  void keeps_the_methods_of_a_published_library() {
     String library =
         """
         <project>%s<artifactId>shop</artifactId></project>

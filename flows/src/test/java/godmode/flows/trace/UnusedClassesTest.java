@@ -37,12 +37,12 @@ class UnusedClassesTest {
   }
 
   @Test
-  void knows_a_class_that_no_source_names() {
+  void finds_a_class_that_no_source_references() {
     assertThat(ofBank("")).hasValue("nothing");
   }
 
   @Test
-  void knows_a_class_that_only_tests_name() {
+  void finds_a_class_that_only_tests_reference() {
     source(
         "test/java/shop/bank/BankTest",
         "package shop.bank;\nclass BankTest { Bank bank = new Bank(); }\n");
@@ -50,7 +50,7 @@ class UnusedClassesTest {
   }
 
   @Test
-  void takes_a_class_for_used_that_another_names_and_one_that_a_framework_finds() {
+  void a_class_is_used_if_it_is_referenced_or_a_framework_may_find_it() {
     assertThat(ofBank("@Weekly ")).isEmpty();
     source(
         "main/java/shop/Shop",
@@ -59,7 +59,7 @@ class UnusedClassesTest {
   }
 
   @Test
-  void knows_a_bean_that_nobody_asks_for() {
+  void finds_a_bean_that_is_never_injected() {
     source("main/java/shop/Web", "package shop;\n@SpringBootApplication class Web {}\n");
     assertThat(ofBank("@Component ")).hasValue("nothing");
     assertThat(ofBank("@Component(\"money\") ")).isEmpty();
@@ -72,7 +72,7 @@ class UnusedClassesTest {
   }
 
   @Test
-  void takes_a_bean_for_used_that_an_application_finds_or_names() {
+  void a_bean_is_used_if_an_application_scans_or_references_it() {
     source("main/java/shop/Web", "package shop;\n@SpringBootApplication class Web {}\n");
     assertThat(ofBank("@Configuration ")).isEmpty();
     source(
@@ -82,7 +82,7 @@ class UnusedClassesTest {
   }
 
   @Test
-  void knows_a_listener_that_no_container_has() {
+  void finds_a_listener_that_is_not_a_bean() {
     String imported = "import org.springframework.scheduling.annotation.Scheduled;\n";
     String pay = "class Pay { @Scheduled(fixedRate = 1) void all() {} }\n";
     assertThat(ofBank(imported + pay)).hasValue("nothing");
@@ -92,7 +92,7 @@ class UnusedClassesTest {
   }
 
   @Test
-  void takes_a_bean_for_used_that_a_program_asks_for() {
+  void a_bean_is_used_if_a_program_looks_it_up() {
     source(
         "main/java/shop/Main",
         """

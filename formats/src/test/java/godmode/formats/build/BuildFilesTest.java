@@ -96,7 +96,7 @@ class BuildFilesTest {
   }
 
   @Test
-  void fetches_no_entity_and_expands_none() {
+  void neither_fetches_nor_expands_xml_entities() {
     snapshot.with(
         "pom.xml",
         """
@@ -108,7 +108,7 @@ class BuildFilesTest {
   }
 
   @Test
-  void ends_with_parents_that_are_their_own_descendants() {
+  void terminates_on_cyclic_parents() {
     snapshot
         .with(
             "a/pom.xml",

@@ -101,7 +101,7 @@ class GradleProjectsTest {
   }
 
   @Test
-  void inherits_projects_from_blocks_for_many_and_for_one() {
+  void applies_project_dependencies_from_subprojects_and_project_blocks() {
     snapshot
         .with("settings.gradle", "include 'app', 'common', 'extra'\n")
         .with(
@@ -140,7 +140,7 @@ class GradleProjectsTest {
   }
 
   @Test
-  void reads_scripts_that_are_called_as_their_projects() {
+  void reads_build_scripts_named_after_their_projects() {
     snapshot
         .with(
             "settings.gradle",

@@ -37,7 +37,7 @@ class OrphanModuleFilterTest {
   }
 
   @Test
-  void leaves_out_a_module_that_nobody_lists_and_whose_parent_is_gone() {
+  void skips_an_unlisted_module_whose_parent_is_gone() {
     assertThat(with("bills", module("shop", "bill-parent", ""))).isEmpty();
   }
 
@@ -47,7 +47,7 @@ class OrphanModuleFilterTest {
   }
 
   @Test
-  void keeps_projects_of_their_own() {
+  void keeps_independent_projects() {
     List<String> both = List.of("old/bills/pom.xml", "old/bills/src/main/java/Bills.java");
     assertThat(with("bills", module("org.springframework.boot", "spring-boot-parent", "")))
         .isEqualTo(both);

@@ -11,7 +11,7 @@ final class ComposeFilesTest {
   private static final String KAFKA = "services: {kafka: {image: kafka}}";
 
   @Test
-  void takes_the_first_of_the_names_that_compose_looks_for() {
+  void uses_the_first_default_compose_file_name() {
     assertThat(
             projects(
                 new MemorySnapshot()
@@ -25,7 +25,7 @@ final class ComposeFilesTest {
   }
 
   @Test
-  void merges_the_override_file_by_itself() {
+  void merges_the_override_file_automatically() {
     assertThat(
             projects(
                 new MemorySnapshot()
@@ -177,7 +177,7 @@ final class ComposeFilesTest {
   }
 
   @Test
-  void ignores_extensions_and_files_that_are_no_compose_files() {
+  void ignores_extensions_and_files_that_are_not_compose_files() {
     assertThat(
             projects(
                 new MemorySnapshot()
@@ -202,7 +202,7 @@ final class ComposeFilesTest {
   }
 
   @Test
-  void joins_included_projects_which_are_then_none_of_their_own() {
+  void included_projects_are_merged_and_not_listed_separately() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(

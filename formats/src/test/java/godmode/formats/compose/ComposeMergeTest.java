@@ -63,7 +63,7 @@ final class ComposeMergeTest {
   }
 
   @Test
-  void keeps_the_place_that_set_each_value() {
+  void keeps_the_source_location_of_each_value() {
     ComposeService service =
         only(
             twoFiles(
@@ -151,7 +151,7 @@ final class ComposeMergeTest {
   }
 
   @Test
-  void puts_the_environment_over_its_files_and_never_invents_passed_on_values() {
+  void environment_overrides_env_files_and_pass_through_values_stay_unknown() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(

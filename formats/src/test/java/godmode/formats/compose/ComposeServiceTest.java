@@ -35,7 +35,7 @@ final class ComposeServiceTest {
   }
 
   @Test
-  void of_two_mounts_with_one_target_the_later_counts() {
+  void the_later_of_two_mounts_with_the_same_target_wins() {
     assertThat(service("{volumes: [./a:/data/, ./b:/b, 'cache:/data']}").volumes())
         .extracting(ComposeMount::source)
         .containsExactly("cache", "./b");
@@ -59,7 +59,7 @@ final class ComposeServiceTest {
   }
 
   @Test
-  void keeps_both_numbers_of_containers_where_they_differ() {
+  void keeps_both_replica_counts_if_they_differ() {
     assertThat(service("{image: a, scale: 2, deploy: {replicas: 3}}").replicas())
         .hasToString("[2, 3]");
     assertThat(service("{image: a, deploy: {replicas: '${N}'}}").replicas())
@@ -127,7 +127,7 @@ final class ComposeServiceTest {
   }
 
   @Test
-  void tells_what_is_written_where_a_variable_is_unknown() {
+  void keeps_the_written_text_if_a_variable_is_unresolved() {
     ComposeService service = service("{image: '${REGISTRY}/kafka:3'}");
 
     assertThat(service.image().orElseThrow().isUnresolved()).isTrue();

@@ -110,7 +110,7 @@ final class DockerfileReaderTest {
   }
 
   @Test
-  void takes_back_what_a_later_instruction_takes_back() {
+  void later_instructions_reset_earlier_ones() {
     Dockerfile file =
         read(
             """
@@ -131,7 +131,7 @@ final class DockerfileReaderTest {
   }
 
   @Test
-  void says_what_is_wrong_with_a_file_without_a_stage() {
+  void reports_a_file_without_a_stage() {
     assertThat(read("EXPOSE 80\n").problems())
         .hasToString(
             "[web/Dockerfile:1: EXPOSE before FROM was skipped; start with FROM, web/Dockerfile:1:"

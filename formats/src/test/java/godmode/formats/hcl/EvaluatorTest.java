@@ -141,7 +141,7 @@ class EvaluatorTest {
   }
 
   @Test
-  void an_explosion_of_work_ends_at_the_budget() {
+  void excessive_evaluation_stops_at_the_budget() {
     for (String text :
         List.of(
             "[for a in range(999) : [for b in range(999) : 1]]",

@@ -23,7 +23,7 @@ class HclParserTest {
   }
 
   @Test
-  void a_syntax_error_costs_only_its_block_and_is_reported_without_the_text() {
+  void a_syntax_error_skips_only_its_block_and_is_reported_without_the_text() {
     Body body =
         parse("a \"x\" {}\nb {\n  password = \"hunter2\n}\n/* c {} */ // d {}\ne y { f = 1 }");
 

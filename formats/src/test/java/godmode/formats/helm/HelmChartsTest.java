@@ -99,7 +99,7 @@ final class HelmChartsTest {
         "{{ .Values.m }}{{ .Values.l }} ~ map[k:v][a b]",
         "{{ mustToJson (dict \"a\" \"<b>\") | squote }} ~ \"{\"a\":\"\\u003cb\\u003e\"}\"",
       })
-  void computes_what_the_chart_says(String expression, String expected) {
+  void evaluates_template_expressions(String expression, String expected) {
     assertThat(value(expression)).isEqualTo("default {v: " + expected + "}");
   }
 
@@ -115,7 +115,7 @@ final class HelmChartsTest {
         "{{ if genCA 1 }}a{{ else }}b{{ end }} ~ function genCA has no value in the repository",
         "{{ include \"nowhere\" . }} ~ template nowhere is not in the chart",
       })
-  void never_guesses_what_it_cannot_know(String expression, String reason) {
+  void never_guesses_unknown_values(String expression, String reason) {
     assertThat(value(expression)).isEqualTo("default {v: <unresolved: " + reason + ">}");
     assertThat(problems(chart("{}", "v: " + expression)))
         .containsExactly("shop/templates/a.yaml:1: Helm expression with no value: " + reason);
@@ -123,7 +123,8 @@ final class HelmChartsTest {
 
   @ParameterizedTest
   @CsvSource({"randAlphaNum 10 | upper, randAlphaNum", "now | date \"2006\", now"})
-  void chance_and_time_are_unknown_and_nobody_misses_them(String expression, String function) {
+  void random_and_time_functions_are_unknown_without_a_reported_problem(
+      String expression, String function) {
     assertThat(value("{{ " + expression + " }}"))
         .isEqualTo(
             "default {v: <unresolved: function " + function + " has no value in the repository>}");
@@ -151,7 +152,7 @@ final class HelmChartsTest {
   }
 
   @Test
-  void every_value_stands_in_the_line_of_the_template() {
+  void every_value_has_the_line_of_its_template() {
     MemorySnapshot snapshot =
         chart(
                 "{copies: 3, labels: {a: b, c: d}}",
@@ -181,7 +182,7 @@ final class HelmChartsTest {
   }
 
   @Test
-  void each_values_file_is_a_world_of_its_own() {
+  void each_values_file_is_a_separate_environment() {
     assertThat(
             documents(
                 chart("{n: 1, keep: x}", "a: '{{ .Values.n }}{{ .Values.keep }}'")
@@ -212,7 +213,7 @@ final class HelmChartsTest {
   }
 
   @Test
-  void what_stands_under_an_unknown_condition_is_not_known() {
+  void content_under_an_unknown_condition_is_unknown() {
     MemorySnapshot snapshot =
         chart(
             "{}",
@@ -258,7 +259,7 @@ final class HelmChartsTest {
   }
 
   @Test
-  void charts_in_charts_see_their_own_values_and_the_global_ones() {
+  void subcharts_see_their_own_and_the_global_values() {
     assertThat(
             documents(
                 chart(
@@ -287,7 +288,7 @@ final class HelmChartsTest {
   }
 
   @Test
-  void one_chart_under_two_aliases_is_two_that_are_called_so() {
+  void a_chart_with_two_aliases_is_rendered_once_under_each_alias() {
     assertThat(
             documents(
                 chart("{orders: {n: 2}, stock: {n: 3}}", "")
@@ -305,7 +306,7 @@ final class HelmChartsTest {
   }
 
   @Test
-  void a_chart_imports_values_of_a_chart_in_it_where_it_has_none() {
+  void imported_subchart_values_fill_in_missing_values() {
     assertThat(
             documents(
                 chart("own: 1", "a: '{{ .Values.own }}{{ .Values.more }}{{ .Values.port.http }}'")
@@ -410,7 +411,7 @@ final class HelmChartsTest {
   }
 
   @Test
-  void files_of_the_chart_can_be_written_and_none_outside_of_it() {
+  void templates_can_include_chart_files_but_no_outside_files() {
     assertThat(
             documents(
                 chart(
@@ -428,7 +429,7 @@ final class HelmChartsTest {
   }
 
   @Test
-  void files_that_a_pattern_picks_can_be_gone_through() {
+  void templates_can_iterate_over_a_file_glob() {
     assertThat(
             documents(
                 chart(
@@ -448,7 +449,7 @@ final class HelmChartsTest {
   }
 
   @Test
-  void a_template_that_cannot_be_read_is_named_with_its_line_and_the_others_go_on() {
+  void an_unreadable_template_is_reported_with_its_line_and_the_others_render() {
     MemorySnapshot snapshot =
         chart("{}", "a: 1\n{{ if }}\n")
             .with("shop/templates/b.yaml", "b: 2\n{{ range .Values }}\n")
@@ -462,7 +463,7 @@ final class HelmChartsTest {
   }
 
   @Test
-  void templates_that_never_end_do() {
+  void endless_templates_are_stopped() {
     MemorySnapshot snapshot =
         chart("{}", "{{ include \"a\" . }}")
             .with("shop/templates/_h.tpl", "{{ define \"a\" }}{{ include \"a\" . }}{{ end }}")
@@ -479,7 +480,7 @@ final class HelmChartsTest {
   }
 
   @Test
-  void no_expression_of_any_shape_makes_it_throw() {
+  void no_malformed_expression_throws() {
     String[] pieces = {
       "{{",
       "}}",
@@ -525,7 +526,7 @@ final class HelmChartsTest {
   }
 
   @Test
-  void what_lies_among_the_tests_and_is_no_hook_is_installed() {
+  void a_template_in_the_tests_folder_is_installed_unless_it_is_a_hook() {
     MemorySnapshot snapshot =
         chart("{}", "")
             .with("shop/templates/tests/data.yaml", "kind: ConfigMap")

@@ -56,7 +56,7 @@ class PartlyUnknownValuesTest {
   }
 
   @Test
-  void helmfile_takes_an_unset_variable_for_empty_and_a_quoted_one_for_text() {
+  void helmfile_treats_an_unset_variable_as_empty_and_a_quoted_one_as_text() {
     String template =
         """
         {{ if env "LARGE" }}

@@ -221,7 +221,7 @@ class ValueOriginsTest {
   }
 
   @Test
-  void the_file_that_wins_is_the_origin_in_subcharts_and_environments() {
+  void the_overriding_file_is_the_origin_in_subcharts_and_environments() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("Chart.yaml", "{apiVersion: v2, name: shop, version: 1.0.0}")

@@ -67,7 +67,7 @@ class KubernetesReaderTest {
   }
 
   @Test
-  void passes_over_what_has_no_kind_or_no_name() {
+  void skips_documents_without_a_kind_or_a_name() {
     assertThat(
             read(
                 new MemorySnapshot()
@@ -79,7 +79,7 @@ class KubernetesReaderTest {
   }
 
   @Test
-  void names_the_world_after_known_words_only() {
+  void derives_environment_names_only_from_known_words() {
     assertThat(
             read(
                 new MemorySnapshot()
@@ -117,7 +117,7 @@ class KubernetesReaderTest {
   }
 
   @Test
-  void reads_what_charts_render_to_in_the_world_of_their_values() {
+  void reads_rendered_charts_in_the_environment_of_their_values_file() {
     assertThat(
             read(
                 new MemorySnapshot()
@@ -208,7 +208,7 @@ class KubernetesReaderTest {
   }
 
   @Test
-  void a_base_stands_for_itself_where_its_overlays_are_no_stages() {
+  void a_base_is_its_own_deployment_if_its_overlays_are_not_stages() {
     assertThat(
             read(
                 new MemorySnapshot()
@@ -219,7 +219,7 @@ class KubernetesReaderTest {
   }
 
   @Test
-  void overlays_of_one_base_in_one_world_are_alternatives() {
+  void overlays_of_one_base_in_one_environment_are_alternatives() {
     assertThat(
             read(
                 new MemorySnapshot()
@@ -231,7 +231,7 @@ class KubernetesReaderTest {
   }
 
   @Test
-  void a_base_taken_in_twice_under_two_prefixes_is_two_systems_beside_each_other() {
+  void a_base_included_under_two_prefixes_yields_both_sets_of_objects() {
     assertThat(
             read(
                 new MemorySnapshot()
@@ -244,7 +244,7 @@ class KubernetesReaderTest {
   }
 
   @Test
-  void takes_a_sibling_folder_with_a_suffix_for_a_world_of_its_own() {
+  void a_sibling_folder_with_a_suffix_is_a_separate_environment() {
     assertThat(
             read(
                 new MemorySnapshot()
@@ -264,7 +264,7 @@ class KubernetesReaderTest {
   }
 
   @Test
-  void takes_files_that_define_the_whole_system_for_alternatives() {
+  void files_that_each_define_the_whole_system_are_alternatives() {
     assertThat(
             read(
                 new MemorySnapshot()
@@ -282,7 +282,7 @@ class KubernetesReaderTest {
   }
 
   @Test
-  void reads_an_object_that_stands_twice_in_a_folder_once() {
+  void a_duplicate_object_in_a_folder_is_read_once() {
     assertThat(
             read(
                 new MemorySnapshot()

@@ -65,7 +65,7 @@ class OpenShiftTemplatesTest {
   }
 
   @Test
-  void each_command_is_an_instance_and_the_defaults_are_none() {
+  void each_command_is_an_instance_and_the_defaults_alone_are_not() {
     MemorySnapshot snapshot =
         withDefaults()
             .with("openshift/prod.env", "SIZE=3\nAPP=ignored\n")

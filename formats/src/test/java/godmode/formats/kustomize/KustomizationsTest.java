@@ -118,7 +118,7 @@ final class KustomizationsTest {
   }
 
   @Test
-  void facts_stand_in_the_line_of_the_base_or_of_the_patch_that_set_them() {
+  void facts_have_the_line_of_the_base_or_patch_that_set_them() {
     Kustomizations all =
         build(
             overlay(
@@ -190,7 +190,7 @@ final class KustomizationsTest {
   }
 
   @Test
-  void components_change_what_stands_before_them() {
+  void components_patch_the_resources_before_them() {
     assertThat(
             objects(
                 overlay("components: [../cache]\n")
@@ -233,7 +233,7 @@ final class KustomizationsTest {
   }
 
   @Test
-  void what_lies_elsewhere_is_unread_with_the_reason() {
+  void external_resources_are_reported_as_unread_with_the_reason() {
     assertThat(
             problems(
                 overlay(
@@ -278,7 +278,7 @@ final class KustomizationsTest {
   }
 
   @Test
-  void a_cycle_of_bases_ends() {
+  void terminates_on_cyclic_bases() {
     assertThat(
             problems(
                 new MemorySnapshot()
@@ -290,7 +290,7 @@ final class KustomizationsTest {
   }
 
   @Test
-  void transformers_that_only_label_are_no_loss_and_their_files_no_manifests() {
+  void label_transformers_are_not_reported_and_their_files_are_not_manifests() {
     MemorySnapshot snapshot =
         overlay("transformers: [labels.yaml]\n")
             .with("over/labels.yaml", "{kind: LabelTransformer, metadata: {name: l}}\n");
@@ -386,7 +386,7 @@ final class KustomizationsTest {
   }
 
   @Test
-  void common_labels_give_a_selector_to_what_needs_one() {
+  void common_labels_create_a_missing_selector() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("over/kustomization.yaml", "resources: [a.yaml]\ncommonLabels: {app: a}\n")
@@ -403,7 +403,7 @@ final class KustomizationsTest {
   }
 
   @Test
-  void quotes_around_a_literal_are_no_part_of_it_and_those_in_a_file_are() {
+  void quotes_are_stripped_from_literals_but_kept_in_files() {
     assertThat(
             objects(
                     overlay(
@@ -419,7 +419,7 @@ final class KustomizationsTest {
   }
 
   @Test
-  void what_an_overlay_takes_in_is_built_wherever_it_lies() {
+  void resources_of_an_overlay_are_built_even_in_excluded_folders() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("over/kustomization.yaml", "resources: [../third-party/db]\n")
@@ -448,7 +448,7 @@ final class KustomizationsTest {
   }
 
   @Test
-  void a_binary_file_of_a_generator_is_no_entry_of_data() {
+  void a_binary_generator_file_is_not_a_data_entry() {
     MemorySnapshot snapshot =
         overlay("configMapGenerator: [{name: page, files: [logo.png, title.txt]}]\n")
             .with("over/logo.png", new byte[] {0, 1})

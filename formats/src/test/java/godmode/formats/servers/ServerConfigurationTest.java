@@ -107,7 +107,7 @@ class ServerConfigurationTest {
   }
 
   @Test
-  void logback_sends_by_appenders_that_are_made_for_it() {
+  void reads_the_destinations_of_logback_network_appenders() {
     assertThat(
             LogbackConfiguration.read(
                 file(

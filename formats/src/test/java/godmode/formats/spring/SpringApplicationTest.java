@@ -47,7 +47,7 @@ class SpringApplicationTest {
   }
 
   @Test
-  void a_key_may_end_with_a_bracket_that_nothing_opens() {
+  void accepts_a_key_with_an_unmatched_closing_bracket() {
     snapshot.with(RESOURCES + "application.properties", "hosts0]=a\n");
 
     assertThat(read()).hasSize(1);
@@ -172,7 +172,7 @@ class SpringApplicationTest {
   }
 
   @Test
-  void leaves_a_value_unresolved_whose_placeholders_bring_in_too_much() {
+  void a_value_whose_placeholders_expand_too_far_is_unresolved() {
     snapshot.with(
         RESOURCES + "application.properties", "a=" + "x".repeat(300) + "\nb=" + "${a}".repeat(300));
 
@@ -200,7 +200,7 @@ class SpringApplicationTest {
   }
 
   @Test
-  void reads_no_resources_of_tests() {
+  void ignores_test_resources() {
     snapshot.with("src/test/resources/application.yml", "a: 1\n");
 
     assertThat(read()).isEmpty();
@@ -244,7 +244,7 @@ class SpringApplicationTest {
   }
 
   @Test
-  void serves_from_the_standard_folders_and_keeps_its_own_file_there_to_itself() {
+  void a_config_server_serves_the_standard_folders_but_not_its_own_configuration() {
     snapshot
         .with("config/src/main/resources/application.yml", "spring.profiles.active: native\nx: 1\n")
         .with("config/src/main/resources/config/orders.yml", "a: 1\n")
@@ -305,7 +305,7 @@ class SpringApplicationTest {
   }
 
   @Test
-  void takes_in_what_a_file_imports_over_itself_and_only_where_the_file_counts() {
+  void imports_override_the_importing_file_only_in_its_active_profiles() {
     snapshot
         .with(
             RESOURCES + "application.yml",
@@ -327,7 +327,7 @@ class SpringApplicationTest {
   }
 
   @Test
-  void knows_what_maven_writes_into_a_file() {
+  void applies_maven_resource_filtering() {
     String module = RESOURCES.substring(0, RESOURCES.indexOf("src/"));
     snapshot
         .with(

@@ -46,7 +46,7 @@ class InstalledModulesTest {
   }
 
   @Test
-  void an_installed_module_is_read_and_all_places_are_in_the_users_files() {
+  void an_installed_module_is_read_and_all_locations_are_in_the_users_files() {
     ReadRepository read = calling("acme/db/aws", "~> 2.1");
 
     assertThat(read.resources())

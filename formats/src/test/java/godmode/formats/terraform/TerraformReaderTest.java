@@ -74,7 +74,7 @@ class TerraformReaderTest {
   }
 
   @Test
-  void a_value_keeps_the_range_where_it_is_written_through_locals_and_modules() {
+  void a_value_keeps_its_source_range_through_locals_and_modules() {
     List<Stack> stacks =
         read(
             "main.tf",

@@ -15,7 +15,7 @@ class TerragruntTest {
   }
 
   @Test
-  void each_unit_is_a_deployment_and_its_module_is_none() {
+  void each_unit_is_a_deployment_and_its_module_is_not() {
     ReadRepository read =
         ReadRepository.of(
             module("parts/db", "n", "zones")
@@ -232,7 +232,7 @@ class TerragruntTest {
   }
 
   @Test
-  void files_that_read_or_include_themselves_end() {
+  void terminates_on_files_that_read_or_include_themselves() {
     assertThat(
             unit("""
                 include { path = "terragrunt.hcl2" }

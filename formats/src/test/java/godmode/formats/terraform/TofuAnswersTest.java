@@ -26,7 +26,7 @@ class TofuAnswersTest {
   }
 
   @Test
-  void a_value_is_that_of_opentofu_or_unknown() throws IOException {
+  void each_value_matches_opentofu_or_is_unknown() throws IOException {
     List<Case> cases = cases();
 
     assertThat(cases).hasSizeGreaterThan(400).filteredOn(one -> !agrees(one)).isEmpty();

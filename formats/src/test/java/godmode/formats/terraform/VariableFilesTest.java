@@ -13,7 +13,7 @@ class VariableFilesTest {
       module("infra/orders", "n") + module("infra/users", "n") + "--- config/prod.tfvars\nn = 3\n";
 
   @Test
-  void a_file_goes_to_the_root_that_it_is_named_for_past_a_folder_of_declarations() {
+  void a_variable_file_is_matched_to_its_root_by_name_despite_nearby_declarations() {
     ReadRepository read =
         ReadRepository.of(
             module("roots/search", "n", "zones")

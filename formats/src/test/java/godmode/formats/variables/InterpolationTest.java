@@ -76,7 +76,7 @@ final class InterpolationTest {
         "${a.b}|'${…}' holds no valid variable name; write a literal $ as $$",
         "${A|a '${' has no closing brace; write a literal $ as $$",
       })
-  void never_invents_a_value_and_says_which_variable_lacks_one(String written, String reason) {
+  void a_variable_without_a_value_is_reported_and_never_guessed(String written, String reason) {
     ConfigNode value = interpolate(written);
 
     assertThat(value.isUnresolved()).isTrue();
@@ -85,7 +85,7 @@ final class InterpolationTest {
   }
 
   @Test
-  void keeps_the_place_of_the_variable_where_the_text_is_nothing_else() {
+  void a_text_that_is_only_a_variable_has_the_location_of_that_variable() {
     assertThat(interpolate("${B}").place()).isEqualTo(new SourceLocation(".env", 3, 12));
     assertThat(interpolate("${B:-x}").place()).isEqualTo(new SourceLocation(".env", 3, 12));
     assertThat(interpolate("${NONE:-x}").place())
@@ -101,7 +101,7 @@ final class InterpolationTest {
   }
 
   @Test
-  void stops_values_that_double_each_other() {
+  void stops_exponentially_expanding_values() {
     StringBuilder bomb = new StringBuilder("V0=aaaaaaaaaa\n");
     for (int i = 1; i < 40; i++) {
       bomb.append("V%d=${V%d}${V%d}\n".formatted(i, i - 1, i - 1));
@@ -112,7 +112,7 @@ final class InterpolationTest {
   }
 
   @Test
-  void stops_defaults_in_defaults() {
+  void stops_deeply_nested_defaults() {
     assertThat(interpolate("${X:-".repeat(10_000) + "}".repeat(10_000)).reason())
         .isEqualTo("variables are nested deeper than 20 levels");
   }

@@ -58,7 +58,7 @@ final class YamlReaderTest {
   }
 
   @Test
-  void answers_every_question_of_every_kind() {
+  void accessors_return_empty_for_the_wrong_node_kind() {
     ConfigNode list = root("[1]");
 
     assertThat(list.at("a")).isEmpty();
@@ -71,7 +71,7 @@ final class YamlReaderTest {
   }
 
   @Test
-  void resolves_aliases_to_the_place_that_set_the_value() {
+  void an_alias_has_the_location_of_the_anchored_value() {
     ConfigNode root =
         root(
             """
@@ -112,7 +112,7 @@ final class YamlReaderTest {
   }
 
   @Test
-  void lets_the_last_of_two_keys_win_and_says_so() {
+  void the_last_duplicate_key_wins_and_is_reported() {
     YamlFile file = read("a: 1\nb: 2\na: 3\n");
 
     assertThat(file.roots()).hasToString("[{a: 3, b: 2}]");
@@ -194,7 +194,7 @@ final class YamlReaderTest {
   }
 
   @Test
-  void names_what_copying_from_a_web_page_leaves_behind() {
+  void reports_non_breaking_spaces_and_code_fences() {
     assertThat(read("a:\u00A01\nb: 2").problems())
         .singleElement()
         .asString()
@@ -206,7 +206,7 @@ final class YamlReaderTest {
   }
 
   @Test
-  void refuses_an_alias_bomb_in_a_moment() {
+  void rejects_an_alias_bomb_quickly() {
     String bomb =
         "l0: &l0 [lol, lol, lol, lol, lol, lol, lol, lol, lol, lol]\n"
             + IntStream.rangeClosed(1, 12)
@@ -247,7 +247,7 @@ final class YamlReaderTest {
   }
 
   @Test
-  void refuses_an_alias_of_what_contains_it_or_does_not_exist() {
+  void rejects_recursive_and_undefined_aliases() {
     assertThat(read("&a [*a]").problems().stream().map(Object::toString))
         .containsExactly(
             "f.yml:1: not valid YAML: an alias has no anchor before it; define the anchor, or quote a value that starts with *");
@@ -279,7 +279,7 @@ final class YamlReaderTest {
   }
 
   @Test
-  void tells_templates_from_values_with_braces() {
+  void distinguishes_templates_from_values_with_braces() {
     assertThat(YamlReader.looksTemplated("replicas: {{ .Values.replicas }}")).isTrue();
     assertThat(YamlReader.looksTemplated("{{- if .Values.x }}\na: 1\n{{- end }}")).isTrue();
     assertThat(YamlReader.looksTemplated("name: {{ include \"x\" . }}")).isTrue();
@@ -289,7 +289,7 @@ final class YamlReaderTest {
   }
 
   @Test
-  void leaves_out_keys_that_are_no_text_and_says_so() {
+  void skips_and_reports_keys_that_are_not_strings() {
     YamlFile file = read("? [a, b]\n: 1\nc: 2\n");
 
     assertThat(file.roots()).hasToString("[{c: 2}]");

@@ -67,7 +67,7 @@ class WrittenFactsTest {
   }
 
   @Test
-  void a_comment_a_string_and_a_part_of_a_product_are_no_sizes() {
+  void comments_strings_and_factors_of_a_product_are_not_pool_sizes() {
     assertThat(facts("db.js", "// new Pool({max: 40})\nlog('new Pool({max: 40})')")).isEmpty();
     assertThat(facts("db.js", "new Pool({max: 4 * cores})")).isEmpty();
   }
@@ -129,7 +129,7 @@ class WrittenFactsTest {
   }
 
   @Test
-  void only_a_file_with_the_words_of_a_fact_is_parsed_and_listed_if_that_fails() {
+  void a_file_is_parsed_only_if_it_has_the_keywords_and_is_listed_if_parsing_fails() {
     assertThat(evidence(new ProcessFactsDetector(), "a.js", "}}} ((")).isEmpty();
     assertThat(evidence(new ProcessFactsDetector(), "a.js", "}}} new Pool({max: (("))
         .extracting(Evidence::claim)

@@ -28,7 +28,7 @@ class ConsistencyModelTest {
   }
 
   @Test
-  void two_decisions_make_the_class() {
+  void two_decisions_determine_the_pacelc_class() {
     List<String> classes = new ArrayList<>();
     for (String side : List.of("refuse", "serve")) {
       for (String normally : List.of("consistency", "latency")) {
@@ -39,12 +39,12 @@ class ConsistencyModelTest {
   }
 
   @Test
-  void reads_of_the_latest_write_put_consistency_first() {
+  void latest_reads_imply_consistency_over_latency() {
     assertThat(decided(3, "latest", "refuse", "latency").pacelc()).contains(Pacelc.PC_EC.word());
   }
 
   @Test
-  void one_member_leaves_no_choice_to_make() {
+  void a_single_member_has_no_cap_choice() {
     SystemConsistency one = decided(1, "latest", "refuse", "consistency");
 
     assertThat(one.cap()).isEmpty();
@@ -55,7 +55,7 @@ class ConsistencyModelTest {
   }
 
   @Test
-  void one_member_cannot_serve_two_sides() {
+  void a_single_member_cannot_serve_both_sides_of_a_partition() {
     assertThat(orders(1, "data.orders.partition", "serve").impossible())
         .containsExactly(
             new ConflictingAnswers(
@@ -75,7 +75,7 @@ class ConsistencyModelTest {
   }
 
   @Test
-  void a_bound_on_the_age_of_data_does_not_hold_on_both_sides() {
+  void bounded_staleness_conflicts_with_serving_both_sides() {
     assertThat(decided(3, "stale-at-most 5s", "serve", "latency").impossible().get(0).explained())
         .isEqualTo(
             "orders-db cannot serve both sides of a partition and never return data older than 5s."
@@ -86,7 +86,7 @@ class ConsistencyModelTest {
   }
 
   @Test
-  void a_missing_decision_leaves_the_class_open_but_not_the_side() {
+  void a_missing_decision_leaves_pacelc_open_but_not_cap() {
     SystemConsistency open =
         orders(3, "data.orders.reads", "any", "data.orders.partition", "refuse");
 
@@ -97,7 +97,7 @@ class ConsistencyModelTest {
   }
 
   @Test
-  void an_answer_can_be_tried_before_it_is_taken() {
+  void an_answer_can_be_checked_before_it_is_recorded() {
     SystemConsistency open = orders(3, "data.orders.reads", "latest");
 
     assertThat(open.with(Map.of("data.orders.partition", "refuse")).impossible()).isEmpty();
@@ -107,7 +107,7 @@ class ConsistencyModelTest {
   }
 
   @Test
-  void an_operation_needs_no_more_than_its_data_gives() {
+  void an_operation_cannot_require_more_consistency_than_its_data_provides() {
     List<String> possible = new ArrayList<>();
     for (String level :
         List.of(

@@ -140,7 +140,7 @@ class DecisionTableTest {
   }
 
   @Test
-  void every_row_is_reached_and_says_what_why_and_what_else_was_looked_at() {
+  void every_row_is_reachable_and_has_a_choice_a_reason_and_alternatives() {
     List<String> reached = new ArrayList<>();
     rows()
         .forEach(
@@ -159,7 +159,7 @@ class DecisionTableTest {
   }
 
   @Test
-  void nothing_follows_where_nothing_was_said() {
+  void no_answers_give_no_recommendations() {
     assertThat(DecisionTable.of(new DesignFixture().database(3).kafka(3).situation())).isEmpty();
   }
 
@@ -171,7 +171,7 @@ class DecisionTableTest {
   }
 
   @Test
-  void nobody_is_told_to_read_a_broker_from_a_quorum() {
+  void quorum_reads_are_not_recommended_for_a_broker() {
     assertThat(
             choices(
                 new DesignFixture()
@@ -192,7 +192,7 @@ class DecisionTableTest {
   }
 
   @Test
-  void numbers_are_those_of_the_design() {
+  void recommendations_use_the_numbers_of_the_design() {
     assertThat(first("wide-area"))
         .isEqualTo(
             "set heartbeats of orders-db to 80 ms and the election timeout to 800 ms, or run one"
@@ -239,7 +239,7 @@ class DecisionTableTest {
   }
 
   @Test
-  void answers_that_exclude_each_other_are_found() {
+  void finds_contradictory_answers() {
     assertThat(
             new DesignFixture()
                 .database(3)

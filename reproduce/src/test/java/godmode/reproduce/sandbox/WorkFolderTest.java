@@ -33,7 +33,7 @@ class WorkFolderTest {
   }
 
   @Test
-  void only_what_a_killed_run_left_is_removed() throws IOException, InterruptedException {
+  void removes_only_the_leftovers_of_a_killed_run() throws IOException, InterruptedException {
     Path lookalike = Files.createDirectory(parent.resolve("godmode-reproduce-999999999-1"));
     Process run =
         new ProcessBuilder(

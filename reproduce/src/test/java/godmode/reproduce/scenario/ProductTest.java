@@ -13,7 +13,7 @@ class ProductTest {
       Product.all().stream().flatMap(product -> product.settings().stream()).toList();
 
   @Test
-  void no_setting_lets_text_through() {
+  void no_setting_allows_text_injection() {
     assertThat(SETTINGS).hasSizeGreaterThan(30);
     for (Setting setting : SETTINGS) {
       assertThat(setting.parse(setting.standard())).contains(setting.standard());

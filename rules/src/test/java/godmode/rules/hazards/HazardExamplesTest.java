@@ -140,7 +140,7 @@ class HazardExamplesTest {
   }
 
   @Test
-  void every_hazard_has_a_source_and_words_that_exist() {
+  void every_hazard_has_a_source_and_uses_known_terms() {
     Map<String, String> titles = new TreeMap<>();
     List<String> classes = Rules.classes().stream().map(Rules::name).toList();
     for (Technology technology : KNOWN) {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ShellQuotingTest {
   @Test
-  void a_word_is_one_word_whatever_is_in_it() {
+  void quoting_keeps_any_text_as_one_word() {
     assertThat(ShellQuoting.word("orders-db")).isEqualTo("'orders-db'");
     assertThat(ShellQuoting.word("a'; rm -rf /; '")).isEqualTo("'a'\\''; rm -rf /; '\\'''");
     assertThat(ShellQuoting.word("two\nlines")).isEqualTo("'two\\nlines'");

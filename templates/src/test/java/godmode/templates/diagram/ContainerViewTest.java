@@ -29,7 +29,7 @@ class ContainerViewTest {
   }
 
   @Test
-  void forty_services_are_a_picture_of_the_parts_and_one_of_each() {
+  void forty_services_get_an_overview_and_one_diagram_per_part() {
     List<Diagram> pictures = ContainerView.of(Town.of(40));
 
     assertThat(pictures).hasSizeBetween(6, 13);
@@ -58,7 +58,7 @@ class ContainerViewTest {
   }
 
   @Test
-  void the_same_system_is_always_divided_the_same() {
+  void the_division_into_parts_is_deterministic() {
     assertThat(ContainerView.of(Town.of(40))).isEqualTo(ContainerView.of(Town.of(40)));
   }
 }

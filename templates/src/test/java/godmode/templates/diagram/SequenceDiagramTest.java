@@ -15,7 +15,7 @@ class SequenceDiagramTest {
   }
 
   @Test
-  void draws_who_reaches_whom_and_leaves_out_who_only_follows() {
+  void draws_messages_between_participants_and_omits_pure_followers() {
     assertThat(
             SequenceDiagram.of(
                 of(
@@ -37,7 +37,7 @@ class SequenceDiagramTest {
   }
 
   @Test
-  void of_a_long_schedule_the_middle_is_left_out() {
+  void omits_the_middle_of_a_long_schedule() {
     List<Step> steps = new ArrayList<>();
     for (int i = 1; i <= 50; i++) {
       steps.add(new Step("n" + i, "does thing " + i, "", "", false));
@@ -51,7 +51,7 @@ class SequenceDiagramTest {
   }
 
   @Test
-  void no_name_becomes_syntax() {
+  void names_are_escaped() {
     for (String name : Hostile.NAMES) {
       String diagram =
           SequenceDiagram.of(

@@ -28,7 +28,7 @@ class AlternativesTableTest {
   }
 
   @Test
-  void what_was_chosen_is_marked_by_whatever_name_files_have_for_it() {
+  void the_chosen_alternative_is_marked_under_any_of_its_names() {
     assertThat(marked("locks", "redisson")).containsExactly("Redis SET NX");
     assertThat(marked("locks", "ShedLock on a database")).containsExactly("database lock");
     assertThat(marked("locks", "Chubby")).isEmpty();
@@ -40,7 +40,7 @@ class AlternativesTableTest {
   }
 
   @Test
-  void every_word_of_the_record_has_a_row() {
+  void every_record_value_has_a_row() {
     assertThat(
             List.of(
                 "raft",

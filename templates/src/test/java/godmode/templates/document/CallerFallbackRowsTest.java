@@ -12,7 +12,7 @@ class CallerFallbackRowsTest {
   }
 
   @Test
-  void callers_do_what_people_decided() {
+  void caller_rows_show_the_recorded_decision() {
     assertThat(without("orders-db", "fail")).isEqualTo("order-service should fail with an error");
     assertThat(without("orders-db", "stale"))
         .isEqualTo(
@@ -25,7 +25,7 @@ class CallerFallbackRowsTest {
   }
 
   @Test
-  void a_broker_has_producers_without_a_name_where_no_file_shows_who_sends() {
+  void a_broker_without_known_senders_gets_a_generic_producers_row() {
     assertThat(without("kafka", "queue"))
         .isEqualTo("producers should keep messages and send them later");
     assertThat(new CallerFallbackRows(Shop.review()).without("kafka")).isEmpty();

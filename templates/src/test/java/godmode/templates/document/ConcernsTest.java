@@ -33,7 +33,7 @@ class ConcernsTest {
   }
 
   @Test
-  void with_the_architecture_document_every_risk_and_open_point_stands_once() {
+  void with_the_architecture_document_every_risk_and_open_question_appears_once() {
     Review review = Shop.review();
     String text = written(review, ReviewSection.LEADER, ReviewSection.PARTITION);
 
@@ -47,7 +47,7 @@ class ConcernsTest {
   }
 
   @Test
-  void a_document_that_stands_alone_lists_its_own() {
+  void a_standalone_document_lists_only_its_own_concerns() {
     String text = written(Shop.review(), ReviewSection.PARTITION);
 
     assertThat(text)

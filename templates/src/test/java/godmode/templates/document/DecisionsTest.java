@@ -15,7 +15,7 @@ class DecisionsTest {
   }
 
   @Test
-  void what_people_decided_is_accepted_and_what_follows_is_proposed() {
+  void recorded_decisions_are_accepted_and_derived_ones_are_proposed() {
     assertThat(
             titles(
                 "consensus.protocol", "raft",
@@ -40,7 +40,7 @@ class DecisionsTest {
   }
 
   @Test
-  void what_was_chosen_instead_is_accepted_with_its_reason() {
+  void an_alternative_choice_is_accepted_with_its_reason() {
     Decision decision =
         Decisions.of(
                 Shop.declaring(
@@ -72,7 +72,7 @@ class DecisionsTest {
   }
 
   @Test
-  void each_has_a_file_of_its_own() {
+  void each_decision_has_its_own_file() {
     assertThat(Decisions.of(Shop.review(), ""))
         .extracting(Decision::slug)
         .hasSizeGreaterThan(1)

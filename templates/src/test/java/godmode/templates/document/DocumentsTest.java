@@ -45,7 +45,7 @@ class DocumentsTest {
   }
 
   @Test
-  void the_documents_say_what_the_review_knows() throws IOException {
+  void the_documents_contain_the_results_of_the_review() throws IOException {
     for (Document document : all(Shop.review())) {
       Golden.matches(
           document.path().substring(Documents.FOLDER.length() + 1).replace('/', '.'),
@@ -59,7 +59,7 @@ class DocumentsTest {
   }
 
   @Test
-  void a_part_is_its_own_document() {
+  void each_section_has_its_own_document() {
     assertThat(written(List.of(ReviewSection.CAP))).containsExactly("shop-cap-analysis.md");
     assertThat(written(List.of(ReviewSection.PARTITION, ReviewSection.SHARD)))
         .containsExactly("shop-partition-plan.md", "shop-sharding.md");
@@ -75,7 +75,7 @@ class DocumentsTest {
   }
 
   @Test
-  void what_exists_is_kept_up_to_date_with_what_people_added() {
+  void existing_documents_are_updated_and_keep_manual_additions() {
     Map<String, String> present = new LinkedHashMap<>();
     for (String name :
         List.of(
@@ -169,7 +169,7 @@ class DocumentsTest {
   }
 
   @Test
-  void rendering_over_its_own_text_changes_nothing() {
+  void rendering_over_an_existing_document_is_idempotent() {
     List<Document> first = all(Shop.review());
     List<Document> second =
         Documents.of(

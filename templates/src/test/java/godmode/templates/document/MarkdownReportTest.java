@@ -36,7 +36,7 @@ class MarkdownReportTest {
   }
 
   @Test
-  void of_a_part_it_holds_its_items_only() throws IOException {
+  void a_section_report_contains_only_its_own_items() throws IOException {
     ReportRequest request = ReportRequest.WHOLE.forParts(List.of(ReviewSection.CONSENSUS));
     assertThat(print(Shop.review(), request))
         .contains("<b>warning</b> kafka has 4 members")
@@ -44,7 +44,7 @@ class MarkdownReportTest {
   }
 
   @Test
-  void many_that_are_alike_are_one_fold_and_the_rest_is_counted() throws IOException {
+  void similar_findings_share_one_collapsed_section_and_the_rest_is_counted() throws IOException {
     String text = print(Shop.review().withOnlyFindings(alike(61)), ReportRequest.WHOLE);
 
     assertThat(text)

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class MermaidReportTest {
   @Test
-  void is_the_topology_as_a_flow_chart() throws IOException {
+  void renders_the_topology_as_a_flowchart() throws IOException {
     Golden.matches("shop.mmd", print(Shop.review()));
   }
 

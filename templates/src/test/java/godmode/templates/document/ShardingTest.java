@@ -23,7 +23,7 @@ class ShardingTest {
   }
 
   @Test
-  void the_shards_are_a_table_and_what_moves_is_a_number() {
+  void shards_are_a_table_and_the_moved_data_is_quantified() {
     String hash =
         document("sharding.strategy", "hash", "sharding.key", "customer", "sharding.shards", "4");
 
@@ -54,7 +54,7 @@ class ShardingTest {
   }
 
   @Test
-  void a_key_is_judged_by_what_people_know_of_it() {
+  void a_shard_key_is_judged_by_its_recorded_properties() {
     assertThat(
             document(
                 "sharding.strategy", "range",

@@ -14,7 +14,7 @@ class UserEditedRegionsTest {
       """;
 
   @Test
-  void what_a_person_wrote_survives_and_the_rest_is_new() {
+  void manual_edits_survive_and_the_rest_is_regenerated() {
     assertThat(
             UserEditedRegions.carry(
                 """
@@ -36,7 +36,7 @@ class UserEditedRegionsTest {
   }
 
   @Test
-  void a_region_that_is_gone_is_put_at_the_end() {
+  void a_region_that_no_longer_exists_is_appended_at_the_end() {
     assertThat(UserEditedRegions.carry("<!-- keep:gone -->\nby hand\n<!-- /keep -->\n", FRESH))
         .isEqualTo(FRESH + "\n<!-- keep:gone -->\nby hand\n<!-- /keep -->\n");
   }
@@ -65,14 +65,14 @@ class UserEditedRegionsTest {
   }
 
   @Test
-  void line_ends_of_another_system_do_not_matter() {
+  void line_ending_style_does_not_matter() {
     assertThat(
             UserEditedRegions.carry("<!-- keep:notes -->\r\nby hand\r\n<!-- /keep -->\r\n", FRESH))
         .isEqualTo("new head\n<!-- keep:notes -->\nby hand\n<!-- /keep -->\nnew tail\n");
   }
 
   @Test
-  void carrying_twice_is_carrying_once() {
+  void carrying_regions_over_is_idempotent() {
     String once = UserEditedRegions.carry("<!-- keep:gone -->\nby hand", FRESH);
 
     assertThat(UserEditedRegions.carry(once, FRESH)).isEqualTo(once);

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 
 class GithubReportTest {
   @Test
-  void each_new_finding_is_a_command_with_its_place() throws IOException {
+  void each_new_finding_is_a_workflow_command_with_its_location() throws IOException {
     Golden.matches(
         "shop.github.txt", Compared.print(new GithubReport(), Shop.review(), ReportRequest.WHOLE));
   }
 
   @Test
-  void is_silent_about_what_was_there_before() throws IOException {
+  void omits_known_findings() throws IOException {
     assertThat(Compared.print(new GithubReport(), Shop.review(), Compared.to("f1", "f2")))
         .isEqualTo(
             "::notice title=godmode%3A shop::NEEDS REVISION: 0 new findings, 2 known, 1 accepted;"
@@ -27,7 +27,7 @@ class GithubReportTest {
   }
 
   @Test
-  void hostile_names_make_no_command_no_property_and_no_line() throws IOException {
+  void hostile_names_cannot_inject_commands_properties_or_lines() throws IOException {
     List<String> tame = shape("orders-db");
     for (String name : Hostile.NAMES) {
       assertThat(shape(name)).as(name).isEqualTo(tame);

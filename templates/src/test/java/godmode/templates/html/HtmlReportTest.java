@@ -28,7 +28,7 @@ class HtmlReportTest {
   }
 
   @Test
-  void tells_the_verdict_the_findings_and_what_they_rest_on() throws IOException {
+  void shows_the_verdict_the_findings_and_their_evidence() throws IOException {
     assertThat(page(Shop.review()))
         .contains("NEEDS REVISION")
         .contains("a read of orders-db can miss the last write: R=1 + W=2 &lt;= N=3")
@@ -50,7 +50,7 @@ class HtmlReportTest {
   }
 
   @Test
-  void asks_the_network_for_nothing() throws IOException {
+  void loads_no_network_resources() throws IOException {
     assertThat(page(Shop.review()))
         .doesNotContainPattern("(?i)(src|href|action|data|srcset)\\s*=\\s*[\"']?[a-z]*:?//")
         .doesNotContain("@import", "fetch(", "XMLHttpRequest")
@@ -58,7 +58,8 @@ class HtmlReportTest {
   }
 
   @Test
-  void its_policy_knows_its_script_by_hash() throws IOException, NoSuchAlgorithmException {
+  void the_content_security_policy_allows_the_script_by_hash()
+      throws IOException, NoSuchAlgorithmException {
     String page = page(Shop.review());
     List<String> scripts = SCRIPT.matcher(page).results().map(found -> found.group(1)).toList();
 

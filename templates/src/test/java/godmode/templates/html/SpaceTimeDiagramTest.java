@@ -37,7 +37,7 @@ class SpaceTimeDiagramTest {
   }
 
   @Test
-  void a_message_leads_from_lane_to_lane_and_a_fault_is_told_apart() {
+  void a_message_leads_from_lane_to_lane_and_faults_look_different() {
     List<SpaceTimeDiagram.Mark> marks = SpaceTimeDiagram.of(LOST).marks();
 
     assertThat(marks.get(0).isMessage()).isTrue();

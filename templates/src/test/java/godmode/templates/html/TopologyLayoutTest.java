@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TopologyLayoutTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 12, 40, 80})
-  void no_box_lies_on_another_or_leaves_the_picture(int services) {
+  void no_box_overlaps_another_or_leaves_the_picture(int services) {
     TopologyDrawing drawing = TopologyLayout.of(town(services));
 
     List<Shape> shapes = drawing.shapes();
@@ -47,7 +47,7 @@ class TopologyLayoutTest {
   }
 
   @Test
-  void what_nothing_leads_to_stands_below_the_rest() {
+  void unconnected_components_are_placed_below_the_rest() {
     TopologyDrawing drawing = TopologyLayout.of(town(12));
 
     assertThat(drawing.shapes())

@@ -34,7 +34,7 @@ class CalmReportTest {
   }
 
   @Test
-  void the_schema_refuses_what_the_model_forbids() throws IOException {
+  void the_schema_rejects_invalid_documents() throws IOException {
     String text = print(Shop.review());
 
     assertThat(errors(text.replace("\"node-type\"", "\"kind\""))).isNotEmpty();

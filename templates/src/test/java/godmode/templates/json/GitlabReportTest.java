@@ -18,7 +18,7 @@ class GitlabReportTest {
   }
 
   @Test
-  void leaves_the_comparison_to_gitlab() throws IOException {
+  void includes_known_findings_because_gitlab_compares_them_itself() throws IOException {
     assertThat(Compared.print(new GitlabReport(), Shop.review(), Compared.to("f1", "f2")))
         .isEqualTo(Compared.print(new GitlabReport(), Shop.review(), ReportRequest.WHOLE));
   }

@@ -38,12 +38,12 @@ class JsonReportTest {
   }
 
   @Test
-  void the_whole_holds_topology_and_design() throws IOException {
+  void the_full_report_contains_topology_and_design() throws IOException {
     Golden.matches("shop.whole.json", print(Shop.review(), ReportRequest.WHOLE));
   }
 
   @Test
-  void several_parts_hold_what_was_asked_for() throws IOException {
+  void several_sections_contain_what_was_requested() throws IOException {
     assertThat(topFields(List.of(ReviewSection.TOPOLOGY, ReviewSection.VALIDATE)))
         .contains("  \"topology\": {")
         .doesNotContain("  \"design\": {");
@@ -71,7 +71,7 @@ class JsonReportTest {
   }
 
   @Test
-  void the_schemas_refuse_what_the_contract_forbids() throws IOException {
+  void the_schemas_reject_invalid_documents() throws IOException {
     String topology = print(Shop.review(), TOPOLOGY);
     String review = print(Shop.review(), ReportRequest.WHOLE);
 

@@ -18,7 +18,7 @@ class SarifLineHashTest {
   }
 
   @Test
-  void it_is_the_polynomial_of_a_hundred_characters() {
+  void the_hash_is_a_polynomial_over_a_hundred_characters() {
     long sum = 0;
     for (char c : "a".repeat(100).toCharArray()) {
       sum = sum * 37 + c;
@@ -34,7 +34,7 @@ class SarifLineHashTest {
   }
 
   @Test
-  void where_the_end_of_the_file_counts_there_is_none() {
+  void no_hash_is_computed_near_the_end_of_the_file() {
     assertThat(SarifLineHash.of(List.of("x: 1"), 1)).isEmpty();
     assertThat(SarifLineHash.of(List.of(LONG), 2)).isEmpty();
   }

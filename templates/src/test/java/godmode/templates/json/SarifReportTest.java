@@ -50,7 +50,7 @@ class SarifReportTest {
   }
 
   @Test
-  void findings_known_and_accepted_ones_and_what_was_not_read() throws IOException {
+  void matches_the_golden_file_with_known_accepted_and_unread_entries() throws IOException {
     Golden.matches("shop.sarif", print(Shop.review(), COMPARED));
   }
 
@@ -61,7 +61,7 @@ class SarifReportTest {
   }
 
   @Test
-  void the_official_schema_refuses_what_viewers_refuse() throws IOException {
+  void the_official_schema_rejects_invalid_documents() throws IOException {
     String sarif = print(Shop.review(), ReportRequest.WHOLE);
 
     assertThat(errors(sarif.replace("\"startLine\": 52", "\"startLine\": -1"))).isNotEmpty();
@@ -70,7 +70,7 @@ class SarifReportTest {
   }
 
   @Test
-  void a_counterexample_is_a_code_flow_with_its_end() throws IOException {
+  void a_counterexample_is_a_code_flow_that_ends_with_its_outcome() throws IOException {
     Review shop = Shop.review();
     Counterexample counterexample =
         new Counterexample(
@@ -96,7 +96,7 @@ class SarifReportTest {
   }
 
   @Test
-  void without_a_comparison_nothing_is_said_about_one() throws IOException {
+  void without_a_comparison_no_baseline_state_is_given() throws IOException {
     assertThat(print(Shop.review(), ReportRequest.WHOLE)).doesNotContain("baselineState");
   }
 
@@ -115,8 +115,7 @@ class SarifReportTest {
   }
 
   @Test
-  void hostile_names_leave_a_valid_document_with_paths_and_messages_that_do_nothing()
-      throws IOException {
+  void hostile_names_give_a_valid_document_with_escaped_paths_and_messages() throws IOException {
     for (String name : Hostile.NAMES) {
       String sarif = print(Shop.called(name), COMPARED);
       assertThat(errors(sarif)).as(name).isEmpty();

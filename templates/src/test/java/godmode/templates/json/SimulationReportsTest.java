@@ -50,7 +50,7 @@ class SimulationReportsTest {
   }
 
   @Test
-  void a_counterexample_is_told_whole() {
+  void a_counterexample_is_printed_in_full() {
     assertThat(text(FOUND))
         .isEqualTo(
             """
@@ -68,7 +68,7 @@ class SimulationReportsTest {
   }
 
   @Test
-  void what_holds_says_within_which_bounds() {
+  void a_passed_check_states_its_bounds() {
     assertThat(
             text(
                 new CounterexampleSearchResult.Exhausted(
@@ -87,7 +87,7 @@ class SimulationReportsTest {
   }
 
   @Test
-  void a_spent_budget_is_no_verdict() {
+  void an_exhausted_budget_gives_no_verdict() {
     assertThat(text(spent(Limit.WATCH)))
         .endsWith(
             """
@@ -106,7 +106,7 @@ class SimulationReportsTest {
   }
 
   @Test
-  void a_claim_about_what_never_happens_is_called_empty() {
+  void a_vacuously_true_claim_is_reported_as_such() {
     assertThat(
             text(
                 new CounterexampleSearchResult.Exhausted(

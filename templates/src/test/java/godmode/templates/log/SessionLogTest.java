@@ -32,7 +32,7 @@ class SessionLogTest {
   }
 
   @Test
-  void a_backslash_is_told_from_an_escape() {
+  void a_literal_backslash_is_distinguishable_from_an_escape() {
     assertThat(SessionLog.row(Shop.called("a\\n"), AT)).contains("\ta\\\\n\t");
     assertThat(SessionLog.row(Shop.called("a\n"), AT)).contains("\ta\\n\t");
   }

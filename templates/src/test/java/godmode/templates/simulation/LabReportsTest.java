@@ -79,7 +79,7 @@ class LabReportsTest {
   }
 
   @Test
-  void the_faults_of_a_run_are_a_file_of_their_own() {
+  void the_faults_of_a_run_are_printed_as_a_schedule_file() {
     assertThat(SimulationReportText.schedule(report("n1")))
         .isEqualTo(
             """
@@ -90,7 +90,7 @@ class LabReportsTest {
   }
 
   @Test
-  void a_summary_has_what_went_wrong_the_faults_it_needs_and_a_chart() {
+  void a_summary_has_the_violation_the_required_faults_and_a_chart() {
     assertThat(SimulationReportText.summary(report("n1"), ReportRequest.WHOLE))
         .isEqualTo(
             """
@@ -116,7 +116,7 @@ class LabReportsTest {
   }
 
   @Test
-  void a_timeline_tells_every_kind_of_thing() {
+  void a_timeline_shows_every_kind_of_event() {
     assertThat(SimulationReportText.timeline(report("n1"), ReportRequest.WHOLE))
         .endsWith(
             """
@@ -147,7 +147,7 @@ class LabReportsTest {
   }
 
   @Test
-  void names_become_no_markup() throws Exception {
+  void names_are_escaped() throws Exception {
     String name = "<script>\"'&]]>\u001b[2J\u202e";
     String svg = RunDiagrams.svg(report(name));
     assertThat(

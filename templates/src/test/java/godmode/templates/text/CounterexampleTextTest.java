@@ -22,7 +22,7 @@ class CounterexampleTextTest {
   }
 
   @Test
-  void a_short_story_is_told_with_what_changes() {
+  void a_short_counterexample_includes_state_changes() {
     assertThat(story(2, "x = 1", 80))
         .isEqualTo(
             """
@@ -33,21 +33,21 @@ class CounterexampleTextTest {
   }
 
   @Test
-  void a_longer_one_without() {
+  void a_longer_counterexample_omits_state_changes() {
     assertThat(story(11, "a long change that takes a second line of the terminal anyway", 80))
         .doesNotContain("a long change")
         .satisfies(text -> assertThat(text.lines()).hasSize(12));
   }
 
   @Test
-  void of_a_long_one_the_middle_is_left_out_and_the_end_is_kept() {
+  void a_long_counterexample_omits_the_middle_and_keeps_the_end() {
     assertThat(story(40, "", 80))
         .satisfies(text -> assertThat(text.lines()).hasSize(12))
         .contains("  how    1. node-1 does", "… 30 more …", "40. node-40 does", "So: it is gone.");
   }
 
   @Test
-  void no_story_takes_more_lines_than_there_is_room() {
+  void no_counterexample_exceeds_the_line_limit() {
     for (int steps = 1; steps <= 60; steps++) {
       for (int columns : new int[] {60, 80, 132}) {
         assertThat(story(steps, "change " + "y".repeat(steps), columns).lines().count())

@@ -47,7 +47,7 @@ class QuestionTextTest {
   }
 
   @Test
-  void a_question_shows_progress_facts_once_and_how_much_waits_for_it() {
+  void a_question_shows_progress_and_lists_each_fact_once() {
     assertThat(QuestionText.head(GATE, progress(""), ReportRequest.WHOLE))
         .isEqualTo(
             """
@@ -59,13 +59,13 @@ class QuestionTextTest {
   }
 
   @Test
-  void a_question_that_is_put_again_says_why() {
+  void a_repeated_question_says_why_it_is_asked_again() {
     assertThat(QuestionText.head(GATE, progress("CRASH: both cannot hold."), ReportRequest.WHOLE))
         .contains("    CRASH: both cannot hold.\n");
   }
 
   @Test
-  void choices_are_numbered_and_not_knowing_is_one_of_them_where_it_may_be() {
+  void choices_are_numbered_and_include_dont_know_where_allowed() {
     assertThat(QuestionText.choices(PARTITION, false, true, ReportRequest.WHOLE))
         .containsExactly(
             "    1 refuse       the minority side returns errors, data stays consistent",
@@ -79,14 +79,14 @@ class QuestionTextTest {
   }
 
   @Test
-  void the_hint_says_what_enter_takes_and_why() {
+  void the_hint_shows_the_default_and_its_reason() {
     assertThat(QuestionText.hint(PARTITION, ReportRequest.WHOLE))
         .isEqualTo("    Enter for refuse: Apache Kafka as it comes refuses (CP)\n");
     assertThat(QuestionText.prompt(Optional.of("refuse"))).isEqualTo("    [refuse] > ");
   }
 
   @Test
-  void a_form_shows_what_each_field_says_now_and_marks_what_is_missing() {
+  void a_form_shows_current_values_and_marks_missing_ones() {
     assertThat(
             QuestionText.form(
                 QuestionText.rows(List.of(PARTITION), Map.of(), ReportRequest.WHOLE),
@@ -99,7 +99,7 @@ class QuestionTextTest {
   }
 
   @Test
-  void a_recommendation_comes_with_what_was_rejected() {
+  void a_recommendation_lists_the_rejected_alternatives() {
     Recommendation outbox =
         new Recommendation(
             "outbox",

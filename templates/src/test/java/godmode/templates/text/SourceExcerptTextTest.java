@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class SourceExcerptTextTest {
   @Test
-  void a_place_is_shown_with_its_number_and_what_stands_there_is_underlined() {
+  void shows_the_line_with_its_number_and_underlines_the_value() {
     assertThat(frame("    MIN_ISR: 3  # of 3", 14))
         .isEqualTo(
             """
@@ -82,7 +82,7 @@ class SourceExcerptTextTest {
   }
 
   @Test
-  void a_long_line_is_shortened_around_the_place() {
+  void a_long_line_is_shortened_around_the_location() {
     String line = "a".repeat(300) + " here " + "b".repeat(300);
 
     assertThat(frame(line, 302))
@@ -102,7 +102,7 @@ class SourceExcerptTextTest {
   }
 
   @Test
-  void a_place_that_the_file_does_not_have_is_not_shown() {
+  void a_location_outside_the_file_is_not_shown() {
     WrappingTextBuilder text = new WrappingTextBuilder(TextStyle.PLAIN, 80);
     SourceExcerptText.print(
         new SourceLocation("a.yaml", 2, 1),
@@ -143,7 +143,7 @@ class SourceExcerptTextTest {
   }
 
   @Test
-  void the_line_of_a_hostile_file_cannot_act_on_the_terminal() {
+  void control_characters_in_a_source_line_are_escaped() {
     for (String name : Hostile.NAMES) {
       String shown = frame("x: " + name.replace("\n", "").replace("\r", ""), 4);
       assertThat(shown.codePoints().filter(c -> c != '\n' && Character.isISOControl(c)))
@@ -155,7 +155,7 @@ class SourceExcerptTextTest {
   }
 
   @Test
-  void a_password_is_not_printed_and_the_mark_stays_on_what_hides_it() {
+  void a_password_is_masked_and_the_underline_stays_on_the_mask() {
     assertThat(frame("  url: postgresql://app:hunter2@db/orders", 8))
         .isEqualTo(
             """

@@ -44,7 +44,7 @@ class TextReportTest {
           .withArtifacts(List.of(".godmode/shop.design.yaml"));
 
   @Test
-  void the_whole_report_reads_from_what_was_found_to_the_summary() throws IOException {
+  void the_full_report_runs_from_detected_components_to_the_summary() throws IOException {
     Golden.matches("shop.txt", print(Shop.review(), REQUEST));
   }
 
@@ -109,7 +109,7 @@ class TextReportTest {
   }
 
   @Test
-  void headlines_of_one_rule_stand_together() {
+  void headlines_of_one_rule_are_grouped() {
     WrappingTextBuilder text = new WrappingTextBuilder(TextStyle.PLAIN, 80);
     CompilerStyleFindingsText.print(
         List.of(
@@ -159,7 +159,7 @@ class TextReportTest {
   }
 
   @Test
-  void findings_that_say_the_same_of_several_subjects_are_read_once() {
+  void identical_findings_about_several_subjects_are_grouped() {
     WrappingTextBuilder text = new WrappingTextBuilder(TextStyle.PLAIN, 80);
     FindingText.print(
         List.of(
@@ -237,7 +237,7 @@ class TextReportTest {
   }
 
   @Test
-  void why_is_told_once() {
+  void the_reason_is_printed_once() {
     WrappingTextBuilder text = new WrappingTextBuilder(TextStyle.PLAIN, 80);
     FindingText.print(
         List.of(alone("db", Severity.WARNING, 4), alone("cache", Severity.INFO, 9)),
@@ -278,7 +278,7 @@ class TextReportTest {
   }
 
   @Test
-  void a_finding_with_many_places_shows_six_and_counts_the_others() {
+  void a_finding_with_many_locations_shows_six_and_counts_the_others() {
     WrappingTextBuilder text = new WrappingTextBuilder(TextStyle.PLAIN, 80);
     List<SupportingFact> grounds =
         IntStream.rangeClosed(1, 9)
@@ -315,7 +315,7 @@ class TextReportTest {
   }
 
   @Test
-  void what_many_subjects_lack_is_told_once() {
+  void a_fact_that_many_subjects_lack_is_reported_once() {
     List<UndecidedRuleResult> rows = new ArrayList<>();
     for (int n = 1; n <= 9; n++) {
       rows.add(lacking("db-" + n, Attributes.PERSISTENT, "no file shows a volume"));
@@ -348,7 +348,7 @@ class TextReportTest {
   }
 
   @Test
-  void alternatives_that_do_not_fit_are_broken_behind_a_bar() {
+  void long_lists_of_alternatives_wrap_after_a_bar() {
     String setting = "data.records.conflicts=" + "last-write-wins|".repeat(5) + "merge";
 
     assertThat(WrappedMessage.beside("  --set", 8, setting, 80))
@@ -380,7 +380,7 @@ class TextReportTest {
   }
 
   @Test
-  void two_detectors_that_say_the_same_of_one_place_share_a_line() {
+  void identical_evidence_from_two_detectors_shares_a_line() {
     WrappingTextBuilder text = new WrappingTextBuilder(TextStyle.PLAIN, 80);
     SourceLocation at = new SourceLocation("compose.yaml", 56, 3);
     Finding twice =
@@ -409,7 +409,7 @@ class TextReportTest {
   }
 
   @Test
-  void hostile_names_cannot_act_on_the_terminal() throws IOException {
+  void control_characters_in_names_are_escaped() throws IOException {
     for (String name : Hostile.NAMES) {
       Review review = Shop.called(name);
       String text = print(review, REQUEST) + print(review, REQUEST.forParts(parts()));

@@ -26,20 +26,20 @@ class XmlReportsTest {
       List.of(new JunitReport(), new CheckstyleReport());
 
   @Test
-  void junit_fails_what_stops_a_merge_and_skips_the_rest_with_a_reason() throws Exception {
+  void junit_fails_blocking_findings_and_skips_the_rest_with_a_reason() throws Exception {
     Golden.matches(
         "shop.junit.xml", Compared.print(new JunitReport(), Shop.review(), ReportRequest.WHOLE));
   }
 
   @Test
-  void junit_skips_an_error_that_was_there_before() throws Exception {
+  void junit_skips_a_known_error() throws Exception {
     assertThat(Compared.print(new JunitReport(), Shop.review(), Compared.to("f1")))
         .contains("failures=\"0\"", "error, was there before: a read of orders-db")
         .doesNotContain("<failure");
   }
 
   @Test
-  void junit_counts_what_it_holds() throws Exception {
+  void junit_counts_match_its_test_cases() throws Exception {
     Element root = root(Compared.print(new JunitReport(), Shop.review(), ReportRequest.WHOLE));
 
     assertThat(root.getAttribute("tests")).isEqualTo(count(root, "testcase"));
@@ -83,7 +83,7 @@ class XmlReportsTest {
   }
 
   @Test
-  void checkstyle_is_silent_about_what_was_there_before() throws Exception {
+  void checkstyle_omits_known_findings() throws Exception {
     assertThat(Compared.print(new CheckstyleReport(), Shop.review(), Compared.to("f1", "f2")))
         .isEqualTo(
             """

@@ -32,7 +32,7 @@ class AddressParserTest {
   }
 
   @Test
-  void finds_the_server_of_connection_strings_that_are_no_urls() {
+  void finds_the_server_in_connection_strings_that_are_not_urls() {
     assertThat(in("Server=tcp:sql,1433;Initial Catalog=stock;User Id=sa"))
         .containsExactly("|sql|1433|stock");
     assertThat(in("User ID=me;Host=db;Port=5433")).containsExactly("|db|5433|");
@@ -56,7 +56,7 @@ class AddressParserTest {
   }
 
   @Test
-  void finds_none_in_prose_numbers_and_expressions() {
+  void finds_no_address_in_prose_numbers_and_expressions() {
     assertThat(in("see the manual: page 12")).isEmpty();
     assertThat(in("10.0.0.1:80")).isEmpty();
     assertThat(in("http://${HOST}:80")).isEmpty();
@@ -64,7 +64,7 @@ class AddressParserTest {
   }
 
   @Test
-  void knows_settings_whose_value_is_an_address() {
+  void recognizes_settings_whose_value_is_an_address() {
     assertThat(List.of("DB_HOST", "bootstrap.servers", "paymentUrl", "CART_SERVICE"))
         .allMatch(AddressParser::isAddressName);
     assertThat(List.of("MODE", "HOSTED", "SERVICE_NAME")).noneMatch(AddressParser::isAddressName);

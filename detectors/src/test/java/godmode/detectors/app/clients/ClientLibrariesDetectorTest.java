@@ -35,7 +35,8 @@ class ClientLibrariesDetectorTest {
         "a.go | import \"github.com/segmentio/kafka-go\" | dependency kafka",
         "a.rb | require 'bunny' | dependency rabbitmq",
       })
-  void an_import_shows_what_a_client_library_speaks_to(String file, String line, String expected) {
+  void a_client_library_import_implies_a_connection_to_its_technology(
+      String file, String line, String expected) {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("a/Dockerfile", "FROM scratch\n")
@@ -50,7 +51,7 @@ class ClientLibrariesDetectorTest {
   }
 
   @Test
-  void a_module_whose_name_is_a_part_of_a_package_is_another_one() {
+  void a_module_name_that_is_a_substring_of_a_package_does_not_match() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("a/Dockerfile", "FROM scratch\n")
@@ -61,7 +62,7 @@ class ClientLibrariesDetectorTest {
   }
 
   @Test
-  void tests_and_stores_inside_of_the_application_say_nothing() {
+  void ignores_tests_and_embedded_stores() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("a/Dockerfile", "FROM scratch\n")
@@ -129,7 +130,7 @@ class ClientLibrariesDetectorTest {
   }
 
   @Test
-  void spring_data_jpa_speaks_to_the_one_database_with_a_driver() {
+  void spring_data_jpa_connects_to_the_only_database_with_a_driver() {
     String pom =
         "<project><artifactId>a</artifactId><dependencies><dependency>"
             + "<groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId></dependency>"

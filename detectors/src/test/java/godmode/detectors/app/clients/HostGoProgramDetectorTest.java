@@ -25,7 +25,7 @@ class HostGoProgramDetectorTest {
   }
 
   @Test
-  void programs_on_the_host_use_what_containers_run_and_call_each_other() {
+  void programs_on_the_host_connect_to_containers_and_to_each_other() {
     assertThat(EvidenceLines.by(new HostGoProgramDetector(), system(), KNOWN))
         .containsExactly(
             "receiver/main.go:1 ~path:receiver is service -",
@@ -37,7 +37,7 @@ class HostGoProgramDetectorTest {
   }
 
   @Test
-  void what_an_image_is_built_of_is_found_elsewhere() {
+  void skips_programs_that_are_built_into_an_image() {
     MemorySnapshot built =
         system()
             .with(

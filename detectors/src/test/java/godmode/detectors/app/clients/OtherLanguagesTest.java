@@ -36,7 +36,7 @@ class OtherLanguagesTest {
   }
 
   @Test
-  void a_dotnet_library_speaks_for_the_projects_that_refer_to_it() {
+  void clients_in_a_dotnet_library_count_for_the_projects_that_reference_it() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(
@@ -60,7 +60,7 @@ class OtherLanguagesTest {
   }
 
   @Test
-  void a_go_package_of_another_module_speaks_for_the_servers_that_import_it() {
+  void clients_in_a_go_package_count_for_the_servers_that_import_it() {
     String server = "package main\n%s\nfunc main() { http.ListenAndServe(a, b) }\n";
     MemorySnapshot snapshot =
         new MemorySnapshot()
@@ -86,7 +86,7 @@ class OtherLanguagesTest {
         "redis.publish(loan) | dependency",
         "response.sendStatus(200) | dependency"
       })
-  void other_sources_say_what_the_one_broker_is_used_for(String code, String kind) {
+  void sources_in_other_languages_show_how_the_only_broker_is_used(String code, String kind) {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("a/Dockerfile", "FROM scratch\n")
@@ -99,7 +99,7 @@ class OtherLanguagesTest {
   }
 
   @Test
-  void a_mapper_speaks_to_the_database_of_its_one_driver_or_of_its_schema() {
+  void an_orm_connects_to_the_database_of_its_only_driver_or_its_schema() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("a/package.json", node("typeorm", "pg"))
@@ -200,7 +200,7 @@ class OtherLanguagesTest {
   }
 
   @Test
-  void settings_on_the_host_lead_to_ports_and_to_databases_that_nothing_deploys() {
+  void host_settings_resolve_to_published_ports_and_undeployed_databases() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("Edge/Edge.csproj", project("Sdk.Web", ""))
@@ -243,7 +243,7 @@ class OtherLanguagesTest {
   }
 
   @Test
-  void a_shared_script_does_not_speak_for_programs_with_sources_of_their_own() {
+  void clients_in_a_shared_script_do_not_count_for_programs_with_their_own_sources() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("compose.yml", "services: {loans: {build: .}, fines: {build: .}}")

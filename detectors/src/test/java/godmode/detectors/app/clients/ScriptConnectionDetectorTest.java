@@ -29,7 +29,7 @@ class ScriptConnectionDetectorTest {
   }
 
   @Test
-  void sources_that_are_mounted_into_a_container_are_run_there() {
+  void mounted_sources_belong_to_the_container_that_mounts_them() {
     assertThat(
             said(
                 "dags/stream.py",
@@ -42,7 +42,7 @@ class ScriptConnectionDetectorTest {
   }
 
   @Test
-  void a_script_that_starts_by_itself_is_a_program() {
+  void a_standalone_script_is_a_program() {
     assertThat(
             said(
                 "jobs/load.py",
@@ -60,7 +60,7 @@ class ScriptConnectionDetectorTest {
   }
 
   @Test
-  void libraries_tests_and_clients_of_what_is_not_deployed_say_nothing() {
+  void ignores_libraries_tests_and_clients_of_undeployed_servers() {
     String client = "import redis\nclient = redis.Client()\n";
     assertThat(said("jobs/cache.py", client)).isEmpty();
     assertThat(said("lib/util.py", "import kafka\n\ndef send(): pass\n")).isEmpty();

@@ -28,7 +28,7 @@ class AddressesInCodeDetectorTest {
   }
 
   @Test
-  void finds_what_variables_stand_for_where_nobody_sets_them() {
+  void uses_fallback_values_of_environment_variables_that_are_not_set() {
     assertThat(
             said(
                 "cart/server.js",
@@ -60,7 +60,7 @@ class AddressesInCodeDetectorTest {
   }
 
   @Test
-  void tells_an_address_that_is_called_from_one_that_is_written() {
+  void distinguishes_a_called_address_from_a_merely_declared_one() {
     snapshot
         .with(
             "cart/app.py",
@@ -77,7 +77,7 @@ class AddressesInCodeDetectorTest {
   }
 
   @Test
-  void takes_no_comment_no_test_and_no_unknown_host_for_a_connection() {
+  void ignores_comments_tests_and_unknown_hosts() {
     snapshot
         .with("cart/test/server.js", "fetch('http://bills/x')\n")
         .with("cart/node_modules/x/index.js", "fetch('http://bills/x')\n")
@@ -94,7 +94,7 @@ class AddressesInCodeDetectorTest {
   }
 
   @Test
-  void a_constant_with_the_name_of_a_service_is_no_address() {
+  void a_constant_with_the_name_of_a_service_is_not_an_address() {
     assertThat(
             said(
                 "cart/a.ts",
@@ -107,7 +107,7 @@ class AddressesInCodeDetectorTest {
   }
 
   @Test
-  void the_name_of_a_service_in_a_tag_is_no_address() {
+  void a_service_name_in_a_tag_is_not_an_address() {
     assertThat(said("cart/metrics.js", "count({ service: 'bills' });\nopen({ host: 'db' });\n"))
         .containsExactly("cart/metrics.js:2 path:cart -> db call ");
   }

@@ -32,7 +32,7 @@ class IngressHostNamesTest {
         "{apiVersion: route.openshift.io/v1, kind: Route, metadata: {name: i}, spec: {host: o.test,"
             + " to: {kind: Service, name: orders}}}",
       })
-  void the_own_routes_say_which_service_has_a_host_name(String object) {
+  void resolves_a_host_name_to_a_service_by_the_routes_in_the_repository(String object) {
     assertThat(hosts(object).service("O.test", "https://O.test/x")).hasValue("orders");
     assertThat(hosts(object).service("other.test", "")).isEmpty();
   }

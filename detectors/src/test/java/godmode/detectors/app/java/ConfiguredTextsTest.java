@@ -28,7 +28,7 @@ class ConfiguredTextsTest {
   }
 
   @Test
-  void properties_of_a_class_that_spring_fills_are_placeholders() {
+  void configuration_properties_resolve_to_placeholders() {
     with(
         "Settings",
         """
@@ -63,7 +63,7 @@ class ConfiguredTextsTest {
   }
 
   @Test
-  void so_are_those_of_records_interfaces_and_beans() {
+  void properties_of_records_interfaces_and_beans_resolve_to_placeholders() {
     with(
         "Rates",
         """
@@ -102,7 +102,7 @@ class ConfiguredTextsTest {
   }
 
   @Test
-  void a_type_that_two_prefixes_fill_is_not_known() {
+  void a_type_bound_to_two_prefixes_is_unresolved() {
     with(
         "Settings",
         """
@@ -125,7 +125,7 @@ class ConfiguredTextsTest {
   }
 
   @Test
-  void fields_are_filled_by_several_frameworks() {
+  void resolves_fields_injected_by_several_frameworks() {
     assertThat(
             asked(
                 "",
@@ -143,7 +143,7 @@ class ConfiguredTextsTest {
   }
 
   @Test
-  void environments_are_asked_by_name() {
+  void resolves_property_and_environment_lookups_by_name() {
     assertThat(
             asked(
                 "",
@@ -174,7 +174,7 @@ class ConfiguredTextsTest {
   }
 
   @Test
-  void constants_are_taken_from_other_files_however_they_are_named() {
+  void resolves_constants_from_other_files_with_any_qualification() {
     with(
         "Urls",
         """
@@ -207,7 +207,7 @@ class ConfiguredTextsTest {
   }
 
   @Test
-  void constants_of_other_files_are_worked_out_like_those_of_the_own_one() {
+  void evaluates_constant_expressions_from_other_files() {
     with(
         "Urls",
         """
@@ -223,7 +223,7 @@ class ConfiguredTextsTest {
   }
 
   @Test
-  void of_two_constants_of_one_name_the_imported_or_the_nearest_counts() {
+  void an_ambiguous_constant_resolves_to_the_imported_or_nearest_one() {
     snapshot
         .with(
             "a/src/main/java/a/Urls.java", "package a; class Urls { String BASE = \"http://a\"; }")

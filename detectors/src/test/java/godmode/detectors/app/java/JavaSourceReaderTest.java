@@ -30,7 +30,7 @@ class JavaSourceReaderTest {
   }
 
   @Test
-  void puts_constants_fields_variables_and_formats_into_texts() {
+  void substitutes_constants_fields_variables_and_formats_into_strings() {
     snapshot.with(
         "orders/src/main/java/shop/Urls.java", "class Urls { String STOCK = \"stock\"; }");
 
@@ -54,7 +54,7 @@ class JavaSourceReaderTest {
   }
 
   @Test
-  void follows_a_chain_of_calls_to_the_type_it_begins_with() {
+  void resolves_a_call_chain_to_the_type_of_its_first_receiver() {
     assertThat(
             called(
                 "uri",
@@ -67,7 +67,7 @@ class JavaSourceReaderTest {
   }
 
   @Test
-  void takes_what_a_constructor_is_given_for_the_field() {
+  void resolves_a_field_from_its_constructor_argument() {
     assertThat(
             called(
                 "getForObject",
@@ -88,7 +88,7 @@ class JavaSourceReaderTest {
   }
 
   @Test
-  void keeps_annotations_with_texts_and_classes() {
+  void keeps_annotations_with_string_and_class_arguments() {
     List<JavaSource> read =
         read("@FeignClient(name = \"stock\", fallback = None.class)\ninterface Client {}");
 
@@ -105,7 +105,7 @@ class JavaSourceReaderTest {
   }
 
   @Test
-  void parses_a_class_above_that_calls_what_those_below_it_have() {
+  void parses_a_superclass_that_calls_abstract_methods_of_a_parsed_subclass() {
     String client =
         "package shop;\nclass Client extends Base { RestTemplate http; void call() {} }";
     String above = "package shop;\nabstract class Base { void run() { call(); } %s }";
@@ -118,7 +118,7 @@ class JavaSourceReaderTest {
   }
 
   @Test
-  void refuses_at_once_what_takes_the_parser_ever_longer() {
+  void rejects_deeply_nested_code_that_would_stall_the_parser() {
     String level = "new Task(() -> { Task t = new Task() { void run() { go(%s); } }; })";
     String few = "1";
     String many = "1";
@@ -133,7 +133,7 @@ class JavaSourceReaderTest {
   }
 
   @Test
-  void reports_what_is_no_java() {
+  void reports_invalid_java() {
     assertThat(read("class Client { String url = \"http://stock\" }}")).isEmpty();
     assertThat(problems)
         .hasToString("[" + PATH + ":1: invalid Java, file skipped; its connections are unknown]");
@@ -150,13 +150,13 @@ class JavaSourceReaderTest {
   }
 
   @Test
-  void parses_for_an_annotation_that_is_written_with_its_package() {
+  void parses_a_file_with_a_fully_qualified_annotation() {
     assertThat(read("@org.springframework.stereotype.Service class Client {}")).hasSize(1);
     assertThat(read("class Client { org.springframework.stereotype.Service one; }")).isEmpty();
   }
 
   @Test
-  void reads_what_current_java_has() {
+  void parses_modern_java_syntax() {
     assertThat(
             called(
                 "getForObject",
@@ -182,7 +182,7 @@ class JavaSourceReaderTest {
   }
 
   @Test
-  void reads_a_file_that_is_one_class_without_saying_so() {
+  void parses_an_implicitly_declared_class() {
     assertThat(
             read(
                 """
@@ -195,7 +195,7 @@ class JavaSourceReaderTest {
   }
 
   @Test
-  void tells_the_place_inside_of_brackets_and_behind_comments() {
+  void reports_correct_columns_inside_parentheses_and_after_comments() {
     JavaType type =
         read("class Client { RestTemplate http;\n  int two() { return /* sum */ ((1) + a); } }")
             .get(0)

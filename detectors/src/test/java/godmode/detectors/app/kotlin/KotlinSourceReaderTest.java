@@ -29,7 +29,7 @@ class KotlinSourceReaderTest {
   }
 
   @Test
-  void reads_annotations_with_texts_lists_constants_and_classes() {
+  void reads_annotations_with_strings_lists_constants_and_classes() {
     assertThat(
             annotations(
                 """
@@ -48,7 +48,7 @@ class KotlinSourceReaderTest {
   }
 
   @Test
-  void passes_over_comments_and_texts() {
+  void skips_comments_and_string_literals() {
     assertThat(
             annotations(
                 """
@@ -65,7 +65,7 @@ class KotlinSourceReaderTest {
   }
 
   @Test
-  void knows_calls_on_what_has_a_written_type() {
+  void resolves_calls_on_variables_with_an_explicit_type() {
     JavaSource source =
         read(
             """
@@ -95,7 +95,7 @@ class KotlinSourceReaderTest {
   }
 
   @Test
-  void knows_no_type_of_a_name_that_has_two() {
+  void a_name_declared_with_two_types_has_an_unknown_type() {
     assertThat(
             read("fun a(x: KafkaTemplate) { x.send(\"a\") }\nfun b(x: Mail) { x.send(\"b\") }\n")
                 .invocations())

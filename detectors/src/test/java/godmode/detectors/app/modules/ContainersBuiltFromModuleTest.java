@@ -46,7 +46,7 @@ class ContainersBuiltFromModuleTest {
   }
 
   @Test
-  void the_folder_of_a_dockerfile_is_that_of_its_program_and_the_rest_is_for_all() {
+  void a_dockerfile_folder_belongs_to_its_program_and_other_folders_are_shared() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(
@@ -107,7 +107,7 @@ class ContainersBuiltFromModuleTest {
   }
 
   @Test
-  void a_build_without_a_context_is_made_beside_its_compose_file() {
+  void the_default_build_context_is_the_folder_of_the_compose_file() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("checks/compose.yaml", "services: {probe: {build: {dockerfile: Dockerfile}}}")

@@ -24,7 +24,7 @@ class DeployedModuleSettingsTest {
   }
 
   @Test
-  void a_module_that_is_deployed_under_its_own_name_is_not_the_image_of_a_shorter_one() {
+  void a_module_deployed_under_its_own_name_does_not_match_a_shorter_image_name() {
     ParsedRepository repository =
         units("services: {loans: {image: lib/loans}, loans-service: {image: lib/a}}");
 

@@ -29,7 +29,7 @@ class ModulesDetectorTest {
   }
 
   @Test
-  void takes_modules_with_an_application_class_and_names_them() {
+  void detects_and_names_modules_with_an_application_class() {
     snapshot
         .with("pom.xml", pom("shop", "<packaging>pom</packaging>"))
         .with("common/pom.xml", pom("common", ""))
@@ -77,7 +77,7 @@ class ModulesDetectorTest {
   }
 
   @Test
-  void a_rival_or_a_port_that_many_products_use_leaves_the_container_apart() {
+  void an_ambiguous_or_common_port_does_not_link_a_container_to_a_module() {
     assertThat(
             containersJoined(
                 """
@@ -89,7 +89,7 @@ class ModulesDetectorTest {
   }
 
   @Test
-  void takes_no_libraries_parents_tests_or_commented_annotations() {
+  void ignores_libraries_parents_tests_and_commented_annotations() {
     snapshot
         .with(
             "lib/pom.xml",
@@ -104,7 +104,7 @@ class ModulesDetectorTest {
   }
 
   @Test
-  void takes_what_several_applications_are_built_with_for_a_part_of_them() {
+  void a_module_that_several_applications_depend_on_is_a_library() {
     snapshot
         .with("base/pom.xml", pom("base", ""))
         .with("base" + MAIN, "@SpringBootApplication\nclass Base {}\n")
@@ -117,7 +117,7 @@ class ModulesDetectorTest {
   }
 
   @Test
-  void takes_a_service_with_data_and_the_annotation_of_a_gateway_for_a_service() {
+  void a_module_with_a_database_and_a_gateway_annotation_is_a_service() {
     snapshot
         .with(
             "films/pom.xml",
@@ -128,7 +128,7 @@ class ModulesDetectorTest {
   }
 
   @Test
-  void takes_a_server_from_its_annotation() {
+  void detects_a_server_by_its_annotation() {
     snapshot
         .with(
             "registry/pom.xml",
@@ -157,7 +157,7 @@ class ModulesDetectorTest {
   }
 
   @Test
-  void takes_the_library_of_a_gateway_without_a_route_for_no_gateway() {
+  void a_gateway_library_without_routes_does_not_make_a_gateway() {
     String gateway = dependency("org.springframework.cloud", "spring-cloud-starter-gateway");
     snapshot
         .with("chat/pom.xml", pom("chat", gateway))
@@ -174,7 +174,7 @@ class ModulesDetectorTest {
   }
 
   @Test
-  void calls_the_one_application_of_a_reactor_by_its_name_too() {
+  void the_only_application_of_a_reactor_also_gets_the_reactor_name() {
     snapshot
         .with("orders/pom.xml", pom("order-service", "<packaging>pom</packaging>"))
         .with("orders/domain/pom.xml", pom("order-domain", ""))
@@ -190,7 +190,7 @@ class ModulesDetectorTest {
   }
 
   @Test
-  void ties_no_component_to_a_name_that_two_modules_have() {
+  void a_name_that_two_modules_share_is_linked_to_no_component() {
     snapshot
         .with("a/orders/pom.xml", pom("orders-a", ""))
         .with("a/orders/Dockerfile", "FROM scratch\n")
@@ -208,7 +208,7 @@ class ModulesDetectorTest {
   }
 
   @Test
-  void takes_other_languages_with_a_dockerfile_and_node_with_a_start_script() {
+  void detects_other_languages_by_a_dockerfile_and_node_by_a_start_script() {
     snapshot
         .with("cart/go.mod", "module example.org/shop/cart\n")
         .with("cart/Dockerfile", "FROM scratch\n")
@@ -226,7 +226,7 @@ class ModulesDetectorTest {
   }
 
   @Test
-  void shortens_long_names_with_dots_and_skips_folders_that_are_no_names() {
+  void adds_short_aliases_for_long_dotted_artifact_names() {
     snapshot
         .with("src/pom.xml", pom("org.example.shop.orders", ""))
         .with("src/Dockerfile", "FROM scratch\n");
@@ -240,7 +240,7 @@ class ModulesDetectorTest {
   }
 
   @Test
-  void shortens_names_of_folders_with_dots() {
+  void adds_short_aliases_for_dotted_folder_names() {
     snapshot
         .with("x.shop.cart/pom.xml", pom("cart", ""))
         .with("x.shop.cart/Dockerfile", "FROM x\n");

@@ -45,7 +45,7 @@ class ModulesTest {
   }
 
   @Test
-  void counts_libraries_of_a_gradle_build_to_the_application_that_they_run_in() {
+  void assigns_gradle_libraries_to_the_application_that_uses_them() {
     snapshot
         .with("settings.gradle", "include 'app', 'core', 'store'\n")
         .with("app/build.gradle", BOOT + uses("core"))
@@ -65,7 +65,7 @@ class ModulesTest {
   }
 
   @Test
-  void counts_libraries_of_a_maven_reactor_the_same_way() {
+  void assigns_maven_libraries_to_the_application_that_uses_them() {
     snapshot
         .with("app/pom.xml", pom("app", "core"))
         .with("app" + MAIN, APPLICATION)
@@ -83,7 +83,7 @@ class ModulesTest {
   }
 
   @Test
-  void keeps_a_service_that_another_one_is_built_with() {
+  void keeps_a_service_that_another_service_depends_on() {
     snapshot
         .with("settings.gradle", "include 'orders', 'bills', 'stock'\n")
         .with("orders/build.gradle", BOOT + uses("bills", "stock"))
@@ -106,7 +106,7 @@ class ModulesTest {
   }
 
   @Test
-  void keeps_what_only_a_plugin_starts_if_nothing_with_a_main_class_contains_it() {
+  void a_module_with_only_a_boot_plugin_is_startable_unless_an_application_includes_it() {
     snapshot
         .with("settings.gradle", "include 'app', 'other'\n")
         .with("app/build.gradle", BOOT + uses("other"))
@@ -116,7 +116,7 @@ class ModulesTest {
   }
 
   @Test
-  void starts_what_a_dockerfile_in_another_folder_runs() {
+  void a_module_run_by_a_dockerfile_in_another_folder_is_startable() {
     snapshot
         .with("settings.gradle", "include 'app', 'web', 'theme'\n")
         .with("app/build.gradle", uses("theme"))
@@ -173,7 +173,7 @@ class ModulesTest {
   }
 
   @Test
-  void takes_the_folder_of_a_stage_for_no_module_of_the_same_name() {
+  void a_folder_in_a_build_stage_is_not_mistaken_for_a_module_of_the_same_name() {
     snapshot
         .with("pom.xml", pom("shop", "x"))
         .with("app/pom.xml", pom("app", "x"))
@@ -183,7 +183,7 @@ class ModulesTest {
   }
 
   @Test
-  void takes_no_library_of_others_for_a_module_that_has_its_name() {
+  void a_third_party_library_is_not_mistaken_for_a_module_of_the_same_name() {
     String own = "<project><groupId>%s</groupId><artifactId>core</artifactId></project>";
     snapshot
         .with("app/pom.xml", pom("app", "core"))

@@ -33,7 +33,7 @@ class ModulesThatStartServersTest {
   }
 
   @Test
-  void a_module_that_an_image_may_run_is_not_an_application_beside_it() {
+  void a_module_that_an_image_may_run_is_not_a_separate_application() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("docker/a.Dockerfile", "FROM python\nCOPY fines /app\n")

@@ -51,7 +51,7 @@ class GatewayRouteDetectorTest {
   }
 
   @Test
-  void it_forwards_to_nothing_that_it_ignores_or_that_its_own_routes_leave_out() {
+  void a_gateway_does_not_forward_to_ignored_or_unrouted_services() {
     system();
     module(
         "gateway",
@@ -73,7 +73,7 @@ class GatewayRouteDetectorTest {
   }
 
   @Test
-  void what_a_gateway_is_told_elsewhere_stays_unknown() {
+  void routes_are_unknown_if_the_gateway_uses_a_config_server() {
     system();
     module(
         "gateway",
@@ -86,7 +86,7 @@ class GatewayRouteDetectorTest {
   }
 
   @Test
-  void one_gateway_of_several_is_not_taken_for_the_way_to_all() {
+  void default_routes_are_not_assumed_if_there_are_several_gateways() {
     system();
     module("gateway", "a=1", "@EnableZuulProxy class App {}", "spring-cloud-starter-eureka");
     module("other", "a=1", "@EnableZuulProxy class App {}", "spring-cloud-starter-eureka");
@@ -95,7 +95,7 @@ class GatewayRouteDetectorTest {
   }
 
   @Test
-  void spring_cloud_gateway_forwards_to_all_only_where_it_is_told_so() {
+  void spring_cloud_gateway_forwards_to_all_services_only_if_configured() {
     system();
     module(
         "gateway",

@@ -80,7 +80,7 @@ class HttpCallDetectorTest {
   }
 
   @Test
-  void counts_of_the_clients_in_a_library_those_that_the_application_reaches() {
+  void counts_only_library_clients_that_the_application_uses() {
     String library = "common/src/main/java/acme/clients/";
     module("stock", "server.port=8082");
     module("bills", "server.port=8083");
@@ -108,7 +108,7 @@ class HttpCallDetectorTest {
   }
 
   @Test
-  void reads_the_routes_that_the_code_of_a_gateway_makes() {
+  void reads_gateway_routes_defined_in_code() {
     snapshot.with(
         "orders/build.gradle",
         "dependencies { implementation 'org.springframework.cloud:spring-cloud-starter-gateway' }");
@@ -130,13 +130,13 @@ class HttpCallDetectorTest {
   }
 
   @Test
-  void counts_a_part_of_the_system_wherever_its_address_stands() {
+  void an_address_of_an_internal_service_counts_anywhere_in_the_code() {
     assertThat(said("", "class C { String RestTemplate = \"http://stock/items\"; }"))
         .containsExactly(CODE + ":1 path:orders -> stock call http");
   }
 
   @Test
-  void counts_the_outside_only_where_a_client_is_given_the_address() {
+  void an_external_address_counts_only_if_it_is_passed_to_a_client() {
     assertThat(
             said(
                 "",
@@ -156,7 +156,7 @@ class HttpCallDetectorTest {
   }
 
   @Test
-  void knows_who_listens_on_a_port_of_the_same_machine() {
+  void resolves_a_localhost_port_to_the_module_that_listens_on_it() {
     assertThat(
             said(
                 "server.port=8081",
@@ -172,7 +172,7 @@ class HttpCallDetectorTest {
   }
 
   @Test
-  void reads_kotlin_as_far_as_it_shows_at_a_glance() {
+  void finds_simple_calls_in_kotlin() {
     module("orders", "rates.url=http://stock:8082");
     module("stock", "server.port=8082");
     module("billing", "");
@@ -193,7 +193,7 @@ class HttpCallDetectorTest {
   }
 
   @Test
-  void sees_a_call_only_where_something_is_at_hand_to_make_it() {
+  void a_call_is_confirmed_only_if_the_code_uses_a_client() {
     snapshot.with("orders/src/main/java/Rates.java", "@FeignClient(\"stock\") interface Rates {}");
 
     assertThat(
@@ -213,7 +213,7 @@ class HttpCallDetectorTest {
   }
 
   @Test
-  void takes_a_helper_for_one_that_calls() {
+  void treats_an_http_helper_method_as_a_call() {
     assertThat(
             said(
                 "",
@@ -246,7 +246,7 @@ class HttpCallDetectorTest {
   }
 
   @Test
-  void takes_the_calls_of_a_gateway_for_no_routes() {
+  void http_calls_made_by_a_gateway_are_not_routes() {
     snapshot.with(
         "orders/build.gradle",
         "dependencies { implementation 'org.springframework.cloud:spring-cloud-starter-gateway' }");

@@ -25,7 +25,7 @@ class ObservationDetectorsTest {
   }
 
   @Test
-  void turbine_collects_from_what_has_circuit_breakers_or_is_listed() {
+  void turbine_collects_from_listed_services_and_those_with_circuit_breakers() {
     module("orders", "a=1", "class App {\n@HystrixCommand\nvoid pay() {} }");
     module("monitor", "a=1", "@EnableTurbine\n@EnableHystrixDashboard\nclass App {}");
 
@@ -55,7 +55,7 @@ class ObservationDetectorsTest {
   }
 
   @Test
-  void clients_fetch_tokens_where_only_one_server_issues_them() {
+  void clients_fetch_tokens_only_if_there_is_a_single_issuer() {
     module("auth", "a=1", "@EnableAuthorizationServer\nclass App {}");
     module("orders", "a=1", "@EnableOAuth2Client\nclass App {}");
     module("stock", "a=1", "@EnableResourceServer\nclass App {}");
@@ -72,7 +72,7 @@ class ObservationDetectorsTest {
   }
 
   @Test
-  void code_tells_who_publishes_and_who_consumes() {
+  void finds_publishers_and_consumers_in_code() {
     module(
         "orders",
         "spring.kafka.bootstrap-servers=kafka:9092",

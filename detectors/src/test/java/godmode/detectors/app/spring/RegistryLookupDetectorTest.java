@@ -77,7 +77,7 @@ class RegistryLookupDetectorTest {
   }
 
   @Test
-  void knows_nobody_at_a_port_that_two_may_listen_on() {
+  void a_port_that_two_modules_may_listen_on_is_not_resolved() {
     module("copies", "server.port=8083");
 
     assertThat(said("server.port=8081\npartner.ribbon.listOfServers=localhost:8083", "class C {}"))

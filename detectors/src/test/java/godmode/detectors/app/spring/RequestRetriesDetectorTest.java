@@ -29,7 +29,7 @@ class RequestRetriesDetectorTest {
   }
 
   @Test
-  void a_filter_repeats_the_methods_that_it_names() {
+  void a_retry_filter_retries_the_listed_methods() {
     assertThat(
             said(
                 "spring-cloud-starter-gateway",
@@ -43,7 +43,7 @@ class RequestRetriesDetectorTest {
   }
 
   @Test
-  void a_filter_in_one_line_does_too() {
+  void a_one_line_retry_filter_retries_the_listed_methods() {
     assertThat(
             said(
                 "spring-cloud-starter-gateway",
@@ -58,7 +58,7 @@ class RequestRetriesDetectorTest {
   }
 
   @Test
-  void a_filter_that_names_none_repeats_get_and_another_filter_repeats_nothing() {
+  void a_retry_filter_defaults_to_get_and_other_filters_retry_nothing() {
     assertThat(
             said(
                 "spring-cloud-starter-gateway",
@@ -73,7 +73,7 @@ class RequestRetriesDetectorTest {
   }
 
   @Test
-  void a_balancer_may_repeat_everything() {
+  void a_load_balancer_can_retry_all_methods() {
     assertThat(said("spring-cloud-starter-ribbon", "orders.ribbon.OkToRetryOnAllOperations: true"))
         .containsExactly("application.yml:1 GET,POST");
     assertThat(
@@ -84,7 +84,7 @@ class RequestRetriesDetectorTest {
   }
 
   @Test
-  void a_balancer_repeats_no_write_that_nobody_sends() {
+  void a_load_balancer_retries_no_writes_if_the_code_sends_none() {
     String setting = "ribbon.OkToRetryOnAllOperations: true";
     String client =
         "class App { RestTemplate rest; void a() { rest.%s(\"http://stock/items\", I.class); } }";
@@ -103,7 +103,7 @@ class RequestRetriesDetectorTest {
   }
 
   @Test
-  void a_filter_of_a_profile_that_nothing_deploys_is_told_of_the_gateway() {
+  void a_filter_in_an_undeployed_profile_is_attributed_to_the_gateway_itself() {
     String filter =
         """
         spring.cloud.gateway.default-filters:

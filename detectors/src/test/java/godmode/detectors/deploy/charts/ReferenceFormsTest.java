@@ -85,7 +85,7 @@ final class ReferenceFormsTest {
   }
 
   @Test
-  void a_set_of_argo_cd_makes_one_application_for_each_element_and_file() {
+  void an_argo_cd_application_set_yields_one_application_per_element_and_file() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("stores/shop/values.yaml", VALUES)
@@ -283,7 +283,7 @@ final class ReferenceFormsTest {
   }
 
   @Test
-  void a_file_with_values_is_taken_for_the_chart_it_is_called_like_if_it_fits() {
+  void a_values_file_is_matched_to_a_chart_by_name_if_its_keys_fit() {
     assertThat(servers(new MemorySnapshot().with("deploy/redis-values.yaml", VALUES)))
         .containsExactly("redis redis default 3@redis-values.yaml:2 false@redis-values.yaml:5");
     assertThat(servers(new MemorySnapshot().with("deploy/redis-values.yaml", "port: 1\n")))
@@ -291,7 +291,7 @@ final class ReferenceFormsTest {
   }
 
   @Test
-  void values_that_nobody_can_read_hide_defaults_and_weaker_files() {
+  void unreadable_values_make_defaults_and_lower_priority_values_unknown() {
     String chart = "apiVersion: helm.cattle.io/v1\nkind: HelmChart\nmetadata: {name: shop}\nspec: ";
     String redis = "chart: oci://registry-1.docker.io/bitnamicharts/redis, version: 20.1.0";
 

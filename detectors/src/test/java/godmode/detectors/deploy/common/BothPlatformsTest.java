@@ -247,7 +247,7 @@ final class BothPlatformsTest {
   }
 
   @Test
-  void a_replica_belongs_to_the_server_that_it_copies() {
+  void a_replica_belongs_to_the_server_that_it_replicates() {
     Unit replica = new Unit("copy", "redis:7").command("redis-server, --replicaof, carts, '6379'");
     assertThat(
             facts(
@@ -259,7 +259,7 @@ final class BothPlatformsTest {
   }
 
   @Test
-  void instances_that_nothing_joins_are_independent() {
+  void instances_without_a_cluster_configuration_are_independent() {
     Unit carts = new Unit("carts", "redis:7").replicas("2");
     assertThat(
             facts(
@@ -317,7 +317,7 @@ final class BothPlatformsTest {
   }
 
   @Test
-  void controllers_with_one_list_vote_together_however_they_are_divided_into_units() {
+  void controllers_with_one_voter_list_form_one_quorum_across_units() {
     String voters = "1@a:9093,2@b-0:9093,3@b-1:9093";
 
     assertThat(

@@ -27,7 +27,7 @@ final class ComposeSentinelsTest {
   }
 
   @Test
-  void a_sentinel_is_one_whose_script_writes_its_configuration() {
+  void detects_a_sentinel_whose_script_writes_its_configuration() {
     assertThat(
             detect(
                 """
@@ -45,7 +45,7 @@ final class ComposeSentinelsTest {
   }
 
   @Test
-  void a_sentinel_is_one_that_is_called_so_and_runs_a_script() {
+  void detects_a_sentinel_by_its_name_if_it_runs_a_script() {
     String compose =
         """
         services:
@@ -66,7 +66,7 @@ final class ComposeSentinelsTest {
   }
 
   @Test
-  void sentinels_say_how_many_must_agree_that_the_server_they_watch_is_down() {
+  void reads_the_quorum_of_sentinels() {
     assertThat(
             detect(
                 """
@@ -80,7 +80,7 @@ final class ComposeSentinelsTest {
   }
 
   @Test
-  void sentinels_of_bitnami_have_a_quorum_that_nobody_set() {
+  void bitnami_sentinels_use_the_default_quorum() {
     String compose =
         """
         services:

@@ -12,7 +12,7 @@ final class ComposeServerSettingsTest {
   }
 
   @Test
-  void settings_are_said_where_they_are_written() {
+  void settings_are_reported_at_their_source_line() {
     assertThat(
             detect(
                 """
@@ -32,7 +32,7 @@ final class ComposeServerSettingsTest {
   }
 
   @Test
-  void a_config_is_read_where_its_text_stands() {
+  void an_inline_config_is_reported_at_its_source_line() {
     assertThat(
             detect(
                 """

@@ -26,7 +26,7 @@ final class ComposeVoterCountTest {
   }
 
   @Test
-  void stays_silent_where_no_voters_are_listed_or_zookeeper_decides() {
+  void reports_nothing_without_a_voter_list_or_with_zookeeper() {
     assertThat(
             detect(
                 """

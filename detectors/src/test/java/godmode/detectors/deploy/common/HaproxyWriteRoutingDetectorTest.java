@@ -25,7 +25,7 @@ final class HaproxyWriteRoutingDetectorTest {
   }
 
   @Test
-  void a_check_that_asks_for_an_answer_only_is_liveness() {
+  void a_check_that_only_tests_for_a_response_is_a_liveness_check() {
     assertThat(
             detect(
                 """
@@ -40,7 +40,7 @@ final class HaproxyWriteRoutingDetectorTest {
   }
 
   @Test
-  void a_check_of_the_role_counts_in_its_section_and_in_the_defaults() {
+  void a_role_check_counts_in_its_own_section_and_in_the_defaults() {
     assertThat(
             detect(
                 """
@@ -65,7 +65,7 @@ final class HaproxyWriteRoutingDetectorTest {
   }
 
   @Test
-  void reading_a_reserve_and_other_servers_are_no_writes() {
+  void read_backends_backup_servers_and_other_services_are_not_write_routes() {
     String section =
         """
         listen %s

@@ -34,7 +34,7 @@ class KubernetesSentinelsTest {
       """;
 
   @Test
-  void counts_those_beside_the_server_and_those_in_pods_of_their_own() {
+  void counts_sidecar_sentinels_and_sentinels_in_separate_pods() {
     assertThat(Detections.in(new SentinelsDetector(), PRIMARY + WATCHERS.formatted("2")))
         .containsExactly("a.yaml:13 AttributeSeen[component=carts, said=sentinels=3 STATED]");
     assertThat(Detections.in(new SentinelsDetector(), PRIMARY))
@@ -60,7 +60,7 @@ class KubernetesSentinelsTest {
   }
 
   @Test
-  void a_server_that_asks_a_host_of_that_name_is_none() {
+  void a_server_that_only_queries_a_sentinel_is_not_a_sentinel() {
     String script =
         """
         apiVersion: apps/v1
@@ -92,7 +92,7 @@ class KubernetesSentinelsTest {
   }
 
   @Test
-  void a_sentinel_is_no_store() {
+  void a_sentinel_is_not_a_store() {
     assertThat(
             Detections.in(
                 CombinedDetector.of(new ComponentDetector(), new InstanceCountDetector()),

@@ -12,7 +12,7 @@ class KubernetesServerSettingsTest {
   }
 
   @Test
-  void reads_the_settings_of_a_server_options_before_variables() {
+  void reads_server_settings_and_prefers_options_to_variables() {
     assertThat(
             detect(
                 """
@@ -85,7 +85,7 @@ class KubernetesServerSettingsTest {
   }
 
   @Test
-  void reads_documents_in_variables_and_scripts_that_begin_a_replica_set() {
+  void reads_yaml_in_variables_and_scripts_that_initiate_a_replica_set() {
     assertThat(
             Detections.in(
                 new ServerSettingsDetector(),

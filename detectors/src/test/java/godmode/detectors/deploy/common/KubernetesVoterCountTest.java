@@ -27,7 +27,7 @@ class KubernetesVoterCountTest {
   }
 
   @Test
-  void controllers_vote_be_they_brokers_or_not() {
+  void controllers_vote_whether_or_not_they_are_brokers() {
     assertThat(detect("broker,controller", "3"))
         .containsExactly(
             "a.yaml:5 AttributeSeen[component=events, said=voters=3 DEFAULT] (inferred)");
@@ -35,7 +35,7 @@ class KubernetesVoterCountTest {
   }
 
   @Test
-  void servers_of_nats_vote_where_they_keep_streams_together() {
+  void nats_servers_vote_if_jetstream_is_enabled() {
     String nats =
         """
         apiVersion: apps/v1
@@ -60,7 +60,7 @@ class KubernetesVoterCountTest {
   }
 
   @Test
-  void brokers_alone_have_no_vote_and_a_number_that_is_none_is_left_open() {
+  void reports_no_voters_for_plain_brokers_or_an_unresolved_count() {
     assertThat(detect("broker", "3")).isEmpty();
     assertThat(detect("controller", "\"${N}\"")).isEmpty();
   }

@@ -138,7 +138,7 @@ final class OrchestrationTest {
   }
 
   @Test
-  void an_ecs_service_is_its_application_and_not_what_serves_it() {
+  void an_ecs_service_is_described_by_its_main_container_not_its_helpers() {
     DeployedUnit web =
         unit(
             "main.tf",
@@ -185,7 +185,7 @@ final class OrchestrationTest {
   }
 
   @Test
-  void what_a_template_of_container_definitions_leaves_open_stays_unknown() {
+  void unresolved_values_in_a_container_definition_template_stay_unknown() {
     DeployedUnit cache =
         units(
                 new MemorySnapshot()

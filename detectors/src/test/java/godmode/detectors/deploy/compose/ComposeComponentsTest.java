@@ -13,7 +13,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void an_image_of_the_catalog_states_what_runs() {
+  void a_catalog_image_determines_the_technology() {
     assertThat(
             detect(
                 """
@@ -25,7 +25,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void consoles_and_exporters_are_not_what_they_look_at() {
+  void consoles_and_exporters_are_not_mistaken_for_the_servers_they_monitor() {
     assertThat(
             detect(
                 """
@@ -37,7 +37,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void an_image_of_examples_is_not_what_they_show() {
+  void an_examples_image_is_not_mistaken_for_the_product() {
     String compose =
         """
         services:
@@ -51,7 +51,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void a_client_that_makes_load_is_no_store_although_its_image_has_one() {
+  void a_load_generator_that_uses_a_store_image_is_not_a_store() {
     assertThat(
             detect(
                 """
@@ -66,13 +66,13 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void a_tag_with_two_numbers_is_no_version() {
+  void a_tag_with_two_numbers_is_not_a_version() {
     assertThat(detect("services: {kafka: {image: 'wurstmeister/kafka:2.13-2.8.1'}}"))
         .containsExactly("1 kafka broker kafka");
   }
 
   @Test
-  void a_dockerfile_on_top_of_an_image_of_the_catalog_states_what_runs() {
+  void a_dockerfile_based_on_a_catalog_image_determines_the_technology() {
     assertThat(
             Detections.in(
                 new ComponentDetector(),
@@ -87,7 +87,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void an_image_called_as_a_module_is_made_of_it() {
+  void an_image_named_after_a_module_is_linked_to_that_module() {
     assertThat(
             Detections.in(
                 new ComponentDetector(),
@@ -120,7 +120,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void a_runtime_says_nothing_about_the_service_in_it() {
+  void a_runtime_image_does_not_determine_the_service() {
     assertThat(
             Detections.in(
                 new ComponentDetector(),
@@ -131,7 +131,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void variables_of_a_server_tell_what_an_unknown_image_runs() {
+  void server_variables_identify_an_unknown_image() {
     assertThat(
             detect(
                 """
@@ -145,7 +145,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void what_is_named_after_a_server_and_given_its_address_is_a_client() {
+  void a_service_named_after_a_server_and_given_its_address_is_a_client() {
     assertThat(
             detect(
                 """
@@ -158,7 +158,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void variables_of_a_server_tell_nothing_of_an_application_that_logs_in_with_them() {
+  void login_variables_do_not_make_an_application_a_server() {
     assertThat(
             detect(
                 """
@@ -171,7 +171,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void clients_tell_what_an_unknown_store_is() {
+  void clients_reveal_the_technology_of_an_unknown_store() {
     assertThat(
             detect(
                 """
@@ -190,7 +190,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void one_weak_sign_tells_nothing() {
+  void one_weak_signal_is_not_enough() {
     assertThat(
             detect(
                 """
@@ -206,7 +206,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void what_runs_to_an_end_and_what_makes_load_are_jobs() {
+  void one_shot_containers_and_load_generators_are_jobs() {
     assertThat(
             detect(
                 """
@@ -234,7 +234,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void a_tool_of_kafka_that_is_called_by_its_class_is_a_job() {
+  void a_kafka_tool_started_by_class_name_is_a_job() {
     assertThat(
             detect(
                 """
@@ -285,7 +285,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void every_name_that_means_one_service_only_is_tied_to_it() {
+  void every_unambiguous_name_becomes_an_alias_of_its_service() {
     assertThat(
             detect(
                 """
@@ -311,7 +311,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void what_is_behind_a_profile_is_in_an_environment_of_its_own() {
+  void services_behind_a_profile_get_their_own_environment() {
     assertThat(
             detect(
                 """
@@ -323,7 +323,7 @@ final class ComposeComponentsTest {
   }
 
   @Test
-  void fragments_and_partial_services_are_no_components() {
+  void fragments_and_partial_services_are_not_components() {
     assertThat(
             detect(
                 """

@@ -42,7 +42,7 @@ final class ComposeConnectionDetectorTest {
   }
 
   @Test
-  void a_container_that_calls_itself_localhost_is_not_what_others_mean_by_it() {
+  void localhost_does_not_resolve_to_a_container_with_that_hostname() {
     assertThat(
             detect(
                 """
@@ -54,7 +54,7 @@ final class ComposeConnectionDetectorTest {
   }
 
   @Test
-  void of_variables_that_several_services_share_those_count_that_the_sources_mention() {
+  void shared_variables_count_only_if_the_sources_mention_them() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(
@@ -80,7 +80,7 @@ final class ComposeConnectionDetectorTest {
   }
 
   @Test
-  void a_gateway_of_our_own_does_not_use_a_shared_variable_that_only_its_tests_mention() {
+  void a_gateway_does_not_use_a_shared_variable_that_only_its_tests_mention() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(
@@ -102,7 +102,7 @@ final class ComposeConnectionDetectorTest {
   }
 
   @Test
-  void a_file_with_the_addresses_of_everybody_does_not_show_who_uses_what() {
+  void a_shared_file_of_all_addresses_yields_no_connections() {
     String compose =
         """
         services:
@@ -122,7 +122,7 @@ final class ComposeConnectionDetectorTest {
   }
 
   @Test
-  void spring_reads_the_folders_that_it_is_pointed_to() {
+  void spring_reads_the_configured_config_folders() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(
@@ -145,7 +145,7 @@ final class ComposeConnectionDetectorTest {
   }
 
   @Test
-  void an_image_brings_variables_along_and_a_cache_can_be_a_queue() {
+  void reads_dockerfile_variables_and_detects_a_cache_used_as_a_queue() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(
@@ -166,7 +166,7 @@ final class ComposeConnectionDetectorTest {
   }
 
   @Test
-  void counts_the_members_that_a_client_is_told_of() {
+  void counts_the_members_listed_in_a_client_address() {
     String project =
         """
         services:
@@ -188,7 +188,7 @@ final class ComposeConnectionDetectorTest {
   }
 
   @Test
-  void the_database_may_stand_in_the_variable_beside_the_host() {
+  void the_database_name_may_be_in_a_separate_variable() {
     assertThat(
             detect(
                 """
@@ -200,7 +200,7 @@ final class ComposeConnectionDetectorTest {
   }
 
   @Test
-  void a_host_of_the_outside_is_addressed() {
+  void detects_a_connection_to_an_external_host() {
     assertThat(
             detect(
                 """
@@ -216,7 +216,7 @@ final class ComposeConnectionDetectorTest {
   }
 
   @Test
-  void members_of_one_cluster_do_not_use_each_other() {
+  void members_of_one_cluster_have_no_connections_to_each_other() {
     assertThat(
             detect(
                 """
@@ -256,13 +256,13 @@ final class ComposeConnectionDetectorTest {
   }
 
   @Test
-  void users_come_in_by_published_ports() {
+  void published_ports_are_user_entry_points() {
     assertThat(detect("services: {web: {image: acme/web, ports: ['8080:80', '5353:53/udp']}}"))
         .containsExactly("1 actor:user -> web user");
   }
 
   @Test
-  void documents_inside_of_variables_are_read_where_they_stand() {
+  void documents_embedded_in_variables_are_read_with_their_locations() {
     assertThat(
             detect(
                 """

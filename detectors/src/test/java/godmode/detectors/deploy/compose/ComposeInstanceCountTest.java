@@ -13,7 +13,7 @@ final class ComposeInstanceCountTest {
   }
 
   @Test
-  void a_service_runs_one_container_unless_something_else_is_said() {
+  void a_service_has_one_instance_by_default() {
     assertThat(
             detect(
                 """
@@ -26,13 +26,13 @@ final class ComposeInstanceCountTest {
   }
 
   @Test
-  void two_numbers_that_differ_are_both_said() {
+  void two_conflicting_counts_are_both_reported() {
     assertThat(detect("services:\n  a:\n    image: a\n    scale: 2\n    deploy: {replicas: 3}\n"))
         .containsExactly("4 a members=2", "5 a members=3");
   }
 
   @Test
-  void stays_silent_about_numbers_it_cannot_resolve() {
+  void unresolvable_counts_are_not_reported() {
     assertThat(
             detect(
                 """
@@ -48,7 +48,7 @@ final class ComposeInstanceCountTest {
   }
 
   @Test
-  void a_default_in_the_file_is_a_value() {
+  void the_default_of_a_variable_is_used_as_its_value() {
     assertThat(detect("services: {a: {image: a, deploy: {replicas: '${COPIES:-3}'}}}"))
         .containsExactly("1 a members=3");
   }

@@ -59,7 +59,7 @@ final class ComposeMembershipTest {
   }
 
   @Test
-  void voters_are_one_cluster_and_brokers_without_a_vote_another() {
+  void voters_and_nonvoting_brokers_form_separate_clusters() {
     assertThat(
             detect(
                 """
@@ -135,7 +135,7 @@ final class ComposeMembershipTest {
   }
 
   @Test
-  void a_job_may_make_the_cluster() {
+  void a_job_may_create_the_cluster() {
     assertThat(
             detect(
                 """
@@ -163,7 +163,7 @@ final class ComposeMembershipTest {
   }
 
   @Test
-  void servers_of_one_technology_are_no_cluster_by_themselves() {
+  void servers_are_not_a_cluster_just_because_they_share_a_technology() {
     assertThat(detect("services: {orders-db: {image: postgres}, carts-db: {image: postgres}}"))
         .isEmpty();
   }
@@ -187,7 +187,7 @@ final class ComposeMembershipTest {
   }
 
   @Test
-  void a_shell_of_mongo_that_begins_a_set_is_a_job_although_hosts_are_called_like_servers() {
+  void a_mongo_shell_that_initiates_a_replica_set_is_a_job_despite_its_host_names() {
     assertThat(
             detect(
                 """

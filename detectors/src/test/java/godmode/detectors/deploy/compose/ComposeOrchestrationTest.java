@@ -15,7 +15,7 @@ final class ComposeOrchestrationTest {
   }
 
   @Test
-  void several_databases_on_one_volume_are_said_and_one_for_each_node_is_not() {
+  void reports_replicas_that_share_a_volume_unless_there_is_one_per_node() {
     String database =
         """
         services:

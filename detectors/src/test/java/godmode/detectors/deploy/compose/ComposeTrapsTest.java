@@ -44,7 +44,7 @@ final class ComposeTrapsTest {
   }
 
   @Test
-  void a_second_main_or_override_file_is_not_read_and_that_is_said() {
+  void a_second_main_or_override_file_is_skipped_and_reported() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("compose.yaml", "services: {a: {image: redis}}")
@@ -63,7 +63,7 @@ final class ComposeTrapsTest {
   }
 
   @Test
-  void three_brokers_behind_a_profile_are_no_brokers_by_default() {
+  void brokers_behind_a_profile_are_not_in_the_default_environment() {
     assertThat(
             services(
                 """
@@ -104,7 +104,7 @@ final class ComposeTrapsTest {
   }
 
   @Test
-  void bases_with_anchors_in_another_file_keep_what_their_own_anchors_say() {
+  void an_extended_service_resolves_anchors_in_its_own_file() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(
@@ -214,7 +214,7 @@ final class ComposeTrapsTest {
   }
 
   @Test
-  void templates_under_an_extension_are_no_services() {
+  void templates_under_an_extension_are_not_services() {
     assertThat(
             services(
                 """
@@ -316,7 +316,7 @@ final class ComposeTrapsTest {
   }
 
   @Test
-  void variants_in_files_beside_each_other_are_never_summed() {
+  void variants_in_sibling_files_are_never_summed() {
     String broker = "services:\n  kafka: {image: \"apache/kafka:4.0.0\"}\n";
     MemorySnapshot snapshot =
         new MemorySnapshot()
@@ -334,7 +334,7 @@ final class ComposeTrapsTest {
   }
 
   @Test
-  void no_detector_throws_on_a_service_of_any_wrong_shape() {
+  void no_detector_throws_on_a_malformed_service() {
     List<String> shapes =
         List.of(
             "null",

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class MonitoringAgentsDetectorTest {
   @Test
-  void watchers_of_the_docker_daemon_watch_every_container() {
+  void agents_with_the_docker_socket_monitor_every_container() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(
@@ -56,7 +56,7 @@ class MonitoringAgentsDetectorTest {
   }
 
   @Test
-  void gateways_and_consoles_and_those_without_the_socket_watch_nobody() {
+  void gateways_consoles_and_agents_without_the_socket_monitor_nothing() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ServerConfigConnectionDetectorTest {
   @Test
-  void reads_what_is_mounted_and_what_is_built_in() {
+  void reads_mounted_and_built_in_configuration_files() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(

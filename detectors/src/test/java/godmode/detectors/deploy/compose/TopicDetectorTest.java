@@ -28,7 +28,7 @@ final class TopicDetectorTest {
   }
 
   @Test
-  void a_script_creates_topics_at_its_lines() {
+  void topics_created_by_a_script_are_reported_at_their_lines() {
     assertThat(
             detect(
                 """

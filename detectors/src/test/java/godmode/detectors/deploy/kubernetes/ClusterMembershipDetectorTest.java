@@ -46,7 +46,8 @@ final class ClusterMembershipDetectorTest {
         "hashicorp/consul:1.21 | 'args: [agent, -server, -bootstrap-expect=3,"
             + " -retry-join=db-0.db-headless]' | true"
       })
-  void members_are_told_how_to_find_each_other(String image, String container, String joined) {
+  void detects_whether_members_are_configured_to_find_each_other(
+      String image, String container, String joined) {
     assertThat(detect(stateful("db", image, container)))
         .first()
         .asString()
@@ -54,7 +55,7 @@ final class ClusterMembershipDetectorTest {
   }
 
   @Test
-  void a_configuration_from_elsewhere_may_say_anything() {
+  void membership_is_unknown_with_an_external_configuration() {
     assertThat(
             detect(
                 stateful(
@@ -63,7 +64,7 @@ final class ClusterMembershipDetectorTest {
   }
 
   @Test
-  void a_configuration_of_each_member_may_say_anything() {
+  void membership_is_unknown_with_a_per_member_configuration() {
     assertThat(
             detect(
                 stateful(
@@ -74,7 +75,7 @@ final class ClusterMembershipDetectorTest {
   }
 
   @Test
-  void members_behind_one_service_are_one_cluster_however_many_workloads_they_are() {
+  void workloads_behind_one_service_are_one_cluster() {
     String rack =
         """
         apiVersion: apps/v1
@@ -109,7 +110,7 @@ final class ClusterMembershipDetectorTest {
   }
 
   @Test
-  void an_arbiter_of_its_own_belongs_to_the_members_that_it_names() {
+  void a_separate_arbiter_joins_the_members_that_it_names() {
     String env =
         "env: [{name: MONGODB_REPLICA_SET_MODE, value: %s},"
             + " {name: MONGODB_INITIAL_PRIMARY_HOST, value: db-0.db-headless.shop.svc}]";
@@ -129,7 +130,7 @@ final class ClusterMembershipDetectorTest {
   }
 
   @Test
-  void an_operator_joins_what_it_makes() {
+  void members_created_by_an_operator_are_joined_by_default() {
     assertThat(
             detect(
                 """

@@ -78,7 +78,7 @@ class ConnectionDetectorTest {
   }
 
   @Test
-  void takes_words_for_words() {
+  void plain_words_in_variables_are_not_addresses() {
     assertThat(
             detect(
                 """
@@ -116,7 +116,7 @@ class ConnectionDetectorTest {
   }
 
   @Test
-  void keeps_an_address_that_nothing_here_answers_to() {
+  void keeps_an_address_that_matches_no_workload() {
     assertThat(
             detect(
                 """
@@ -316,7 +316,7 @@ class ConnectionDetectorTest {
   }
 
   @Test
-  void takes_no_shared_variable_for_a_connection_of_code_that_does_not_read_it() {
+  void ignores_a_shared_variable_that_the_code_does_not_read() {
     StringBuilder manifest =
         new StringBuilder(
             """
@@ -363,7 +363,7 @@ class ConnectionDetectorTest {
   }
 
   @Test
-  void references_secrets_and_the_own_host_names_lead_to_services() {
+  void variable_references_secrets_and_ingress_hosts_resolve_to_services() {
     String secret =
         Base64.getEncoder().encodeToString("amqp://me:pw@events:5672/x".getBytes(UTF_8));
     List<String> found =

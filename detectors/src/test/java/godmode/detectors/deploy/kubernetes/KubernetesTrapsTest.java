@@ -93,7 +93,7 @@ final class KubernetesTrapsTest {
   }
 
   @Test
-  void a_key_that_stands_twice_counts_by_its_last_value() {
+  void the_last_value_of_a_duplicate_key_wins() {
     assertThat(
             members(
                 new MemorySnapshot()
@@ -104,7 +104,7 @@ final class KubernetesTrapsTest {
   }
 
   @Test
-  void the_number_of_replicas_is_one_unless_written_and_open_where_something_scales_it() {
+  void replicas_default_to_one_and_are_unknown_when_autoscaled() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(
@@ -140,7 +140,7 @@ final class KubernetesTrapsTest {
   }
 
   @Test
-  void an_overlay_changes_the_number_and_the_base_says_nothing_beside_it() {
+  void an_overlay_replaces_the_replica_count_of_the_base() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("base/kustomization.yaml", "resources: [kafka.yaml]\n")
@@ -237,7 +237,7 @@ final class KubernetesTrapsTest {
   }
 
   @Test
-  void one_chart_is_as_large_as_the_values_of_each_environment_say() {
+  void the_size_of_a_chart_follows_the_values_of_each_environment() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("c/Chart.yaml", "name: shop\n")
@@ -267,7 +267,7 @@ final class KubernetesTrapsTest {
   }
 
   @Test
-  void containers_of_builds_tests_and_documentation_are_no_production() {
+  void build_test_and_documentation_containers_are_not_production() {
     String redis = workload("Deployment", "redis", "redis:7", "replicas: 1");
     MemorySnapshot snapshot =
         new MemorySnapshot()
@@ -300,7 +300,7 @@ final class KubernetesTrapsTest {
   }
 
   @Test
-  void encrypted_secrets_and_odd_scalars_are_texts() {
+  void encrypted_secrets_and_unusual_scalars_are_read_as_strings() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with(
@@ -324,7 +324,7 @@ final class KubernetesTrapsTest {
   }
 
   @Test
-  void members_that_reach_each_other_through_their_common_service_use_nobody() {
+  void members_that_address_their_shared_service_have_no_connections() {
     String member =
         """
         ---
@@ -356,7 +356,7 @@ final class KubernetesTrapsTest {
   }
 
   @Test
-  void no_detector_throws_on_an_object_of_any_wrong_shape() {
+  void no_detector_throws_on_a_malformed_object() {
     List<String> shapes =
         List.of("null", "[]", "text", "3", "{}", "[[]]", "{a: [b]}", "[{a: {}}]", "true", "\"\"");
     String workload = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: a}, spec: ";

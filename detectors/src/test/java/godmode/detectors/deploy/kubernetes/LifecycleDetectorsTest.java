@@ -71,7 +71,7 @@ class LifecycleDetectorsTest {
   }
 
   @Test
-  void nor_do_pods_wait_for_a_volume_on_the_disk_of_their_node() {
+  void pods_do_not_wait_for_a_node_local_volume() {
     String local =
         database("").replace("{accessModes", "{storageClassName: local-path, accessModes");
 
@@ -81,7 +81,7 @@ class LifecycleDetectorsTest {
   }
 
   @Test
-  void recreate_and_a_surge_of_none_stop_the_old_pod_first() {
+  void recreate_and_zero_surge_stop_the_old_pod_first() {
     assertThat(said(new SharedVolumeClaimDetector(), database("  strategy: {type: Recreate}\n")))
         .contains("a.yaml:5 db update-order=stop-first STATED");
     assertThat(
@@ -119,7 +119,7 @@ class LifecycleDetectorsTest {
       """;
 
   @Test
-  void members_start_one_by_one_unless_the_policy_is_another() {
+  void members_start_one_by_one_unless_the_policy_says_otherwise() {
     assertThat(said(new StartupOrderDetector(), BROKER.formatted("check_running", "")))
         .containsExactly(
             "a.yaml:3 jobs start-order=one-by-one DEFAULT",
@@ -138,7 +138,7 @@ class LifecycleDetectorsTest {
   }
 
   @Test
-  void a_member_has_the_delay_and_the_failures_of_its_probes_to_start() {
+  void the_startup_allowance_is_the_probe_delay_plus_its_allowed_failures() {
     String probes =
         database("").replace("volumeMounts:", "livenessProbe: %s\n          volumeMounts:");
     assertThat(
@@ -184,7 +184,7 @@ class LifecycleDetectorsTest {
       """;
 
   @Test
-  void budgets_limit_the_pods_that_they_select_and_are_idle_without() {
+  void a_budget_applies_to_the_pods_it_selects_and_is_mismatched_otherwise() {
     assertThat(
             said(
                 CombinedDetector.of(new DisruptionBudgetDetector(), new PlacementDetector()),
@@ -204,7 +204,7 @@ class LifecycleDetectorsTest {
   }
 
   @Test
-  void a_folder_of_a_node_is_said_where_nothing_keeps_the_pod_there() {
+  void reports_a_host_path_unless_the_pod_is_pinned_to_a_node() {
     String folder =
         database("")
             .replace("persistentVolumeClaim: {claimName: db-data}", "hostPath: {path: /srv/db}");
@@ -229,7 +229,7 @@ class LifecycleDetectorsTest {
   }
 
   @Test
-  void a_claim_must_be_called_as_the_operator_of_elasticsearch_expects() {
+  void a_claim_must_have_the_name_that_the_elasticsearch_operator_expects() {
     String search =
         """
         apiVersion: elasticsearch.k8s.elastic.co/v1
@@ -280,7 +280,7 @@ class LifecycleDetectorsTest {
   }
 
   @Test
-  void a_proxy_repeats_what_may_have_been_processed() {
+  void reports_proxy_retries_of_requests_that_may_have_been_processed() {
     String route =
         """
         apiVersion: networking.istio.io/v1
@@ -301,7 +301,7 @@ class LifecycleDetectorsTest {
   }
 
   @Test
-  void plain_databases_behind_one_service_are_separate() {
+  void plain_databases_behind_one_service_are_independent() {
     String service =
         """
         ---

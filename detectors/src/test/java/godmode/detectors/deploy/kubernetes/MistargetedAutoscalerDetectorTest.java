@@ -32,19 +32,19 @@ class MistargetedAutoscalerDetectorTest {
   }
 
   @Test
-  void a_target_that_is_none_of_the_workloads_was_meant_for_the_nearest() {
+  void a_missing_target_is_attributed_to_the_workload_with_the_closest_name() {
     assertThat(detect("cart", "carts", "carts-db", "orders"))
         .containsExactly(
             "a.yaml:5 AttributeSeen[component=carts, said=mismatched-autoscaler-target=cart STATED]");
   }
 
   @Test
-  void a_target_that_is_there_is_named_rightly_whatever_is_like_it() {
+  void an_existing_target_is_not_reported_despite_similar_names() {
     assertThat(detect("cart", "cart", "carts")).isEmpty();
   }
 
   @Test
-  void a_target_that_is_like_nothing_or_like_two_is_left_alone() {
+  void a_target_with_no_or_several_similar_names_is_not_reported() {
     assertThat(detect("payment", "carts")).isEmpty();
     assertThat(detect("cart", "cart-a", "cart-b")).isEmpty();
     assertThat(detect("ca", "cat")).isEmpty();

@@ -26,7 +26,7 @@ final class NonProductionManifestDetectorTest {
   }
 
   @Test
-  void examples_are_for_people_who_try_the_system_out() {
+  void example_manifests_are_not_production() {
     assertThat(detect(new MemorySnapshot().with("examples/small/db.yaml", stateful("db"))))
         .containsExactly(
             "examples/small/db.yaml:1 SetupSeen[component=.empty, environment=demo, sign=PATH] (inferred)");

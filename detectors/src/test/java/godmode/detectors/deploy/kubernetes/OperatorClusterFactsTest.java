@@ -156,7 +156,7 @@ class OperatorClusterFactsTest {
   }
 
   @Test
-  void what_a_resource_leaves_out_has_the_default_of_its_operator() {
+  void omitted_fields_use_the_operator_defaults() {
     assertThat(facts("postgresql.cnpg.io/v1", "Cluster", "{instances: 3}"))
         .containsExactlyInAnyOrder(
             "db-rw",
@@ -203,7 +203,7 @@ class OperatorClusterFactsTest {
   }
 
   @Test
-  void what_it_writes_wins_and_a_placeholder_is_no_default() {
+  void explicit_values_win_and_a_placeholder_does_not_get_the_default() {
     assertThat(
             facts(
                 "postgresql.cnpg.io/v1",
@@ -219,7 +219,7 @@ class OperatorClusterFactsTest {
   }
 
   @Test
-  void voters_in_a_group_of_their_own_have_their_own_storage() {
+  void a_separate_voter_group_has_its_own_storage() {
     assertThat(
             facts(
                 "kafka.strimzi.io/v1beta2",

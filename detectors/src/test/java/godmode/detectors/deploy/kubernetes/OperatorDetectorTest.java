@@ -18,7 +18,7 @@ class OperatorDetectorTest {
   }
 
   @Test
-  void counts_the_members_an_operator_makes() {
+  void counts_the_members_that_an_operator_creates() {
     assertThat(
             detect(
                 """
@@ -110,7 +110,7 @@ class OperatorDetectorTest {
   }
 
   @Test
-  void takes_routes_of_a_mesh_for_no_component() {
+  void mesh_routes_are_not_components() {
     assertThat(
             detect(
                 """
@@ -123,7 +123,7 @@ class OperatorDetectorTest {
   }
 
   @Test
-  void adds_up_groups_of_nodes_and_takes_no_part_for_a_cluster() {
+  void sums_node_groups_and_does_not_treat_a_sub_resource_as_a_cluster() {
     assertThat(
             detect(
                 """
@@ -145,7 +145,7 @@ class OperatorDetectorTest {
   }
 
   @Test
-  void counts_what_holds_data_and_what_votes() {
+  void counts_data_members_and_voters() {
     assertThat(
             detect(
                 """
@@ -186,7 +186,7 @@ class OperatorDetectorTest {
   }
 
   @Test
-  void counts_the_copies_of_databases_that_split_their_data() {
+  void counts_the_replicas_of_sharded_databases() {
     assertThat(
             detect(
                 """
@@ -244,7 +244,7 @@ class OperatorDetectorTest {
   }
 
   @Test
-  void counts_what_the_operators_make_where_a_resource_says_nothing() {
+  void uses_the_operator_default_counts_for_omitted_fields() {
     assertThat(
             detect(
                 """
@@ -268,7 +268,7 @@ class OperatorDetectorTest {
   }
 
   @Test
-  void says_that_shards_cannot_be_counted_where_each_has_settings_of_its_own() {
+  void shards_with_individual_settings_are_reported_as_uncountable() {
     assertThat(
             detect(
                 """

@@ -133,7 +133,7 @@ class OperatorSettingsDetectorTest {
   }
 
   @Test
-  void takes_fields_of_resources_for_settings() {
+  void reads_resource_fields_as_settings() {
     assertThat(
             detect(
                 """
@@ -149,7 +149,7 @@ class OperatorSettingsDetectorTest {
   }
 
   @Test
-  void counts_no_copy_that_a_write_need_not_wait_for() {
+  void does_not_count_replicas_that_a_write_does_not_wait_for() {
     String cluster =
         """
         apiVersion: postgresql.cnpg.io/v1
@@ -177,7 +177,7 @@ class OperatorSettingsDetectorTest {
   }
 
   @Test
-  void a_keyspace_that_waits_for_nothing_decides() {
+  void one_asynchronous_keyspace_makes_the_cluster_asynchronous() {
     assertThat(
             detect(
                 """
@@ -194,7 +194,7 @@ class OperatorSettingsDetectorTest {
   }
 
   @Test
-  void reads_what_brokers_caches_and_coordinators_are_told() {
+  void reads_the_settings_of_brokers_caches_and_coordinators() {
     assertThat(
             detect(
                 """
@@ -310,7 +310,7 @@ class OperatorSettingsDetectorTest {
   }
 
   @Test
-  void reads_where_percona_places_pods_and_how_many_may_go() {
+  void reads_percona_placement_and_disruption_budgets() {
     assertThat(
             detect(
                 """
@@ -382,7 +382,7 @@ class OperatorSettingsDetectorTest {
   }
 
   @Test
-  void reads_the_config_map_that_opstree_is_told_of() {
+  void reads_the_config_map_that_an_opstree_resource_references() {
     assertThat(
             detect(
                 """
@@ -404,7 +404,7 @@ class OperatorSettingsDetectorTest {
   }
 
   @Test
-  void reads_how_databases_that_split_their_data_place_and_keep_it() {
+  void reads_placement_and_storage_of_sharded_databases() {
     assertThat(
             detect(
                 """
@@ -500,7 +500,7 @@ class OperatorSettingsDetectorTest {
   }
 
   @Test
-  void reads_what_belongs_to_a_data_grid_and_stands_beside_it() {
+  void reads_data_grid_settings_from_related_resources() {
     assertThat(
             detect(
                 """

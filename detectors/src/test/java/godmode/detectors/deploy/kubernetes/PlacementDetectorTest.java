@@ -25,7 +25,7 @@ class PlacementDetectorTest {
   }
 
   @Test
-  void says_that_nothing_places_members_and_that_all_may_be_drained() {
+  void defaults_to_no_spread_and_no_disruption_limit() {
     assertThat(detect(""))
         .containsExactly(
             "a.yaml:3 AttributeSeen[component=etcd, said=node-spread=none DEFAULT]",
@@ -34,7 +34,7 @@ class PlacementDetectorTest {
   }
 
   @Test
-  void takes_the_strongest_of_what_keeps_members_apart() {
+  void uses_the_strongest_spread_constraint() {
     assertThat(
             detect(
                 """
@@ -70,7 +70,7 @@ class PlacementDetectorTest {
   }
 
   @Test
-  void a_constraint_that_picks_other_pods_or_is_not_enforced_keeps_little_apart() {
+  void constraints_on_other_pods_are_ignored_and_unenforced_ones_are_preferences() {
     assertThat(
             detect(
                 """
@@ -95,7 +95,7 @@ class PlacementDetectorTest {
   }
 
   @Test
-  void counts_the_zones_that_pods_are_bound_to() {
+  void counts_the_zones_that_pods_are_restricted_to() {
     assertThat(
             detect(
                 """
@@ -121,7 +121,7 @@ class PlacementDetectorTest {
   }
 
   @Test
-  void says_the_spread_of_what_keeps_no_state_too() {
+  void reports_the_spread_of_stateless_workloads_too() {
     assertThat(Detections.in(new PlacementDetector(), HEAD.replace("coreos/etcd", "acme/orders")))
         .containsExactly(
             "a.yaml:3 AttributeSeen[component=etcd, said=node-spread=none DEFAULT]",

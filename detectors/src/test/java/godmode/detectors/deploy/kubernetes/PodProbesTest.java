@@ -46,7 +46,7 @@ class PodProbesTest {
   }
 
   @Test
-  void a_liveness_probe_keeps_no_requests_away() {
+  void a_liveness_probe_does_not_gate_traffic() {
     assertThat(detect("livenessProbe: {httpGet: {path: /actuator/health, port: 80}}", SERVICE))
         .containsExactly(
             "a.yaml:11 AttributeSeen[component=orders, said=liveness-path=/actuator/health STATED]",
@@ -54,7 +54,7 @@ class PodProbesTest {
   }
 
   @Test
-  void a_readiness_or_a_startup_probe_does() {
+  void a_readiness_or_startup_probe_gates_traffic() {
     assertThat(detect("readinessProbe: {grpc: {port: 80}}", SERVICE))
         .containsExactly(
             "a.yaml:11 AttributeSeen[component=orders, said=readiness-probe=true STATED]");
@@ -64,7 +64,7 @@ class PodProbesTest {
   }
 
   @Test
-  void nothing_is_said_of_pods_that_no_service_sends_requests_to() {
+  void reports_nothing_for_pods_without_a_service() {
     assertThat(detect("", "")).isEmpty();
   }
 }

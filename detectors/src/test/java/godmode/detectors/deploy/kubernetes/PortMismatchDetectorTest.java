@@ -83,14 +83,14 @@ class PortMismatchDetectorTest {
   }
 
   @Test
-  void the_port_that_is_there_and_a_service_without_an_address_are_fine() {
+  void a_valid_port_and_a_service_without_an_address_are_not_reported() {
     assertThat(brokered("type: ClusterIP", "9092")).isEmpty();
     assertThat(brokered("clusterIP: None", "29092")).isEmpty();
     assertThat(brokered("type: ClusterIP", "${PORT}")).isEmpty();
   }
 
   @Test
-  void a_service_passes_on_to_a_port_on_which_the_application_does_not_listen() {
+  void reports_a_target_port_on_which_the_application_does_not_listen() {
     assertThat(application("resources: {}"))
         .containsExactly(
             "k8s/orders.yaml:16 AttributeSeen[component=orders, said=target-port=9193 STATED]",
@@ -99,7 +99,7 @@ class PortMismatchDetectorTest {
   }
 
   @Test
-  void what_the_container_or_a_variable_says_of_the_port_is_believed() {
+  void a_port_from_the_container_or_a_variable_takes_precedence() {
     assertThat(application("ports: [{containerPort: 9193}]")).isEmpty();
     assertThat(application("env: [{name: SERVER_PORT, value: \"9193\"}]")).isEmpty();
     assertThat(application("envFrom: [{configMapRef: {name: orders}}]")).isEmpty();

@@ -29,7 +29,7 @@ final class PublishedChartDefaultsDetectorTest {
   private static final String VALUE = "{{ .Values.db.replicaCount }}";
 
   @Test
-  void users_of_a_chart_choose_what_it_takes_from_values() {
+  void facts_from_chart_values_are_marked_as_chosen_by_the_installer() {
     assertThat(Detections.in(new PublishedChartDefaultsDetector(), chart(VALUE)))
         .anyMatch(
             one -> one.contains("component=db") && one.contains("chosen-by-installer=members"))
@@ -39,7 +39,7 @@ final class PublishedChartDefaultsDetectorTest {
   }
 
   @Test
-  void a_chart_that_the_repository_releases_has_been_decided_on() {
+  void a_chart_that_the_repository_installs_is_not_treated_as_published_defaults() {
     assertThat(
             Detections.in(
                 new PublishedChartDefaultsDetector(),
@@ -68,7 +68,7 @@ final class PublishedChartDefaultsDetectorTest {
   }
 
   @Test
-  void a_chart_that_is_fetched_belongs_to_others() {
+  void a_fetched_chart_is_third_party() {
     String template =
         """
         apiVersion: apps/v1

@@ -11,7 +11,7 @@ class ServiceDetectorTest {
   }
 
   @Test
-  void gives_the_workload_behind_a_service_its_name() {
+  void the_service_name_becomes_an_alias_of_its_workload() {
     assertThat(
             detect(
                 """
@@ -77,7 +77,7 @@ class ServiceDetectorTest {
   }
 
   @Test
-  void lets_a_user_in_through_published_services_and_routes() {
+  void published_services_and_routes_are_user_entry_points() {
     assertThat(
             detect(
                 """
@@ -110,7 +110,7 @@ class ServiceDetectorTest {
   }
 
   @Test
-  void lets_no_user_into_a_database() {
+  void a_database_is_never_a_user_entry_point() {
     assertThat(
             detect(
                 """
@@ -136,7 +136,7 @@ class ServiceDetectorTest {
   }
 
   @Test
-  void knows_a_service_that_stands_for_a_host_outside() {
+  void recognizes_a_service_that_points_to_an_external_host() {
     assertThat(
             detect(
                 """

@@ -52,7 +52,7 @@ final class ThirdPartyChartDetectorTest {
   }
 
   @Test
-  void a_chart_of_others_is_what_it_deploys_with_as_many_members_as_values_ask_for() {
+  void a_third_party_chart_yields_its_components_with_counts_from_the_values() {
     assertThat(detect(new ThirdPartyChartDetector()))
         .containsExactly(
             "Chart.yaml:3 ComponentSeen[name=shop-kafka, type=BROKER, technology=kafka,"
@@ -71,7 +71,7 @@ final class ThirdPartyChartDetectorTest {
   }
 
   @Test
-  void what_it_deploys_can_be_addressed() {
+  void components_of_a_chart_can_be_addressed() {
     assertThat(detect(new ConnectionDetector()))
         .containsExactly(
             "templates/web.yaml:11 ConnectionSeen[source=web, target=shop-db, kind=DATA,"
@@ -81,7 +81,7 @@ final class ThirdPartyChartDetectorTest {
   }
 
   @Test
-  void what_another_file_releases_can_be_addressed_by_its_name() {
+  void a_release_from_another_file_can_be_addressed_by_its_name() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("helmfile.yaml", "releases: [{name: mq, chart: bitnami/rabbitmq}]\n")

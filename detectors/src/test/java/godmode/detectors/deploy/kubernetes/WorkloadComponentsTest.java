@@ -39,7 +39,7 @@ class WorkloadComponentsTest {
   }
 
   @Test
-  void takes_an_image_called_as_a_module_for_made_of_it() {
+  void an_image_named_after_a_module_is_linked_to_that_module() {
     assertThat(
             Detections.in(
                 CombinedDetector.of(new ComponentDetector(), new InstanceCountDetector()),
@@ -66,7 +66,7 @@ class WorkloadComponentsTest {
   }
 
   @Test
-  void takes_absent_replicas_for_one() {
+  void replicas_default_to_one() {
     assertThat(
             detect(
                 """
@@ -89,7 +89,7 @@ class WorkloadComponentsTest {
   }
 
   @Test
-  void does_not_count_what_is_scaled_switched_off_or_one_per_node() {
+  void does_not_count_autoscaled_disabled_or_per_node_workloads() {
     assertThat(
             detect(
                 """
@@ -188,7 +188,7 @@ class WorkloadComponentsTest {
   }
 
   @Test
-  void takes_no_client_for_the_server_whose_credentials_it_has() {
+  void a_client_with_server_credentials_is_not_mistaken_for_the_server() {
     assertThat(
             detect(
                 """
@@ -265,7 +265,7 @@ class WorkloadComponentsTest {
   }
 
   @Test
-  void takes_what_runs_once_or_makes_load_for_a_job() {
+  void one_shot_workloads_and_load_generators_are_jobs() {
     assertThat(
             detect(
                 """
@@ -299,7 +299,7 @@ class WorkloadComponentsTest {
   }
 
   @Test
-  void looks_past_sidecars() {
+  void ignores_sidecars() {
     assertThat(
             detect(
                 """
@@ -324,7 +324,7 @@ class WorkloadComponentsTest {
   }
 
   @Test
-  void servers_of_consul_that_expect_each_other_keep_the_data() {
+  void consul_servers_that_expect_several_peers_are_a_coordination_store() {
     String agent =
         """
         apiVersion: apps/v1

@@ -47,7 +47,7 @@ final class CloudWiringTest {
   }
 
   @Test
-  void a_nat_gateway_is_a_part_only_if_several_zones_share_it() {
+  void a_nat_gateway_is_reported_only_if_several_zones_share_it() {
     assertThat(terraform(gateways(1)))
         .containsExactly(
             "nat: NAT gateway, orchestrator managed, members 1, zones 1, zone-names us-east-2a",
@@ -229,7 +229,7 @@ final class CloudWiringTest {
   }
 
   @Test
-  void the_machines_behind_a_name_are_one_part() {
+  void machines_behind_one_dns_name_are_one_component() {
     String stack =
         SUBNETS
             + """
@@ -349,7 +349,7 @@ final class CloudWiringTest {
   }
 
   @Test
-  void one_node_group_for_each_zone_is_no_part() {
+  void a_cluster_with_a_node_group_in_each_zone_is_not_reported() {
     String cluster =
         SUBNETS
             + """
@@ -475,7 +475,7 @@ final class CloudWiringTest {
   }
 
   @Test
-  void damaged_arguments_and_cycles_give_no_wiring() {
+  void malformed_arguments_and_cycles_give_no_wiring() {
     assertThat(
             terraform(
                 """

@@ -84,7 +84,7 @@ class ProxyTargetDetectorTest {
   }
 
   @Test
-  void a_file_that_leads_elsewhere_is_no_part_of_the_system() {
+  void ignores_a_configuration_whose_targets_are_unknown() {
     assertThat(
             said(
                 new MemorySnapshot()

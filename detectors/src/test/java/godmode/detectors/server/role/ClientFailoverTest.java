@@ -27,7 +27,7 @@ class ClientFailoverTest {
           redis      | UNKNOWN    | SPRING_REDIS_CLUSTER_NODES=a:1 SPRING_REDIS_LETTUCE_CLUSTER_REFRESH_ADAPTIVE=true | true
           kafka      | ONE_MEMBER | BOOTSTRAP=kafka-0:9092                                   | unknown
           """)
-  void a_client_follows_the_primary_only_if_something_finds_it(
+  void a_client_follows_the_primary_only_with_a_discovery_mechanism(
       String product, ClientFailover.Endpoint endpoint, String written, String follows) {
     Technology store = Catalog.load().byId(product).orElseThrow();
     List<RawSetting> settings =

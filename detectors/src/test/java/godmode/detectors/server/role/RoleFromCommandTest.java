@@ -48,7 +48,7 @@ final class RoleFromCommandTest {
   }
 
   @Test
-  void a_tag_chooses_the_role_where_the_makers_say_so() {
+  void the_image_tag_selects_the_role_for_products_that_document_it() {
     assertThat(RoleFromCommand.of("influxdb", "influxdb:1.11-meta-alpine", List.of()))
         .isEqualTo("influxdb-meta");
     assertThat(RoleFromCommand.of("influxdb", "hub:5000/influxdb:data", List.of()))

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class CommandParserTest {
   @Test
-  void finds_each_program_of_a_script_and_what_it_is_given() {
+  void finds_each_program_in_a_script_and_its_arguments() {
     assertThat(
             CommandParser.started(
                 List.of(
@@ -26,7 +26,7 @@ class CommandParserTest {
   }
 
   @Test
-  void what_only_runs_a_program_is_passed_over() {
+  void skips_wrapper_commands() {
     assertThat(CommandParser.started(List.of("docker-entrypoint.sh", "/bin/valkey-sentinel", "/a")))
         .containsExactly(List.of("valkey-sentinel", "/a"));
     assertThat(CommandParser.started(List.of("sh -c 'PORT=1 exec redis-server --sentinel'")))
@@ -35,7 +35,7 @@ class CommandParserTest {
   }
 
   @Test
-  void a_sentinel_is_what_is_started_and_not_who_is_asked() {
+  void starting_a_sentinel_counts_but_querying_one_does_not() {
     assertThat(ServerExecutables.isSentinel(List.of("redis-server /etc/s.conf --sentinel")))
         .isTrue();
     assertThat(ServerExecutables.isSentinel(List.of("/usr/bin/redis-sentinel", "/etc/s.conf")))

@@ -25,7 +25,7 @@ class GridSettingsTest {
   }
 
   @Test
-  void tells_a_hazelcast_map_that_nothing_protects() {
+  void reports_a_hazelcast_map_without_split_brain_protection() {
     assertThat(
             read(
                 "hazelcast",
@@ -46,7 +46,7 @@ class GridSettingsTest {
   }
 
   @Test
-  void reads_protections_of_hazelcast_and_their_size() {
+  void reads_hazelcast_split_brain_protections_and_their_size() {
     String protectedMap =
         """
         hazelcast:
@@ -75,7 +75,7 @@ class GridSettingsTest {
   }
 
   @Test
-  void says_nothing_of_hazelcast_where_another_place_may_protect() {
+  void reports_nothing_if_hazelcast_protection_may_be_configured_elsewhere() {
     String map = "<map name=\"a\"><backup-count>1</backup-count></map>";
     assertThat(
             read(
@@ -95,7 +95,7 @@ class GridSettingsTest {
   }
 
   @Test
-  void reads_what_caches_of_infinispan_do_in_a_partition() {
+  void reads_the_partition_handling_of_infinispan_caches() {
     String cache =
         """
         <infinispan><cache-container name="default">

@@ -13,7 +13,7 @@ class MemberHostsTest {
     "server.1=a:2888:3888:participant;0.0.0.0:2181 server.2=b:2888:3888:observer;2181, 2",
     "a:2888:3888;b:2888:3888;c:2888:3888, 3"
   })
-  void the_address_for_clients_is_no_further_member(String servers, int members) {
+  void the_client_address_is_not_counted_as_a_member(String servers, int members) {
     assertThat(MemberHosts.in(servers)).hasSize(members);
   }
 }

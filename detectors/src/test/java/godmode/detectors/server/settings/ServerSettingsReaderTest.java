@@ -34,7 +34,7 @@ class ServerSettingsReaderTest {
   }
 
   @Test
-  void reads_brokers_of_kafka_from_variables_and_files_and_believes_the_first() {
+  void reads_kafka_settings_from_variables_and_files_and_the_first_value_wins() {
     assertThat(
             read(
                 "kafka",
@@ -61,14 +61,14 @@ class ServerSettingsReaderTest {
   }
 
   @Test
-  void believes_the_variables_that_the_image_of_bitnami_reads() {
+  void prefers_the_variables_that_the_bitnami_image_reads() {
     assertThat(
             read("kafka", lines("KAFKA_MIN_INSYNC_REPLICAS=1\nKAFKA_CFG_MIN_INSYNC_REPLICAS=2\n")))
         .containsExactly("f:2 min-insync-replicas=2");
   }
 
   @Test
-  void takes_nothing_about_topics_from_a_node_that_only_controls() {
+  void ignores_topic_settings_on_a_controller_only_node() {
     String settings =
         """
         KAFKA_PROCESS_ROLES=%s
@@ -173,18 +173,18 @@ class ServerSettingsReaderTest {
   }
 
   @Test
-  void reads_what_redis_throws_away() {
+  void reads_the_eviction_policy_of_redis() {
     assertThat(read("redis", arguments("redis-server", "--maxmemory-policy", "allkeys-lru")))
         .containsExactly("f:1 eviction=allkeys-lru");
   }
 
   @Test
-  void says_nothing_of_a_technology_it_does_not_know() {
+  void reports_nothing_for_an_unknown_technology() {
     assertThat(read("h2", lines("min.insync.replicas=2"))).isEmpty();
   }
 
   @Test
-  void reads_that_a_member_begins_a_cluster_of_its_own() {
+  void detects_a_member_that_bootstraps_its_own_cluster() {
     assertThat(read("galera", lines("wsrep_cluster_address=gcomm://")))
         .containsExactly("f:1 bootstrap-setting=gcomm:// without an address");
     assertThat(read("galera", lines("MARIADB_GALERA_FORCE_SAFETOBOOTSTRAP=yes")))
@@ -247,7 +247,7 @@ class ServerSettingsReaderTest {
   }
 
   @Test
-  void reads_what_overrides_a_majority() {
+  void reads_settings_that_override_the_majority_quorum() {
     assertThat(read("etcd", arguments("etcd", "--force-new-cluster")))
         .containsExactly("f:1 quorum-override=force-new-cluster");
     assertThat(
@@ -261,7 +261,7 @@ class ServerSettingsReaderTest {
   }
 
   @Test
-  void reads_time_outs_arbiters_and_copies_that_must_be_connected() {
+  void reads_timeouts_arbiters_and_required_replicas() {
     assertThat(read("etcd", lines("ETCD_HEARTBEAT_INTERVAL=100\nETCD_ELECTION_TIMEOUT=1000")))
         .containsExactly("f:1 heartbeat=PT0.1S", "f:2 election-timeout=PT1S");
     assertThat(read("patroni", lines("ttl: 20\nloop_wait: 10\nretry_timeout: 10")))
@@ -282,7 +282,7 @@ class ServerSettingsReaderTest {
   }
 
   @Test
-  void takes_from_the_catalog_what_settings_mean() {
+  void looks_up_the_meaning_of_settings_in_the_catalog() {
     assertThat(read("tidb", lines("max-replicas = 5"))).containsExactly("f:1 replication-factor=5");
     assertThat(read("tidb", lines("replication.max-replicas = {{ copies }}")))
         .containsExactly("f:1 replication-factor? replication.max-replicas has no readable value");

@@ -27,7 +27,7 @@ class CommandsAndAddressesTest {
   }
 
   @Test
-  void a_worker_with_a_beat_schedules_and_one_without_does_not() {
+  void a_worker_is_a_scheduler_only_with_the_beat_option() {
     assertThat(EmbeddedSchedulers.in(command("celery -A jobs worker -B -l info")))
         .contains("celery worker -B");
     assertThat(EmbeddedSchedulers.in(command("celery -A jobs worker -l info"))).isEmpty();
@@ -44,7 +44,7 @@ class CommandsAndAddressesTest {
   }
 
   @Test
-  void only_the_listener_that_others_use_counts() {
+  void only_the_listener_that_other_hosts_use_counts() {
     List<RawSetting> kafka =
         settings(
             Map.of(
@@ -58,7 +58,7 @@ class CommandsAndAddressesTest {
   }
 
   @Test
-  void a_replica_set_of_localhost_sends_clients_to_themselves() {
+  void a_replica_set_initiated_with_localhost_advertises_an_unreachable_address() {
     String script = "rs.initiate({_id: 'rs0', members: [{_id: 0, host: '%s:27017'}]})";
     assertThat(
             LoopbackAdvertisedAddresses.unreachable(
@@ -88,7 +88,7 @@ class CommandsAndAddressesTest {
   }
 
   @Test
-  void proxies_repeat_a_post_only_when_they_are_told_to() {
+  void proxies_retry_a_post_only_if_configured_to() {
     assertThat(
             ProxyRetries.in(
                 settings(Map.of("proxy_next_upstream", "error timeout non_idempotent;"))))

@@ -25,7 +25,7 @@ class DataDirectoryMountCheckTest {
     "license,/opt/neo4j/license",
     "work,/opt/restored"
   })
-  void keys_files_and_configuration_are_no_data(String source, String path) {
+  void keys_files_and_configuration_are_not_data_folders(String source, String path) {
     assertThat(isForData(source, path)).isFalse();
   }
 
@@ -38,7 +38,7 @@ class DataDirectoryMountCheckTest {
     "${DATA_DIR:-./data},/bitnami/kafka",
     "../data.d/one,/store"
   })
-  void a_name_says_that_a_folder_is_for_data(String source, String path) {
+  void recognizes_a_data_folder_by_its_name(String source, String path) {
     assertThat(isForData(source, path)).isTrue();
   }
 

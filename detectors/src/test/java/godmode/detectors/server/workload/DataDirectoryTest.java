@@ -13,7 +13,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void the_version_decides() {
+  void the_data_directory_depends_on_the_version() {
     assertThat(path("postgres:17-alpine", Map.of())).contains("/var/lib/postgresql/data");
     assertThat(path("docker.io/library/postgres:18.1", Map.of()))
         .contains("/var/lib/postgresql/18/docker");
@@ -22,7 +22,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void variables_and_options_move_it() {
+  void variables_and_options_change_the_data_directory() {
     assertThat(path("postgres:17", Map.of("PGDATA", "/pg/"))).contains("/pg");
     assertThat(path("postgres:17", Map.of("PGDATA", "${WHERE}"))).isEmpty();
     assertThat(path("bitnami/kafka:3.9", Map.of("KAFKA_LOG_DIRS", "/logs"))).contains("/logs");
@@ -46,7 +46,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void a_volume_above_the_one_that_the_image_declares_stays_empty() {
+  void a_mount_above_the_declared_image_volume_does_not_hold_the_data() {
     DataDirectory directory = DataDirectory.of("postgres:17", Map.of(), List.of()).orElseThrow();
     assertThat(directory.isIn("/var/lib/postgresql/data")).isTrue();
     assertThat(directory.isIn("/var/lib/postgresql/data/base")).isTrue();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class LoopbackAdvertisedAddressesTest {
   @Test
-  void a_declared_port_is_no_proof_that_clients_use_it() {
+  void a_declared_port_does_not_prove_that_clients_use_it() {
     assertThat(unreachable("INSIDE://broker:9092,LOCAL://localhost:9094")).isEmpty();
     assertThat(unreachable("INSIDE://localhost:9092")).contains("localhost:9092");
   }

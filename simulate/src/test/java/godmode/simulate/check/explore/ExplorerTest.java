@@ -38,13 +38,13 @@ class ExplorerTest {
   }
 
   @Test
-  void looks_at_every_world_once() {
+  void visits_every_state_once() {
     assertThat(explore(Invariant.always(now -> true)))
         .isEqualTo(new ExplorationResult.Exhausted<>(16, 24, 6, List.of()));
   }
 
   @Test
-  void names_the_goals_that_nothing_reaches() {
+  void reports_unreachable_goals() {
     Scenario<Hands.Time, String> scenario =
         Plain.scenario(
             new Hands(2),
@@ -77,7 +77,7 @@ class ExplorerTest {
   }
 
   @Test
-  void somebody_who_waits_cannot_count_on_a_fault() {
+  void a_state_that_only_a_fault_can_leave_is_a_deadlock() {
     ExplorationResult<Hands.Time, String> end = explore(Invariant.neverStuck(now -> now.large < 3));
 
     assertThat(end).isInstanceOf(ExplorationResult.Counterexample.class);
@@ -88,7 +88,7 @@ class ExplorerTest {
   }
 
   @Test
-  void of_a_broken_world_and_a_nearer_stuck_one_the_nearer_is_told() {
+  void reports_the_shorter_trace_when_a_violation_and_a_deadlock_both_exist() {
     ExplorationResult<Hands.Time, String> end =
         explore(new Invariant<>(now -> now.small + now.large < 4, now -> now.small == 3));
 
@@ -98,7 +98,7 @@ class ExplorerTest {
   }
 
   @Test
-  void says_how_far_it_came_when_its_budget_is_spent() {
+  void reports_progress_when_the_budget_is_exhausted() {
     Scenario<Hands.Time, String> scenario =
         Plain.scenario(new Hands(4), Invariant.always(now -> true), List.of());
 

@@ -75,7 +75,7 @@ class PackedExplorerTest {
   }
 
   @Test
-  void answers_as_the_plain_explorer_does_wherever_it_breaks_or_sticks() {
+  void agrees_with_the_plain_explorer_on_violations_and_deadlocks() {
     Set<Class<?>> ends = new HashSet<>();
     int runs = 0;
     for (int hours = 1; hours <= 5; hours++) {
@@ -104,7 +104,7 @@ class PackedExplorerTest {
 
   /** Every world, every move and its order: the two models are one graph. */
   @Test
-  void the_packed_register_is_the_graph_of_the_plain_one() {
+  void the_packed_register_has_the_same_state_graph_as_the_plain_one() {
     int same = 0;
     for (int read = 1; read <= 3; read++) {
       for (int write = 1; write <= 3; write++) {
@@ -122,7 +122,7 @@ class PackedExplorerTest {
 
   /** The register of five nodes on which TLC, Spin and two other searches agree. */
   @Test
-  void counts_the_states_of_the_register_that_others_have_counted() {
+  void register_state_counts_match_the_reference_counts() {
     QuorumRegister five = new QuorumRegister(5, 3, 3, 2, 2, false, false);
     QuorumRegister four = new QuorumRegister(4, 3, 3, 2, 2, false, false);
 

@@ -60,13 +60,13 @@ class ClientGuaranteeTest {
   }
 
   @Test
-  void nothing_and_what_is_in_order_keep_all() {
+  void empty_and_sequential_histories_satisfy_all_guarantees() {
     assertThat(kept()).isEqualTo(ALL);
     assertThat(kept("a w x1", "a ok", "b r x", "b x1", "b r x", "b x1")).isEqualTo(ALL);
   }
 
   @Test
-  void what_overlaps_may_happen_in_either_order() {
+  void concurrent_operations_may_take_effect_in_either_order() {
     assertThat(kept("a w x1", "b r x", "b x1", "a ok")).isEqualTo(ALL);
     assertThat(kept("a w x1", "b r x", "b x0", "a ok")).isEqualTo(ALL);
     assertThat(kept("a w x1", "b w x2", "a ok", "b ok", "c r x", "c x1"))
@@ -75,7 +75,7 @@ class ClientGuaranteeTest {
   }
 
   @Test
-  void a_write_that_never_ends_may_count_or_not() {
+  void an_unfinished_write_may_or_may_not_take_effect() {
     assertThat(kept("a w x1", "b r x", "b x1")).isEqualTo(ALL);
     assertThat(kept("a w x1", "b r x", "b x0")).isEqualTo(ALL);
   }
@@ -88,7 +88,7 @@ class ClientGuaranteeTest {
 
   /** Both reads overlap the write; the second one begins when the first has ended. */
   @Test
-  void new_and_then_old_is_not_linearizable() {
+  void reading_a_new_value_and_then_an_old_one_is_not_linearizable() {
     assertThat(kept("a w x1", "b r x", "b x1", "c r x", "c x0"))
         .isEqualTo(without(ClientGuarantee.LINEARIZABLE));
     assertThat(kept("a w x1", "b r x", "c r x", "b x1", "c x0"))
@@ -97,19 +97,19 @@ class ClientGuaranteeTest {
   }
 
   @Test
-  void a_client_that_misses_its_own_write() {
+  void missing_an_own_write_violates_read_your_writes() {
     assertThat(kept("a w x1", "a ok", "a r x", "a x0"))
         .isEqualTo(EnumSet.of(ClientGuarantee.MONOTONIC_READS));
   }
 
   @Test
-  void a_client_whose_value_goes_away_again() {
+  void reading_an_older_value_again_violates_monotonic_reads() {
     assertThat(kept("a w x1", "b r x", "b x1", "b r x", "b x0"))
         .isEqualTo(EnumSet.of(ClientGuarantee.READ_YOUR_WRITES));
   }
 
   @Test
-  void an_answer_without_its_question() {
+  void seeing_an_effect_without_its_cause_violates_causal_consistency() {
     assertThat(
             kept(
                 "a w x1", "a ok", "b r x", "b x1", "b w y1", "b ok", "c r y", "c y1", "c r x",
@@ -124,13 +124,13 @@ class ClientGuaranteeTest {
   }
 
   @Test
-  void a_value_that_nobody_wrote() {
+  void reading_an_unwritten_value_violates_linearizability_and_causality() {
     assertThat(kept("a w x1", "a ok", "b r x", "b x2"))
         .isEqualTo(without(ClientGuarantee.LINEARIZABLE, ClientGuarantee.CAUSAL));
   }
 
   @Test
-  void an_end_without_a_begin_is_a_defect_of_the_model() {
+  void a_response_without_an_invocation_is_a_model_defect() {
     assertThatThrownBy(() -> kept("a x0")).isInstanceOf(IllegalStateException.class);
     assertThatThrownBy(() -> kept("a r x", "a x0", "a x0"))
         .isInstanceOf(IllegalStateException.class);

@@ -50,7 +50,7 @@ class RecordingModelTest {
 
   /** The floors of the model, which a search carries in a few bits, say what histories say. */
   @Test
-  void the_register_is_fresh_exactly_where_its_histories_are_linearizable() {
+  void the_freshness_invariant_holds_exactly_when_histories_are_linearizable() {
     int linearizable = 0;
     int checked = 0;
     for (int nodes = 1; nodes <= 3; nodes++) {
@@ -105,7 +105,7 @@ class RecordingModelTest {
   }
 
   @Test
-  void where_clients_read_decides_what_they_are_guaranteed() {
+  void the_read_strategy_determines_the_client_guarantees() {
     Map<Reads, Set<ClientGuarantee>> kept = new EnumMap<>(Reads.class);
     List<Integer> states = new ArrayList<>();
     for (Reads reads : Reads.values()) {

@@ -12,7 +12,7 @@ class ConflictingWritesTest {
   }
 
   @Test
-  void where_nothing_says_which_change_wins_the_copies_do_not_settle() {
+  void replicas_do_not_converge_without_conflict_resolution() {
     assertThat(settles(Resolution.UNSAID, 2))
         .isEqualTo(
             "broken: [act=PARTITION, side=0] [act=WRITE, side=0] [act=WRITE,"

@@ -49,7 +49,7 @@ class KafkaPartitionTest {
   }
 
   @Test
-  void a_lone_copy_in_sync_takes_acknowledged_records_with_its_disk() {
+  void a_single_in_sync_replica_loses_acknowledged_records_with_its_disk() {
     assertThat(
             Plain.outcome(
                 new KafkaPartition(2, 1, true, false, 1, true, 0, 1),
@@ -67,7 +67,7 @@ class KafkaPartitionTest {
   }
 
   @Test
-  void without_a_spare_copy_one_broker_away_stops_the_producer() {
+  void without_a_spare_replica_one_broker_failure_blocks_the_producer() {
     assertThat(
             Plain.outcome(
                 new KafkaPartition(3, 3, true, false, 1, false, 1, 0),
@@ -84,7 +84,7 @@ class KafkaPartitionTest {
 
   /** Which broker is which is no matter: every setting, every property, the same end. */
   @Test
-  void folding_equal_brokers_changes_the_count_and_not_the_answer() {
+  void symmetry_reduction_changes_the_state_count_but_not_the_result() {
     Map<String, Integer> ends = new TreeMap<>();
     int fewer = 0;
     for (int copies = 1; copies <= 3; copies++) {
@@ -133,7 +133,7 @@ class KafkaPartitionTest {
 
   /** A spare does not help against a leader that stops while every other copy lags. */
   @Test
-  void a_leader_that_stops_while_the_others_lag_stops_the_producer_all_the_same() {
+  void a_leader_failure_while_followers_lag_blocks_the_producer_despite_a_spare() {
     assertThat(
             Plain.outcome(
                 new KafkaPartition(3, 2, true, false, 1, true, 1, 0),

@@ -19,7 +19,7 @@ class LeaseTest {
   }
 
   @Test
-  void a_slow_clock_does_as_well_as_a_pause() {
+  void a_slow_clock_causes_a_stale_write_just_like_a_pause() {
     assertThat(outcome(new Lease(2, false, false, 0, 1)))
         .isEqualTo(
             "broken: [act=GRANT, who=0] [act=SLOW_CLOCK, who=0] [act=CHECK,"

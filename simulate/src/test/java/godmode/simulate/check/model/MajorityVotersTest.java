@@ -15,7 +15,7 @@ class MajorityVotersTest {
   }
 
   @Test
-  void two_halves_of_four_are_both_too_small() {
+  void neither_half_of_four_voters_has_a_majority() {
     assertThat(elects(4, 3, 1, 0))
         .isEqualTo(
             "stuck: [act=SPLIT, who=12] [act=STAND, who=0] [act=VOTE, who=1]"
@@ -26,7 +26,7 @@ class MajorityVotersTest {
 
   /** Four is not unsafe: only a quorum of half the voters lets both sides lead. */
   @Test
-  void both_halves_lead_only_where_half_of_the_votes_suffice() {
+  void both_halves_elect_a_leader_only_if_half_of_the_votes_suffice() {
     assertThat(
             Plain.outcome(
                 new MajorityVoters(4, 3, 1, 0), MajorityVoters.ONE_LEADER, MajorityVoters.GOALS))
@@ -41,7 +41,7 @@ class MajorityVotersTest {
   }
 
   @Test
-  void as_many_failures_are_tolerated_as_the_arithmetic_says() {
+  void tolerated_failures_match_the_quorum_arithmetic() {
     int cases = 0;
     for (int voters = 1; voters <= 6; voters++) {
       for (int failures = 0; failures < voters; failures++) {

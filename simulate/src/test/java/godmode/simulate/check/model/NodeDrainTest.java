@@ -17,7 +17,7 @@ class NodeDrainTest {
   }
 
   @Test
-  void one_more_and_an_upgrade_takes_the_majority_away() {
+  void a_budget_above_the_spare_voters_loses_the_majority() {
     assertThat(outcome(3, 2, 2))
         .isEqualTo(
             "broken: [act=ASK, voter=0] [act=EVICT, voter=0] [act=ASK, voter=1]"
@@ -26,12 +26,12 @@ class NodeDrainTest {
   }
 
   @Test
-  void a_budget_of_none_lets_a_drain_wait_for_ever() {
+  void a_budget_of_zero_blocks_a_drain_forever() {
     assertThat(outcome(3, 2, 0)).isEqualTo("stuck: [act=ASK, voter=0]");
   }
 
   @Test
-  void refuses_numbers_that_cannot_be() {
+  void rejects_invalid_parameters() {
     assertThatThrownBy(() -> new NodeDrain(3, 4, 1))
         .hasMessage("3 voters of which 4 decide and 1 may be away");
   }

@@ -12,7 +12,7 @@ class QuorumRegisterTest {
   }
 
   @Test
-  void a_read_of_too_few_misses_an_acknowledged_write() {
+  void a_read_quorum_that_is_too_small_misses_an_acknowledged_write() {
     assertThat(outcome(new QuorumRegister(3, 1, 2, 1, 1, false)))
         .isEqualTo(
             "broken: [act=BEGIN_WRITE, by=1, node=-1] [act=STORE, by=1, node=0]"
@@ -21,7 +21,7 @@ class QuorumRegisterTest {
   }
 
   @Test
-  void one_answer_more_and_no_schedule_misses_it() {
+  void overlapping_quorums_never_miss_an_acknowledged_write() {
     assertThat(outcome(new QuorumRegister(3, 2, 2, 1, 1, false)))
         .isEqualTo("exhausted: 40 states, missed []");
     assertThat(outcome(new QuorumRegister(3, 2, 2, 2, 1, false)))
@@ -42,7 +42,7 @@ class QuorumRegisterTest {
   }
 
   @Test
-  void folding_equal_nodes_changes_the_count_and_not_the_answer() {
+  void symmetry_reduction_changes_the_state_count_but_not_the_result() {
     int answers = 0;
     for (int read = 1; read <= 3; read++) {
       for (int write = 1; write <= 3; write++) {
@@ -64,7 +64,7 @@ class QuorumRegisterTest {
   }
 
   @Test
-  void refuses_numbers_that_cannot_be() {
+  void rejects_invalid_parameters() {
     assertThatThrownBy(() -> new QuorumRegister(3, 4, 1, 1, 1, false))
         .hasMessage(
             "of 3 nodes 4 answer reads and 1 take writes; both are 1 to all, and the model has 1 to"

@@ -11,7 +11,7 @@ class ReplicatedItemTest {
   }
 
   @Test
-  void a_request_for_the_only_copy_waits_while_its_member_is_away() {
+  void a_request_to_a_single_copy_waits_while_its_member_is_down() {
     assertThat(outcome(1, 1)).isEqualTo("stuck: [act=ASK, member=-1] [act=STOP, member=0]");
     assertThat(outcome(3, 1)).isEqualTo("stuck: [act=ASK, member=-1] [act=STOP, member=0]");
     assertThat(outcome(3, 2)).isEqualTo("exhausted: 12 states, missed []");

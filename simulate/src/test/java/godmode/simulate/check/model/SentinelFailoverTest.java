@@ -11,7 +11,7 @@ class SentinelFailoverTest {
   }
 
   @Test
-  void one_sentinel_that_lost_its_own_link_costs_a_write() {
+  void one_sentinel_that_loses_its_own_link_causes_a_lost_write() {
     assertThat(outcome(3, 1))
         .isEqualTo(
             "broken: [act=SEND, sentinel=-1] [act=CUT, sentinel=0]"
@@ -21,7 +21,7 @@ class SentinelFailoverTest {
   }
 
   @Test
-  void two_sentinels_cannot_replace_a_primary_that_took_one_with_it() {
+  void two_sentinels_cannot_fail_over_if_one_fails_with_the_primary() {
     assertThat(outcome(2, 2))
         .isEqualTo(
             "stuck: [act=SEND, sentinel=-1] [act=HOST_FAILS, sentinel=0]"
@@ -29,7 +29,7 @@ class SentinelFailoverTest {
   }
 
   @Test
-  void two_of_three_neither_lose_nor_block() {
+  void a_quorum_of_two_of_three_neither_loses_writes_nor_blocks() {
     assertThat(outcome(3, 2)).isEqualTo("exhausted: 51 states, missed []");
     assertThat(outcome(5, 3)).isEqualTo("exhausted: 657 states, missed []");
   }

@@ -11,18 +11,18 @@ class SplitClusterTest {
   }
 
   @Test
-  void sides_that_go_on_both_take_changes() {
+  void both_sides_accept_writes_if_neither_stops() {
     assertThat(outcome(3, false, false))
         .isEqualTo("broken: [act=SPLIT, side=1] [act=CHANGE, side=0] [act=CHANGE, side=1]");
   }
 
   @Test
-  void a_smaller_side_that_stops_takes_none() {
+  void a_minority_that_stops_accepts_no_writes() {
     assertThat(outcome(3, true, false)).isEqualTo("exhausted: 13 states, missed []");
   }
 
   @Test
-  void unless_a_member_begins_a_cluster_of_its_own_when_it_restarts() {
+  void a_member_that_bootstraps_its_own_cluster_on_restart_splits_writes() {
     assertThat(outcome(3, true, true))
         .isEqualTo(
             "broken: [act=SPLIT, side=1] [act=CHANGE, side=0] [act=PAUSE, side=1]"

@@ -37,7 +37,7 @@ class TlcTest {
   @TempDir Path folder;
 
   @Test
-  void tlc_finds_as_many_states() throws Exception {
+  void state_counts_match_tlc() throws Exception {
     List<String> counts = new ArrayList<>();
     add(counts, new TwoPhaseCommit(3, 0), "TwoPhase", "N = 3");
     add(counts, new TwoPhaseCommit(5, 0), "TwoPhase", "N = 5");
@@ -88,7 +88,7 @@ class TlcTest {
 
   /** With symmetry both keep one of all worlds that differ in which node or reader is which. */
   @Test
-  void tlc_folds_as_many_states() throws Exception {
+  void state_counts_with_symmetry_reduction_match_tlc() throws Exception {
     QuorumRegister model = new QuorumRegister(3, 2, 2, 2, 2, false, false);
     ExplorationResult<QuorumRegister.State, QuorumRegister.Action> ours =
         Plain.explore(model, QuorumRegister.FRESH, QuorumRegister.GOALS);

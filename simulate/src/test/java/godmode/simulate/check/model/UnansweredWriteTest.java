@@ -10,12 +10,12 @@ class UnansweredWriteTest {
   }
 
   @Test
-  void a_client_that_waits_for_no_answer_takes_a_lost_write_for_done() {
+  void a_client_that_does_not_wait_for_a_response_misses_a_lost_write() {
     assertThat(outcome(false)).isEqualTo("broken: SEND BREAK TAKE_FOR_DONE");
   }
 
   @Test
-  void a_client_that_waits_sends_again() {
+  void a_client_that_waits_for_a_response_retries() {
     assertThat(outcome(true)).isEqualTo("exhausted: 8 states, missed []");
   }
 }

@@ -181,7 +181,7 @@ class NamedModelRegistryTest {
   }
 
   @Test
-  void every_model_goes_wrong_with_some_numbers_and_not_with_others() {
+  void every_model_has_both_violating_and_safe_parameters() {
     List<String> expected = new ArrayList<>();
     List<String> actual = new ArrayList<>();
     for (Case one : CASES) {
@@ -199,7 +199,7 @@ class NamedModelRegistryTest {
   }
 
   @Test
-  void every_schedule_that_goes_wrong_can_be_gone_through_again() {
+  void every_violating_schedule_can_be_replayed() {
     int replayed = 0;
     for (NamedModel model : NamedModelRegistry.onClassPath()) {
       CounterexampleSearchResult result =
@@ -217,7 +217,7 @@ class NamedModelRegistryTest {
   }
 
   @Test
-  void numbers_that_cannot_be_are_refused_by_name() {
+  void invalid_parameters_are_rejected_by_name() {
     assertRefused(
         "quorum-register nodes=0",
         "of 0 nodes 2 answer reads and 2 take writes; both are 1 to all, and the model has 1 to 8"

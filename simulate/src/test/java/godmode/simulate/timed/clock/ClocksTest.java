@@ -22,7 +22,7 @@ class ClocksTest {
   }
 
   @Test
-  void a_causal_context_has_one_form_for_one_set_of_changes() {
+  void a_causal_context_has_a_canonical_form() {
     CausalContext gap = CausalContext.of(List.of(new Dot("a", 3), new Dot("a", 1)));
 
     assertThat(gap.entries()).isEqualTo(2);

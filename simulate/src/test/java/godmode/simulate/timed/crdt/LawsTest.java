@@ -43,7 +43,7 @@ class LawsTest {
   }
 
   @Test
-  void a_change_only_goes_up_and_a_merge_is_the_least_that_includes_both() {
+  void updates_are_monotonic_and_merge_is_the_least_upper_bound() {
     for (Replicated<?> type : Replicated.all()) {
       assertThat(monotone(type)).as(type.name()).isGreaterThan(200);
     }
@@ -74,7 +74,7 @@ class LawsTest {
   }
 
   @Test
-  void deltas_in_every_order_and_twice_give_what_merging_copies_gives() {
+  void reordered_and_duplicated_deltas_give_the_same_result_as_full_merges() {
     Map<String, Integer> histories = new TreeMap<>();
     for (Replicated<?> type : Replicated.all()) {
       histories.put(type.name(), deliveries(type));

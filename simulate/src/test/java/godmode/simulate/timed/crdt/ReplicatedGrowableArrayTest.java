@@ -14,7 +14,7 @@ class ReplicatedGrowableArrayTest {
   private static final ReplicatedGrowableArray<String> EMPTY = ReplicatedGrowableArray.empty();
 
   @Test
-  void words_typed_at_one_place_by_two_do_not_mix() {
+  void concurrent_insertions_at_one_position_do_not_interleave() {
     ReplicatedGrowableArray<String> start = typed(EMPTY, "a", 0, "ac");
 
     ReplicatedGrowableArray<String> one = typed(typed(start, "a", 1, "l"), "a", 2, "m");
@@ -47,7 +47,7 @@ class ReplicatedGrowableArrayTest {
   }
 
   @Test
-  void tombstones_go_once_every_replica_has_them_and_nothing_stands_behind() {
+  void tombstones_are_collected_once_all_replicas_have_them_and_nothing_follows() {
     ReplicatedGrowableArray<String> typed = typed(EMPTY, "a", 0, "abcd");
     ReplicatedGrowableArray<String> a = typed.merge(typed.remove(1, 3));
     ReplicatedGrowableArray<String> b = typed(typed, "b", 4, "!");
@@ -67,7 +67,7 @@ class ReplicatedGrowableArrayTest {
   }
 
   @Test
-  void places_outside_are_refused() {
+  void rejects_positions_out_of_range() {
     assertThatThrownBy(() -> EMPTY.insert("a", 1, letters("x")))
         .isInstanceOf(IndexOutOfBoundsException.class);
     assertThatThrownBy(() -> EMPTY.remove(0, 1)).isInstanceOf(IndexOutOfBoundsException.class);

@@ -22,7 +22,7 @@ class TypesTest {
   }
 
   @Test
-  void a_counter_that_only_grows_refuses_to_shrink() {
+  void a_grow_only_counter_rejects_decrements() {
     assertThatThrownBy(() -> GrowOnlyCounter.ZERO.increment("a", 0))
         .hasMessage("an increment by 0: a counter that only grows takes 1 at least");
     assertThatThrownBy(
@@ -36,7 +36,7 @@ class TypesTest {
   }
 
   @Test
-  void a_counter_goes_down_where_nobody_waits_for_anybody() {
+  void a_pn_counter_merges_concurrent_decrements() {
     PositiveNegativeCounter start = PositiveNegativeCounter.ZERO.add("a", 5);
 
     PositiveNegativeCounter end = start.merge(start.add("a", -2)).merge(start.add("b", -4));
@@ -45,7 +45,7 @@ class TypesTest {
   }
 
   @Test
-  void a_two_phase_set_never_takes_back_what_it_removed() {
+  void a_two_phase_set_cannot_add_a_removed_element_again() {
     TwoPhaseSet<String> x = TwoPhaseSet.<String>empty().add("x");
 
     TwoPhaseSet<String> gone = x.merge(x.remove("x"));
@@ -74,7 +74,7 @@ class TypesTest {
   }
 
   @Test
-  void an_observed_remove_set_stays_as_small_as_what_is_in_it() {
+  void an_observed_remove_set_keeps_no_tombstones() {
     ObservedRemoveSet<String> set = ObservedRemoveSet.empty();
     for (int i = 0; i < 1_000; i++) {
       set = set.merge(set.add("a", "x"));
@@ -87,7 +87,7 @@ class TypesTest {
   }
 
   @Test
-  void the_highest_stamp_wins_and_a_write_beats_what_its_writer_saw() {
+  void the_highest_timestamp_wins_and_a_write_supersedes_what_its_writer_saw() {
     LastWriterWinsRegister<String> early =
         LastWriterWinsRegister.<String>empty().write("a", 100, "fast clock");
 
@@ -107,7 +107,7 @@ class TypesTest {
   }
 
   @Test
-  void a_register_shows_every_write_that_no_other_has_seen() {
+  void a_multi_value_register_keeps_all_concurrent_writes() {
     MultiValueRegister<String> start = MultiValueRegister.<String>empty().write("a", "0");
 
     MultiValueRegister<String> both =
@@ -144,7 +144,7 @@ class TypesTest {
 
   /** A limit that the class comment states. */
   @Test
-  void a_counter_under_a_key_that_was_removed_can_hide_what_is_counted_again() {
+  void a_removed_counter_can_hide_later_increments_under_its_key() {
     ObservedRemoveMap<String, GrowOnlyCounter> start =
         ObservedRemoveMap.<String, GrowOnlyCounter>empty()
             .update("a", "k", GrowOnlyCounter.ZERO.increment("a", 3));
@@ -159,7 +159,7 @@ class TypesTest {
   }
 
   @Test
-  void a_set_says_what_it_holds_in_the_order_of_its_elements() {
+  void a_set_lists_its_elements_in_order() {
     GrowOnlySet<String> set =
         GrowOnlySet.<String>empty().add("y").merge(GrowOnlySet.<String>empty().add("x"));
 

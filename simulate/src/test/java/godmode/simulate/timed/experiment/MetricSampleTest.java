@@ -24,7 +24,7 @@ class MetricSampleTest {
   }
 
   @Test
-  void a_long_tail_is_told_in_parts_of_equal_ratio() {
+  void a_skewed_sample_uses_logarithmic_histogram_buckets() {
     MetricSample skewed =
         new MetricSample(new long[] {10, 10, 10, 10, 10, 11, 11, 11, 11, 11, 12, 10_000});
 

@@ -52,7 +52,7 @@ class RegisterHistoryCheckerTest {
   }
 
   @Test
-  void zones_decide_as_the_search_of_wing_and_gong_does() {
+  void the_zone_check_agrees_with_the_wing_and_gong_search() {
     SplitMix64 random = new SplitMix64(3);
     int sound = 0;
     int wrong = 0;
@@ -74,7 +74,7 @@ class RegisterHistoryCheckerTest {
   }
 
   @Test
-  void a_stale_read_is_counted_and_told() {
+  void a_stale_read_is_counted_and_reported() {
     ClientJournal journal =
         journal(
             List.of(
@@ -91,7 +91,7 @@ class RegisterHistoryCheckerTest {
   }
 
   @Test
-  void a_read_of_what_nobody_has_written_is_told() {
+  void a_read_of_an_unwritten_value_is_reported() {
     ClientJournal journal =
         journal(
             List.of(

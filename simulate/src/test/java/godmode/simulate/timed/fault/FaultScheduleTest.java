@@ -49,7 +49,7 @@ class FaultScheduleTest {
   }
 
   @Test
-  void on_a_ring_everybody_sees_a_majority_and_not_all() {
+  void in_a_ring_partition_every_node_reaches_a_majority_but_not_all() {
     int rings = 0;
     for (int n = 3; n <= 9; n++) {
       List<Integer> nodes = new java.util.ArrayList<>();

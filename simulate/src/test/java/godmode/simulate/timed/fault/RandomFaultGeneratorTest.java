@@ -49,7 +49,7 @@ class RandomFaultGeneratorTest {
   }
 
   @Test
-  void each_word_draws_what_it_says() {
+  void each_fault_name_generates_that_fault() {
     assertThat(drawn("isolate")).isEqualTo("cut 1 BOTH");
     assertThat(drawn("isolate:in")).isEqualTo("cut 1 IN");
     assertThat(drawn("halves")).isEqualTo("cut 2 BOTH");
@@ -81,7 +81,7 @@ class RandomFaultGeneratorTest {
   }
 
   @Test
-  void an_offset_strikes_every_server_once() {
+  void a_clock_offset_affects_every_server_once() {
     RandomFaultGenerator offset = RandomFaultGenerator.named("clock:offset").orElseThrow();
     FaultMix mix = new FaultMix(List.of(offset), SECOND, SECOND);
 
@@ -91,7 +91,7 @@ class RandomFaultGeneratorTest {
   }
 
   @Test
-  void every_kind_has_a_general_source_and_every_name_is_there_once() {
+  void every_fault_kind_has_a_generator_and_names_are_unique() {
     for (FaultKind kind : FaultKind.values()) {
       assertThat(RandomFaultGenerator.of(kind).kind()).isEqualTo(kind);
     }
@@ -102,7 +102,7 @@ class RandomFaultGeneratorTest {
   }
 
   @Test
-  void a_site_that_is_cut_off_reaches_no_other_clients_included() {
+  void an_isolated_site_reaches_no_other_node_or_client() {
     Fault.Site cut = new Fault.Site(0, 1, "us", List.of(1, 3), Direction.OUT);
 
     assertThat(cut.cuts(4)).containsExactly(4, 6, 12, 14); // 1>0 1>2 3>0 3>2

@@ -31,7 +31,7 @@ class ScheduleShrinkerTest {
   }
 
   @Test
-  void what_is_not_needed_is_left_out() {
+  void removes_unneeded_faults() {
     ScheduleShrinker.Result shrunk = ScheduleShrinker.of(faults(12), s -> has(s, 3, 9), 1_000);
 
     assertThat(times(shrunk.schedule())).containsExactly(3L, 9L);
@@ -39,7 +39,7 @@ class ScheduleShrinkerTest {
   }
 
   @Test
-  void breadth_first_finds_fewer_where_delta_debugging_stops() {
+  void breadth_first_search_finds_a_smaller_schedule_than_delta_debugging() {
     // three of one kind go wrong, and so does a pair that delta debugging has thrown away
     Predicate<FaultSchedule> wrong = s -> has(s, 0, 1, 2) || has(s, 4, 7);
     ScheduleShrinker.Result shrunk = ScheduleShrinker.of(faults(8), wrong, 1_000);
@@ -48,13 +48,13 @@ class ScheduleShrinkerTest {
   }
 
   @Test
-  void a_run_that_goes_wrong_without_faults_keeps_none() {
+  void a_run_that_fails_without_faults_shrinks_to_no_faults() {
     assertThat(ScheduleShrinker.of(faults(5), s -> true, 100).schedule())
         .isEqualTo(FaultSchedule.NONE);
   }
 
   @Test
-  void a_budget_ends_it_and_it_says_so() {
+  void stops_at_the_budget_and_reports_it() {
     ScheduleShrinker.Result shrunk = ScheduleShrinker.of(faults(12), s -> has(s, 1, 5, 9), 25);
 
     assertThat(shrunk.runs()).isEqualTo(25);

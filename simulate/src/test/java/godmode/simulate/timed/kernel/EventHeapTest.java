@@ -12,7 +12,7 @@ class EventHeapTest {
   private record Event(long time, int slot) {}
 
   @Test
-  void events_come_by_time_and_at_one_time_in_the_order_they_were_added() {
+  void events_are_ordered_by_time_and_then_by_insertion() {
     SplitMix64 random = new SplitMix64(1);
     int compared = 0;
     for (int round = 0; round < 200; round++) {
@@ -34,7 +34,7 @@ class EventHeapTest {
   }
 
   @Test
-  void adding_and_taking_in_turns_keeps_the_order() {
+  void interleaved_adds_and_removals_keep_the_order() {
     SplitMix64 random = new SplitMix64(2);
     EventHeap heap = new EventHeap();
     for (int slot = 0; slot < 1000; slot++) {

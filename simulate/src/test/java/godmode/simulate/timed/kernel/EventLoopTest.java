@@ -97,7 +97,7 @@ class EventLoopTest {
   }
 
   @Test
-  void a_crash_keeps_what_its_kind_of_disk_keeps() {
+  void a_crash_preserves_data_according_to_the_disk_mode() {
     assertThat(afterCrash(Disk.KEPT)).isEqualTo(new Counting.Count(0, 5, 1, 0));
     assertThat(afterCrash(Disk.UNSYNCED)).isEqualTo(new Counting.Count(0, 4, 1, 0));
     assertThat(afterCrash(Disk.LOST)).isEqualTo(new Counting.Count(0, 0, 0, 0));
@@ -110,7 +110,7 @@ class EventLoopTest {
   }
 
   @Test
-  void a_crashed_node_hears_and_sends_nothing() {
+  void a_crashed_node_receives_and_sends_nothing() {
     EventLoop<Integer> kernel = kernel(2, 1, new Fault.Crash(55 * MILLI, 0, 0, Disk.KEPT));
     kernel.runUntil(200 * MILLI);
     assertThat(kernel.isUp(0)).isFalse();
@@ -128,7 +128,7 @@ class EventLoopTest {
   }
 
   @Test
-  void a_partition_stops_what_is_sent_and_what_is_on_its_way() {
+  void a_partition_drops_new_and_in_flight_messages() {
     List<String> lost = new ArrayList<>();
     Observer<Integer> observer =
         new Observer<>() {
@@ -167,7 +167,7 @@ class EventLoopTest {
   }
 
   @Test
-  void timers_that_are_armed_again_or_taken_back_do_not_fire() {
+  void reset_or_cancelled_timers_do_not_fire() {
     List<Integer> fired = new ArrayList<>();
     Protocol<Integer, Integer> protocol =
         new Protocol<>() {
@@ -210,7 +210,7 @@ class EventLoopTest {
   }
 
   @Test
-  void a_schedule_that_strikes_a_node_that_is_not_there_is_refused() {
+  void rejects_a_fault_on_a_nonexistent_node() {
     EventLoop<Integer> kernel = kernel(2, 1, new Fault.Pause(0, 1, 5));
     assertThatThrownBy(() -> kernel.runUntil(1)).hasMessage("a fault strikes node 6; there are 2");
   }

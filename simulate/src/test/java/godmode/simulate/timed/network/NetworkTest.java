@@ -37,7 +37,7 @@ class NetworkTest {
   }
 
   @Test
-  void a_distribution_says_its_median() {
+  void a_distribution_reports_its_median() {
     for (Latency latency :
         List.of(
             new Latency.Uniform(1_000, 2_000),
@@ -48,7 +48,7 @@ class NetworkTest {
   }
 
   @Test
-  void loss_and_duplication_happen_as_often_as_said() {
+  void loss_and_duplication_occur_at_the_configured_rates() {
     Network network =
         new Network(
             2,
@@ -86,7 +86,7 @@ class NetworkTest {
   }
 
   @Test
-  void a_link_is_cut_as_long_as_one_cut_of_it_lasts() {
+  void a_link_stays_cut_while_any_of_its_cuts_lasts() {
     Network network =
         new Network(2, NetworkConditions.of(2, new Latency.Constant(10)), new SplitMix64(5));
     network.cut(0, 1);
@@ -99,7 +99,7 @@ class NetworkTest {
   }
 
   @Test
-  void a_clog_holds_messages_and_loses_none() {
+  void congestion_delays_messages_and_loses_none() {
     Network network =
         new Network(2, NetworkConditions.of(2, new Latency.Constant(10)), new SplitMix64(6));
     network.clog(0, 1, 500);
@@ -122,7 +122,7 @@ class NetworkTest {
   }
 
   @Test
-  void what_cannot_be_is_refused() {
+  void rejects_invalid_parameters() {
     assertThatThrownBy(() -> new Latency.Uniform(5, 1)).hasMessage("a latency from 5 to 1");
     assertThatThrownBy(() -> new Latency.Constant(-1)).hasMessage("a latency of -1 ns");
     assertThatThrownBy(() -> new Latency.LogNormal(1, Double.NaN)).hasMessageContaining("sigma");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class SplitMix64Test {
   @Test
-  void the_same_seed_gives_these_bits_for_ever() {
+  void the_same_seed_always_gives_these_bits() {
     SplitMix64 random = new SplitMix64(1_234_567);
     // the first five of SplitMix64 for this seed, as its reference implementation prints them
     assertThat(LongStream.generate(random::bits).limit(5).mapToObj(Long::toUnsignedString))
@@ -32,7 +32,7 @@ class SplitMix64Test {
   }
 
   @Test
-  void distributions_have_these_values_for_ever() {
+  void distributions_always_give_these_values() {
     SplitMix64 random = new SplitMix64(42);
     assertThat(
             new double[] {

@@ -19,7 +19,7 @@ class ElectionExperimentTest {
   }
 
   @Test
-  void everybody_follows_the_highest_in_the_end_and_several_lead_before() {
+  void all_nodes_eventually_follow_the_highest_after_a_period_with_several_leaders() {
     ExperimentPlan plan =
         ExperimentPlan.of(5)
             .under(
@@ -34,7 +34,7 @@ class ElectionExperimentTest {
   }
 
   @Test
-  void a_meek_node_does_not_take_its_place_back() {
+  void the_meek_mutant_violates_agreement_by_not_reclaiming_leadership() {
     ExperimentPlan plan =
         ExperimentPlan.of(3)
             .under(List.of(FaultKind.CRASH), ExperimentPlan.SECOND, ExperimentPlan.SECOND);

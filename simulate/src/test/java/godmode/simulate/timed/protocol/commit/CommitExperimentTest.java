@@ -19,7 +19,7 @@ class CommitExperimentTest {
   }
 
   @Test
-  void databases_agree_and_who_is_prepared_waits_for_the_coordinator() {
+  void databases_agree_and_prepared_participants_wait_for_the_coordinator() {
     ExperimentPlan plan =
         ExperimentPlan.of(4)
             .under(

@@ -89,7 +89,7 @@ class CrdtExperimentTest {
   }
 
   @Test
-  void who_has_lost_its_disk_comes_back_under_another_name() {
+  void a_replica_that_lost_its_disk_rejoins_with_a_new_identity() {
     int types = 0;
     for (String type : List.of("g-counter", "lww-map", "or-map", "or-set", "pn-counter", "rga")) {
       assertThat(study(wiped(type)).run(0, 42, (done, bad) -> false).first()).isEmpty();
@@ -109,7 +109,7 @@ class CrdtExperimentTest {
   }
 
   @Test
-  void one_lost_disk_is_enough_to_lose_what_a_name_has_counted() {
+  void reusing_an_identity_after_one_disk_loss_loses_counts() {
     RepeatedRuns study = study(wiped("g-counter").lacking("old-identity"));
     RunResult wrong = study.run(0);
     assertThat(RepeatedRuns.violated(wrong)).containsExactly(CrdtExperiment.MEANING);
@@ -121,7 +121,7 @@ class CrdtExperimentTest {
   }
 
   @Test
-  void deltas_that_are_sent_once_need_a_fault_to_be_missed() {
+  void the_send_once_mutant_diverges_only_under_a_fault() {
     ExperimentPlan calm = ExperimentPlan.of(4).lacking("send-once");
     assertThat(study(calm).run(1, 5, (done, wrong) -> false).wrong()).isZero();
     ExperimentPlan cut =
@@ -148,7 +148,7 @@ class CrdtExperimentTest {
   }
 
   @Test
-  void what_is_owed_grows_with_a_partition_and_copies_do_not() {
+  void pending_deltas_grow_during_a_partition_but_replica_state_does_not() {
     long cut = 8 * ExperimentPlan.SECOND;
     assertThat(most("or-set", 0, 1_000, "most entries in a copy")).isEqualTo(8);
     assertThat(most("or-set", cut, 1_000, "most entries in a copy")).isEqualTo(8);
@@ -160,7 +160,7 @@ class CrdtExperimentTest {
   }
 
   @Test
-  void who_stays_down_keeps_nobody_else_from_agreeing() {
+  void a_permanently_crashed_node_does_not_prevent_convergence() {
     FaultSchedule schedule =
         new FaultSchedule(
             List.of(new Fault.Crash(3 * ExperimentPlan.SECOND, 0, 1, Fault.Disk.KEPT)));
@@ -185,7 +185,7 @@ class CrdtExperimentTest {
   }
 
   @Test
-  void the_type_is_that_of_the_mutant_unless_somebody_says_it() {
+  void the_mutant_determines_the_default_crdt_type() {
     assertThat(chosen(ExperimentPlan.of(3))).isEqualTo(Map.of("type", "or-set"));
     assertThat(chosen(ExperimentPlan.of(3).lacking("send-once")))
         .isEqualTo(Map.of("type", "or-set"));
@@ -196,7 +196,7 @@ class CrdtExperimentTest {
   }
 
   @Test
-  void what_cannot_be_is_refused() {
+  void rejects_invalid_parameters() {
     refuses(ExperimentPlan.of(1), "1 replica has no other to agree with");
     refuses(ExperimentPlan.of(3).with("changes", 0), "0 changes of each of 3 replicas; 1 to 6,666");
     refuses(ExperimentPlan.of(3).with("changes", 7_000), "7,000 changes of each of 3 replicas");

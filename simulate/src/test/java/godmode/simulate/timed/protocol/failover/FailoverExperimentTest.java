@@ -32,7 +32,7 @@ class FailoverExperimentTest {
   }
 
   @Test
-  void clients_see_one_copy_while_primaries_are_replaced() {
+  void histories_stay_linearizable_across_failovers() {
     RepeatedRuns.Result result = study(PLAN).run(1, 100, (done, wrong) -> false);
 
     assertThat(result.first()).isEmpty();
@@ -41,7 +41,7 @@ class FailoverExperimentTest {
   }
 
   @Test
-  void nothing_goes_wrong_where_messages_are_lost_and_faults_follow_each_other() {
+  void no_violation_occurs_under_message_loss_and_consecutive_faults() {
     ExperimentPlan harder =
         ExperimentPlan.of(6)
             .losing(20_000, 20_000, 20_000)
@@ -101,7 +101,7 @@ class FailoverExperimentTest {
   }
 
   @Test
-  void needs_a_monitor_and_somebody_to_watch() {
+  void needs_at_least_a_server_and_a_monitor() {
     assertThatThrownBy(() -> study(ExperimentPlan.of(1)).run(1))
         .hasMessage("failover needs 2 nodes at least, a server and a monitor; there is 1");
   }

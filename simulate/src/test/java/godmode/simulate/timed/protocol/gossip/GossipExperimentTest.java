@@ -25,7 +25,7 @@ class GossipExperimentTest {
    * Values that Pekko publishes with its detector, for a mean of 1000 ms and a deviation of 100.
    */
   @Test
-  void phi_is_what_is_published() {
+  void phi_matches_the_published_values() {
     double[][] published = {
       {0, 0.0}, {500, 0.1}, {1000, 0.3}, {1200, 1.6}, {1400, 4.7}, {1600, 10.8}, {1700, 15.3}
     };
@@ -38,7 +38,7 @@ class GossipExperimentTest {
   }
 
   @Test
-  void everybody_knows_in_the_end_who_runs() {
+  void membership_eventually_converges() {
     ExperimentPlan plan =
         ExperimentPlan.of(6)
             .under(
@@ -50,7 +50,7 @@ class GossipExperimentTest {
   }
 
   @Test
-  void a_node_that_stays_away_is_suspected_by_all_within_seconds() {
+  void a_node_that_stays_down_is_suspected_by_all_within_seconds() {
     FaultSchedule schedule =
         new FaultSchedule(
             List.of(new Fault.Crash(5 * ExperimentPlan.SECOND, 0, 2, Fault.Disk.KEPT)));

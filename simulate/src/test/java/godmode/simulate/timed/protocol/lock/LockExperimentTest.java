@@ -34,7 +34,7 @@ class LockExperimentTest {
   }
 
   @Test
-  void a_fenced_store_takes_writes_in_turn_whatever_stops() {
+  void a_fenced_store_accepts_writes_in_token_order_under_faults() {
     RepeatedRuns.Result result = hundred(PLAN);
 
     assertThat(result.first()).isEmpty();
@@ -44,7 +44,7 @@ class LockExperimentTest {
   }
 
   @Test
-  void nothing_goes_wrong_where_holders_look_at_their_clocks_and_messages_are_lost() {
+  void no_violation_occurs_with_lease_checks_and_message_loss() {
     RepeatedRuns.Result result =
         hundred(PLAN.with("looks-at-clock", 1).losing(20_000, 20_000, 20_000));
 
@@ -100,7 +100,7 @@ class LockExperimentTest {
   }
 
   @Test
-  void needs_a_lock_a_store_and_somebody_who_takes_turns() {
+  void needs_at_least_a_lock_a_store_and_a_holder() {
     assertThatThrownBy(() -> study(ExperimentPlan.of(2)).run(1))
         .hasMessage("lock needs 3 nodes at least, a lock, a store and a holder; there are 2");
   }

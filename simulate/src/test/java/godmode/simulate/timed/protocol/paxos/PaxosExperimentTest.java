@@ -32,7 +32,7 @@ class PaxosExperimentTest {
   }
 
   @Test
-  void everybody_learns_the_same_values_under_any_fault_that_paxos_withstands() {
+  void all_nodes_learn_the_same_values_under_every_tolerated_fault() {
     assertSound(
         ExperimentPlan.of(5)
             .under(

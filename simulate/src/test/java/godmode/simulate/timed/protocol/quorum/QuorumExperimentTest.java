@@ -31,7 +31,7 @@ class QuorumExperimentTest {
   }
 
   @Test
-  void majorities_read_fresh_lose_nothing_and_converge() {
+  void majority_quorums_read_fresh_values_lose_nothing_and_converge() {
     RepeatedRuns.Result result =
         study(plan().losing(20_000, 20_000, 20_000)).run(1, 40, (done, wrong) -> false);
 
@@ -40,7 +40,7 @@ class QuorumExperimentTest {
   }
 
   @Test
-  void trees_alone_let_replicas_converge_and_hints_do_while_nobody_crashes() {
+  void anti_entropy_alone_converges_and_hinted_handoff_does_without_crashes() {
     ExperimentPlan entropy = plan().with("read-repair", 0).with("hinted-handoff", 0);
     assertThat(study(entropy).run(1, 15, (done, wrong) -> false).first()).isEmpty();
     ExperimentPlan hints =
@@ -93,7 +93,7 @@ class QuorumExperimentTest {
 
   /** Reads that hand back make R + W > N enough; no smaller sum is. */
   @Test
-  void what_clients_see_is_linearizable_where_quorums_overlap_and_reads_hand_back() {
+  void histories_are_linearizable_if_quorums_overlap_and_reads_write_back() {
     int strict = 0;
     for (int reads = 1; reads <= 3; reads++) {
       for (int writes = 1; writes <= 3; writes++) {
@@ -119,7 +119,7 @@ class QuorumExperimentTest {
 
   /** A write reaches one node before the link is cut; two reads then see it come and go. */
   @Test
-  void one_cut_is_enough_where_reads_answer_at_once() {
+  void without_read_write_back_one_partition_violates_linearizability() {
     FaultSchedule cut =
         new FaultSchedule(
             List.of(
@@ -137,7 +137,7 @@ class QuorumExperimentTest {
   }
 
   @Test
-  void one_wrong_clock_is_enough_where_the_last_writer_wins() {
+  void one_wrong_clock_breaks_last_writer_wins() {
     RepeatedRuns study = study(plan().lacking("wall-clock"));
     RunResult wrong = study.run(1, 60, (done, bad) -> bad > 0).first().orElseThrow();
     ScheduleShrinker.Result shrunk = study.shrink(wrong, 200);
@@ -145,13 +145,13 @@ class QuorumExperimentTest {
   }
 
   @Test
-  void quorums_that_cannot_be_are_refused() {
+  void rejects_invalid_quorums() {
     assertThatThrownBy(() -> study(ExperimentPlan.of(3).with("read-quorum", 4)).run(1))
         .hasMessageContaining("reads wait for 4 and writes for 2 answers of 3 nodes");
   }
 
   @Test
-  void trees_differ_where_versions_do() {
+  void merkle_trees_differ_only_where_versions_differ() {
     Map<Integer, Version> one = Map.of(0, new Version(1, 0, 5), 6, new Version(2, 1, 7));
     Map<Integer, Version> other = Map.of(0, new Version(1, 0, 5), 6, new Version(3, 1, 7));
     MerkleTree tree = new MerkleTree(one, 7);

@@ -37,7 +37,7 @@ class RaftExperimentTest {
   }
 
   @Test
-  void nothing_goes_wrong_under_any_fault_that_raft_withstands() {
+  void no_violation_occurs_under_any_tolerated_fault() {
     ExperimentPlan all =
         ExperimentPlan.of(5).under(RAFT.metadata().withstands(), 500 * MILLI, 500 * MILLI);
     assertSound(all, 40, 500);
@@ -51,7 +51,7 @@ class RaftExperimentTest {
   }
 
   @Test
-  void nothing_goes_wrong_while_members_change_and_logs_are_cut_short() {
+  void no_violation_occurs_during_membership_changes_and_log_compaction() {
     ExperimentPlan plan =
         ExperimentPlan.of(5)
             .under(RAFT.metadata().withstands(), 500 * MILLI, 500 * MILLI)
@@ -140,7 +140,7 @@ class RaftExperimentTest {
 
   @Tag("once")
   @Test
-  void a_schedule_that_goes_wrong_is_shrunk_and_still_does() {
+  void a_shrunk_violating_schedule_still_violates() {
     RepeatedRuns study = study(crashes(5).lacking("no-up-to-date-check"));
     RunResult wrong = study.run(0);
     ScheduleShrinker.Result shrunk = study.shrink(wrong, 400);
@@ -154,7 +154,7 @@ class RaftExperimentTest {
 
   /** It needs no fault to add a server too early. */
   @Test
-  void a_new_voter_that_has_not_caught_up_is_told_without_a_fault() {
+  void the_no_catch_up_mutant_is_caught_without_any_fault() {
     RepeatedRuns study =
         study(crashes(5).with("change-members-every", 20 * MILLI).lacking("no-catch-up"));
     ScheduleShrinker.Result shrunk = study.shrink(study.run(0), 200);
@@ -164,7 +164,7 @@ class RaftExperimentTest {
   }
 
   @Test
-  void a_study_stops_when_told_and_says_how_far_it_came() {
+  void repeated_runs_stop_on_request_and_report_their_progress() {
     RepeatedRuns.Result result = study(ExperimentPlan.of(3)).run(1, 50, (runs, wrong) -> runs == 2);
 
     assertThat(result.runs()).isEqualTo(2);

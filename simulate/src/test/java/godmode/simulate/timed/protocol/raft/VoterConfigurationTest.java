@@ -91,7 +91,7 @@ class VoterConfigurationTest {
   }
 
   @Test
-  void votes_decide_as_soon_as_they_can() {
+  void an_election_is_decided_as_soon_as_the_votes_allow() {
     int cases = 0;
     for (String row : ELECTIONS.lines().toList()) {
       String[] cell = row.trim().split(" +", -1);

@@ -25,7 +25,7 @@ class SagaExperimentTest {
   }
 
   @Test
-  void sagas_are_whole_with_an_orchestrator_and_without() {
+  void orchestrated_and_choreographed_sagas_apply_all_effects_or_none() {
     for (long orchestrated : List.of(1L, 0L)) {
       RepeatedRuns.Result result =
           study(plan().with("orchestrated", orchestrated)).run(1, 30, (done, wrong) -> false);
