@@ -56,9 +56,16 @@ final class EvidenceOrder {
     }
 
     /**
-     * Tells apart the handlers and the limits of one line, without the cost of their whole text.
+     * Tells apart the claims that often share a line. Their whole text is long, and the first call
+     * of a record's {@code toString} is slow.
      */
     private String briefText() {
+      if (evidence.claim() instanceof Claim.AttributeSeen seen) {
+        return seen.component() + "," + seen.said().attribute() + "," + seen.said().value() + ",";
+      }
+      if (evidence.claim() instanceof Claim.ComponentSeen seen) {
+        return seen.name() + "," + seen.type() + "," + seen.technology() + "," + seen.presence();
+      }
       Wiring wiring =
           evidence.claim() instanceof Claim.WiringSeen wiringClaim ? wiringClaim.wiring() : null;
       if (wiring instanceof Limit limit) {

@@ -1,8 +1,6 @@
 package godmode.detectors.server.limits;
 
 import godmode.core.evidence.Limit;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -28,7 +26,13 @@ record Notation(String bareUnit, List<String> suffixes, boolean isCompound, bool
   /**
    * Larger amounts are rejected, so that sums and products of durations fit into a {@code long}.
    */
-  private static final BigDecimal MILLISECONDS_MAX = new BigDecimal("1e15");
+  private static final double MILLISECONDS_MAX = 1e15;
+
+  /**
+   * Removes the error of binary fractions before rounding up: 4.03 s is 4,030 ms, and not 4,031.
+   * {@code BigDecimal} would be exact, but initializing it takes a hundredth of a small review.
+   */
+  private static final double JUST_BELOW_ONE = 1 - 1e-15;
 
   private static final Pattern COUNT = Pattern.compile("\\d{1,9}");
 
@@ -40,19 +44,19 @@ record Notation(String bareUnit, List<String> suffixes, boolean isCompound, bool
       Pattern.compile("\\G(\\d++(?:\\.\\d++)?)\\s*+([a-zA-Z]*+)\\s*+");
 
   /** The milliseconds of each unit. As in nginx, a month has 30 days and a year 365. */
-  private static final Map<String, String> MILLISECONDS_BY_SUFFIX =
+  private static final Map<String, Double> MILLISECONDS_BY_SUFFIX =
       Map.ofEntries(
-          Map.entry("ns", "1e-6"),
-          Map.entry("us", "1e-3"),
-          Map.entry("ms", "1"),
-          Map.entry("s", "1e3"),
-          Map.entry("m", "60e3"),
-          Map.entry("min", "60e3"),
-          Map.entry("h", "3600e3"),
-          Map.entry("d", "86400e3"),
-          Map.entry("w", "604800e3"),
-          Map.entry("M", "2592000e3"),
-          Map.entry("y", "31536000e3"));
+          Map.entry("ns", 1e-6),
+          Map.entry("us", 1e-3),
+          Map.entry("ms", 1.0),
+          Map.entry("s", 1e3),
+          Map.entry("m", 60e3),
+          Map.entry("min", 60e3),
+          Map.entry("h", 3600e3),
+          Map.entry("d", 86400e3),
+          Map.entry("w", 604800e3),
+          Map.entry("M", 2592000e3),
+          Map.entry("y", 31536000e3));
 
   /** Milliseconds, rounded up, or a count; empty if the text is neither. */
   Optional<Long> amount(Limit.Kind kind, String text) {
@@ -75,7 +79,7 @@ record Notation(String bareUnit, List<String> suffixes, boolean isCompound, bool
   private static Optional<Long> ofIso(String text) {
     try {
       return Optional.of(Duration.parse(text).toMillis())
-          .filter(it -> it >= 0 && it < MILLISECONDS_MAX.longValue());
+          .filter(it -> it >= 0 && it < MILLISECONDS_MAX);
     } catch (DateTimeParseException | ArithmeticException e) {
       return Optional.empty();
     }
@@ -86,21 +90,21 @@ record Notation(String bareUnit, List<String> suffixes, boolean isCompound, bool
     if (text.equals("0")) {
       return Optional.of(0L);
     }
-    BigDecimal sum = BigDecimal.ZERO;
+    double sum = 0;
     int parsedLength = 0;
     Matcher part = PART.matcher(text);
     while ((parsedLength == 0 || isCompound) && part.find()) {
       String suffix = part.group(2);
-      String factor = MILLISECONDS_BY_SUFFIX.get(suffix.isEmpty() ? bareUnit : suffix);
+      Double factor = MILLISECONDS_BY_SUFFIX.get(suffix.isEmpty() ? bareUnit : suffix);
       if (factor == null || !(suffix.isEmpty() || suffixes.contains(suffix))) {
         return Optional.empty();
       }
-      sum = sum.add(new BigDecimal(part.group(1)).multiply(new BigDecimal(factor)));
+      sum += Double.parseDouble(part.group(1)) * factor;
       parsedLength = part.end();
     }
     // The parts must cover the whole text.
-    return parsedLength > 0 && parsedLength == text.length() && sum.compareTo(MILLISECONDS_MAX) < 0
-        ? Optional.of(sum.setScale(0, RoundingMode.CEILING).longValue())
+    return parsedLength > 0 && parsedLength == text.length() && sum < MILLISECONDS_MAX
+        ? Optional.of((long) Math.ceil(sum * JUST_BELOW_ONE))
         : Optional.empty();
   }
 
