@@ -11,48 +11,59 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Analyzes what changes between iterations of a loop: counters, limits and the target of the
- * attempt.
+ * Analyzes what changes between the iterations of a possible retry loop: counters, limits, and the
+ * target of the attempt. The "attempt" is the try statement inside the loop.
  */
 final class LoopIterations {
   private final AstNode loop;
   private final AstNode attempt;
-  private final List<AstNode> tried;
-  private final VariableDefinitions values;
+  private final List<AstNode> tryBody;
+  private final VariableDefinitions definitions;
 
   /** The variables that are counted or recomputed in each iteration. */
-  private final Set<String> counted;
+  private final Set<String> counters;
 
   /** The variables that a failure changes. An attempt that uses one is not a plain retry. */
-  private final Set<String> changed;
+  private final Set<String> changedByFailure;
 
   LoopIterations(AstNode loop, AstNode attempt) {
     this.loop = loop;
     this.attempt = attempt;
-    this.tried = attempt.tryBody();
-    this.values = new VariableDefinitions(loop);
-    this.counted = targets(List.of(loop), LoopIterations::counts);
+    this.tryBody = attempt.tryBody();
+    this.definitions = new VariableDefinitions(loop);
+    this.counters = assignedVariables(List.of(loop), LoopIterations::isCounterUpdate);
     // Variables declared in the body are reset in each iteration.
-    loop.last().all(AstNode.Kind.LOCAL).forEach(local -> counted.remove(local.text()));
-    this.changed = new HashSet<>(counted);
-    changed.removeAll(targets(tried, LoopIterations::changes));
-    changed.addAll(targets(attempt.parts(AstNode.Kind.CATCH), LoopIterations::changes));
-    changed.removeIf(RetryNameClassifier::isLimit);
+    loop.last().all(AstNode.Kind.LOCAL).forEach(local -> counters.remove(local.text()));
+    this.changedByFailure = new HashSet<>(counters);
+    // A counter that the try body changes tracks progress, and not failures.
+    changedByFailure.removeAll(assignedVariables(tryBody, LoopIterations::changes));
+    changedByFailure.addAll(
+        assignedVariables(attempt.parts(AstNode.Kind.CATCH), LoopIterations::changes));
+    // A counter of attempts does not change what is attempted.
+    changedByFailure.removeIf(RetryNameClassifier::isLimit);
   }
 
-  private static Set<String> targets(List<AstNode> parts, Predicate<AstNode> assignment) {
+  /** Returns the names of the variables that matching assignments write to. */
+  private static Set<String> assignedVariables(
+      List<AstNode> parts, Predicate<AstNode> isAssignment) {
     return parts.stream()
-        .flatMap(part -> part.all(assignment).stream())
+        .flatMap(part -> part.all(isAssignment).stream())
         .map(node -> node.part(0).text())
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  /** Whether a variable is given another value, and not just none. */
+  /** Whether a node gives a variable a computed value, as opposed to resetting it to a literal. */
   private static boolean changes(AstNode node) {
-    return counts(node) || (node.is(AstNode.Kind.ASSIGN) && !node.last().is(AstNode.Kind.LITERAL));
+    return isCounterUpdate(node)
+        || (node.is(AstNode.Kind.ASSIGN) && !node.last().is(AstNode.Kind.LITERAL));
   }
 
-  private static boolean counts(AstNode node) {
+  /**
+   * Whether a node updates a variable from its own value: {@code n += 2}, {@code n = n + 1}, {@code
+   * n++}.
+   */
+  private static boolean isCounterUpdate(AstNode node) {
+    // The text of an assignment is its operator, which is longer than "=" only if it is compound.
     return node.is(AstNode.Kind.ASSIGN)
         ? node.text().length() > 1
             || (node.last().is(AstNode.Kind.BINARY) && node.last().mentions(node.part(0).text()))
@@ -60,31 +71,34 @@ final class LoopIterations {
   }
 
   boolean counts(String variable) {
-    return counted.contains(variable);
+    return counters.contains(variable);
   }
 
   /** Whether the handlers count consecutive failures, with a success resetting the count. */
   boolean countsFailures() {
-    Set<String> failures = targets(attempt.parts(AstNode.Kind.CATCH), LoopIterations::counts);
-    failures.retainAll(targets(tried, node -> node.is(AstNode.Kind.ASSIGN, "=") && !counts(node)));
-    return !failures.isEmpty();
+    Set<String> failureCounters =
+        assignedVariables(attempt.parts(AstNode.Kind.CATCH), LoopIterations::isCounterUpdate);
+    failureCounters.retainAll(
+        assignedVariables(
+            tryBody, node -> node.is(AstNode.Kind.ASSIGN, "=") && !isCounterUpdate(node)));
+    return !failureCounters.isEmpty();
   }
 
   /** Whether a handler compares a count with something, and so may give up. */
   boolean comparesFailures() {
     return attempt.parts(AstNode.Kind.CATCH).stream()
         .flatMap(handler -> handler.all(AstNode.Kind.BINARY).stream())
-        .anyMatch(node -> node.text().matches("[<>]=?|==") && node.mentions(counted));
+        .anyMatch(node -> node.text().matches("[<>]=?|==") && node.mentions(counters));
   }
 
   /**
    * Whether the next attempt has another target: {@code open(port++)}, {@code ask(servers.next())}.
    */
   boolean isAnother() {
-    return values.definitionsBefore(tried, attempt.at()).stream()
-            .anyMatch(part -> part.mentions(changed))
+    return definitions.definitionsBefore(tryBody, attempt.at()).stream()
+            .anyMatch(part -> part.mentions(changedByFailure))
         || loop.any(RetryNameClassifier::isNext)
-        || loop.any(node -> node.is(AstNode.Kind.BLOCK, "[]") && node.last().mentions(counted));
+        || loop.any(node -> node.is(AstNode.Kind.BLOCK, "[]") && node.last().mentions(counters));
   }
 
   /**
@@ -95,12 +109,12 @@ final class LoopIterations {
     return node.is(AstNode.Kind.CALL)
         && !RetryNameClassifier.speaksOfPause(node)
         && !RetryNameClassifier.isLogCall(node)
-        && node.arguments().stream().anyMatch(given -> given.mentions(counted));
+        && node.arguments().stream().anyMatch(argument -> argument.mentions(counters));
   }
 
   /** Whether a condition tests the number or duration of attempts. */
-  boolean isLimit(AstNode asked) {
-    return asked.any(
+  boolean isLimit(AstNode condition) {
+    return condition.any(
         node ->
             switch (node.kind()) {
               case NAME, FIELD -> isLimit(node.text());
@@ -109,18 +123,23 @@ final class LoopIterations {
             });
   }
 
-  /** A flag is a limit if a limit sets it. */
+  /**
+   * Whether a variable limits the attempts: a counter, an unassigned variable that is named like a
+   * limit, or a flag that is computed from a limit.
+   */
   private boolean isLimit(String variable) {
-    List<AstNode> set =
+    List<AstNode> assignments =
         loop.all(node -> node.is(AstNode.Kind.ASSIGN) && node.part(0).text().equals(variable));
+    // A name such as RetryPolicy is a class, whereas MAX_RETRIES is a constant.
     boolean isType =
         Character.isUpperCase(variable.charAt(0))
             && !variable.equals(variable.toUpperCase(Locale.ROOT));
-    return counted.contains(variable)
-        || (set.isEmpty()
+    return counters.contains(variable)
+        || (assignments.isEmpty()
             ? !isType && RetryNameClassifier.isLimit(variable)
-            : set.stream()
-                .flatMap(value -> value.last().all(AstNode.Kind.BINARY).stream())
-                .anyMatch(one -> !one.mentions(variable) && isLimit(one)));
+            : assignments.stream()
+                .flatMap(assignment -> assignment.last().all(AstNode.Kind.BINARY).stream())
+                // Skipping expressions with the variable itself avoids an endless recursion.
+                .anyMatch(comparison -> !comparison.mentions(variable) && isLimit(comparison)));
   }
 }

@@ -8,71 +8,92 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A block that may fail, and the paths through its enclosing loop. */
+/**
+ * Decides whether a try statement in a loop (the "attempt") is retried, and whether the retries are
+ * limited and delayed. It follows every path through the loop's body, and describes each path by
+ * the bit flags below.
+ */
 final class RetriedAttempt implements PathAnalysis.Transfer {
+
+  /** The attempt threw an exception that a handler caught. */
   private static final int FAILED = 1;
+
+  /** The body of the attempt completed. */
   private static final int DONE = 2;
+
+  /** The path slept or waited. */
   private static final int PAUSED = 4;
+
+  /** The path passed a check of the number or duration of attempts. */
   private static final int LIMITED = 8;
 
   /** The loop's condition has become false. */
   private static final int ENDED = 16;
 
-  /** Another path left the loop because of a condition. */
-  private static final int ASKED = 32;
+  /**
+   * The path passed a conditional at which another path left the loop or began the next iteration.
+   */
+  private static final int PASSED_EXIT = 32;
 
-  /** Other work was done afterwards. */
-  private static final int WORKED = 64;
+  /** The path did further work after such a conditional. */
+  private static final int WORKED_AFTER_EXIT = 64;
 
   private final AstNode loop;
   private final AstNode attempt;
-  private final Predicate<AstNode> pauses;
+  private final Predicate<AstNode> isPause;
   private final Optional<AstNode> condition;
-  private final LoopIterations rounds;
+  private final LoopIterations iterations;
 
-  RetriedAttempt(AstNode loop, AstNode attempt, Predicate<AstNode> pauses) {
+  RetriedAttempt(AstNode loop, AstNode attempt, Predicate<AstNode> isPause) {
     this.loop = loop;
     this.attempt = attempt;
-    this.pauses = pauses;
+    this.isPause = isPause;
     this.condition = loop.condition();
-    this.rounds = new LoopIterations(loop, attempt);
+    this.iterations = new LoopIterations(loop, attempt);
   }
 
+  /** Returns the retry loop, if the loop repeats the attempt because it failed. */
   Optional<RetryLoops.RetryLoop> repeated() {
     Optional<AstNode> call =
         attempt.tryBody().stream().flatMap(part -> part.first(this::isWork).stream()).findFirst();
-    boolean insists = rounds.countsFailures();
+    boolean countsFailures = iterations.countsFailures();
+    // Prompting a person again, or moving on to another target, is not a retry.
     if (call.isEmpty()
         || RetryNameClassifier.isOfPeople(loop)
-        || (!insists && rounds.isAnother())) {
+        || (!countsFailures && iterations.isAnother())) {
       return Optional.empty();
     }
-    Set<Integer> ways = new PathAnalysis(this).through(loop.last(), Set.of(0));
-    List<Integer> next =
-        ways.stream().filter(way -> !has(way, PathAnalysis.BROKEN | PathAnalysis.OUT)).toList();
-    List<Integer> failed =
-        next.stream().filter(way -> has(way, FAILED) && !has(way, ENDED)).toList();
-    boolean endsByItself =
-        next.stream()
-            .filter(way -> has(way, DONE) && !has(way, FAILED))
-            .allMatch(way -> has(way, ENDED) || (has(way, ASKED) && !has(way, WORKED)));
-    boolean succeeds =
-        ways.stream()
+    Set<Integer> paths = new PathAnalysis(this).through(loop.last(), Set.of(0));
+    List<Integer> continuingPaths =
+        paths.stream().filter(path -> !has(path, PathAnalysis.BROKEN | PathAnalysis.OUT)).toList();
+    List<Integer> retryingPaths =
+        continuingPaths.stream().filter(path -> has(path, FAILED) && !has(path, ENDED)).toList();
+    // A loop that goes on after a success processes a series of items, and does not retry one.
+    boolean stopsAfterSuccess =
+        continuingPaths.stream()
+            .filter(path -> has(path, DONE) && !has(path, FAILED))
+            .allMatch(
+                path ->
+                    has(path, ENDED) || (has(path, PASSED_EXIT) && !has(path, WORKED_AFTER_EXIT)));
+    boolean canExitOnSuccess =
+        paths.stream()
             .anyMatch(
-                way -> has(way, DONE) && has(way, ENDED | PathAnalysis.BROKEN | PathAnalysis.OUT));
-    boolean limited =
+                path ->
+                    has(path, DONE) && has(path, ENDED | PathAnalysis.BROKEN | PathAnalysis.OUT));
+    boolean isLimited =
         condition
-                .filter(asked -> rounds.isLimit(asked) || asked.any(RetryNameClassifier::mayLimit))
+                .filter(test -> iterations.isLimit(test) || test.any(RetryNameClassifier::mayLimit))
                 .isPresent()
-            || failed.stream().allMatch(way -> has(way, LIMITED))
-            || (insists && rounds.comparesFailures());
-    boolean pausing =
+            || retryingPaths.stream().allMatch(path -> has(path, LIMITED))
+            || (countsFailures && iterations.comparesFailures());
+    boolean isPausing =
         RetryNameClassifier.catchesOnlyTimeouts(attempt)
-            || head().anyMatch(pauses)
-            || failed.stream().anyMatch(way -> has(way, PAUSED));
-    boolean spins = !limited && !pausing && isServing();
-    return !failed.isEmpty() && ((endsByItself && succeeds) || insists || spins)
-        ? Optional.of(new RetryLoops.RetryLoop(loop, call.get(), limited, pausing))
+            || head().anyMatch(isPause)
+            || retryingPaths.stream().anyMatch(path -> has(path, PAUSED));
+    boolean spins = !isLimited && !isPausing && isServing();
+    return !retryingPaths.isEmpty()
+            && ((stopsAfterSuccess && canExitOnSuccess) || countsFailures || spins)
+        ? Optional.of(new RetryLoops.RetryLoop(loop, call.get(), isLimited, isPausing))
         : Optional.empty();
   }
 
@@ -83,12 +104,12 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
         && attempt.parts(AstNode.Kind.CATCH).stream()
             .noneMatch(handler -> handler.any(RetryNameClassifier::stops))
         && attempt.tryBody().stream()
-            .noneMatch(part -> part.any(end -> end.is(AstNode.Kind.RETURN, AstNode.Kind.BREAK)))
+            .noneMatch(part -> part.any(node -> node.is(AstNode.Kind.RETURN, AstNode.Kind.BREAK)))
         && loop.last().all(this::isWork).stream().allMatch(attempt::has);
   }
 
-  private static boolean has(int way, int anyOf) {
-    return (way & anyOf) != 0;
+  private static boolean has(int path, int anyOf) {
+    return (path & anyOf) != 0;
   }
 
   /** The loop's condition and the code that runs before each iteration. */
@@ -98,24 +119,25 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
 
   @Override
   public int after(int flags, AstNode node) {
-    int now = flags;
-    if (node.any(pauses)) {
-      now |= PAUSED;
+    int newFlags = flags;
+    if (node.any(isPause)) {
+      newFlags |= PAUSED;
     }
-    if (has(flags, ASKED) && node.any(this::isWork)) {
-      now |= WORKED;
+    if (has(flags, PASSED_EXIT) && node.any(this::isWork)) {
+      newFlags |= WORKED_AFTER_EXIT;
     }
-    if (has(flags, FAILED) && node.any(rounds::isToldCount)) {
-      now |= LIMITED;
+    if (has(flags, FAILED) && node.any(iterations::isToldCount)) {
+      newFlags |= LIMITED;
     }
+    // Assigning a flag that the loop's condition tests, such as "done = true", can end the loop.
     if (node.is(AstNode.Kind.ASSIGN) && condition.isPresent()) {
       String name = node.parts().get(0).text();
-      if (condition.get().mentions(name) && !rounds.counts(name)) {
-        boolean ends = ends(condition.get(), name, node.parts().get(1).text());
-        now = ends ? now | ENDED : now & ~ENDED;
+      if (condition.get().mentions(name) && !iterations.counts(name)) {
+        boolean endsLoop = ends(condition.get(), name, node.parts().get(1).text());
+        newFlags = endsLoop ? newFlags | ENDED : newFlags & ~ENDED;
       }
     }
-    return now;
+    return newFlags;
   }
 
   /**
@@ -123,35 +145,37 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
    * success.
    */
   private static boolean ends(AstNode condition, String name, String value) {
-    boolean whenTrue =
+    boolean endsWhenTrue =
         condition.any(node -> node.is(AstNode.Kind.UNARY, "!") && node.mentions(name));
     return switch (value) {
-      case "true" -> whenTrue;
-      case "false" -> !whenTrue;
+      case "true" -> endsWhenTrue;
+      case "false" -> !endsWhenTrue;
       case "null" -> false;
       default -> true;
     };
   }
 
   @Override
-  public int past(int flags, AstNode asked) {
-    return flags | ASKED | (rounds.isLimit(asked) ? LIMITED : 0);
+  public int past(int flags, AstNode test) {
+    return flags | PASSED_EXIT | (iterations.isLimit(test) ? LIMITED : 0);
   }
 
   @Override
-  public int done(int flags, AstNode tried) {
-    return tried.equals(attempt) ? flags | DONE : flags;
+  public int done(int flags, AstNode tryStatement) {
+    return tryStatement.equals(attempt) ? flags | DONE : flags;
   }
 
   @Override
-  public boolean isCaught(AstNode tried, AstNode handler) {
-    return tried.equals(attempt)
+  public boolean isCaught(AstNode tryStatement, AstNode handler) {
+    return tryStatement.equals(attempt)
+        // A multi-catch has its types separated by bars.
         && Stream.of(handler.type().split("\\|", -1)).anyMatch(RetryNameClassifier::isFault);
   }
 
   @Override
-  public int caught(int flags, AstNode tried) {
-    return flags | FAILED | (tried.part(0).any(pauses) ? PAUSED : 0);
+  public int caught(int flags, AstNode tryStatement) {
+    // A pause in the try body may have run before the exception was thrown.
+    return flags | FAILED | (tryStatement.part(0).any(isPause) ? PAUSED : 0);
   }
 
   @Override
@@ -160,6 +184,6 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
   }
 
   private boolean isWork(AstNode node) {
-    return RetryNameClassifier.isWork(node, pauses);
+    return RetryNameClassifier.isWork(node, isPause);
   }
 }

@@ -9,16 +9,19 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** A method that calls itself after a failure, at once or through a scheduler. */
+/**
+ * Finds retries by recursion: a method that calls itself after a failure, at once or through a
+ * scheduler. An "attempt" is a try statement of the method.
+ */
 final class RetriedMethod {
   private final JavaType type;
   private final JavaType.Method method;
-  private final Predicate<AstNode> pauses;
+  private final Predicate<AstNode> isPause;
 
-  RetriedMethod(JavaType type, JavaType.Method method, Predicate<AstNode> pauses) {
+  RetriedMethod(JavaType type, JavaType.Method method, Predicate<AstNode> isPause) {
     this.type = type;
     this.method = method;
-    this.pauses = pauses;
+    this.isPause = isPause;
   }
 
   /** The attempts of the method that its handlers repeat. */
@@ -32,56 +35,66 @@ final class RetriedMethod {
     Optional<AstNode> handler =
         attempt.parts(AstNode.Kind.CATCH).stream()
             .filter(part -> RetryNameClassifier.isFault(part.type()))
-            .filter(part -> part.any(this::isAgain))
+            .filter(part -> part.any(this::isRetryCall))
             .findFirst();
+    // Prompting a person again, or moving on to another target, is not a retry.
     if (handler.isEmpty()
         || RetryNameClassifier.isOfPeople(method.body())
-        || isAnother(handler.get())) {
+        || changesTarget(handler.get())) {
       return Optional.empty();
     }
-    boolean pausing =
-        method.body().any(pauses)
+    boolean isPausing =
+        method.body().any(isPause)
             || method.body().any(this::delays)
             || RetryNameClassifier.catchesOnlyTimeouts(attempt);
     return attempt
         .part(0)
-        .first(node -> RetryNameClassifier.isWork(node, pauses))
-        .map(call -> new RetryLoops.RetryLoop(attempt, call, isLimited(handler.get()), pausing));
+        .first(node -> RetryNameClassifier.isWork(node, isPause))
+        .map(call -> new RetryLoops.RetryLoop(attempt, call, isLimited(handler.get()), isPausing));
   }
 
   /** Whether it is a recursive call with the same arguments, apart from a counter. */
-  private boolean isAgain(AstNode call) {
-    int count = method.parameters().size();
-    return call.calls(method.name(), count)
+  private boolean isRetryCall(AstNode call) {
+    int parameterCount = method.parameters().size();
+    // Overloads with as many parameters cannot be told apart without their types.
+    return call.calls(method.name(), parameterCount)
         && call.isOwnCall()
-        && type.methods(method.name(), count).size() == 1
-        && IntStream.range(0, count)
-            .allMatch(i -> isSame(call.arguments().get(i), method.parameters().get(i).name()));
+        && type.methods(method.name(), parameterCount).size() == 1
+        && IntStream.range(0, parameterCount)
+            .allMatch(i -> passesOn(call.arguments().get(i), method.parameters().get(i).name()));
   }
 
-  private boolean isSame(AstNode given, String parameter) {
+  /**
+   * Whether an argument passes a parameter on unchanged. A counter may change, as in {@code attempt
+   * + 1}.
+   */
+  private boolean passesOn(AstNode argument, String parameter) {
     return RetryNameClassifier.isLimit(parameter)
-        ? given.mentions(parameter)
-        : given.is(AstNode.Kind.NAME)
-            && given.text().equals(parameter)
+        ? argument.mentions(parameter)
+        : argument.is(AstNode.Kind.NAME)
+            && argument.text().equals(parameter)
             && new VariableDefinitions(method.body()).of(parameter).isEmpty();
   }
 
-  /** A handler that picks another server, or sets something that the next attempt uses. */
-  private boolean isAnother(AstNode handler) {
+  /** Whether the handler picks another server, or sets something that the next attempt uses. */
+  private boolean changesTarget(AstNode handler) {
     return method.body().any(RetryNameClassifier::isNext)
         || handler.any(
             node ->
                 node.is(AstNode.Kind.ASSIGN) && !RetryNameClassifier.isLimit(node.part(0).text()));
   }
 
-  /** {@code timer.schedule(() -> send(order), …)}. */
+  /**
+   * Whether a call schedules the retry for later, as in {@code timer.schedule(() -> send(order),
+   * …)}.
+   */
   private boolean delays(AstNode call) {
     return call.is(AstNode.Kind.CALL)
         && !RetryNameClassifier.runsAtOnce(call)
         && call.arguments().stream()
             .anyMatch(
-                task -> task.is(AstNode.Kind.LAMBDA, AstNode.Kind.NEW) && task.any(this::isAgain));
+                task ->
+                    task.is(AstNode.Kind.LAMBDA, AstNode.Kind.NEW) && task.any(this::isRetryCall));
   }
 
   /**
@@ -90,7 +103,7 @@ final class RetriedMethod {
   private boolean isLimited(AstNode handler) {
     return handler.any(node -> node.is(AstNode.Kind.IF, AstNode.Kind.CONDITIONAL))
         || method.body().all(AstNode.Kind.IF).stream()
-            .anyMatch(choice -> choice.part(0).any(RetriedMethod::isCount));
+            .anyMatch(ifStatement -> ifStatement.part(0).any(RetriedMethod::isCount));
   }
 
   private static boolean isCount(AstNode node) {

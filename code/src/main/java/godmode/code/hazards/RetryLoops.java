@@ -30,32 +30,35 @@ public final class RetryLoops {
 
   /** The retry loops of a method, and the attempts after which it calls itself. */
   public static List<RetryLoop> in(JavaType type, JavaType.Method method) {
-    List<RetryLoop> found = new ArrayList<>();
+    List<RetryLoop> retryLoops = new ArrayList<>();
     if (method.body().has(AstNode.Kind.CATCH)) {
-      Predicate<AstNode> pauses =
+      // A pause may be wrapped in a helper method of the same class.
+      Predicate<AstNode> isPause =
           call ->
               RetryNameClassifier.isPause(call)
                   || (call.isOwnCall()
                       && type.methods(call.text(), call.arguments().size()).stream()
-                          .anyMatch(own -> own.body().any(RetryNameClassifier::isPause)));
+                          .anyMatch(helper -> helper.body().any(RetryNameClassifier::isPause)));
+      // A for-each loop visits each element once, so it retries nothing.
       for (AstNode loop :
           method.body().all(node -> node.is(AstNode.Kind.LOOP) && !node.text().equals("each"))) {
         attempts(loop).stream()
-            .flatMap(attempt -> new RetriedAttempt(loop, attempt, pauses).repeated().stream())
+            .flatMap(attempt -> new RetriedAttempt(loop, attempt, isPause).repeated().stream())
             .findFirst()
-            .ifPresent(found::add);
+            .ifPresent(retryLoops::add);
       }
-      found.addAll(new RetriedMethod(type, method, pauses).repeated());
+      retryLoops.addAll(new RetriedMethod(type, method, isPause).repeated());
     }
-    return found;
+    return retryLoops;
   }
 
   /** The try blocks directly in a loop, not in a nested loop or lambda. */
   private static List<AstNode> attempts(AstNode loop) {
-    Predicate<AstNode> apart =
+    Predicate<AstNode> isLoopOrFunction =
         node -> node.is(AstNode.Kind.LOOP) || node.is(AstNode.Kind.LAMBDA, AstNode.Kind.NEW);
     return loop.all(AstNode.Kind.TRY).stream()
-        .filter(attempt -> loop.ancestors(attempt).stream().filter(apart).count() == 1)
+        // The loop itself is the one ancestor that is allowed.
+        .filter(attempt -> loop.ancestors(attempt).stream().filter(isLoopOrFunction).count() == 1)
         .toList();
   }
 }

@@ -5,7 +5,10 @@ import godmode.code.syntax.AstNode;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Classifies the names in retry loops, using {@code retries.yaml}. */
+/**
+ * Classifies the names in retry loops by the word lists in {@code retries.yaml}, for example as a
+ * pause, a limit or a log call.
+ */
 final class RetryNameClassifier {
   private static final LibraryNames WORDS = LibraryNames.of("retries.yaml");
 
@@ -16,6 +19,7 @@ final class RetryNameClassifier {
     return speaksOfPause(node) && !WORDS.matches("accessors", node.text());
   }
 
+  /** Whether a call has a word such as "sleep" in its name, even if it is only an accessor. */
   static boolean speaksOfPause(AstNode node) {
     return node.is(AstNode.Kind.CALL) && WORDS.hasWord("pauses", node.text());
   }
@@ -30,7 +34,7 @@ final class RetryNameClassifier {
     return WORDS.hasWord("limits", name);
   }
 
-  /** Whether a call gives the next of several. */
+  /** Whether a call returns the next of several targets, such as {@code servers.next()}. */
   static boolean isNext(AstNode node) {
     return node.is(AstNode.Kind.CALL) && WORDS.hasWord("others", node.text());
   }
@@ -38,24 +42,28 @@ final class RetryNameClassifier {
   /** Whether an exception signals a fault, as opposed to some other condition. */
   static boolean isFault(String type) {
     String name = type.substring(type.lastIndexOf('.') + 1);
+    // An immediate retry after a lost race, such as an optimistic lock, is correct.
     return !WORDS.has("harmless", name)
         && !WORDS.hasWord("conflicts", name)
         && (name.endsWith("Exception") || name.endsWith("Error") || name.equals("Throwable"));
   }
 
-  /** A caller that catches a timeout has already waited. */
+  /**
+   * Whether a try statement catches no faults but timeouts, after which the caller has already
+   * waited.
+   */
   static boolean catchesOnlyTimeouts(AstNode attempt) {
-    return caught(attempt)
+    return caughtTypes(attempt)
         .filter(RetryNameClassifier::isFault)
         .allMatch(type -> WORDS.hasWord("timeouts", type));
   }
 
   /** Whether a try block catches connection failures. */
   static boolean catchesOutages(AstNode attempt) {
-    return caught(attempt).anyMatch(type -> WORDS.has("outages", type));
+    return caughtTypes(attempt).anyMatch(type -> WORDS.has("outages", type));
   }
 
-  private static Stream<String> caught(AstNode attempt) {
+  private static Stream<String> caughtTypes(AstNode attempt) {
     return attempt.parts(AstNode.Kind.CATCH).stream()
         .flatMap(handler -> Stream.of(handler.type().split("\\|", -1)));
   }
@@ -65,17 +73,24 @@ final class RetryNameClassifier {
     return WORDS.has("at-once", call.text());
   }
 
+  /**
+   * Whether the method or its receiver has a name that belongs to logging, as in {@code log.warn}.
+   */
   static boolean isLogCall(AstNode call) {
     return WORDS.has("tells", call.text())
         || WORDS.hasWord(
             "tells", call.receiver().root(AstNode.Kind.CALL, AstNode.Kind.FIELD).text());
   }
 
-  /** A call with its own opaque logic may be counting attempts. */
+  /**
+   * Whether a node of a loop's condition is a call that may count attempts, unlike {@code
+   * isRunning()}.
+   */
   static boolean mayLimit(AstNode node) {
     return node.is(AstNode.Kind.CALL) && !WORDS.hasWord("lives", node.text());
   }
 
+  /** Whether a loop reads interactive input, and so prompts a person again. */
   static boolean isOfPeople(AstNode loop) {
     return loop.any(
         node ->
@@ -95,7 +110,7 @@ final class RetryNameClassifier {
   }
 
   /** Whether a call does real work, as opposed to logging or waiting. */
-  static boolean isWork(AstNode node, Predicate<AstNode> pauses) {
-    return node.is(AstNode.Kind.CALL) && !pauses.test(node) && !isLogCall(node);
+  static boolean isWork(AstNode node, Predicate<AstNode> isPause) {
+    return node.is(AstNode.Kind.CALL) && !isPause.test(node) && !isLogCall(node);
   }
 }

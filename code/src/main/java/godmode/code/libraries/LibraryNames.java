@@ -11,8 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * Lists and tables of names, loaded from a file in this package. Names can be split into words, so
- * that {@code sleepForRetries} contains {@code sleep} and {@code MAX_RETRIES} contains {@code max}.
+ * Lists and tables of names from libraries, loaded from a YAML file in this package. Each is found
+ * by its key in that file, which says what the names mean, such as "pauses". Names can be split
+ * into words, so that {@code sleepForRetries} contains {@code sleep} and {@code MAX_RETRIES}
+ * contains {@code max}.
  */
 public final class LibraryNames {
   private static final Map<String, LibraryNames> FILES = new ConcurrentHashMap<>();
@@ -23,28 +25,28 @@ public final class LibraryNames {
   private final Map<String, List<LibraryNames>> groups = new LinkedHashMap<>();
   private final Map<String, Pattern> patterns = new ConcurrentHashMap<>();
 
-  private final Map<String, NamePattern> names = new ConcurrentHashMap<>();
+  private final Map<String, NamePattern> namePatterns = new ConcurrentHashMap<>();
 
   /** Sorts the entries of a YAML mapping by their shape: tables, groups of entries, and lists. */
   private LibraryNames(Object mapping) {
     for (Map.Entry<?, ?> entry : ((Map<?, ?>) mapping).entrySet()) {
-      String meaning = (String) entry.getKey();
+      String key = (String) entry.getKey();
       Object value = entry.getValue();
       if (value instanceof Map<?, ?> rows) {
         Map<String, String> table = new LinkedHashMap<>();
         for (Map.Entry<?, ?> row : rows.entrySet()) {
           table.put((String) row.getKey(), (String) row.getValue());
         }
-        tables.put(meaning, Collections.unmodifiableMap(table));
+        tables.put(key, Collections.unmodifiableMap(table));
       } else if (value instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Map) {
-        groups.put(meaning, list.stream().map(LibraryNames::new).toList());
+        groups.put(key, list.stream().map(LibraryNames::new).toList());
       } else {
         List<String> items =
             value instanceof List<?> list
                 ? List.of(list.toArray(new String[0]))
                 : List.of((String) value);
-        sequences.put(meaning, items);
-        lists.put(meaning, Collections.unmodifiableSet(new LinkedHashSet<>(items)));
+        sequences.put(key, items);
+        lists.put(key, Collections.unmodifiableSet(new LinkedHashSet<>(items)));
       }
     }
   }
@@ -60,73 +62,73 @@ public final class LibraryNames {
   }
 
   /** Whether any word of a name is in a list. */
-  public boolean hasWord(String meaning, String name) {
-    int from = 0;
+  public boolean hasWord(String key, String name) {
+    int wordStart = 0;
     for (int i = 1; i <= name.length(); i++) {
-      boolean ends =
+      boolean isWordEnd =
           i == name.length()
               || !Character.isLetter(name.charAt(i))
               || (Character.isUpperCase(name.charAt(i))
                   && Character.isLowerCase(name.charAt(i - 1)));
-      if (ends) {
-        if (has(meaning, name.substring(from, i).toLowerCase(Locale.ROOT))) {
+      if (isWordEnd) {
+        if (has(key, name.substring(wordStart, i).toLowerCase(Locale.ROOT))) {
           return true;
         }
-        from = i < name.length() && !Character.isLetter(name.charAt(i)) ? i + 1 : i;
+        wordStart = i < name.length() && !Character.isLetter(name.charAt(i)) ? i + 1 : i;
       }
     }
     return false;
   }
 
   /** Whether a name as a whole is in a list. */
-  public boolean has(String meaning, String name) {
-    return all(meaning).contains(name);
+  public boolean has(String key, String name) {
+    return all(key).contains(name);
   }
 
   /** A list, in the order of the file. */
-  public Set<String> all(String meaning) {
-    Set<String> known = lists.get(meaning);
-    if (known == null) {
-      throw new IllegalArgumentException("no such list: " + meaning);
+  public Set<String> all(String key) {
+    Set<String> list = lists.get(key);
+    if (list == null) {
+      throw new IllegalArgumentException("no such list: " + key);
     }
-    return known;
+    return list;
   }
 
   /** The value of an entry that has only one. */
-  public String one(String meaning) {
-    return all(meaning).iterator().next();
+  public String one(String key) {
+    return all(key).iterator().next();
   }
 
-  /** A list of regular expressions as one that matches what any of them does. */
-  public Pattern pattern(String meaning) {
+  /** Combines a list of regular expressions into one that matches what any of them does. */
+  public Pattern pattern(String key) {
     return patterns.computeIfAbsent(
-        meaning, list -> Pattern.compile("(?:" + String.join(")|(?:", all(list)) + ")"));
+        key, list -> Pattern.compile("(?:" + String.join(")|(?:", all(list)) + ")"));
   }
 
-  /** Whether a name as a whole matches such a list. */
-  public boolean matches(String meaning, String name) {
-    return names
-        .computeIfAbsent(meaning, list -> NamePattern.of(pattern(list).pattern()))
+  /** Whether a name as a whole matches one of a list of regular expressions. */
+  public boolean matches(String key, String name) {
+    return namePatterns
+        .computeIfAbsent(key, list -> NamePattern.of(pattern(list).pattern()))
         .matches(name);
   }
 
-  /** An optional list. */
-  public Set<String> any(String meaning) {
-    return lists.getOrDefault(meaning, Set.of());
+  /** Returns a list, which is empty if the file does not have it. */
+  public Set<String> any(String key) {
+    return lists.getOrDefault(key, Set.of());
   }
 
   /** An optional list in which a name can be repeated. */
-  public List<String> sequence(String meaning) {
-    return sequences.getOrDefault(meaning, List.of());
+  public List<String> sequence(String key) {
+    return sequences.getOrDefault(key, List.of());
   }
 
   /** A table, in the order of the file. */
-  public Map<String, String> table(String meaning) {
-    Map<String, String> known = tables.get(meaning);
-    if (known == null) {
-      throw new IllegalArgumentException("no such table: " + meaning);
+  public Map<String, String> table(String key) {
+    Map<String, String> table = tables.get(key);
+    if (table == null) {
+      throw new IllegalArgumentException("no such table: " + key);
     }
-    return known;
+    return table;
   }
 
   /** The names of all tables. */

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
  */
 public final class NamePattern {
   /** Bounds the cache, so that a long-running server does not keep every name. */
-  private static final int KNOWN_MAX = 100_000;
+  private static final int CACHE_SIZE_MAX = 100_000;
 
   private final Pattern pattern;
-  private final Map<String, Boolean> known = new ConcurrentHashMap<>();
+  private final Map<String, Boolean> resultsByName = new ConcurrentHashMap<>();
 
   private NamePattern(Pattern pattern) {
     this.pattern = pattern;
@@ -26,11 +26,11 @@ public final class NamePattern {
 
   /** Whether all of a name matches. */
   public boolean matches(String name) {
-    Boolean matches = known.get(name);
+    Boolean matches = resultsByName.get(name);
     if (matches == null) {
       matches = pattern.matcher(name).matches();
-      if (known.size() < KNOWN_MAX) {
-        known.put(name, matches);
+      if (resultsByName.size() < CACHE_SIZE_MAX) {
+        resultsByName.put(name, matches);
       }
     }
     return matches;

@@ -10,32 +10,41 @@ import java.util.Set;
 
 /** Reads the values of annotations: strings, class names and enum constants. */
 record AnnotationReader(StringEvaluator evaluator) {
-  private static final Set<String> NAMED = LibraryNames.of("values.yaml").all("named");
-  private static final Set<String> NESTED = LibraryNames.of("values.yaml").all("nested");
+  private static final Set<String> ENUM_ATTRIBUTES = LibraryNames.of("values.yaml").all("named");
+  private static final Set<String> ANNOTATION_ATTRIBUTES =
+      LibraryNames.of("values.yaml").all("nested");
 
   AnnotationUse read(AstNode annotation, NameBindings bindings) {
     Map<String, List<StringValue>> values = new LinkedHashMap<>();
-    for (AstNode given : annotation.parts()) {
-      String attribute = given.part(0).text();
-      AstNode value = given.part(1);
-      boolean named = NAMED.contains(attribute) || annotation.text().equals("Consistency");
-      values.put(attribute, named ? names(value) : values(value, bindings));
-      if (NESTED.contains(attribute)) {
+    for (AstNode assignment : annotation.parts()) {
+      String attribute = assignment.part(0).text();
+      AstNode value = assignment.part(1);
+      // The plain value of Spring Data Cassandra's @Consistency is an enum constant, too.
+      boolean isEnumValued =
+          ENUM_ATTRIBUTES.contains(attribute) || annotation.text().equals("Consistency");
+      values.put(attribute, isEnumValued ? names(value) : values(value, bindings));
+      if (ANNOTATION_ATTRIBUTES.contains(attribute)) {
         addNested(attribute, value, bindings, values);
       }
     }
     return new AnnotationUse(annotation.text(), values, annotation.at());
   }
 
+  /**
+   * Adds the attributes of nested annotations under dotted keys, such as {@code
+   * bindings.exchange.value}.
+   */
   private void addNested(
       String path, AstNode value, NameBindings bindings, Map<String, List<StringValue>> values) {
+    // A block is an array of values.
     for (AstNode item : value.is(AstNode.Kind.BLOCK) ? value.parts() : List.of(value)) {
-      for (AstNode given : item.is(AstNode.Kind.ANNOTATION) ? item.parts() : List.<AstNode>of()) {
-        String inner = path + "." + given.part(0).text();
+      for (AstNode assignment :
+          item.is(AstNode.Kind.ANNOTATION) ? item.parts() : List.<AstNode>of()) {
+        String nestedPath = path + "." + assignment.part(0).text();
         values
-            .computeIfAbsent(inner, unused -> new ArrayList<>())
-            .addAll(values(given.part(1), bindings));
-        addNested(inner, given.part(1), bindings, values);
+            .computeIfAbsent(nestedPath, unused -> new ArrayList<>())
+            .addAll(values(assignment.part(1), bindings));
+        addNested(nestedPath, assignment.part(1), bindings, values);
       }
     }
   }

@@ -22,9 +22,9 @@ public record AnnotationUse(String name, Map<String, List<StringValue>> values, 
   /** The values of the first of these attributes that is present. */
   public List<StringValue> first(String... attributes) {
     for (String attribute : attributes) {
-      List<StringValue> found = values.getOrDefault(attribute, List.of());
-      if (!found.isEmpty()) {
-        return found;
+      List<StringValue> attributeValues = values.getOrDefault(attribute, List.of());
+      if (!attributeValues.isEmpty()) {
+        return attributeValues;
       }
     }
     return List.of();

@@ -24,8 +24,8 @@ final class ConfigurationPropertyTypes {
 
   private final SourceIndex index;
   private final StringEvaluator evaluator;
-  private final Set<String> read = new HashSet<>();
-  private final Map<String, List<NameBindings>> byName = new HashMap<>();
+  private final Set<String> readPaths = new HashSet<>();
+  private final Map<String, List<NameBindings>> typesBySimpleName = new HashMap<>();
 
   /** The configuration prefixes of each type, by its location. */
   private final Map<SourceLocation, Set<String>> prefixes = new HashMap<>();
@@ -37,29 +37,36 @@ final class ConfigurationPropertyTypes {
    */
   record Bound(NameBindings bindings, String prefix) {}
 
-  /** Finds the annotated types, the types of their members, and those that factory methods bind. */
-  ConfigurationPropertyTypes(SourceIndex index, List<KeywordScanResult> speaking) {
+  /**
+   * Finds the annotated types, the types of their members, and those that factory methods bind.
+   *
+   * @param annotatedSources the files that mention one of the {@link #ANNOTATIONS}
+   */
+  ConfigurationPropertyTypes(SourceIndex index, List<KeywordScanResult> annotatedSources) {
     this.index = index;
     this.evaluator = new StringEvaluator(index, Optional.empty());
-    speaking.parallelStream().forEach(index::types);
-    for (NameBindings bindings : speaking.stream().flatMap(scan -> add(scan).stream()).toList()) {
+    // This parses the files in parallel, so that the loop below finds them in the index's cache.
+    annotatedSources.parallelStream().forEach(index::types);
+    for (NameBindings bindings :
+        annotatedSources.stream().flatMap(scan -> add(scan).stream()).toList()) {
       prefix(bindings.owner(), bindings).ifPresent(prefix -> bind(new Bound(bindings, prefix), 0));
       for (Declaration method : bindings.owner().members()) {
         if (method.annotation(Set.of("Bean")).isPresent()) {
           prefix(method, bindings)
               .flatMap(
-                  prefix -> load(method, bindings.folder()).map(made -> new Bound(made, prefix)))
-              .ifPresent(made -> bind(made, 0));
+                  prefix ->
+                      load(method, bindings.folder()).map(beanType -> new Bound(beanType, prefix)))
+              .ifPresent(boundBean -> bind(boundBean, 0));
         }
       }
     }
   }
 
   private List<NameBindings> add(KeywordScanResult scan) {
-    List<NameBindings> types = read.add(scan.file().path()) ? index.types(scan) : List.of();
+    List<NameBindings> types = readPaths.add(scan.file().path()) ? index.types(scan) : List.of();
     types.forEach(
         bindings ->
-            byName
+            typesBySimpleName
                 .computeIfAbsent(bindings.owner().name(), unused -> new ArrayList<>())
                 .add(bindings));
     return types;
@@ -77,22 +84,22 @@ final class ConfigurationPropertyTypes {
     return type(member.type(), folder);
   }
 
-  /** The type of a module by that name; else the only one of the repository. */
+  /** Finds the type of that name in a module, or else the only one in the repository. */
   private Optional<NameBindings> type(String name, String folder) {
-    List<NameBindings> all = byName.getOrDefault(JavaNames.simple(name), List.of());
-    List<NameBindings> near =
-        all.stream().filter(bindings -> bindings.folder().equals(folder)).toList();
-    List<NameBindings> found = near.isEmpty() ? all : near;
-    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    List<NameBindings> sameName = typesBySimpleName.getOrDefault(JavaNames.simple(name), List.of());
+    List<NameBindings> inModule =
+        sameName.stream().filter(bindings -> bindings.folder().equals(folder)).toList();
+    List<NameBindings> candidates = inModule.isEmpty() ? sameName : inModule;
+    return candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty();
   }
 
   private Optional<String> prefix(Declaration declaration, NameBindings bindings) {
-    return said(declaration, bindings, Set.copyOf(ANNOTATIONS))
+    return annotationValue(declaration, bindings, Set.copyOf(ANNOTATIONS))
         .map(prefix -> prefix.isEmpty() || prefix.endsWith(".") ? prefix : prefix + ".");
   }
 
   /** The value of one of some annotations; empty if it is not there or not known. */
-  private Optional<String> said(
+  private Optional<String> annotationValue(
       Declaration declaration, NameBindings bindings, Set<String> annotations) {
     return declaration
         .annotation(annotations)
@@ -101,16 +108,22 @@ final class ConfigurationPropertyTypes {
   }
 
   private void bind(Bound bound, int depth) {
-    SourceLocation at = bound.bindings().owner().at();
-    prefixes.computeIfAbsent(at, unused -> new TreeSet<>()).add(bound.prefix());
+    SourceLocation typeLocation = bound.bindings().owner().at();
+    prefixes.computeIfAbsent(typeLocation, unused -> new TreeSet<>()).add(bound.prefix());
     for (Declaration member :
         depth < DEPTH_MAX ? properties(bound).toList() : List.<Declaration>of()) {
       load(member, bound.bindings().folder())
-          .filter(inner -> !inner.owner().at().equals(at))
-          .ifPresent(inner -> bind(new Bound(inner, key(bound, member) + "."), depth + 1));
+          // A member of the type's own type would bind it to ever longer prefixes.
+          .filter(memberType -> !memberType.owner().at().equals(typeLocation))
+          .ifPresent(
+              memberType -> bind(new Bound(memberType, key(bound, member) + "."), depth + 1));
     }
   }
 
+  /**
+   * Returns the properties of a type: an interface's methods without parameters, record components,
+   * and instance fields.
+   */
   private static Stream<Declaration> properties(Bound bound) {
     Declaration type = bound.bindings().owner();
     return type.members().stream()
@@ -128,7 +141,7 @@ final class ConfigurationPropertyTypes {
 
   private String key(Bound bound, Declaration member) {
     return bound.prefix()
-        + said(member, bound.bindings(), Set.of("WithName")).orElse(member.name());
+        + annotationValue(member, bound.bindings(), Set.of("WithName")).orElse(member.name());
   }
 
   /** A type of a module that is bound to exactly one prefix. */
@@ -137,8 +150,8 @@ final class ConfigurationPropertyTypes {
         .flatMap(
             bindings ->
                 Optional.ofNullable(prefixes.get(bindings.owner().at()))
-                    .filter(all -> all.size() == 1)
-                    .map(all -> new Bound(bindings, all.iterator().next())));
+                    .filter(typePrefixes -> typePrefixes.size() == 1)
+                    .map(typePrefixes -> new Bound(bindings, typePrefixes.iterator().next())));
   }
 
   /** The type of a property, bound below the prefix of its owner. */
@@ -147,7 +160,7 @@ final class ConfigurationPropertyTypes {
         .flatMap(
             member ->
                 type(member.type(), outer.bindings().folder())
-                    .map(inner -> new Bound(inner, key(outer, member) + ".")));
+                    .map(memberType -> new Bound(memberType, key(outer, member) + ".")));
   }
 
   /** The placeholder that a property stands for: {@code ${stock.url:http://stock}}. */
@@ -156,12 +169,12 @@ final class ConfigurationPropertyTypes {
         .map(
             member ->
                 ConfigurationPlaceholders.of(
-                    key(bound, member), standard(bound.bindings(), member)));
+                    key(bound, member), defaultValue(bound.bindings(), member)));
   }
 
-  private Optional<String> standard(NameBindings bindings, Declaration member) {
+  private Optional<String> defaultValue(NameBindings bindings, Declaration member) {
     return member.is(Kind.FIELD)
         ? evaluator.known(member.body(), bindings)
-        : said(member, bindings, Set.of("DefaultValue", "WithDefault"));
+        : annotationValue(member, bindings, Set.of("DefaultValue", "WithDefault"));
   }
 }

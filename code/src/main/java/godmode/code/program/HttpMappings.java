@@ -8,7 +8,11 @@ import java.util.Optional;
 /** Reads HTTP request mappings from annotations, as listed in {@code http.yaml}. */
 public final class HttpMappings {
   private static final LibraryNames HTTP = LibraryNames.of("http.yaml");
+
+  /** The HTTP method of each annotation that stands for one, such as GetMapping. */
   private static final Map<String, String> METHODS = HTTP.table("methods");
+
+  /** For annotations such as RequestMapping, the attribute that names the HTTP method. */
   private static final Map<String, String> ATTRIBUTES = HTTP.table("attributes");
 
   private HttpMappings() {}
@@ -29,7 +33,7 @@ public final class HttpMappings {
     if (attribute == null) {
       return Optional.ofNullable(METHODS.get(use.name())).stream().toList();
     }
-    // RequestMethod.POST, "POST /orders/{id}"
+    // Reduces both RequestMethod.POST and "POST /orders/{id}" to POST.
     return use.first(attribute).stream()
         .map(value -> value.text().replaceFirst("(?s)\\s.*", "").replaceFirst(".*\\.", ""))
         .filter(METHODS::containsValue)
@@ -58,6 +62,7 @@ public final class HttpMappings {
   public static String path(JavaType type, JavaType.Method method, AnnotationUse use) {
     return type.annotation(HTTP.all("prefixes")).map(HttpMappings::path).orElse("")
         + "/"
+        // JAX-RS has the path in an annotation of its own.
         + path(method.annotation("Path").orElse(use));
   }
 

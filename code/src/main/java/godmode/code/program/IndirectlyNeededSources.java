@@ -11,67 +11,84 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds sources that are irrelevant by themselves but needed to trace others: superclasses,
- * instantiated components, client requests, and the delegates of tasks that only call them.
+ * Finds source files that the keyword scan skips, but that are needed to trace the parsed ones:
+ * superclasses, classes that a bean method instantiates, the interfaces of Feign clients, and the
+ * classes that a Runnable or Callable delegates to.
  */
 final class IndirectlyNeededSources {
-  private static final Set<String> TASKS = Set.of("Runnable", "Callable");
+  private static final Set<String> TASK_INTERFACES = Set.of("Runnable", "Callable");
 
-  /** The sources not yet parsed, by path suffix. */
-  private final Map<String, KeywordScanResult> open = new HashMap<>();
+  private static final String SOURCE_ROOT = "src/main/java/";
 
-  private final List<KeywordScanResult> found = new ArrayList<>();
+  /** The sources not yet parsed, by their path below the source root. */
+  private final Map<String, KeywordScanResult> unparsedByPath = new HashMap<>();
+
+  private final List<KeywordScanResult> neededSources = new ArrayList<>();
 
   IndirectlyNeededSources(List<KeywordScanResult> sources) {
     for (KeywordScanResult scan : sources) {
       if (!scan.isTelling()) {
         String path = scan.file().path();
-        open.put(path.substring(path.lastIndexOf("src/main/java/") + 14), scan);
+        unparsedByPath.put(
+            path.substring(path.lastIndexOf(SOURCE_ROOT) + SOURCE_ROOT.length()), scan);
       }
     }
   }
 
   /** The sources that the parsed ones need. Each is returned only once. */
   List<KeywordScanResult> of(List<JavaSource> parsed) {
-    found.clear();
+    neededSources.clear();
     parsed.forEach(source -> source.declared().forEach(this::add));
-    return List.copyOf(found);
+    return List.copyOf(neededSources);
   }
 
   private void add(JavaType type) {
     if (type.has("FeignClient")) {
       // The interface that declares a client's requests; often its server implements it too.
-      type.supertypes().forEach(above -> take(above, type, "interface ", rest -> true));
+      type.supertypes()
+          .forEach(supertype -> requireIf(supertype, type, "interface ", rest -> true));
     } else if (type.kind() == Declaration.Kind.CLASS) {
       type.supertypes()
-          .forEach(above -> take(above, type, "class ", IndirectlyNeededSources::isBetween));
-      if (type.supertypes().stream().map(JavaNames::bare).anyMatch(TASKS::contains)) {
-        type.fields().forEach(held -> take(held.type(), type, "class ", rest -> true));
+          .forEach(
+              supertype ->
+                  requireIf(
+                      supertype,
+                      type,
+                      "class ",
+                      IndirectlyNeededSources::extendsOrHasAbstractMethods));
+      if (type.supertypes().stream().map(JavaNames::bare).anyMatch(TASK_INTERFACES::contains)) {
+        type.fields().forEach(field -> requireIf(field.type(), type, "class ", rest -> true));
       }
       type.methods().stream()
           .filter(method -> method.has("Bean"))
           .flatMap(method -> method.body().all(AstNode.Kind.NEW).stream())
-          .forEach(made -> take(made.type(), type, "class ", rest -> true));
+          .forEach(creation -> requireIf(creation.type(), type, "class ", rest -> true));
     }
   }
 
   /**
-   * Takes the file of a type if it is of a kind, and the text after its name matches a predicate.
+   * Marks the file of a type as needed, if it declares the type with a keyword such as "class ",
+   * and the text after the type's name passes a test.
    */
-  private void take(String written, JavaType by, String keyword, Predicate<String> test) {
-    String name = JavaNames.bare(written);
-    String imported = by.imports().get(name);
-    Stream<String> packages = Stream.concat(Stream.of(by.packageName()), by.wildcards().stream());
-    for (String full :
-        imported == null ? packages.map(one -> one + "." + name).toList() : List.of(imported)) {
-      String path = full.replace('.', '/') + ".java";
-      KeywordScanResult scan = open.get(path);
-      int at = scan == null ? -1 : scan.text().indexOf(keyword + scan.type());
+  private void requireIf(
+      String typeName, JavaType referringType, String keyword, Predicate<String> test) {
+    String name = JavaNames.bare(typeName);
+    String imported = referringType.imports().get(name);
+    Stream<String> packages =
+        Stream.concat(Stream.of(referringType.packageName()), referringType.wildcards().stream());
+    for (String qualifiedName :
+        imported == null
+            ? packages.map(packageName -> packageName + "." + name).toList()
+            : List.of(imported)) {
+      String path = qualifiedName.replace('.', '/') + ".java";
+      KeywordScanResult scan = unparsedByPath.get(path);
+      int declarationStart = scan == null ? -1 : scan.text().indexOf(keyword + scan.type());
       if (scan != null
-          && at >= 0
-          && test.test(scan.text().substring(at + keyword.length() + scan.type().length()))) {
-        found.add(scan);
-        open.remove(path);
+          && declarationStart >= 0
+          && test.test(
+              scan.text().substring(declarationStart + keyword.length() + scan.type().length()))) {
+        neededSources.add(scan);
+        unparsedByPath.remove(path);
       }
     }
   }
@@ -80,9 +97,9 @@ final class IndirectlyNeededSources {
    * Whether a class extends another or has abstract methods that its own may call. In {@code Base<T
    * extends Id> extends Wider<T>}, the first {@code extends} does not name a superclass.
    */
-  private static boolean isBetween(String rest) {
-    String head = rest.substring(0, Math.max(0, rest.indexOf('{')));
-    return head.contains(head.startsWith("<") ? "> extends " : " extends ")
-        || rest.contains(" abstract ");
+  private static boolean extendsOrHasAbstractMethods(String textAfterName) {
+    String classHeader = textAfterName.substring(0, Math.max(0, textAfterName.indexOf('{')));
+    return classHeader.contains(classHeader.startsWith("<") ? "> extends " : " extends ")
+        || textAfterName.contains(" abstract ");
   }
 }

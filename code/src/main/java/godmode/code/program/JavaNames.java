@@ -13,26 +13,35 @@ public final class JavaNames {
 
   private JavaNames() {}
 
-  /** Of {@code WebClient.Builder} it is {@code WebClient}; empty for arrays and numbers. */
+  /**
+   * Returns the outermost type of a name: {@code WebClient} for {@code WebClient.Builder}. It is
+   * empty for arrays and primitives.
+   */
   static String outermost(String type) {
     String[] parts = bare(type).split("\\.", -1);
-    int at = parts.length - 1;
-    while (at > 0 && !parts[at - 1].isEmpty() && Character.isUpperCase(parts[at - 1].charAt(0))) {
-      at--;
+    int index = parts.length - 1;
+    // Types start with a capital letter, and packages do not.
+    while (index > 0
+        && !parts[index - 1].isEmpty()
+        && Character.isUpperCase(parts[index - 1].charAt(0))) {
+      index--;
     }
-    return parts[at];
+    return parts[index];
   }
 
-  /** Of {@code WebClient.Builder} it is {@code Builder}; empty for arrays and numbers. */
+  /**
+   * Returns the last part of a name: {@code Builder} for {@code WebClient.Builder}. It is empty for
+   * arrays and primitives.
+   */
   static String simple(String type) {
     String name = bare(type);
     return name.substring(name.lastIndexOf('.') + 1);
   }
 
-  /** Without type arguments; empty for arrays and numbers. */
+  /** Removes the type arguments from a name. The result is empty for arrays and primitives. */
   static String bare(String type) {
-    int arguments = type.indexOf('<');
-    String name = arguments < 0 ? type : type.substring(0, arguments);
+    int argumentsStart = type.indexOf('<');
+    String name = argumentsStart < 0 ? type : type.substring(0, argumentsStart);
     return type.endsWith("[]") || BUILT_IN.contains(name) ? "" : name;
   }
 
@@ -46,10 +55,13 @@ public final class JavaNames {
 
   /** The property behind a getter, a setter or the accessor of a record. */
   public static String property(String method) {
-    int prefix =
+    int prefixLength =
         method.startsWith("get") || method.startsWith("set") ? 3 : method.startsWith("is") ? 2 : 0;
-    return prefix > 0 && method.chars().skip(prefix).limit(2).anyMatch(Character::isUpperCase)
-        ? Character.toLowerCase(method.charAt(prefix)) + method.substring(prefix + 1)
+    // A capital must follow, unlike in "issue"; it is the second letter in a getter such as
+    // "getxAxis".
+    return prefixLength > 0
+            && method.chars().skip(prefixLength).limit(2).anyMatch(Character::isUpperCase)
+        ? Character.toLowerCase(method.charAt(prefixLength)) + method.substring(prefixLength + 1)
         : method;
   }
 }

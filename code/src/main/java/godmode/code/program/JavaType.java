@@ -116,24 +116,24 @@ public record JavaType(
   }
 
   /** Its own field of that name. */
-  public Optional<Variable> field(String field) {
-    for (Variable found : fields) {
-      if (found.name().equals(field)) {
-        return Optional.of(found);
+  public Optional<Variable> field(String fieldName) {
+    for (Variable candidate : fields) {
+      if (candidate.name().equals(fieldName)) {
+        return Optional.of(candidate);
       }
     }
     return Optional.empty();
   }
 
   /** Its own methods of that name and with this many parameters. */
-  public List<Method> methods(String method, int parameters) {
-    List<Method> found = new ArrayList<>();
-    for (Method each : methods) {
-      if (each.parameters().size() == parameters && each.name().equals(method)) {
-        found.add(each);
+  public List<Method> methods(String methodName, int parameterCount) {
+    List<Method> matchingMethods = new ArrayList<>();
+    for (Method candidate : methods) {
+      if (candidate.parameters().size() == parameterCount && candidate.name().equals(methodName)) {
+        matchingMethods.add(candidate);
       }
     }
-    return found;
+    return matchingMethods;
   }
 
   /** Whether it is an interface. */
@@ -142,8 +142,8 @@ public record JavaType(
   }
 
   /** Its own methods of that name. */
-  public List<Method> methods(String method) {
-    return methods.stream().filter(each -> each.name().equals(method)).toList();
+  public List<Method> methods(String methodName) {
+    return methods.stream().filter(candidate -> candidate.name().equals(methodName)).toList();
   }
 
   /** Its field initializers and method bodies. */

@@ -8,8 +8,12 @@ import java.util.Collection;
  * long.
  */
 final class KeywordMatcher {
-  /** Five bits of each of three characters. */
-  private static final int KEYS = 1 << 15;
+
+  /**
+   * The number of keys. A key is a rolling hash: the low five bits of each of the last three
+   * characters.
+   */
+  private static final int KEY_COUNT = 1 << 15;
 
   /** Where a word counts. */
   enum Position {
@@ -29,22 +33,25 @@ final class KeywordMatcher {
    * Indexed by their last three characters, which distinguish words better than a prefix such as
    * {@code org.}.
    */
-  private final Word[][] byEnd = new Word[KEYS][];
+  private final Word[][] wordsByEndKey = new Word[KEY_COUNT][];
 
   /** Adds keywords. All must be added before the first search. */
-  KeywordMatcher with(Position where, Collection<String> texts) {
+  KeywordMatcher with(Position position, Collection<String> texts) {
     for (String text : texts) {
       int key = text.chars().reduce(0, KeywordMatcher::key);
-      Word[] all =
-          byEnd[key] == null ? new Word[1] : Arrays.copyOf(byEnd[key], byEnd[key].length + 1);
-      all[all.length - 1] = new Word(text, where);
-      byEnd[key] = all;
+      Word[] bucket =
+          wordsByEndKey[key] == null
+              ? new Word[1]
+              : Arrays.copyOf(wordsByEndKey[key], wordsByEndKey[key].length + 1);
+      bucket[bucket.length - 1] = new Word(text, position);
+      wordsByEndKey[key] = bucket;
     }
     return this;
   }
 
-  private static int key(int before, int character) {
-    return ((before << 5) | (character & 31)) & (KEYS - 1);
+  /** Shifts a character into a key, which drops the oldest of its three characters. */
+  private static int key(int previousKey, int character) {
+    return ((previousKey << 5) | (character & 31)) & (KEY_COUNT - 1);
   }
 
   /** Whether a text has one of the words where it counts. */
@@ -52,9 +59,10 @@ final class KeywordMatcher {
     int key = 0;
     for (int end = 1; end <= text.length(); end++) {
       key = key(key, text.charAt(end - 1));
-      if (byEnd[key] != null) {
-        for (Word word : byEnd[key]) {
-          if (text.startsWith(word.text(), end - word.text().length()) && counts(word, text, end)) {
+      if (wordsByEndKey[key] != null) {
+        for (Word word : wordsByEndKey[key]) {
+          if (text.startsWith(word.text(), end - word.text().length())
+              && isAtRequiredPosition(word, text, end)) {
             return true;
           }
         }
@@ -63,42 +71,42 @@ final class KeywordMatcher {
     return false;
   }
 
-  private static boolean counts(Word word, String text, int end) {
+  private static boolean isAtRequiredPosition(Word word, String text, int end) {
     return switch (word.where()) {
       case ANYWHERE -> true;
       case QUOTED -> isQuoted(text, end);
-      case AT_END -> isEnd(text, end);
-      case ANNOTATION -> isEnd(text, end) && isAnnotation(text, end - word.text().length());
+      case AT_END -> isEndOfName(text, end);
+      case ANNOTATION -> isEndOfName(text, end) && isAnnotation(text, end - word.text().length());
     };
   }
 
-  private static boolean isEnd(String text, int at) {
-    return at >= text.length() || !Character.isJavaIdentifierPart(text.charAt(at));
+  private static boolean isEndOfName(String text, int index) {
+    return index >= text.length() || !Character.isJavaIdentifierPart(text.charAt(index));
   }
 
   /** Whether a quote precedes it on its line, and the line is not a comment. */
   private static boolean isQuoted(String text, int end) {
-    int quote = -1;
+    int quoteIndex = -1;
     int start = end;
     while (start > 0 && text.charAt(start - 1) != '\n') {
       start--;
-      quote = text.charAt(start) == '"' ? start : quote;
+      quoteIndex = text.charAt(start) == '"' ? start : quoteIndex;
     }
     while (start < end && Character.isWhitespace(text.charAt(start))) {
       start++;
     }
-    return quote >= 0 && text.charAt(start) != '*' && !text.startsWith("/", start);
+    return quoteIndex >= 0 && text.charAt(start) != '*' && !text.startsWith("/", start);
   }
 
   /** Scans back over a package prefix to the annotation's at sign. */
   private static boolean isAnnotation(String text, int start) {
-    int at = start - 1;
-    if (at >= 0 && text.charAt(at) == '.') {
-      while (at >= 0
-          && (text.charAt(at) == '.' || Character.isJavaIdentifierPart(text.charAt(at)))) {
-        at--;
+    int index = start - 1;
+    if (index >= 0 && text.charAt(index) == '.') {
+      while (index >= 0
+          && (text.charAt(index) == '.' || Character.isJavaIdentifierPart(text.charAt(index)))) {
+        index--;
       }
     }
-    return at >= 0 && text.charAt(at) == '@';
+    return index >= 0 && text.charAt(index) == '@';
   }
 }

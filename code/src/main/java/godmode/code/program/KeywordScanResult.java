@@ -20,14 +20,14 @@ record KeywordScanResult(
 
   static KeywordScanResult of(SourceFile file, String folder) {
     String text = file.text().orElse("");
-    boolean written = text.length() <= LENGTH_MAX;
-    boolean connects = written && ParsePrefilter.CONNECTING.isIn(text);
+    boolean isHandWritten = text.length() <= LENGTH_MAX;
+    boolean connects = isHandWritten && ParsePrefilter.CONNECTING.isIn(text);
     return new KeywordScanResult(
         file,
         folder,
-        written && ConfigurationPropertyTypes.ANNOTATIONS.stream().anyMatch(text::contains),
+        isHandWritten && ConfigurationPropertyTypes.ANNOTATIONS.stream().anyMatch(text::contains),
         connects,
-        connects || (written && (ParsePrefilter.TRACED.isIn(text) || mayRetry(text))));
+        connects || (isHandWritten && (ParsePrefilter.TRACED.isIn(text) || mayRetry(text))));
   }
 
   /** Whether the text may contain a retry loop. */

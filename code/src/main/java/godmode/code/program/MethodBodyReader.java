@@ -19,13 +19,21 @@ import java.util.TreeSet;
  * connections.
  */
 final class MethodBodyReader {
-  private static final Set<String> MEASURES =
+
+  /**
+   * Methods that take a duration although their name has none of the words that {@link #isMeasured}
+   * looks for.
+   */
+  private static final Set<String> DURATION_METHODS =
       Set.of("ofMillis", "ofSeconds", "ofMinutes", "ofHours", "acquire");
 
   /** Methods that declare a RabbitMQ queue and take its name as the first argument. */
-  private static final Set<String> NAMING = Set.of("durable", "nonDurable", "queueDeclare");
+  private static final Set<String> QUEUE_DECLARATIONS =
+      Set.of("durable", "nonDurable", "queueDeclare");
 
+  /** How many leading arguments of a messaging call are tried as the name of a topic or queue. */
   private static final int CHANNEL_ARGUMENTS_MAX = 4;
+
   private static final LibraryNames NAMES = LibraryNames.of("values.yaml");
 
   /** The values of arguments that are durations, parts of one, or channel names, by location. */
@@ -41,16 +49,16 @@ final class MethodBodyReader {
   final Set<String> types = new TreeSet<>();
 
   private final StringEvaluator evaluator;
-  private final boolean connects;
+  private final boolean mayConnect;
 
-  MethodBodyReader(StringEvaluator evaluator, boolean connects) {
+  MethodBodyReader(StringEvaluator evaluator, boolean mayConnect) {
     this.evaluator = evaluator;
-    this.connects = connects;
+    this.mayConnect = mayConnect;
   }
 
   /** Records the type of a variable, and its initializer if that is an address. */
   void variable(Declaration variable, NameBindings names) {
-    if (connects) {
+    if (mayConnect) {
       types.add(JavaNames.outermost(variable.type()));
       Optional.of(text(variable.body(), names))
           .filter(value -> value.text().contains("://"))
@@ -59,8 +67,8 @@ final class MethodBodyReader {
   }
 
   /** Reads a method body or field initializer. */
-  AstNode read(AstNode written, NameBindings names) {
-    return new Body(names).read(written);
+  AstNode read(AstNode body, NameBindings names) {
+    return new Body(names).read(body);
   }
 
   private StringValue text(AstNode expression, NameBindings names) {
@@ -77,17 +85,17 @@ final class MethodBodyReader {
 
     AstNode read(AstNode code) {
       if (code.is(AstNode.Kind.CALL, AstNode.Kind.NEW)) {
-        note(code);
+        recordCall(code);
       }
       return switch (code.kind()) {
-        case BINARY -> sum(code);
+        case BINARY -> concatenation(code);
         case LAMBDA, METHOD -> function(code);
         case LOCAL -> local(code);
-        default -> inside(code);
+        default -> readParts(code);
       };
     }
 
-    private AstNode inside(AstNode code) {
+    private AstNode readParts(AstNode code) {
       if (code.parts().isEmpty()) {
         return code;
       }
@@ -102,55 +110,61 @@ final class MethodBodyReader {
       AstNode value = local.parts().isEmpty() ? AstNode.none(local.at()) : local.last();
       Declaration variable = NameBindings.local(local.text(), local.type(), value);
       variable(variable, names);
-      AstNode read = inside(local);
+      AstNode result = readParts(local);
       names = names.with(variable);
-      return read;
+      return result;
     }
 
     /** Variables declared in a lambda go out of scope after it. */
     private AstNode function(AstNode function) {
-      NameBindings around = names;
+      NameBindings outerNames = names;
+      // The parameter names are separated by commas; a method's node has them in its type.
       String parameters = function.is(AstNode.Kind.LAMBDA) ? function.text() : function.type();
       for (String name : parameters.split(",", -1)) {
         names = names.with(NameBindings.local(name, "", AstNode.none(function.at())));
       }
-      AstNode read = inside(function);
-      names = around;
-      return read;
+      AstNode result = readParts(function);
+      names = outerNames;
+      return result;
     }
 
-    private void note(AstNode call) {
-      if (connects) {
-        List<StringValue> given =
+    private void recordCall(AstNode call) {
+      if (mayConnect) {
+        List<StringValue> argumentValues =
             call.arguments().stream()
+                // The methods of an anonymous class are parts of its creation, but not arguments.
                 .filter(part -> !part.is(AstNode.Kind.METHOD))
                 .map(part -> text(part, names))
                 .toList();
         String method = call.is(AstNode.Kind.NEW) ? "new" : call.text();
         invocations.add(
-            new Invocation(receiver(call.root(AstNode.Kind.CALL)), method, given, call.at()));
+            new Invocation(
+                receiver(call.root(AstNode.Kind.CALL)), method, argumentValues, call.at()));
       }
       if (isMeasured(call.text())) {
-        for (AstNode given : call.arguments()) {
+        for (AstNode argument : call.arguments()) {
           evaluator
-              .measure(given, names)
-              .ifPresent(text -> values.put(given.at(), new StringValue(text, given.at())));
+              .measure(argument, names)
+              .ifPresent(text -> values.put(argument.at(), new StringValue(text, argument.at())));
         }
-      } else if (call.calls(NAMING) || (call.is(AstNode.Kind.NEW) && call.type().equals("Queue"))) {
+      } else if (call.calls(QUEUE_DECLARATIONS)
+          || (call.is(AstNode.Kind.NEW) && call.type().equals("Queue"))) {
         call.argument(0).ifPresent(name -> values.put(name.at(), text(name, names)));
       } else if (NAMES.matches(
           "naming-channels", call.is(AstNode.Kind.NEW) ? call.type() : call.text())) {
-        call.arguments().stream().limit(CHANNEL_ARGUMENTS_MAX).forEach(this::noteName);
+        call.arguments().stream().limit(CHANNEL_ARGUMENTS_MAX).forEach(this::recordChannelName);
       }
     }
 
-    private void noteName(AstNode given) {
-      if (given.calls(NAMES.all("listing"))) {
-        given.arguments().forEach(this::noteName);
-      } else if (given.is(AstNode.Kind.NAME, AstNode.Kind.FIELD) || given.is(AstNode.Kind.CALL)) {
+    /** Records the value of a constant or call that names a channel, also inside a list of them. */
+    private void recordChannelName(AstNode argument) {
+      if (argument.calls(NAMES.all("listing"))) {
+        argument.arguments().forEach(this::recordChannelName);
+      } else if (argument.is(AstNode.Kind.NAME, AstNode.Kind.FIELD)
+          || argument.is(AstNode.Kind.CALL)) {
         evaluator
-            .measure(given, names)
-            .ifPresent(text -> values.put(given.at(), new StringValue(text, given.at())));
+            .measure(argument, names)
+            .ifPresent(text -> values.put(argument.at(), new StringValue(text, argument.at())));
       }
     }
 
@@ -161,18 +175,18 @@ final class MethodBodyReader {
           ? JavaNames.outermost(root.type())
           : names
               .find(root)
-              .map(found -> JavaNames.outermost(found.variable().type()))
+              .map(declared -> JavaNames.outermost(declared.variable().type()))
               .orElse(isType ? root.text() : "");
     }
 
     /** Merges a string concatenation into one node whose parts are the non-literal operands. */
-    private AstNode sum(AstNode expression) {
+    private AstNode concatenation(AstNode expression) {
       ArrayDeque<AstNode> operands = new ArrayDeque<>();
-      AstNode at = expression;
-      for (; at.is(AstNode.Kind.BINARY); at = at.part(0)) {
-        operands.addFirst(at.last());
+      AstNode leftOperand = expression;
+      for (; leftOperand.is(AstNode.Kind.BINARY); leftOperand = leftOperand.part(0)) {
+        operands.addFirst(leftOperand.last());
       }
-      operands.addFirst(at);
+      operands.addFirst(leftOperand);
       if (operands.stream().anyMatch(operand -> operand.is(AstNode.Kind.TEXT))) {
         StringValue text = text(expression, names);
         if (text.isKnown()) {
@@ -181,16 +195,17 @@ final class MethodBodyReader {
           return new AstNode(AstNode.Kind.TEXT, text.text(), "", parts, text.at());
         }
       }
-      return inside(expression);
+      return readParts(expression);
     }
   }
 
   /** Whether a method takes a duration or part of one. */
   private static boolean isMeasured(String method) {
     String name = method.toLowerCase(Locale.ROOT);
+    // "absent" stands for Redis's setIfAbsent, which takes a lock with an expiry.
     return name.contains("lock")
         || name.contains("timeout")
         || name.contains("absent")
-        || MEASURES.contains(method);
+        || DURATION_METHODS.contains(method);
   }
 }

@@ -9,10 +9,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The names in scope at one point. It is immutable: a declaration creates new bindings for the code
- * after it, while the earlier bindings still resolve its initializer.
+ * The names in scope at one point of a Java file. It is immutable: a declaration creates new
+ * bindings for the code after it, while the earlier bindings still resolve its initializer.
  *
- * @param folder of the module of the file
+ * @param folder the folder of the file's module
+ * @param around the enclosing bindings; empty for a top-level type
  * @param owner the type or method that begins here, or the variable that was declared last
  */
 record NameBindings(
@@ -22,16 +23,17 @@ record NameBindings(
 
   /** The bindings inside each type of a file, including nested types. */
   static List<NameBindings> ofTypes(JavaFile file, String folder) {
-    List<NameBindings> found = new ArrayList<>();
-    file.types().forEach(type -> found.add(new NameBindings(file, folder, Optional.empty(), type)));
-    for (int i = 0; i < found.size(); i++) {
-      NameBindings outer = found.get(i);
+    List<NameBindings> types = new ArrayList<>();
+    file.types().forEach(type -> types.add(new NameBindings(file, folder, Optional.empty(), type)));
+    // The list grows while it is read, so that types at any depth are reached.
+    for (int i = 0; i < types.size(); i++) {
+      NameBindings outer = types.get(i);
       outer.owner.members().stream()
           .filter(Declaration::isType)
           .map(outer::with)
-          .forEach(found::add);
+          .forEach(types::add);
     }
-    return found;
+    return types;
   }
 
   /** The bindings inside a type or method, or after a variable. */
@@ -48,10 +50,10 @@ record NameBindings(
     for (Optional<NameBindings> next = Optional.of(this);
         next.isPresent();
         next = next.get().around) {
-      NameBindings at = next.get();
-      Optional<Declared> found = at.owner.isType() ? at.field(name) : at.variable(name);
-      if (found.isPresent()) {
-        return found;
+      NameBindings scope = next.get();
+      Optional<Declared> declared = scope.owner.isType() ? scope.field(name) : scope.variable(name);
+      if (declared.isPresent()) {
+        return declared;
       }
     }
     return Optional.empty();
@@ -73,7 +75,7 @@ record NameBindings(
 
   /** A field that this scope's type declares itself. */
   Optional<Declared> field(String name) {
-    return owner.field(name).map(found -> new Declared(found, this));
+    return owner.field(name).map(declaration -> new Declared(declaration, this));
   }
 
   private boolean isMethod() {
@@ -82,43 +84,44 @@ record NameBindings(
 
   /** The bindings of the enclosing type. */
   NameBindings type() {
-    return nearest(at -> at.owner.isType());
+    return nearest(scope -> scope.owner.isType());
   }
 
   private NameBindings nearest(Predicate<NameBindings> test) {
-    NameBindings at = this;
-    while (!test.test(at)) {
-      at = at.around.orElseThrow();
+    NameBindings scope = this;
+    while (!test.test(scope)) {
+      scope = scope.around.orElseThrow();
     }
-    return at;
+    return scope;
   }
 
   /** The number of assignments to a name in the enclosing type or method. */
   int assigned(String name) {
-    return assigned(nearest(at -> at.owner.isType() || at.isMethod()).owner, name);
+    return assigned(nearest(scope -> scope.owner.isType() || scope.isMethod()).owner, name);
   }
 
-  private static int assigned(Declaration in, String name) {
-    return in.body()
+  private static int assigned(Declaration declaration, String name) {
+    return declaration
+            .body()
             .all(code -> code.is(AstNode.Kind.ASSIGN) && code.part(0).text().equals(name))
             .size()
-        + in.members().stream().mapToInt(member -> assigned(member, name)).sum();
+        + declaration.members().stream().mapToInt(member -> assigned(member, name)).sum();
   }
 
   /** The value that the constructors assign to a field, as a variable, if there is only one. */
   Optional<Declared> given(String field) {
-    List<Declared> found = new ArrayList<>();
+    List<Declared> assignedValues = new ArrayList<>();
     for (Declaration member : owner.members()) {
       if (member.is(Declaration.Kind.CONSTRUCTOR)) {
-        for (AstNode set :
+        for (AstNode assignment :
             member
                 .body()
                 .all(code -> code.is(AstNode.Kind.ASSIGN) && code.assigned().equals(field))) {
-          found.add(new Declared(local(field, "", set.last()), with(member)));
+          assignedValues.add(new Declared(local(field, "", assignment.last()), with(member)));
         }
       }
     }
-    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    return assignedValues.size() == 1 ? Optional.of(assignedValues.get(0)) : Optional.empty();
   }
 
   /** A variable in a method. */

@@ -7,5 +7,5 @@ import java.util.function.Function;
 @FunctionalInterface
 public interface ParallelWorkers {
   /** Returns the results in input order. */
-  <T, R> List<R> map(Iterable<T> work, Function<T, R> of);
+  <T, R> List<R> map(Iterable<T> inputs, Function<T, R> task);
 }

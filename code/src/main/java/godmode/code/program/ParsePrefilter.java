@@ -9,7 +9,10 @@ import godmode.code.libraries.LibraryNames;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The words that decide which sources are parsed: {@code scan.yaml}, and what libraries offer. */
+/**
+ * The keywords that decide which Java files are worth parsing. They come from {@code scan.yaml} and
+ * from the lists of known library types.
+ */
 final class ParsePrefilter {
   private static final LibraryNames SCAN = LibraryNames.of("scan.yaml");
   private static final LibraryNames LISTENERS = LibraryNames.of("listeners.yaml");

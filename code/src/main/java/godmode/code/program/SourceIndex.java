@@ -12,29 +12,34 @@ import java.util.stream.Stream;
 
 /** Finds the types that a file takes values from, and parses each of their files once. */
 final class SourceIndex {
-  private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z0-9_]*");
+  private static final Pattern CONSTANT_NAME = Pattern.compile("[A-Z][A-Z0-9_]*");
 
-  /** Most files have no such constant, and are not parsed to learn that. */
-  private static final Pattern DECLARING =
+  /** Matches a declaration such as {@code String TOPIC =}. Files without one need not be parsed. */
+  private static final Pattern CONSTANT_DECLARATION =
       Pattern.compile("(String|final int|final long)\\s+[A-Z][A-Z0-9_]*\\s*=");
 
+  /**
+   * Matches the package of a qualified name: {@code com.shop.} in {@code com.shop.Topics.Orders}.
+   */
   private static final Pattern PACKAGE = Pattern.compile("^([a-z_][\\w$]*\\.)+");
 
-  private final Map<String, List<KeywordScanResult>> byType;
-  private final Map<String, Optional<JavaFile>> parsed = new ConcurrentHashMap<>();
-  private final Map<String, List<NameBindings>> constants = new ConcurrentHashMap<>();
+  private final Map<String, List<KeywordScanResult>> sourcesByTypeName;
+  private final Map<String, Optional<JavaFile>> treesByPath = new ConcurrentHashMap<>();
+  private final Map<String, List<NameBindings>> typesWithConstantsByPath =
+      new ConcurrentHashMap<>();
 
+  /** The key and value of a file's tree in the cache of the source file. */
   private record Parsed(Optional<JavaFile> tree) {}
 
   SourceIndex(List<KeywordScanResult> sources) {
-    byType = sources.stream().collect(Collectors.groupingBy(KeywordScanResult::type));
+    sourcesByTypeName = sources.stream().collect(Collectors.groupingBy(KeywordScanResult::type));
   }
 
   /** The tree of a file; empty if it is not valid Java. */
   Optional<JavaFile> parse(KeywordScanResult scan) {
-    Optional<JavaFile> known = parsed.get(scan.file().path());
-    if (known != null) {
-      return known;
+    Optional<JavaFile> cached = treesByPath.get(scan.file().path());
+    if (cached != null) {
+      return cached;
     }
     return scan.file()
         .parse(Parsed.class, unused -> new Parsed(JavaFile.parse(scan.file().path(), scan.text())))
@@ -44,27 +49,35 @@ final class SourceIndex {
   /** The types of a file. */
   List<NameBindings> types(KeywordScanResult scan) {
     Optional<JavaFile> file = parse(scan);
-    parsed.put(scan.file().path(), file);
+    treesByPath.put(scan.file().path(), file);
     return file.map(tree -> NameBindings.ofTypes(tree, scan.folder())).orElse(List.of());
   }
 
   /** The files that are named after a type. */
   List<KeywordScanResult> named(String type) {
-    return byType.getOrDefault(type, List.of());
+    return sourcesByTypeName.getOrDefault(type, List.of());
   }
 
   /** The constants that a bare name can mean: imported as a static member, or inherited. */
   List<NameBindings.Declared> constants(NameBindings use, String name) {
-    if (!CONSTANT.matcher(name).matches()) {
+    if (!CONSTANT_NAME.matcher(name).matches()) {
       return List.of();
     }
-    Stream<String> imported =
+    Stream<String> importedFromTypes =
         use.file().imports().stream()
-            .filter(one -> one.isStatic() && (one.isAsterisk() || one.simple().equals(name)))
-            .map(one -> one.isAsterisk() ? one.name() : one.name().replaceFirst("\\.\\w+$", ""));
-    return Stream.concat(imported, use.type().owner().supertypes().stream().map(JavaNames::bare))
+            .filter(
+                staticImport ->
+                    staticImport.isStatic()
+                        && (staticImport.isAsterisk() || staticImport.simple().equals(name)))
+            .map(
+                staticImport ->
+                    staticImport.isAsterisk()
+                        ? staticImport.name()
+                        : staticImport.name().replaceFirst("\\.\\w+$", ""));
+    return Stream.concat(
+            importedFromTypes, use.type().owner().supertypes().stream().map(JavaNames::bare))
         .map(type -> constants(use, type, name))
-        .filter(found -> !found.isEmpty())
+        .filter(candidates -> !candidates.isEmpty())
         .findFirst()
         .orElse(List.of());
   }
@@ -76,43 +89,49 @@ final class SourceIndex {
    * @param type as it is written, such as {@code Topics.Orders}
    */
   List<NameBindings.Declared> constants(NameBindings use, String type, String name) {
-    if (!CONSTANT.matcher(name).matches()) {
+    if (!CONSTANT_NAME.matcher(name).matches()) {
       return List.of();
     }
-    String full = imported(use.file(), type);
-    String inPackage = PACKAGE.matcher(full).replaceFirst("");
-    String outer = inPackage.split("\\.", -1)[0];
+    String qualifiedName = qualify(use.file(), type);
+    String nameInPackage = PACKAGE.matcher(qualifiedName).replaceFirst("");
+    String topLevelType = nameInPackage.split("\\.", -1)[0];
+    // A name without a package may refer to a type of the same file, which takes precedence.
     List<NameBindings> types =
         new ArrayList<>(
-            full.equals(inPackage) ? NameBindings.ofTypes(use.file(), use.folder()) : List.of());
-    types.removeIf(one -> !one.owner().name().equals(JavaNames.simple(type)));
+            qualifiedName.equals(nameInPackage)
+                ? NameBindings.ofTypes(use.file(), use.folder())
+                : List.of());
+    types.removeIf(candidate -> !candidate.owner().name().equals(JavaNames.simple(type)));
     if (types.isEmpty()) {
-      named(outer).forEach(scan -> types.addAll(withConstants(scan)));
+      named(topLevelType).forEach(scan -> types.addAll(withConstants(scan)));
       types.removeIf(
-          one ->
-              !one.owner().name().equals(JavaNames.simple(type))
-                  || !(full.equals(inPackage)
-                      || full.equals(one.file().packageName() + "." + inPackage)));
+          candidate ->
+              !candidate.owner().name().equals(JavaNames.simple(type))
+                  || !(qualifiedName.equals(nameInPackage)
+                      || qualifiedName.equals(
+                          candidate.file().packageName() + "." + nameInPackage)));
     }
-    List<NameBindings.Declared> all =
-        types.stream().flatMap(one -> one.field(name).stream()).toList();
-    List<NameBindings.Declared> near =
-        all.stream().filter(one -> one.names().folder().equals(use.folder())).toList();
-    return near.isEmpty() ? all : near;
+    List<NameBindings.Declared> allConstants =
+        types.stream().flatMap(candidate -> candidate.field(name).stream()).toList();
+    List<NameBindings.Declared> inSameModule =
+        allConstants.stream()
+            .filter(constant -> constant.names().folder().equals(use.folder()))
+            .toList();
+    return inSameModule.isEmpty() ? allConstants : inSameModule;
   }
 
   private List<NameBindings> withConstants(KeywordScanResult scan) {
-    return constants.computeIfAbsent(
+    return typesWithConstantsByPath.computeIfAbsent(
         scan.file().path(),
-        path -> DECLARING.matcher(scan.text()).find() ? types(scan) : List.of());
+        path -> CONSTANT_DECLARATION.matcher(scan.text()).find() ? types(scan) : List.of());
   }
 
   /** The name qualified with the package that the file imports it from, if any. */
-  private static String imported(JavaFile file, String type) {
-    String first = type.split("\\.", -1)[0];
+  private static String qualify(JavaFile file, String type) {
+    String outermostName = type.split("\\.", -1)[0];
     for (JavaFile.Import imported : file.imports()) {
-      if (!imported.isAsterisk() && imported.simple().equals(first)) {
-        return imported.name() + type.substring(first.length());
+      if (!imported.isAsterisk() && imported.simple().equals(outermostName)) {
+        return imported.name() + type.substring(outermostName.length());
       }
     }
     return type;

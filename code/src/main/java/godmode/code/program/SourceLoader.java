@@ -29,26 +29,29 @@ public final class SourceLoader {
       List<Candidate> files, ParallelWorkers workers, Consumer<String> unread) {
     // Each file is scanned and parsed independently, and the order is preserved.
     List<KeywordScanResult> sources =
-        workers.map(files, each -> KeywordScanResult.of(each.file(), each.folder()));
+        workers.map(files, candidate -> KeywordScanResult.of(candidate.file(), candidate.folder()));
     SourceIndex index = new SourceIndex(sources);
-    List<KeywordScanResult> bound = sources.stream().filter(KeywordScanResult::bound).toList();
+    List<KeywordScanResult> configurationSources =
+        sources.stream().filter(KeywordScanResult::bound).toList();
     StringEvaluator evaluator =
-        new StringEvaluator(index, Optional.of(new ConfigurationPropertyTypes(index, bound)));
-    List<JavaSource> found = new ArrayList<>();
-    IndirectlyNeededSources inherited = new IndirectlyNeededSources(sources);
-    List<KeywordScanResult> worth = sources.stream().filter(KeywordScanResult::isTelling).toList();
-    while (!worth.isEmpty()) {
-      List<Optional<JavaSource>> parsed = workers.map(worth, each -> read(each, evaluator));
+        new StringEvaluator(
+            index, Optional.of(new ConfigurationPropertyTypes(index, configurationSources)));
+    List<JavaSource> javaSources = new ArrayList<>();
+    IndirectlyNeededSources neededSources = new IndirectlyNeededSources(sources);
+    List<KeywordScanResult> toParse =
+        sources.stream().filter(KeywordScanResult::isTelling).toList();
+    while (!toParse.isEmpty()) {
+      List<Optional<JavaSource>> parsed = workers.map(toParse, scan -> read(scan, evaluator));
       for (int i = 0; i < parsed.size(); i++) {
         if (parsed.get(i).isEmpty()) {
-          unread.accept(worth.get(i).file().path());
+          unread.accept(toParse.get(i).file().path());
         }
       }
-      List<JavaSource> read = parsed.stream().flatMap(Optional::stream).toList();
-      found.addAll(read);
-      worth = inherited.of(read);
+      List<JavaSource> validSources = parsed.stream().flatMap(Optional::stream).toList();
+      javaSources.addAll(validSources);
+      toParse = neededSources.of(validSources);
     }
-    return found;
+    return javaSources;
   }
 
   /** Reads one file whatever its keywords, without the constants of other files. */

@@ -19,12 +19,19 @@ import java.util.regex.Pattern;
  */
 record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> bound) {
   private static final int DEPTH_MAX = 20;
+
+  /** Limits both the length of a result and the number of steps of an evaluation. */
   private static final int LENGTH_MAX = 2000;
+
+  /** Matches a format specifier, such as {@code %s}, {@code %05d} or {@code %1$s}. */
   private static final Pattern FORMAT = Pattern.compile("%(?:\\d+\\$)?[-#+ 0,(]*\\d*[a-zA-Z]");
 
+  /** Methods and types, such as URI.create, whose result stands for the text of their argument. */
   private static final Set<String> ADDRESS_MAKERS = LibraryNames.of("values.yaml").all("addresses");
 
-  private static final Pattern WHOLE = Pattern.compile("\\d[\\d_]*[lL]?");
+  private static final Pattern INTEGER_LITERAL = Pattern.compile("\\d[\\d_]*[lL]?");
+
+  /** Matches a number that is small enough for the product of two to fit in a long. */
   private static final Pattern FACTOR = Pattern.compile("\\d{1,9}");
 
   /**
@@ -35,7 +42,7 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
       return new Budget(depth + 1, steps);
     }
 
-    boolean goesOn() {
+    boolean trySpendStep() {
       return depth <= DEPTH_MAX && steps.incrementAndGet() <= LENGTH_MAX;
     }
   }
@@ -53,9 +60,11 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
 
   /** A number or duration, if it is never reassigned. */
   Optional<String> measure(AstNode expression, NameBindings names) {
-    boolean unsure =
+    boolean mayBeReassigned =
         expression.any(part -> names.find(part).filter(StringEvaluator::mayChange).isPresent());
-    return unsure ? Optional.empty() : known(expression, names).filter(text -> !text.isBlank());
+    return mayBeReassigned
+        ? Optional.empty()
+        : known(expression, names).filter(text -> !text.isBlank());
   }
 
   /** Whether something else is assigned to a variable after it was declared. */
@@ -64,60 +73,61 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
     return !variable.is(Declaration.Kind.PARAMETER)
         && !variable.has("final")
         && variable.annotation(ConfigurationPlaceholders.ANNOTATIONS).isEmpty()
+        // A variable without an initializer gets its value from one assignment.
         && declared.names().assigned(variable.name()) > (variable.hasBody() ? 0 : 1);
   }
 
   private String of(AstNode code, NameBindings names, Budget budget) {
-    if (!budget.goesOn()) {
+    if (!budget.trySpendStep()) {
       return StringValue.UNKNOWN;
     }
-    Function<AstNode, String> inner = part -> of(part, names, budget.deeper());
+    Function<AstNode, String> evaluate = part -> of(part, names, budget.deeper());
     return switch (code.kind()) {
       case TEXT -> code.text();
       case LITERAL -> literal(code.text());
-      case BINARY -> code.text().equals("*") ? product(code, inner) : sum(code, inner);
+      case BINARY -> code.text().equals("*") ? product(code, evaluate) : sum(code, evaluate);
       case NAME, FIELD -> variable(code, names, budget).orElse(StringValue.UNKNOWN);
-      case CALL -> call(code, names, inner);
+      case CALL -> call(code, names, evaluate);
       case NEW ->
           code.argument(0)
-              .filter(given -> ADDRESS_MAKERS.contains(JavaNames.simple(code.type())))
-              .map(inner)
+              .filter(argument -> ADDRESS_MAKERS.contains(JavaNames.simple(code.type())))
+              .map(evaluate)
               .orElse(StringValue.UNKNOWN);
       default -> StringValue.UNKNOWN;
     };
   }
 
   /** Numbers and characters become strings; booleans and null do not. */
-  private static String literal(String written) {
-    char first = written.charAt(0);
+  private static String literal(String literalText) {
+    char first = literalText.charAt(0);
     if (first == '\'') {
-      return written.substring(1, written.length() - 1);
-    } else if (WHOLE.matcher(written).matches()) {
-      return written.replace("_", "").replace("l", "").replace("L", "");
+      return literalText.substring(1, literalText.length() - 1);
+    } else if (INTEGER_LITERAL.matcher(literalText).matches()) {
+      return literalText.replace("_", "").replace("l", "").replace("L", "");
     }
-    return first == '.' || Character.isDigit(first) ? written : StringValue.UNKNOWN;
+    return first == '.' || Character.isDigit(first) ? literalText : StringValue.UNKNOWN;
   }
 
   /** A long concatenation is a left-leaning tree, as deep as it has operands. */
-  private static String sum(AstNode expression, Function<AstNode, String> inner) {
+  private static String sum(AstNode expression, Function<AstNode, String> evaluate) {
     if (!expression.text().equals("+")) {
       return StringValue.UNKNOWN;
     }
     StringBuilder text = new StringBuilder();
-    AstNode at = expression;
-    for (; at.is(AstNode.Kind.BINARY, "+"); at = at.part(0)) {
-      text.insert(0, inner.apply(at.last()));
+    AstNode leftOperand = expression;
+    for (; leftOperand.is(AstNode.Kind.BINARY, "+"); leftOperand = leftOperand.part(0)) {
+      text.insert(0, evaluate.apply(leftOperand.last()));
     }
-    text.insert(0, inner.apply(at));
+    text.insert(0, evaluate.apply(leftOperand));
     // Numbers are added, not concatenated.
-    return WHOLE.matcher(text).matches() && !expression.has(AstNode.Kind.TEXT)
+    return INTEGER_LITERAL.matcher(text).matches() && !expression.has(AstNode.Kind.TEXT)
         ? StringValue.UNKNOWN
         : text.toString();
   }
 
   /** {@code 5 * 60}. */
-  private static String product(AstNode expression, Function<AstNode, String> inner) {
-    List<String> factors = expression.parts().stream().map(inner).toList();
+  private static String product(AstNode expression, Function<AstNode, String> evaluate) {
+    List<String> factors = expression.parts().stream().map(evaluate).toList();
     return factors.stream().allMatch(FACTOR.asMatchPredicate())
         ? Long.toString(Long.parseLong(factors.get(0)) * Long.parseLong(factors.get(1)))
         : StringValue.UNKNOWN;
@@ -125,9 +135,9 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
 
   /** {@code url}, {@code this.url}, {@code Urls.STOCK}, or {@code properties.url}. */
   private Optional<String> variable(AstNode code, NameBindings names, Budget budget) {
-    Optional<NameBindings.Declared> own = names.find(code);
-    if (own.isPresent()) {
-      return Optional.of(declared(own.get(), budget));
+    Optional<NameBindings.Declared> inScope = names.find(code);
+    if (inScope.isPresent()) {
+      return Optional.of(declared(inScope.get(), budget));
     }
     List<NameBindings.Declared> constants =
         code.is(AstNode.Kind.NAME)
@@ -135,6 +145,7 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
             : index.constants(names, dotted(code.part(0)), code.text());
     List<String> values =
         constants.stream().map(constant -> declared(constant, budget)).distinct().toList();
+    // Constants with different values are ambiguous, so none of them is used.
     return values.size() == 1 ? Optional.of(values.get(0)) : property(code, names);
   }
 
@@ -151,21 +162,22 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
           injected.get(), value -> of(value, names, budget.deeper()));
     }
     boolean isMember = names.owner().isType() && !variable.is(Declaration.Kind.LOCAL);
-    Optional<String> filled =
+    Optional<String> placeholder =
         isMember && bound.isPresent()
             ? bound
                 .get()
                 .bound(names.owner().name(), names.folder())
                 .flatMap(type -> bound.get().placeholder(type, variable.name()))
             : Optional.empty();
-    if (filled.isPresent()) {
-      return filled.get();
+    if (placeholder.isPresent()) {
+      return placeholder.get();
     }
+    // A field without an initializer gets its value from the constructor.
     return variable.hasBody() || !variable.is(Declaration.Kind.FIELD)
         ? of(variable.body(), names, budget.deeper())
         : names
             .given(variable.name())
-            .map(given -> declared(given, budget))
+            .map(assignedValue -> declared(assignedValue, budget))
             .orElse(StringValue.UNKNOWN);
   }
 
@@ -181,8 +193,13 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
     return read.is(AstNode.Kind.CALL) ? JavaNames.property(read.text()) : read.text();
   }
 
+  /**
+   * Finds the configuration-bound type whose field or getter is read, as in {@code
+   * props.getStock().getUrl()}.
+   */
   private static Optional<ConfigurationPropertyTypes.Bound> holder(
       ConfigurationPropertyTypes types, AstNode read, NameBindings names) {
+    // A call with more parts than its receiver has arguments, and so is not a getter.
     if (!read.is(AstNode.Kind.FIELD, AstNode.Kind.CALL) || read.parts().size() > 1) {
       return Optional.empty();
     }
@@ -191,44 +208,47 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
         ? holder(types, receiver, names).flatMap(outer -> types.inside(outer, property(receiver)))
         : names
             .find(receiver)
-            .flatMap(found -> types.bound(found.variable().type(), names.folder()));
+            .flatMap(declared -> types.bound(declared.variable().type(), names.folder()));
   }
 
-  private String call(AstNode call, NameBindings names, Function<AstNode, String> inner) {
+  private String call(AstNode call, NameBindings names, Function<AstNode, String> evaluate) {
     AstNode receiver = call.receiver();
-    List<AstNode> given = call.arguments();
-    if (call.calls("format") && receiver.is(AstNode.Kind.NAME, "String") && !given.isEmpty()) {
-      return formatted(inner.apply(given.get(0)), given.subList(1, given.size()), inner);
+    List<AstNode> arguments = call.arguments();
+    if (call.calls("format") && receiver.is(AstNode.Kind.NAME, "String") && !arguments.isEmpty()) {
+      return formatted(
+          evaluate.apply(arguments.get(0)), arguments.subList(1, arguments.size()), evaluate);
     } else if (call.calls("formatted")) {
-      return formatted(inner.apply(receiver), given, inner);
+      return formatted(evaluate.apply(receiver), arguments, evaluate);
     } else if (call.calls("concat", 1)) {
-      return inner.apply(receiver) + inner.apply(call.last());
-    } else if (call.calls(ADDRESS_MAKERS) && given.size() == 1) {
-      return inner.apply(call.last());
+      return evaluate.apply(receiver) + evaluate.apply(call.last());
+    } else if (call.calls(ADDRESS_MAKERS) && arguments.size() == 1) {
+      return evaluate.apply(call.last());
     } else if (receiver.is(AstNode.Kind.NONE)) {
       return StringValue.UNKNOWN;
     }
     // A call chain builds on its root, so the host stays the same.
-    return ConfigurationPlaceholders.asked(call, names, inner)
+    return ConfigurationPlaceholders.asked(call, names, evaluate)
         .or(() -> property(call, names))
         .or(
             () ->
-                Optional.of(inner.apply(receiver))
+                Optional.of(evaluate.apply(receiver))
                     .filter(
-                        start ->
-                            start.contains("://")
-                                || (call.calls("toString", 0) && start.startsWith("${"))))
+                        receiverText ->
+                            receiverText.contains("://")
+                                || (call.calls("toString", 0) && receiverText.startsWith("${"))))
         .orElse(StringValue.UNKNOWN);
   }
 
   private static String formatted(
-      String pattern, List<AstNode> given, Function<AstNode, String> inner) {
-    Iterator<AstNode> next = given.iterator();
+      String pattern, List<AstNode> arguments, Function<AstNode, String> evaluate) {
+    Iterator<AstNode> remainingArguments = arguments.iterator();
     return FORMAT
         .matcher(pattern)
         .replaceAll(
             unused ->
                 Matcher.quoteReplacement(
-                    next.hasNext() ? inner.apply(next.next()) : StringValue.UNKNOWN));
+                    remainingArguments.hasNext()
+                        ? evaluate.apply(remainingArguments.next())
+                        : StringValue.UNKNOWN));
   }
 }
