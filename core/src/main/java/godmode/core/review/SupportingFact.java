@@ -29,6 +29,14 @@ public record SupportingFact(String text, FactOrigin origin, Optional<Attribute<
         unknown -> List.of());
   }
 
+  /** The text for JSON reports, which keep the name under which an attribute was released. */
+  public String releasedText() {
+    if (attribute.isEmpty() || attribute.get().isSetting()) {
+      return text;
+    }
+    return attribute.get().releasedName() + text.substring(attribute.get().name().length());
+  }
+
   /** Whether it is about that attribute. */
   boolean isOf(Attribute<?> wanted) {
     return attribute.isPresent() && attribute.get().equals(wanted);

@@ -257,7 +257,7 @@ public final class ReviewJson {
     for (SupportingFact fact : grounds) {
       json.item(
           () -> {
-            json.text("fact", fact.text());
+            json.text("fact", fact.releasedText());
             json.text("by", fact.origin().label());
             if (fact.origin().place().isPresent()) {
               json.place(fact.origin().place().get());
