@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The appenders of Logback, and of Log4j 2 in XML, that send over the network, and where to. A
+ * The appenders of Logback that send over the network, and where to. A
  * placeholder stays as it is written.
  */
 public final class LogbackConfiguration {

@@ -14,10 +14,10 @@ public final class GoNumbers {
   private static final Pattern WHOLE = Pattern.compile("[-+]?(0|[1-9]\\d{0,17})");
 
   /**
-   * Matches a number such as {@code 1.5}, {@code .5} or {@code 2e3}, but also texts without digits.
+   * Matches a number such as {@code 1.5}, {@code .5} or {@code 2e3}.
    */
   private static final Pattern DECIMAL =
-      Pattern.compile("[-+]?(0|[1-9]\\d{0,17})?(\\.\\d{0,40})?([eE][-+]?\\d{1,2})?");
+      Pattern.compile("[-+]?(?=\\.?\\d)(0|[1-9]\\d{0,17})?(\\.\\d{0,40})?([eE][-+]?\\d{1,2})?");
 
   /** Matches {@code 0644} and {@code 0o644}. */
   private static final Pattern OCTAL = Pattern.compile("0o?[0-7]{1,20}");
@@ -29,7 +29,7 @@ public final class GoNumbers {
   /** Parses an unquoted scalar as a number; empty if it is not one. */
   public static Optional<Double> read(String scalar) {
     // Most scalars are words, and this check spares them the regular expressions.
-    if (scalar.isEmpty() || "+-.0123456789eE".indexOf(scalar.charAt(0)) < 0) {
+    if (scalar.isEmpty() || "+-.0123456789".indexOf(scalar.charAt(0)) < 0) {
       return Optional.empty();
     }
     if (OCTAL.matcher(scalar).matches()) {
@@ -38,7 +38,7 @@ public final class GoNumbers {
     if (HEXADECIMAL.matcher(scalar).matches()) {
       return Optional.of((double) Long.parseLong(scalar.substring(2), 16));
     }
-    return DECIMAL.matcher(scalar).matches() && scalar.chars().anyMatch(Character::isDigit)
+    return DECIMAL.matcher(scalar).matches() 
         ? Optional.of(Double.valueOf(scalar))
         : Optional.empty();
   }

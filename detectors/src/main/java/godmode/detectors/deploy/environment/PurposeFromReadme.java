@@ -1,5 +1,6 @@
 package godmode.detectors.deploy.environment;
 
+import java.util.regex.Matcher;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.PurposeSign;
 import godmode.core.evidence.SourceFile;
@@ -168,9 +169,10 @@ final class PurposeFromReadme {
     boolean isDeveloperDocument = DEVELOPER_DOCUMENT_NAME.matcher(file.name()).matches();
     List<String> headings = new ArrayList<>();
     for (String line : text.lines().toList()) {
-      if (HEADING.matcher(line).matches()) {
-        // The number of # or = before the first space is the level of the heading.
-        int level = line.indexOf(' ');
+      Matcher heading = HEADING.matcher(line);
+if (heading.matches()) {
+// The number of # or = is the level of the heading.
+int level = heading.group(1).length();
         while (headings.size() >= level) {
           headings.remove(headings.size() - 1);
         }

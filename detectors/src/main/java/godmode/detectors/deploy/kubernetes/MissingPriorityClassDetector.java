@@ -52,8 +52,8 @@ public final class MissingPriorityClassDetector implements Detector {
   /** Agents on every node, and the classes of the system itself, rank above all on purpose. */
   private static boolean hasPriority(Workload workload) {
     return !workload.object().kind().equals("DaemonSet")
-        // A class with "low" in its name is probably meant to rank below the default.
-        && priority(workload).filter(name -> !name.matches("system-.*|.*low.*")).isPresent();
+        // A class with the word "low" in its name is probably meant to rank below the default.
+        && priority(workload).filter(name -> !name.matches("system-.*|(.*[-.])?(very)?low.*")).isPresent();
   }
 
   private static Optional<String> priority(Workload workload) {

@@ -2,6 +2,8 @@ package godmode.detectors.app.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import godmode.formats.MemorySnapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -466,9 +468,9 @@ class SpringDetectorsTest {
             YML + ":5 path:orders -> payment call http");
   }
 
-  @Test
-  void sends_traces_over_the_broker_that_the_sender_is_for() {
-    with("spring.zipkin.sender.type: rabbit\n", "spring-cloud-starter-zipkin");
+  @ParameterizedTest
+@ValueSource(strings = {"rabbit", "RABBIT", "rabbitmq"})
+void sends_traces_over_the_broker_that_the_sender_is_for(String type) { with("spring.zipkin.sender.type: " + type + "\n", "spring-cloud-starter-zipkin");
 
     assertThat(EvidenceLines.by(new SupportingServiceDetector(), snapshot))
         .containsExactly(YML + ":1 path:orders -> tech:rabbitmq trace rabbitmq");
