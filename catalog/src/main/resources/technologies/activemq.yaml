@@ -118,6 +118,7 @@ settings:
     source: repo:apache/activemq@c3580e79d:activemq-client/src/main/java/org/apache/activemq/ActiveMQMessageProducer.java
       (Message.DEFAULT_DELIVERY_MODE = PERSISTENT)
 fencing:
+  has-token: false
   token: none
   usable-by-resource: unstated
   note: 'shared store: file lock; lock manager: ZooKeeper lease'

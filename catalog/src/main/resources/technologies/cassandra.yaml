@@ -244,6 +244,7 @@ hazards:
     bad: {members: 6, endpoint_snitch: SimpleSnitch}
     good: {members: 6, endpoint_snitch: GossipingPropertyFileSnitch}
 fencing:
+  has-token: false
   token: none; LWT ballot is internal. Build with INSERT ... IF NOT EXISTS + monotonic version column
     updated by LWT
   usable-by-resource: conditional

@@ -115,6 +115,7 @@ hazards:
     bad: {members: 6, join: 'a,b,c'}
     good: {members: 6, join: 'a,b,c', locality: zone=a}
 fencing:
+  has-token: false
   token: none; use UPDATE ... WHERE version=? (serializable)
   usable-by-resource: conditional
   condition: version column

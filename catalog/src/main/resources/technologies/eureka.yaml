@@ -75,6 +75,7 @@ settings:
       (Standalone Mode)
     unverified-part: that replication stops
 fencing:
+  has-token: false
   token: none
   usable-by-resource: unstated
   unverified: true

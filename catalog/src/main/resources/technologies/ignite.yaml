@@ -98,6 +98,7 @@ settings:
     source: maven:org.apache.ignite:ignite-core:2.17.0:sources!/org/apache/ignite/configuration/DataStorageConfiguration.java
       (DFLT_WAL_MODE) + configuration/WALMode.java
 fencing:
+  has-token: false
   token: none
   usable-by-resource: unstated
   unverified: true

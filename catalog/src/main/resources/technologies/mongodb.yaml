@@ -234,6 +234,7 @@ hazards:
     bad: {transactions: MongoTransactionManager}
     good: {transactions: MongoTransactionManager, replSet: rs0}
 fencing:
+  has-token: false
   token: none for clients; use findAndModify on a version/term field with w:majority
   usable-by-resource: conditional
   condition: application-level version only

@@ -372,6 +372,7 @@ hazards:
     bad: {members: 3, group_replication_group_name: shop}
     good: {members: 3, group_replication_group_name: shop, group_replication_unreachable_majority_timeout: 30}
 fencing:
+  has-token: false
   token: none; GTID + super_read_only by orchestrator; version column in the app
   usable-by-resource: unstated
   unverified: true

@@ -326,6 +326,7 @@ hazards:
     bad: {members: 3, failover: automatic, promote_command: promote}
     good: {members: 3, failover: automatic, promote_command: promote, primary_visibility_consensus: 'true'}
 fencing:
+  has-token: false
   token: 'none; timeline id + watchdog/STONITH in the HA layer. Client side: version column / SELECT ...
     FOR UPDATE'
   usable-by-resource: 'no'

@@ -347,6 +347,7 @@ hazards:
     bad: {members: 3, spec.terminationGracePeriodSeconds: 10}
     good: {members: 3, spec.terminationGracePeriodSeconds: 604800}
 fencing:
+  has-token: false
   token: single active consumer / exclusive consumer gives no token
   usable-by-resource: 'no'
   unverified: true

@@ -339,6 +339,7 @@ hazards:
           so a job can run twice or lose its result.
         bad: {used-as: queue, maxmemory: 1gb, maxmemory-policy: volatile-lru}
 fencing:
+  has-token: false
   token: none natively; INCR of a separate counter, or Redisson RFencedLock.lockAndGetToken()
   usable-by-resource: conditional
   condition: only if the token counter itself survives failover (async replication can repeat tokens)

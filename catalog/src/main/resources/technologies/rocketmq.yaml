@@ -55,6 +55,7 @@ settings:
     source: repo:apache/rocketmq@8fc57f1468:store/src/main/java/org/apache/rocketmq/store/config/MessageStoreConfig.java,
       docs/en/Deployment.md
 fencing:
+  has-token: false
   token: none
   usable-by-resource: unstated
   unverified: true

@@ -264,6 +264,7 @@ final class TechnologyParser {
 
   private static FencingSupport fencing(YamlSection section) {
     return new FencingSupport(
+        section.optionalFlag("has-token").orElse(true),
         section.text("token"),
         section.constant(FencingTokenUsability.class, "usable-by-resource"),
         section.optionalText("condition"),

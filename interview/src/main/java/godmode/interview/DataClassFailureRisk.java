@@ -64,7 +64,7 @@ final class DataClassFailureRisk {
             it.certain(),
             it.pauseSeconds(),
             it.affects(),
-            it.because(),
+            it.reason(),
             it.evidence(),
             it.causes(),
             it.facts()),

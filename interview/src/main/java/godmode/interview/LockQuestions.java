@@ -184,7 +184,7 @@ final class LockQuestions {
                     .fencing()
                     .map(
                         fencing ->
-                            fencing.token().startsWith("none")
+                            !fencing.hasToken()
                                 ? new Question.Proposal(
                                     "none", product.name() + " provides no fencing token")
                                 : new Question.Proposal(

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
 import godmode.core.failure.Loss;
+import godmode.core.failure.OutcomeReason;
 import godmode.core.failure.Reads;
 import godmode.core.failure.Writes;
 import godmode.reproduce.Experiment.OfRule;
@@ -38,7 +39,7 @@ class JudgementTest {
             true,
             OptionalLong.empty(),
             List.of(),
-            "",
+            OutcomeReason.of(""),
             List.of(),
             Set.of(),
             List.of()),

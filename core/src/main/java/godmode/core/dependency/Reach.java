@@ -170,16 +170,7 @@ public final class Reach {
       }
       steps.add(previous);
     }
-    steps.add(
-        new Step(
-            start.handler(),
-            start.route(),
-            false,
-            type,
-            isOnlyHandler,
-            previous,
-            "",
-            start.evidence()));
+    steps.add(Step.start(start, type, isOnlyHandler, previous));
     return steps;
   }
 

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param because why the previous component needs this one; empty for the handler
  * @param basis the kind of evidence for the last edge; behind the issuer of tokens it stays {@code
  *     TOKENS}
+ * @param isStart whether the function starts here, in its own handler
  */
 public record Step(
     String component,
@@ -31,7 +32,24 @@ public record Step(
     @Nullable Step previous,
     String because,
     List<SourceLocation> evidence,
-    Wiring.Basis basis) {
+    Wiring.Basis basis,
+    boolean isStart) {
+  /** The step at which a function starts; {@code previous} is the last proxy before it. */
+  static Step start(
+      SystemFunction.Start start, EdgeType type, boolean certain, @Nullable Step previous) {
+    return new Step(
+        start.handler(),
+        start.route(),
+        false,
+        type,
+        certain,
+        previous,
+        "",
+        start.evidence(),
+        Wiring.Basis.FILES,
+        true);
+  }
+
   /** A step that no edge leads to. */
   public Step(
       String component,
@@ -43,7 +61,16 @@ public record Step(
       String because,
       List<SourceLocation> evidence) {
     this(
-        component, route, isPassed, type, certain, previous, because, evidence, Wiring.Basis.FILES);
+        component,
+        route,
+        isPassed,
+        type,
+        certain,
+        previous,
+        because,
+        evidence,
+        Wiring.Basis.FILES,
+        false);
   }
 
   /** Orders steps from the least to the most harmful. */
@@ -71,7 +98,8 @@ public record Step(
         this,
         edge.because(),
         edge.evidence(),
-        basis == Wiring.Basis.TOKENS ? basis : edge.basis());
+        basis == Wiring.Basis.TOKENS ? basis : edge.basis(),
+        false);
   }
 
   /** Whether a caller asks its component for one piece of work. */
@@ -83,23 +111,34 @@ public record Step(
   /** Returns a copy with another type of dependency. */
   Step as(EdgeType newType) {
     return new Step(
-        component, route, isPassed, newType, certain, previous, because, evidence, basis);
+        component, route, isPassed, newType, certain, previous, because, evidence, basis, isStart);
   }
 
   /** Returns an uncertain copy, for work that may not come here at all. */
   public Step doubted() {
-    return new Step(component, route, isPassed, type, false, previous, because, evidence, basis);
+    return new Step(
+        component, route, isPassed, type, false, previous, because, evidence, basis, isStart);
   }
 
   /** Returns a copy in which the request only passes through the component. */
   Step passed() {
-    return new Step(component, "", true, type, certain, previous, because, evidence, basis);
+    return new Step(
+        component, "", true, type, certain, previous, because, evidence, basis, isStart);
   }
 
   /** Returns a copy in which the gateway asks for no token. */
   Step withoutToken() {
     return new Step(
-        component, route, isPassed, type, certain, previous, because, evidence, Wiring.Basis.OPEN);
+        component,
+        route,
+        isPassed,
+        type,
+        certain,
+        previous,
+        because,
+        evidence,
+        Wiring.Basis.OPEN,
+        isStart);
   }
 
   /** Whether this way says more about the outage of its component than another way there. */
@@ -128,13 +167,23 @@ public record Step(
 
   /** Returns a copy that ends at the given route of the component. */
   Step at(String newRoute) {
-    return new Step(component, newRoute, false, type, certain, previous, because, evidence, basis);
+    return new Step(
+        component, newRoute, false, type, certain, previous, because, evidence, basis, isStart);
   }
 
   /** The work that a schedule of the same component does later. */
   Step leftTo(String schedule) {
     EdgeType deferredType = type == EdgeType.WAITS ? EdgeType.QUEUED : type;
     return new Step(
-        component, schedule, false, deferredType, certain, previous, because, evidence, basis);
+        component,
+        schedule,
+        false,
+        deferredType,
+        certain,
+        previous,
+        because,
+        evidence,
+        basis,
+        isStart);
   }
 }

@@ -5,7 +5,6 @@ import godmode.core.fact.SourceLocation;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The worst that the files allow to happen to one store under one fault.
@@ -13,8 +12,7 @@ import java.util.stream.Stream;
  * @param certain false if it depends on chance, such as where the scheduler puts pods
  * @param pauseSeconds how long an automatic failover takes, where settings show it
  * @param affects the services that use the store, and those that call them synchronously
- * @param because one sentence with this system's numbers, without a full stop; for an unknown
- *     outcome, the missing fact and how to supply it
+ * @param reason for an unknown outcome, the missing fact and how to supply it
  * @param evidence where the facts are written, the most telling first
  * @param causes why writes stop or split, or data is lost; empty for a good or unknown outcome
  * @param facts what it was computed from, including the facts that are missing
@@ -27,7 +25,7 @@ public record FailureOutcome(
     boolean certain,
     OptionalLong pauseSeconds,
     List<String> affects,
-    String because,
+    OutcomeReason reason,
     List<SourceLocation> evidence,
     Set<Cause> causes,
     List<Fact<?>> facts) {
@@ -50,9 +48,14 @@ public record FailureOutcome(
     return writes == Writes.UNKNOWN || loss == Loss.UNKNOWN;
   }
 
+  /** The whole reason as one sentence, without a full stop. */
+  public String because() {
+    return reason.text();
+  }
+
   /** The clauses of its reason, for a reader who knows the size of the store; may be none. */
   public List<String> reasonsBesidesSize() {
-    return Stream.of(because.split("; ", -1)).filter(clause -> !clause.equals(ONE_MEMBER)).toList();
+    return reason.clauses().stream().filter(clause -> !clause.equals(ONE_MEMBER)).toList();
   }
 
   /** The same outcome under a fault that includes this one. */
@@ -65,7 +68,7 @@ public record FailureOutcome(
         certain,
         pauseSeconds,
         affects,
-        because,
+        reason,
         evidence,
         causes,
         facts);

@@ -26,7 +26,7 @@ final class PartialOutcome {
   final Set<Cause> causes = EnumSet.noneOf(Cause.class);
 
   private String placementClause = "";
-  private String writesReason = "";
+  private List<String> writesClauses = List.of();
   private String lossReason = "";
   private final Set<Fact<?>> decisiveFacts = new LinkedHashSet<>();
   private final Set<Fact<?>> consultedFacts = new LinkedHashSet<>();
@@ -43,7 +43,7 @@ final class PartialOutcome {
   /** Says why writes continue, unless another check finds that they do not. */
   void continues(String reason) {
     if (writes == Writes.CONTINUE) {
-      writesReason = reason;
+      writesClauses = List.of(reason);
     }
   }
 
@@ -52,9 +52,13 @@ final class PartialOutcome {
   }
 
   void writes(Writes result, Cause cause, String reason, DerivedValue<?>... grounds) {
+    writes(result, cause, OutcomeReason.of(reason), grounds);
+  }
+
+  void writes(Writes result, Cause cause, OutcomeReason reason, DerivedValue<?>... grounds) {
     if (result.compareTo(writes) > 0) {
       writes = result;
-      writesReason = reason;
+      writesClauses = reason.clauses();
     }
     recordCause(cause, grounds);
   }
@@ -75,7 +79,7 @@ final class PartialOutcome {
     // A known outage or split brain is worse than an unknown outcome, so it stays.
     if (writes == Writes.CONTINUE) {
       writes = Writes.UNKNOWN;
-      writesReason = "";
+      writesClauses = List.of();
     }
     if (writes == Writes.UNKNOWN) {
       missingFacts.addAll(unknownValue.missing());
@@ -106,7 +110,7 @@ final class PartialOutcome {
   PartialOutcome orUnknown(PartialOutcome worst, DerivedValue<?> unknownValue) {
     if (writes != worst.writes) {
       writes = Writes.UNKNOWN;
-      writesReason = "";
+      writesClauses = List.of();
     }
     reads = reads == worst.reads ? reads : Reads.UNKNOWN;
     if (loss == Loss.NONE && worst.loss != Loss.NONE) {
@@ -139,8 +143,11 @@ final class PartialOutcome {
   }
 
   /** The explanation of the outcome, which names the first missing fact if a part is unknown. */
-  String because(EffectiveFacts facts) {
-    List<String> clauses = new ArrayList<>(List.of(placementClause, writesReason, lossReason));
+  OutcomeReason reason(EffectiveFacts facts) {
+    List<String> clauses = new ArrayList<>();
+    clauses.add(placementClause);
+    clauses.addAll(writesClauses);
+    clauses.add(lossReason);
     if (isPartlyUnknown()) {
       missingFacts.stream()
           .findFirst()
@@ -148,8 +155,8 @@ final class PartialOutcome {
     }
     clauses.removeIf(String::isEmpty);
     return clauses.isEmpty()
-        ? "the files do not show how it replicates"
-        : String.join("; ", clauses);
+        ? OutcomeReason.of("the files do not show how it replicates")
+        : new OutcomeReason(clauses);
   }
 
   /** The worse of two values of an enum that is ordered from best to worst. */

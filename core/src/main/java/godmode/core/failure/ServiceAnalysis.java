@@ -109,7 +109,9 @@ public final class ServiceAnalysis {
             outcome.certain && !autoscalerMinimum.is(0),
             OptionalLong.empty(),
             List.of(),
-            outcome.writes == Writes.STOP ? outcome.because(facts) : whatIsMissing(outcome),
+            outcome.writes == Writes.STOP
+                ? outcome.reason(facts)
+                : OutcomeReason.of(whatIsMissing(outcome)),
             DerivedValue.places(outcome.facts()),
             outcome.causes,
             outcome.facts()));

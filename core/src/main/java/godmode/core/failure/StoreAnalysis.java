@@ -221,7 +221,7 @@ public final class StoreAnalysis {
             ? failoverSeconds()
             : OptionalLong.empty(),
         affectedComponents,
-        outcome.because(facts) + (losesCache ? "; " + whyDisposable() : ""),
+        losesCache ? outcome.reason(facts).and(whyDisposable()) : outcome.reason(facts),
         evidence.isEmpty() ? definition() : evidence,
         outcome.causes,
         grounds);
@@ -259,8 +259,9 @@ public final class StoreAnalysis {
                           .toList());
               String name = "its coordinator " + coordinator.component();
               if (coordinatorOutcome.writes == Writes.STOP) {
-                String reason = name + " stops: " + coordinatorOutcome.because(coordinator.facts);
-                outcome.stops(Cause.COORDINATOR, reason, grounds);
+                OutcomeReason reason =
+                    coordinatorOutcome.reason(coordinator.facts).introducedBy(name + " stops: ");
+                outcome.writes(Writes.STOP, Cause.COORDINATOR, reason, grounds);
                 // A failure of one node or zone need not hit the primary, and then no failover is
                 // needed.
                 outcome.certain =

@@ -14,6 +14,7 @@ import godmode.core.failure.FailureModel;
 import godmode.core.failure.Fault;
 import godmode.core.failure.Loss;
 import godmode.core.failure.OrdinaryLosses;
+import godmode.core.failure.OutcomeReason;
 import godmode.core.failure.Recovery;
 import godmode.core.failure.ServiceAnalysis;
 import godmode.core.failure.StoreAnalysis;
@@ -155,7 +156,7 @@ final class BehaviorAnalysis {
                     false,
                     step.path(),
                     Recovery.UNKNOWN,
-                    "the number of its replicas is unknown",
+                    OutcomeReason.of("the number of its replicas is unknown"),
                     List.of()))
         .orElse(computedImpact);
   }

@@ -8,6 +8,7 @@ import godmode.core.fact.SourceLocation;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
 import godmode.core.failure.Loss;
+import godmode.core.failure.OutcomeReason;
 import godmode.core.failure.Reads;
 import godmode.core.failure.Writes;
 import godmode.core.review.Fix;
@@ -83,7 +84,7 @@ public record ErasureAtStart(
         true,
         OptionalLong.empty(),
         List.of(),
-        because,
+        OutcomeReason.of(because),
         evidence,
         Set.of(),
         List.of());

@@ -33,8 +33,8 @@ final class OwnStores {
     if (proxies.storesOf(caller.component()).equals(List.of(step.component()))) {
       return isReachedBy(caller);
     }
-    // The caller must be the function's first handler (which has no reason), with all its routes.
-    if (!caller.certain() || !caller.route().isEmpty() || !caller.because().isEmpty()) {
+    // The caller must be the function's first handler, with all its routes.
+    if (!caller.certain() || !caller.route().isEmpty() || !caller.isStart()) {
       return false;
     }
     List<String> proxiedStores = proxies.storesOf(step.component());

@@ -89,11 +89,9 @@ final class QueuedWork {
         .toList();
   }
 
-  /**
-   * Returns the steps at which a function starts. No edge leads to them, so they have no reason.
-   */
+  /** Returns the steps at which a function starts. */
   private static List<Step> firstSteps(List<Step> steps) {
-    return steps.stream().filter(it -> it.because().isEmpty()).toList();
+    return steps.stream().filter(Step::isStart).toList();
   }
 
   /**
@@ -142,8 +140,8 @@ final class QueuedWork {
                 .cluster(step.component())
                 .filter(store -> store.type() == ComponentType.DATABASE)
                 .isPresent();
-    // A consumer with a reason is reached through an edge, so it is not the function's own.
-    return !consumer.because().isEmpty() || !isLikely;
+    // A consumer that is reached through an edge is not the function's own.
+    return !consumer.isStart() || !isLikely;
   }
 
   /** Whether only an address ties the caller to a broker, which its listeners may use alone. */
@@ -162,12 +160,12 @@ final class QueuedWork {
   }
 
   /**
-   * A consumer gets nothing while its broker is down. The function's own consumer (which has no
-   * reason) only pauses; for a consumer further on, the senders decide what is lost. A process
-   * whose listeners are not known may get its work in other ways, too.
+   * A consumer gets nothing while its broker is down. The function's own consumer only pauses; for
+   * a consumer further on, the senders decide what is lost. A process whose listeners are not known
+   * may get its work in other ways, too.
    */
   private static Outcome paused(Step consumer) {
-    return consumer.because().isEmpty()
+    return consumer.isStart()
         ? new Outcome(
             ComponentNeed.Effect.PAUSED, consumer.certain() && !consumer.route().isEmpty())
         : new Outcome(ComponentNeed.Effect.LATE_OR_LOST, false);
@@ -282,6 +280,6 @@ final class QueuedWork {
       return end.handler().trigger().function().equals(step.route());
     }
     boolean isConsumerEnd = end.handler().trigger().kind() == Handler.TriggerKind.MESSAGE;
-    return step.type() == EdgeType.QUEUED || (!isConsumerEnd && step.because().isEmpty());
+    return step.type() == EdgeType.QUEUED || (!isConsumerEnd && step.isStart());
   }
 }

@@ -2,6 +2,7 @@ package godmode.core.impact;
 
 import godmode.core.fact.SourceLocation;
 import godmode.core.failure.Fault;
+import godmode.core.failure.OutcomeReason;
 import godmode.core.failure.Recovery;
 import godmode.core.vocabulary.EnumSpelling;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Optional;
  * @param component the one that fails; empty if a fault leaves the function working
  * @param certain false if it depends on an unknown edge or on the scheduler
  * @param path the components from the entry point to the one that fails
- * @param because one clause: why the component fails, or else why the last caller needs it
+ * @param reason why the component fails, or else why the last caller needs it
  */
 public record Impact(
     String function,
@@ -24,11 +25,16 @@ public record Impact(
     boolean certain,
     List<String> path,
     Recovery recovery,
-    String because,
+    OutcomeReason reason,
     List<SourceLocation> evidence) {
   public Impact {
     path = List.copyOf(path);
     evidence = List.copyOf(evidence);
+  }
+
+  /** The whole reason as one sentence, without a full stop. */
+  public String because() {
+    return reason.text();
   }
 
   /**

@@ -5,6 +5,7 @@ import godmode.core.dependency.Step;
 import godmode.core.dependency.SystemFunction;
 import godmode.core.design.Design;
 import godmode.core.failure.Fault;
+import godmode.core.failure.OutcomeReason;
 import godmode.core.failure.Recovery;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -125,7 +126,7 @@ public final class ImpactAnalysis {
         step.certain(),
         step.path(),
         recovery,
-        step.because(),
+        OutcomeReason.of(step.because()),
         step.evidence());
   }
 
@@ -174,7 +175,7 @@ public final class ImpactAnalysis {
                     hit.certain(),
                     hit.step.path(),
                     hit.outage.recovery(),
-                    hit.outage.because(),
+                    hit.outage.reason(),
                     hit.outage.evidence()))
         .orElseGet(
             () ->
@@ -186,7 +187,7 @@ public final class ImpactAnalysis {
                     true,
                     List.of(),
                     new Recovery(Recovery.Mode.AUTOMATIC, OptionalLong.empty(), ""),
-                    "",
+                    OutcomeReason.of(""),
                     List.of()));
   }
 }

@@ -9,6 +9,7 @@ import godmode.core.failure.Cause;
 import godmode.core.failure.FailureModel;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
+import godmode.core.failure.OutcomeReason;
 import godmode.core.failure.RecoveryEstimate;
 import godmode.core.failure.ServiceAnalysis;
 import godmode.core.failure.StoreAnalysis;
@@ -87,7 +88,7 @@ public final class Outages {
                   new Outage(
                       likelihood(failure),
                       RecoveryEstimate.of(design, subject, failure),
-                      because(failure),
+                      reason(failure),
                       fix(failure, OutageFixes.Goal.SHORTER_OUTAGE),
                       evidence(failure)));
     }
@@ -153,10 +154,10 @@ public final class Outages {
    * Returns the reason for an outage. For a single member only the first clause is kept, because
    * the further ones concern its data.
    */
-  private static String because(FailureOutcome outcome) {
+  private static OutcomeReason reason(FailureOutcome outcome) {
     return outcome.causes().contains(Cause.SINGLE_MEMBER)
-        ? outcome.because().split("; ", 2)[0]
-        : outcome.because();
+        ? OutcomeReason.of(outcome.reason().first())
+        : outcome.reason();
   }
 
   private static Outage.Likelihood likelihood(FailureOutcome outcome) {

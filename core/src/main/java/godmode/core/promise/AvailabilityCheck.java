@@ -60,7 +60,11 @@ final class AvailabilityCheck {
               Provision.of(Requirement.Status.MET, "It works without " + component + ".");
           case UNKNOWN ->
               Provision.unknown(
-                  "It is unknown whether " + component + " survives that: " + cause() + ".",
+                  "It is unknown whether "
+                      + component
+                      + " survives that: "
+                      + impact.reason().first()
+                      + ".",
                   "Add the settings of "
                       + component
                       + " to the files, or declare them in the design record.");
@@ -72,11 +76,6 @@ final class AvailabilityCheck {
           case STOPS -> gap(impact.certain() ? "It stops with " : "It may stop with ");
         };
     return provision.at(impact.evidence());
-  }
-
-  private String cause() {
-    // Only the first clause of the reason is shown.
-    return impact.because().split("; ", 2)[0];
   }
 
   private Provision gap(String opening) {
@@ -91,7 +90,10 @@ final class AvailabilityCheck {
                         .prevention(
                             DependencyGraph.of(design).node(component).orElseThrow(), fault));
     return Provision.gap(
-        impact.certain(), opening + component + ": " + cause() + ".", fix, impact.evidence());
+        impact.certain(),
+        opening + component + ": " + impact.reason().first() + ".",
+        fix,
+        impact.evidence());
   }
 
   /**

@@ -7,6 +7,7 @@ import godmode.core.failure.DerivedValue;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
 import godmode.core.failure.Loss;
+import godmode.core.failure.OutcomeReason;
 import godmode.core.failure.Reads;
 import godmode.core.failure.Replication;
 import godmode.core.failure.StoreAnalysis;
@@ -105,7 +106,7 @@ final class RegionLoss {
         true,
         writes == Writes.CONTINUE ? memberLoss.pauseSeconds() : OptionalLong.empty(),
         memberLoss.affects(),
-        because,
+        OutcomeReason.of(because),
         store.members().evidence(),
         causes,
         facts);

@@ -193,7 +193,7 @@ final class OutageRisks {
     }
     boolean certain = first.isCertain() && impact.worstNeed(id).map(Step::certain).orElse(true);
     // Only the first clause of the reason fits into the message.
-    String because = first.outage.because().split("; ", 2)[0];
+    String because = first.outage.reason().first();
     String consequence = consequence(first);
     String detail = detail(first);
     RiskText text =

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class StepTest {
   private static Step step(String component, Step caller, boolean certain, Wiring.Basis basis) {
-    return new Step(component, "", false, EdgeType.WAITS, certain, caller, "", List.of(), basis);
+    return new Step(
+        component, "", false, EdgeType.WAITS, certain, caller, "", List.of(), basis, false);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import godmode.core.failure.FailureOutcome;
 import godmode.core.failure.Fault;
 import godmode.core.failure.Loss;
+import godmode.core.failure.OutcomeReason;
 import godmode.core.failure.Reads;
 import godmode.core.failure.Writes;
 import godmode.core.impact.Impact;
@@ -31,7 +32,7 @@ class WordingTest {
                     certain,
                     OptionalLong.empty(),
                     List.of(),
-                    "",
+                    OutcomeReason.of(""),
                     List.of(),
                     Set.of(),
                     List.of()));

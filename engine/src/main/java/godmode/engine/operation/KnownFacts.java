@@ -79,7 +79,7 @@ final class KnownFacts {
   }
 
   private static String hasToken(FencingSupport fencing) {
-    return fencing.token().startsWith("none") ? "no" : "yes";
+    return fencing.hasToken() ? "yes" : "no";
   }
 
   private static String countCategory(int count) {

@@ -26,7 +26,11 @@ final class ShardSpread {
   static SimulateResponse of(String strategy, int shards, boolean increasing) {
     LongToIntFunction before = placement(strategy, shards);
     LongToIntFunction after =
-        switch (strategy) { case "range" -> placementAfterRangeSplit(shards); case "directory" -> placementAfterReassignment(shards); default -> placement(strategy, shards + 1); };
+        switch (strategy) {
+          case "range" -> placementAfterRangeSplit(shards);
+          case "directory" -> placementAfterReassignment(shards);
+          default -> placement(strategy, shards + 1);
+        };
     int[] keysPerShard = new int[shards];
     int[] newKeysPerShard = new int[shards];
     int moved = 0;
@@ -76,8 +80,8 @@ final class ShardSpread {
       case "hash" -> key -> (int) Long.remainderUnsigned(mixed(key), shards);
       case "range" -> key -> (int) (key * shards / KEY_COUNT);
       // A lookup table can put each key on the emptiest shard.
-case "directory" -> key -> (int) (key % shards);
-default -> ring(shards);
+      case "directory" -> key -> (int) (key % shards);
+      default -> ring(shards);
     };
   }
 
@@ -91,11 +95,11 @@ default -> ring(shards);
   }
 
   /** A lookup table moves only as many keys of each shard as give the new one its share. */
-private static LongToIntFunction placementAfterReassignment(int shards) {
-return key -> (key / shards) % (shards + 1) == 0 ? shards : (int) (key % shards);
-}
+  private static LongToIntFunction placementAfterReassignment(int shards) {
+    return key -> (key / shards) % (shards + 1) == 0 ? shards : (int) (key % shards);
+  }
 
-private static LongToIntFunction ring(int shards) {
+  private static LongToIntFunction ring(int shards) {
     TreeMap<Long, Integer> ring = new TreeMap<>();
     for (int shard = 0; shard < shards; shard++) {
       for (int n = 0; n < VIRTUAL_NODES; n++) {

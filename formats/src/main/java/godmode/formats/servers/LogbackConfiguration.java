@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The appenders of Logback that send over the network, and where to. A
- * placeholder stays as it is written.
+ * The appenders of Logback that send over the network, and where to. A placeholder stays as it is
+ * written.
  */
 public final class LogbackConfiguration {
   private static final Pattern COMMENT = Pattern.compile("(?s)<!--.*?-->");

@@ -13,9 +13,7 @@ public final class GoNumbers {
    */
   private static final Pattern WHOLE = Pattern.compile("[-+]?(0|[1-9]\\d{0,17})");
 
-  /**
-   * Matches a number such as {@code 1.5}, {@code .5} or {@code 2e3}.
-   */
+  /** Matches a number such as {@code 1.5}, {@code .5} or {@code 2e3}. */
   private static final Pattern DECIMAL =
       Pattern.compile("[-+]?(?=\\.?\\d)(0|[1-9]\\d{0,17})?(\\.\\d{0,40})?([eE][-+]?\\d{1,2})?");
 
@@ -38,7 +36,7 @@ public final class GoNumbers {
     if (HEXADECIMAL.matcher(scalar).matches()) {
       return Optional.of((double) Long.parseLong(scalar.substring(2), 16));
     }
-    return DECIMAL.matcher(scalar).matches() 
+    return DECIMAL.matcher(scalar).matches()
         ? Optional.of(Double.valueOf(scalar))
         : Optional.empty();
   }

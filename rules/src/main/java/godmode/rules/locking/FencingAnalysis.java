@@ -48,10 +48,7 @@ final class FencingAnalysis {
   private static boolean hasNoTokens(Technology mechanism) {
     return mechanism
         .fencing()
-        .filter(
-            known ->
-                known.token().startsWith("none")
-                    || known.usableByResource() == FencingTokenUsability.NO)
+        .filter(known -> !known.hasToken() || known.usableByResource() == FencingTokenUsability.NO)
         .isPresent();
   }
 

@@ -3,6 +3,7 @@ package godmode.templates.failures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.failure.Fault;
+import godmode.core.failure.OutcomeReason;
 import godmode.core.failure.Recovery;
 import godmode.core.impact.Impact;
 import java.util.ArrayList;
@@ -106,7 +107,7 @@ class ImpactRowTest {
         certain,
         List.of(component),
         Recovery.UNKNOWN,
-        "",
+        OutcomeReason.of(""),
         List.of());
   }
 
@@ -120,7 +121,7 @@ class ImpactRowTest {
         certain,
         List.of("web", component),
         recovery,
-        "it runs once",
+        OutcomeReason.of("it runs once"),
         List.of());
   }
 }

@@ -182,7 +182,9 @@ public final class SupportingServiceDetector implements Detector {
   private static void reportTracing(ApplicationProfile profile, EvidenceSink.Scoped sink) {
     Optional<Property> sender = profile.setting("spring.zipkin.sender.type");
     Optional<String> broker =
-        sender.map(type -> lowerCase(type.value().written())).map(type -> type.equals("rabbit") ? "rabbitmq" : type);
+        sender
+            .map(type -> lowerCase(type.value().written()))
+            .map(type -> type.equals("rabbit") ? "rabbitmq" : type);
     if (broker.filter(BROKERS::contains).isPresent()) {
       sink.stated(
           new ConnectionSeen(

@@ -1,6 +1,5 @@
 package godmode.detectors.deploy.environment;
 
-import java.util.regex.Matcher;
 import godmode.core.evidence.Environment;
 import godmode.core.evidence.PurposeSign;
 import godmode.core.evidence.SourceFile;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -170,9 +170,9 @@ final class PurposeFromReadme {
     List<String> headings = new ArrayList<>();
     for (String line : text.lines().toList()) {
       Matcher heading = HEADING.matcher(line);
-if (heading.matches()) {
-// The number of # or = is the level of the heading.
-int level = heading.group(1).length();
+      if (heading.matches()) {
+        // The number of # or = is the level of the heading.
+        int level = heading.group(1).length();
         while (headings.size() >= level) {
           headings.remove(headings.size() - 1);
         }

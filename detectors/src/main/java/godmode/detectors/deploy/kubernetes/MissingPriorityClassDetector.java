@@ -53,7 +53,9 @@ public final class MissingPriorityClassDetector implements Detector {
   private static boolean hasPriority(Workload workload) {
     return !workload.object().kind().equals("DaemonSet")
         // A class with the word "low" in its name is probably meant to rank below the default.
-        && priority(workload).filter(name -> !name.matches("system-.*|(.*[-.])?(very)?low.*")).isPresent();
+        && priority(workload)
+            .filter(name -> !name.matches("system-.*|(.*[-.])?(very)?low.*"))
+            .isPresent();
   }
 
   private static Optional<String> priority(Workload workload) {

@@ -61,7 +61,18 @@ final class BackupSchedules {
   }
 
   List<Backup> covering(BackupSubject subject) {
-    return schedules.stream()
+    return covering(subject, schedules);
+  }
+
+  /** The first backup that a schedule of this kind, such as {@code ScheduledBackup}, makes. */
+  Optional<Backup> madeBy(String kind, BackupSubject subject) {
+    List<Schedule> ofKind =
+        schedules.stream().filter(it -> it.object().kind().equals(kind)).toList();
+    return covering(subject, ofKind).stream().filter(Backup::isMade).findFirst();
+  }
+
+  private static List<Backup> covering(BackupSubject subject, List<Schedule> candidates) {
+    return candidates.stream()
         .filter(
             it -> BackupTable.reaches(it.objects().environment(), subject.objects().environment()))
         // The table marks with "anywhere" the kinds that reach beyond their own namespace.

@@ -53,10 +53,10 @@ public final class KubernetesBackupDetector implements Detector {
                   .filter(KubernetesBackupDetector::looksLikeBackup)
                   .toList();
       for (BackupSubject subject : subjects) {
-        List<Backup> scheduled = schedules.covering(subject);
+
         Stream.of(
-                builtInBackup(subject, scheduled).stream().toList(),
-                scheduled,
+                builtInBackup(subject, schedules).stream().toList(),
+                schedules.covering(subject),
                 velero.covering(subject),
                 possibleBackups(suspectedBackups, subject, subjects.size() == 1))
             .flatMap(List::stream)
@@ -98,7 +98,7 @@ public final class KubernetesBackupDetector implements Detector {
   }
 
   /** Returns the backup that the subject's operator or chart is configured to make. */
-  private static Optional<Backup> builtInBackup(BackupSubject subject, List<Backup> scheduled) {
+  private static Optional<Backup> builtInBackup(BackupSubject subject, BackupSchedules schedules) {
     Stream<Backup> ofOperator =
         subject.object().stream()
             .flatMap(
@@ -107,7 +107,8 @@ public final class KubernetesBackupDetector implements Detector {
                         .flatMap(it -> it.items().stream())
                         .flatMap(
                             entry ->
-                                describedBackup(entry, object.root(), "its operator", scheduled)
+                                describedBackup(
+                                    entry, object.root(), "its operator", subject, schedules)
                                     .stream()));
     Stream<Backup> ofChart =
         subject.chart().stream()
@@ -125,13 +126,18 @@ public final class KubernetesBackupDetector implements Detector {
                                 chart.values().stream()
                                     .flatMap(
                                         values ->
-                                            describedBackup(entry, values, "its chart", scheduled)
+                                            describedBackup(
+                                                entry, values, "its chart", subject, schedules)
                                                 .stream())));
     return Stream.concat(ofOperator, ofChart).findFirst();
   }
 
   private static Optional<Backup> describedBackup(
-      ConfigNode entry, ConfigNode root, String mechanism, List<Backup> scheduled) {
+      ConfigNode entry,
+      ConfigNode root,
+      String mechanism,
+      BackupSubject subject,
+      BackupSchedules schedules) {
     Optional<String> path =
         Tables.texts(entry, "when").stream()
             .filter(it -> BackupTable.at(root, it).isPresent())
@@ -145,9 +151,7 @@ public final class KubernetesBackupDetector implements Detector {
     SourceLocation location = BackupTable.at(root, path.get()).orElseThrow().place();
     Optional<String> requiredScheduleKind = entry.text("needs");
     Optional<Backup> baseBackup =
-        requiredScheduleKind.flatMap(
-            kind ->
-                scheduled.stream().filter(it -> it.isMade() && it.by().contains(kind)).findFirst());
+        requiredScheduleKind.flatMap(kind -> schedules.madeBy(kind, subject));
     if (requiredScheduleKind.isPresent() && baseBackup.isEmpty()) {
       return Optional.of(
           Backup.of(

@@ -2,11 +2,11 @@ package godmode.detectors.app.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import godmode.formats.MemorySnapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SpringDetectorsTest {
   private static final String YML = "orders/src/main/resources/application.yml";
@@ -469,8 +469,9 @@ class SpringDetectorsTest {
   }
 
   @ParameterizedTest
-@ValueSource(strings = {"rabbit", "RABBIT", "rabbitmq"})
-void sends_traces_over_the_broker_that_the_sender_is_for(String type) { with("spring.zipkin.sender.type: " + type + "\n", "spring-cloud-starter-zipkin");
+  @ValueSource(strings = {"rabbit", "RABBIT", "rabbitmq"})
+  void sends_traces_over_the_broker_that_the_sender_is_for(String type) {
+    with("spring.zipkin.sender.type: " + type + "\n", "spring-cloud-starter-zipkin");
 
     assertThat(EvidenceLines.by(new SupportingServiceDetector(), snapshot))
         .containsExactly(YML + ":1 path:orders -> tech:rabbitmq trace rabbitmq");

@@ -64,14 +64,17 @@ final class NonProductionComposeDetectorTest {
   }
 
   @Test
-void a_tab_may_follow_the_marker_of_a_heading() {
-MemorySnapshot snapshot = new MemorySnapshot().with("compose.yaml", DATABASE).with("README.md", "#\tShop\n##\tDevelopment\nRun `docker compose up -d`.\n");
+  void a_tab_may_follow_the_marker_of_a_heading() {
+    MemorySnapshot snapshot =
+        new MemorySnapshot()
+            .with("compose.yaml", DATABASE)
+            .with("README.md", "#\tShop\n##\tDevelopment\nRun `docker compose up -d`.\n");
 
-assertThat(setup(snapshot)).isEqualTo("dev");
-}
+    assertThat(setup(snapshot)).isEqualTo("dev");
+  }
 
-@Test
-void so_do_the_documents_that_mention_a_file() {
+  @Test
+  void so_do_the_documents_that_mention_a_file() {
     String development = "# Shop\n## Development\nRun `docker compose up -d` first.\n";
     MemorySnapshot snapshot = new MemorySnapshot().with("compose.yaml", DATABASE);
     assertThat(setup(snapshot.with("README.md", development))).isEqualTo("dev");

@@ -24,7 +24,13 @@ class MissingPriorityClassDetectorTest {
       """;
 
   @ParameterizedTest
-  @CsvSource({"high, 1", "workflow-high, 1", "low, 0", "batch-lowest, 0", "system-node-critical, 0"})
+  @CsvSource({
+    "high, 1",
+    "workflow-high, 1",
+    "low, 0",
+    "batch-lowest, 0",
+    "system-node-critical, 0"
+  })
   void only_the_word_low_marks_a_class_as_below_the_default(String name, int outrankedStores) {
     assertThat(Detections.in(new MissingPriorityClassDetector(), MANIFESTS.replace("CLASS", name)))
         .hasSize(outrankedStores);
