@@ -28,10 +28,10 @@ final class AnswerOptions {
       names = "--set",
       paramLabel = "PATH=VALUE",
       description = "Set one decision, such as data.orders.reads=latest. Repeatable.")
-  private Map<String, String> set = new LinkedHashMap<>();
+  private Map<String, String> settings = new LinkedHashMap<>();
 
   @Option(names = "--no-input", description = "Do not prompt (implied by CI=true).")
-  private boolean none;
+  private boolean noInput;
 
   @Option(names = "--plain", description = "Prompt line by line; answers can be piped.")
   private boolean plain;
@@ -64,12 +64,12 @@ final class AnswerOptions {
   }
 
   Map<String, String> settings() {
-    return set;
+    return settings;
   }
 
   /** Whether nobody is asked. */
   boolean isSilent() {
-    return none;
+    return noInput;
   }
 
   boolean isPlain() {

@@ -6,33 +6,34 @@ import org.jline.terminal.Terminal;
 /** Prompts with arrow keys: lists are redrawn in place, and lines can be edited. */
 final class ArrowKeyPrompt implements Prompt {
   private final Terminal terminal;
-  private final LinePrompt lines;
+  private final LinePrompt linePrompt;
 
   ArrowKeyPrompt(Terminal terminal) {
     this.terminal = terminal;
-    this.lines = LinePrompt.editing(terminal);
+    this.linePrompt = LinePrompt.editing(terminal);
   }
 
   @Override
-  public Input choose(List<String> items, int first, String hint, String prompt) {
-    Menu.Choice choice = Menu.choose(terminal, items, Math.max(0, first));
+  public Input choose(List<String> items, int initialIndex, String hint, String prompt) {
+    // Prompts answer with text, so a chosen item becomes its number, counted from 1.
+    Menu.Choice choice = Menu.choose(terminal, items, Math.max(0, initialIndex));
     return choice instanceof Menu.Choice.Item item
         ? Input.text(Integer.toString(item.index() + 1))
-        : other(choice);
+        : inputOtherThanItem(choice);
   }
 
-  private Input other(Menu.Choice choice) {
+  private Input inputOtherThanItem(Menu.Choice choice) {
     if (choice instanceof Menu.Choice.Typed typed) {
-      return lines.typing("    > ", typed.text());
+      return linePrompt.typing("    > ", typed.text());
     }
-    return choice instanceof Menu.Choice.Command given
-        ? Input.command(given.command())
+    return choice instanceof Menu.Choice.Command commandChoice
+        ? Input.command(commandChoice.command())
         : Input.text("");
   }
 
   @Override
   public Input line(String prompt, String buffer) {
-    return lines.line(prompt, buffer);
+    return linePrompt.line(prompt, buffer);
   }
 
   @Override

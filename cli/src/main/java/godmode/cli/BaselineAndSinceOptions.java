@@ -43,14 +43,11 @@ final class BaselineAndSinceOptions {
 
   /** Rejects conflicting options before any work is done. */
   void check(
-      boolean automated,
-      boolean mayWrite,
-      Optional<Environment> environment,
-      boolean wholeRepository) {
+      boolean isCi, boolean mayWrite, Optional<Environment> environment, boolean wholeRepository) {
     if (!writeBaseline) {
       return;
     }
-    if (automated) {
+    if (isCi) {
       throw new UserError(
           "--write-baseline does not work with CI=true; write the baseline outside CI and commit"
               + " it");
@@ -87,21 +84,22 @@ final class BaselineAndSinceOptions {
   MergeCheck compare(
       Session session,
       Review review,
-      Optional<BaselineFile> known,
+      Optional<BaselineFile> existingBaseline,
       ReportOptions report,
       Progress progress,
       PrintWriter err)
       throws IOException {
-    Optional<BaselineFile> before = known;
+    Optional<BaselineFile> comparedBaseline = existingBaseline;
     if (writeBaseline) {
       Path file = baseline.isPresent() ? baseline.get() : BaselineFile.place(session);
-      Review all = session.reviewForBaseline();
-      BaselineFile.write(file, all);
-      before = Optional.of(BaselineFile.read(file));
-      StandardErrorMessages.say("wrote " + findings(all.findings().size()) + " to " + file, err);
+      Review fullReview = session.reviewForBaseline();
+      BaselineFile.write(file, fullReview);
+      comparedBaseline = Optional.of(BaselineFile.read(file));
+      StandardErrorMessages.say(
+          "wrote " + countedFindings(fullReview.findings().size()) + " to " + file, err);
     }
     MergeCheck.Options options =
-        new MergeCheck.Options(report.failOn(), before, since, report.isPreview());
+        new MergeCheck.Options(report.failOn(), comparedBaseline, since, report.isPreview());
     return progress.during(Phase.COMPARE, () -> MergeCheck.of(session, review, options));
   }
 
@@ -113,31 +111,31 @@ final class BaselineAndSinceOptions {
   void settle(
       Session session,
       MergeCheck check,
-      Optional<BaselineFile> known,
+      Optional<BaselineFile> existingBaseline,
       boolean mayWrite,
-      boolean whole,
+      boolean coversAllEnvironments,
       PrintWriter err)
       throws IOException {
     MergeGate gate = check.gate();
-    int silent = gate.known(check.review().findings()).size();
-    if (silent > 0 && gate.comparison().isPresent()) {
+    int knownCount = gate.known(check.review().findings()).size();
+    if (knownCount > 0 && gate.comparison().isPresent()) {
       StandardErrorMessages.say(
-          findings(silent)
-              + (silent == 1 ? " is" : " are")
+          countedFindings(knownCount)
+              + (knownCount == 1 ? " is" : " are")
               + " known ("
               + gate.comparison().get().with()
               + ") and not counted",
           err);
     }
-    if (known.isPresent()) {
-      known
+    if (existingBaseline.isPresent()) {
+      existingBaseline
           .get()
-          .shrink(session.reviewForBaseline(), mayWrite, whole)
-          .ifPresent(done -> StandardErrorMessages.say(done, err));
+          .shrink(session.reviewForBaseline(), mayWrite, coversAllEnvironments)
+          .ifPresent(message -> StandardErrorMessages.say(message, err));
     }
   }
 
-  private static String findings(int n) {
-    return n + (n == 1 ? " finding" : " findings");
+  private static String countedFindings(int count) {
+    return count + (count == 1 ? " finding" : " findings");
   }
 }

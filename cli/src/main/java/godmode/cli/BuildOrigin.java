@@ -17,8 +17,8 @@ record BuildOrigin(String repository, String commit) {
       Path jar =
           Path.of(BuildOrigin.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       return read(jar.resolveSibling("origin.properties"));
-    } catch (URISyntaxException malformed) {
-      throw new IOException(malformed);
+    } catch (URISyntaxException e) {
+      throw new IOException(e);
     }
   }
 
@@ -33,16 +33,18 @@ record BuildOrigin(String repository, String commit) {
   }
 
   /**
-   * What CI jobs run: the revision that the user named, else this build.
+   * The release that CI jobs run: the one that the user named, else this build.
    *
-   * @param version its tag is used if the commit is unknown
+   * @param fromOption the value of {@code --from}
+   * @param version this program's version, whose tag is used if the commit is unknown
    */
-  Optional<PinnedRelease> release(Optional<String> from, Optional<String> version) {
+  Optional<PinnedRelease> release(Optional<String> fromOption, Optional<String> version) {
     Optional<String> revision =
         commit.isEmpty()
             ? version.map(number -> "v" + number.replace("-SNAPSHOT", ""))
             : Optional.of(commit);
-    return from.map(text -> PinnedRelease.of(text, revision))
+    return fromOption
+        .map(text -> PinnedRelease.of(text, revision))
         .or(() -> PinnedRelease.at(repository, commit));
   }
 }

@@ -40,11 +40,11 @@ final class ClassArchiveWarmup {
   /** Takes no arguments. */
   public static void main(String[] args) throws IOException {
     WarmupRepository.write(Path.of("platform"));
-    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+    PrintWriter discardedOutput = new PrintWriter(Writer.nullWriter());
     Godmode.RunContext context =
         new Godmode.RunContext(Clock.systemUTC(), false, true, "", ReportRequest.COLUMNS, false);
     for (String command : COMMANDS) {
-      Godmode.run(nowhere, nowhere, context, command.split(" "));
+      Godmode.run(discardedOutput, discardedOutput, context, command.split(" "));
     }
   }
 }

@@ -27,8 +27,8 @@ final class ClosingMessages {
   private ClosingMessages() {}
 
   /** The written files and the next commands. A plan ends with its settings and manifests. */
-  static String next(Review review, ReportRequest request, boolean dry) {
-    return SessionSummary.next(review, request, dry)
+  static String next(Review review, ReportRequest request, boolean isDryRun) {
+    return SessionSummary.next(review, request, isDryRun)
         + NewDesignSummaryText.of(review, generateCommands(review), request);
   }
 
@@ -38,8 +38,9 @@ final class ClosingMessages {
     for (ReviewedStore store : ReviewedStore.all(review.designs())) {
       int members = store.analysis().members().value().orElse(1);
       if (store.isPlanned()) {
+        // A plan that spreads its members over zones assumes three of them.
         String zones = store.cluster().fact(Attributes.ZONE_SPREAD).isAbsent() ? "" : " --zones 3";
-        pattern(review, store.id())
+        deploymentPattern(review, store.id())
             .filter(unused -> CodeGenerator.isMembership(members))
             .ifPresent(
                 name -> commands.add("godmode generate " + name + " --members " + members + zones));
@@ -48,7 +49,10 @@ final class ClosingMessages {
     return commands;
   }
 
-  private static Optional<String> pattern(Review review, String store) {
+  /**
+   * The name of a pattern that deploys the store, preferably on Kubernetes and never with Compose.
+   */
+  private static Optional<String> deploymentPattern(Review review, String store) {
     return PatternSelector.of(review.declared()).followed(PatternRegistry.onClassPath()).stream()
         .filter(it -> it.path().equals(DesignRecordKey.of(Attributes.TECHNOLOGY.record(), store)))
         .flatMap(it -> it.patterns().stream())
@@ -64,18 +68,19 @@ final class ClosingMessages {
    */
   static String check(SessionFiles.Checked checked, List<String> arguments, RunOutcome outcome) {
     List<String> stale = checked.stale();
-    List<String> changing =
+    List<String> filesToRewrite =
         Stream.concat(stale.stream(), checked.inOlderFormat().stream()).toList();
     StringBuilder text = new StringBuilder();
-    text.append(listed("Out of date:", stale));
-    text.append(listed("Written in an older format, and not compared:", checked.inOlderFormat()));
-    if (changing.isEmpty()) {
+    text.append(headedList("Out of date:", stale));
+    text.append(
+        headedList("Written in an older format, and not compared:", checked.inOlderFormat()));
+    if (filesToRewrite.isEmpty()) {
       text.append("The documents are up to date.\n");
     } else {
       text.append("Rewrite ")
-          .append(changing.size() == 1 ? "it" : "them")
+          .append(filesToRewrite.size() == 1 ? "it" : "them")
           .append(" with:\n  ")
-          .append(rewrite(changing, arguments, outcome.asked().isEmpty()))
+          .append(rewriteCommand(filesToRewrite, arguments, outcome.asked().isEmpty()))
           .append('\n');
     }
     ExitReason exit = outcome.reason();
@@ -90,7 +95,7 @@ final class ClosingMessages {
     return text.toString();
   }
 
-  private static String listed(String heading, List<String> paths) {
+  private static String headedList(String heading, List<String> paths) {
     return paths.isEmpty()
         ? ""
         : paths.stream()
@@ -98,21 +103,29 @@ final class ClosingMessages {
             .collect(Collectors.joining("", heading + "\n", ""));
   }
 
-  /** Any part updates all existing documents; naming one avoids creating the others. */
-  private static String rewrite(List<String> stale, List<String> arguments, boolean whole) {
+  /**
+   * The command that rewrites the outdated documents. Any part option updates all existing
+   * documents, and naming one avoids creating the others.
+   */
+  private static String rewriteCommand(
+      List<String> stale, List<String> arguments, boolean isFullReview) {
     List<String> words = new ArrayList<>(arguments);
     words.removeAll(List.of("--check", "--no-input"));
-    if (whole && stale.stream().noneMatch(path -> path.endsWith("-architecture.md"))) {
+    // Only the full review writes the architecture document.
+    if (isFullReview && stale.stream().noneMatch(path -> path.endsWith("-architecture.md"))) {
       Stream.of(
               Map.entry("-cap-analysis.md", "--cap"),
               Map.entry("-partition-plan.md", "--partition"),
               Map.entry("-sharding.md", "--shard"))
-          .filter(kind -> stale.stream().anyMatch(path -> path.endsWith(kind.getKey())))
+          .filter(
+              suffixAndOption ->
+                  stale.stream().anyMatch(path -> path.endsWith(suffixAndOption.getKey())))
           .findFirst()
-          .ifPresent(kind -> words.add(kind.getValue()));
+          .ifPresent(suffixAndOption -> words.add(suffixAndOption.getValue()));
     }
     words.add("--no-input");
     return words.stream()
+        // Words with other characters than those of paths and options are quoted for the shell.
         .map(
             word ->
                 word.matches("[\\w./=,:-]+")

@@ -4,9 +4,16 @@ import godmode.core.report.ReportRequest;
 import godmode.templates.text.QuestionText;
 import java.util.function.Consumer;
 
-/** The follow-up questions of one correction of the map. */
+/**
+ * Asks the follow-up questions of one correction of the map, which is the interview's list of
+ * components and functions.
+ */
 record CorrectionDialog(Prompt prompt, ReportRequest request, Consumer<String> out) {
-  /** A command in the middle of a correction, which drops that correction. */
+
+  /**
+   * Thrown when the user cancels or types a command in the middle of a correction, which drops that
+   * correction.
+   */
   static final class Canceled extends Exception {
     private static final long serialVersionUID = 1L;
   }

@@ -19,17 +19,20 @@ final class DependencyPrompts {
   }
 
   /**
-   * @param rest what stands behind {@code needs}: the target, and perhaps a type
+   * Records a dependency, and asks for the parts that are missing.
+   *
+   * @param typedSource the text before {@code needs}
+   * @param targetAndType the text after {@code needs}: the target, and perhaps a type
    */
-  void declare(String typedSource, String rest) throws Canceled {
-    String[] words = rest.split("\\s+", 2);
-    String source = component(typedSource, "Which service has the dependency?");
-    String target = component(words[0], "What does " + source + " need?");
+  void declare(String typedSource, String targetAndType) throws Canceled {
+    String[] words = targetAndType.split("\\s+", 2);
+    String source = askForComponent(typedSource, "Which service has the dependency?");
+    String target = askForComponent(words[0], "What does " + source + " need?");
     if (source.equals(target)) {
       dialog.say("A component cannot need itself.");
       throw new Canceled();
     }
-    EdgeType type = words.length > 1 ? type(words[1]) : EdgeType.WAITS;
+    EdgeType type = words.length > 1 ? askForType(words[1]) : EdgeType.WAITS;
     editor.dependencies().declare(source, target, type);
     dialog.say("Recorded: without " + target + ", " + effect(source, type) + " (" + type + ").");
   }
@@ -43,25 +46,25 @@ final class DependencyPrompts {
     };
   }
 
-  private String component(String typed, String question) throws Canceled {
+  private String askForComponent(String typed, String question) throws Canceled {
     String text = typed.isEmpty() ? dialog.required(question) : typed;
     while (true) {
-      List<String> found = editor.functions().components(text);
-      if (found.size() == 1) {
-        return found.get(0);
+      List<String> matchingIds = editor.functions().components(text);
+      if (matchingIds.size() == 1) {
+        return matchingIds.get(0);
       }
       dialog.say(
-          (found.isEmpty()
+          (matchingIds.isEmpty()
                   ? "No service or store of this deployment matches '"
                       + text
                       + "'. 'add service' adds one."
-                  : TypedComponentNames.ambiguity(text, found))
+                  : TypedComponentNames.ambiguity(text, matchingIds))
               + " Enter cancels.");
       text = dialog.required(question);
     }
   }
 
-  private EdgeType type(String typed) throws Canceled {
+  private EdgeType askForType(String typed) throws Canceled {
     String text = typed;
     while (true) {
       for (EdgeType type : DependencyEditor.TYPES) {

@@ -67,22 +67,22 @@ class DistributedCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Mixin private InputOptions input = new InputOptions();
+  @Mixin private InputOptions inputOptions = new InputOptions();
 
   @ArgGroup(validate = false, heading = "%nParts:%n")
-  private SectionFlags parts = new SectionFlags();
+  private SectionFlags sectionFlags = new SectionFlags();
 
   @ArgGroup(validate = false, heading = "%nAnswers:%n")
-  private AnswerOptions answers = new AnswerOptions();
+  private AnswerOptions answerOptions = new AnswerOptions();
 
   @ArgGroup(validate = false, heading = "%nReport:%n")
-  private ReportOptions report = new ReportOptions();
+  private ReportOptions reportOptions = new ReportOptions();
 
   @ArgGroup(validate = false, heading = "%nKnown findings:%n")
-  private BaselineAndSinceOptions compare = new BaselineAndSinceOptions();
+  private BaselineAndSinceOptions comparisonOptions = new BaselineAndSinceOptions();
 
   @ArgGroup(validate = false, heading = "%nFiles:%n")
-  private OutputFileOptions files = new OutputFileOptions();
+  private OutputFileOptions fileOptions = new OutputFileOptions();
 
   DistributedCommand(Godmode.RunContext context) {
     this(context, List.of());
@@ -101,211 +101,251 @@ class DistributedCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     PrintWriter err = spec.commandLine().getErr();
-    boolean watched =
-        context.isErrorTerminal() && !context.automated() && !input.isPiped() && !answers.isPiped();
-    try (Progress progress = new Progress(err, watched, report.hasTimings())) {
+    boolean showsProgress =
+        context.isErrorTerminal()
+            && !context.automated()
+            && !inputOptions.isPiped()
+            && !answerOptions.isPiped();
+    try (Progress progress = new Progress(err, showsProgress, reportOptions.hasTimings())) {
       return run(progress, spec.commandLine().getOut(), err);
     }
   }
 
   private int run(Progress progress, PrintWriter out, PrintWriter err) throws IOException {
-    List<ReviewSection> asked =
-        input.parts(
-            Stream.concat(parts.asked().stream(), impliedParts.stream())
+    List<ReviewSection> sections =
+        inputOptions.parts(
+            Stream.concat(sectionFlags.asked().stream(), impliedParts.stream())
                 .distinct()
                 .sorted()
                 .toList(),
-            files.mayWrite());
-    OutputTargets outputs = report.outputs();
-    report.check();
-    compare.check(
-        context.automated(), files.mayWrite(), report.environment(), input.isWholeRepository());
-    if (input.isPiped() && answers.isPiped()) {
+            fileOptions.mayWrite());
+    OutputTargets outputs = reportOptions.outputs();
+    reportOptions.check();
+    comparisonOptions.check(
+        context.automated(),
+        fileOptions.mayWrite(),
+        reportOptions.environment(),
+        inputOptions.isWholeRepository());
+    if (inputOptions.isPiped() && answerOptions.isPiped()) {
       throw new UserError("standard input can be read only once; give the answers in a file");
     }
     Engine engine = progress.during(Phase.LOAD, () -> Engine.bundled(progress::enter));
-    boolean designing = asked.stream().anyMatch(ReviewSection::isDesigned) || asked.isEmpty();
-    boolean interactive =
-        designing
-            && !files.isCheck()
-            && !input.isPiped()
-            && !answers.isSilent()
-            && !answers.isTemplate()
-            && (context.interactive() || (answers.isPlain() && !context.automated()))
+    // A design run asks questions and writes documents, unlike --topology, --failures and
+    // --validate.
+    boolean isDesignRun =
+        sections.stream().anyMatch(ReviewSection::isDesigned) || sections.isEmpty();
+    // With --plain the answers can be piped, so no terminal is needed.
+    boolean isInteractive =
+        isDesignRun
+            && !fileOptions.isCheck()
+            && !inputOptions.isPiped()
+            && !answerOptions.isSilent()
+            && !answerOptions.isTemplate()
+            && (context.interactive() || (answerOptions.isPlain() && !context.automated()))
             && outputs.isTextOnly();
-    SessionRequest source = input.request(context.clock());
+    SessionRequest baseRequest = inputOptions.request(context.clock());
     Session session =
-        progress.during(Phase.LIST, () -> new Session(engine, request(source, Map.of())));
-    if (interactive && session.isEmpty()) {
+        progress.during(Phase.LIST, () -> new Session(engine, request(baseRequest, Map.of())));
+    // A repository without components starts the design of a new system.
+    if (isInteractive && session.isEmpty()) {
       NewDesignPrompts.Plan plan =
-          NewDesignPrompts.ask(context, answers.isPlain(), session.folder());
+          NewDesignPrompts.ask(context, answerOptions.isPlain(), session.folder());
       if (!plan.values().isEmpty()) {
-        session = new Session(engine, request(source, plan.values()));
+        session = new Session(engine, request(baseRequest, plan.values()));
         session.answers().markAsProposals(plan.proposed());
       }
     }
-    Optional<BaselineFile> known = compare.known(session);
+    Optional<BaselineFile> baseline = comparisonOptions.known(session);
+    // A change that deletes the last component is still reported.
     if (session.analysis().topology().isEmpty()
-        && (designing || !compare.hasTransitions(session))) {
+        && (isDesignRun || !comparisonOptions.hasTransitions(session))) {
       return StandardErrorMessages.nothingFound(session, err).value();
     }
-    Interview interview = new Interview(session, designed(asked), answers.roundsMax());
-    if (answers.isTemplate()) {
+    Interview interview =
+        new Interview(session, designSections(sections), answerOptions.roundsMax());
+    if (answerOptions.isTemplate()) {
       out.print(interview.template());
       return ExitCode.OK.value();
     }
-    String first = "";
-    if (interactive && (interview.hasQuestions() || answers.isRestarted())) {
-      first = InterviewOpeningLine.brief(session.review(), request(session, asked, List.of()));
-      out.print(first);
+    String interviewOpening = "";
+    if (isInteractive && (interview.hasQuestions() || answerOptions.isRestarted())) {
+      interviewOpening =
+          InterviewOpeningLine.brief(session.review(), request(session, sections, List.of()));
+      out.print(interviewOpening);
       out.println();
       out.flush();
-      conversation(session, asked, out, err);
+      holdInterview(session, sections, out, err);
     }
-    refuse(interview.impossible());
-    boolean gated = designing && interview.isGateClosed();
-    SessionFiles artifacts =
+    refuseConflicts(interview.impossible());
+    boolean isBlockedByOpenDecision = isDesignRun && interview.isGateClosed();
+    SessionFiles sessionFiles =
         new SessionFiles(
-            session, files.documents(asked), context.user(), context.clock().instant());
+            session, fileOptions.documents(sections), context.user(), context.clock().instant());
     SessionFiles.Checked checked =
-        files.isCheck() ? artifacts.check() : SessionFiles.Checked.NOTHING;
-    List<String> stale = checked.stale();
-    List<String> written = List.of();
+        fileOptions.isCheck() ? sessionFiles.check() : SessionFiles.Checked.NOTHING;
+    List<String> stalePaths = checked.stale();
+    List<String> writtenPaths = List.of();
     Review review = progress.during(Phase.SEARCH, session::withCounterexamples);
-    if (designing && !gated && !files.isCheck()) {
-      SessionFiles.Written result = files.isDryRun() ? artifacts.planned() : artifacts.write();
+    if (isDesignRun && !isBlockedByOpenDecision && !fileOptions.isCheck()) {
+      SessionFiles.Written result =
+          fileOptions.isDryRun() ? sessionFiles.planned() : sessionFiles.write();
       review = result.review();
-      written = result.paths();
-    } else if (files.isLogged()) {
-      artifacts.log();
+      writtenPaths = result.paths();
+    } else if (fileOptions.isLogged()) {
+      sessionFiles.log();
     }
-    MergeCheck check = compare.compare(session, review, known, report, progress, err);
+    MergeCheck check =
+        comparisonOptions.compare(session, review, baseline, reportOptions, progress, err);
     MergeGate gate = check.gate();
     review = check.review();
-    List<OpenDecision> needed =
-        !designing ? List.of() : interactive ? interview.openAfterAsking() : interview.open();
-    List<QuestionField> further =
-        interactive || !designing || files.isCheck() ? List.of() : interview.unanswered();
-    RunOutcome ending =
+    List<OpenDecision> requiredDecisions =
+        !isDesignRun ? List.of() : isInteractive ? interview.openAfterAsking() : interview.open();
+    List<QuestionField> unansweredFields =
+        isInteractive || !isDesignRun || fileOptions.isCheck() ? List.of() : interview.unanswered();
+    RunOutcome outcome =
         new RunOutcome(
             review,
-            asked,
+            sections,
             gate,
-            report.openFails().or(session::openFails),
-            !stale.isEmpty(),
-            !needed.isEmpty() || !further.isEmpty(),
-            report.isStrict());
-    boolean onlyCheck =
-        files.isCheck()
-            && designing
+            reportOptions.openFails().or(session::openFails),
+            !stalePaths.isEmpty(),
+            !requiredDecisions.isEmpty() || !unansweredFields.isEmpty(),
+            reportOptions.isStrict());
+    boolean printsOnlyCheckResult =
+        fileOptions.isCheck()
+            && isDesignRun
             && outputs.isTextOnly()
-            && !report.isExplained()
-            && !asked.contains(ReviewSection.VALIDATE);
-    if (onlyCheck) {
+            && !reportOptions.isExplained()
+            && !sections.contains(ReviewSection.VALIDATE);
+    if (printsOnlyCheckResult) {
       out.print(
           ClosingMessages.check(
-              checked, spec.commandLine().getParseResult().originalArgs(), ending));
+              checked, spec.commandLine().getParseResult().originalArgs(), outcome));
       out.flush();
       if (!context.interactive()) {
-        stale.forEach(path -> StandardErrorMessages.say(path + " is out of date", err));
+        stalePaths.forEach(path -> StandardErrorMessages.say(path + " is out of date", err));
       }
       StandardErrorMessages.notices(review, err);
-      return ending.code().value();
+      return outcome.code().value();
     }
     outputs.write(
         review,
-        request(session, asked, written)
+        request(session, sections, writtenPaths)
             .withGate(gate)
             .withFixes(progress.following(Fixer.forReport(session, gate.shown(review.findings()))))
             .withChanges(check.changes())
             .withTransitions(check.transitions())
-            .after(first)
-            .withExit(ending.reason()),
+            .after(interviewOpening)
+            .withExit(outcome.reason()),
         out);
     out.flush();
-    boolean whole = report.environment().isEmpty();
-    boolean mayWrite = designing && files.mayWrite() && !context.automated();
-    compare.settle(
-        session, check, input.isWholeRepository() ? known : Optional.empty(), mayWrite, whole, err);
+    boolean coversAllEnvironments = reportOptions.environment().isEmpty();
+    boolean mayWrite = isDesignRun && fileOptions.mayWrite() && !context.automated();
+    // A review of part of the repository must not shrink the baseline.
+    comparisonOptions.settle(
+        session,
+        check,
+        inputOptions.isWholeRepository() ? baseline : Optional.empty(),
+        mayWrite,
+        coversAllEnvironments,
+        err);
     StandardErrorMessages.notices(review, err);
-    stale.forEach(path -> StandardErrorMessages.say(path + " is out of date", err));
+    stalePaths.forEach(path -> StandardErrorMessages.say(path + " is out of date", err));
     checked
         .inOlderFormat()
         .forEach(
             path ->
                 StandardErrorMessages.say(path + " has an older format and was not compared", err));
-    List<OpenDecision> shown = outputs.isTextOnly() ? listed(review, asked) : List.of();
+    List<OpenDecision> listedDecisions =
+        outputs.isTextOnly() ? decisionsInText(review, sections) : List.of();
     StandardErrorMessages.open(
-        needed, gated, interactive ? needed : shown, further, context.columns(), err);
-    if (outputs.isTextOnly() && !written.isEmpty()) {
-      out.print(ClosingMessages.next(review, request(session, asked, written), files.isDryRun()));
+        requiredDecisions,
+        isBlockedByOpenDecision,
+        isInteractive ? requiredDecisions : listedDecisions,
+        unansweredFields,
+        context.columns(),
+        err);
+    if (outputs.isTextOnly() && !writtenPaths.isEmpty()) {
+      out.print(
+          ClosingMessages.next(
+              review, request(session, sections, writtenPaths), fileOptions.isDryRun()));
     }
-    if (!first.isEmpty() && files.mayWrite() && !written.isEmpty()) {
+    // Fixes are offered only after an interview that wrote its files.
+    if (!interviewOpening.isEmpty() && fileOptions.mayWrite() && !writtenPaths.isEmpty()) {
       out.flush();
-      FixPrompts.offer(session, context, request(session, asked, written), out);
+      FixPrompts.offer(session, context, request(session, sections, writtenPaths), out);
     }
-    return ending.code().value();
+    return outcome.code().value();
   }
 
-  /** The open decisions that the text shows: the first where it is whole, else those of a part. */
-  private static List<OpenDecision> listed(Review review, List<ReviewSection> asked) {
-    return asked.isEmpty()
+  /**
+   * The open decisions that the text report lists: the first few in a full report, else those of
+   * the requested sections.
+   */
+  private static List<OpenDecision> decisionsInText(Review review, List<ReviewSection> sections) {
+    return sections.isEmpty()
         ? OpenDecisionsText.first(review.open())
-        : designed(asked).stream()
+        : designSections(sections).stream()
             .flatMap(section -> SectionView.of(section, review).open().stream())
             .toList();
   }
 
-  private SessionRequest request(SessionRequest source, Map<String, String> plan)
+  private SessionRequest request(SessionRequest baseRequest, Map<String, String> plan)
       throws IOException {
     Map<String, String> settings = new LinkedHashMap<>(plan);
-    settings.putAll(answers.settings());
-    return source
-        .withAnswers(answers.system(), answers.file(), settings)
-        .in(report.environment())
+    settings.putAll(answerOptions.settings());
+    return baseRequest
+        .withAnswers(answerOptions.system(), answerOptions.file(), settings)
+        .in(reportOptions.environment())
         .showing(
-            report.hasCounterexamples() && !parts.asked().equals(List.of(ReviewSection.FAILURES)))
-        .withClusterMode(compare.hasRevision())
-        .withRemarks(report.failOn().filter(Severity.INFO.word()::equals).isPresent());
+            reportOptions.hasCounterexamples()
+                && !sectionFlags.asked().equals(List.of(ReviewSection.FAILURES)))
+        .withClusterMode(comparisonOptions.hasRevision())
+        .withRemarks(reportOptions.failOn().filter(Severity.INFO.word()::equals).isPresent());
   }
 
-  private ReportRequest request(Session session, List<ReviewSection> asked, List<String> written) {
+  private ReportRequest request(
+      Session session, List<ReviewSection> sections, List<String> writtenPaths) {
     AllowedDecisionValues choices =
         decision ->
             AllowedAnswers.choices(decision.attribute()).stream()
                 .map(choice -> choice.value())
                 .toList();
     return ReportRequest.WHOLE
-        .forParts(asked)
-        .in(report.style(context.colours()))
-        .withExplanation(report.isExplained())
+        .forParts(sections)
+        .in(reportOptions.style(context.colours()))
+        .withExplanation(reportOptions.isExplained())
         .with(choices)
         .afterReading(session.analysis().filesRead())
-        .withArtifacts(written)
+        .withArtifacts(writtenPaths)
         .withColumns(context.columns())
         .inFolder(session.inRepository())
         .withSources(session.sources());
   }
 
-  private void conversation(
-      Session session, List<ReviewSection> asked, PrintWriter out, PrintWriter err)
+  private void holdInterview(
+      Session session, List<ReviewSection> sections, PrintWriter out, PrintWriter err)
       throws IOException {
     new InteractiveSession(
-            session, designed(asked), answers, context, request(session, asked, List.of()))
-        .hold(files.isDryRun(), out, err);
+            session,
+            designSections(sections),
+            answerOptions,
+            context,
+            request(session, sections, List.of()))
+        .hold(fileOptions.isDryRun(), out, err);
   }
 
   /** Refuses answers that no system can satisfy, wherever they were given. */
-  private static void refuse(List<ConflictingAnswers> found) {
-    if (!found.isEmpty()) {
+  private static void refuseConflicts(List<ConflictingAnswers> conflicts) {
+    if (!conflicts.isEmpty()) {
       throw new UserError(
-          found.stream()
+          conflicts.stream()
               .map(it -> it.explained() + " Change " + String.join(" or ", it.paths()) + ".")
               .collect(Collectors.joining("\ngodmode: ")));
     }
   }
 
-  private static List<ReviewSection> designed(List<ReviewSection> asked) {
-    return asked.stream().filter(ReviewSection::isDesigned).toList();
+  private static List<ReviewSection> designSections(List<ReviewSection> sections) {
+    return sections.stream().filter(ReviewSection::isDesigned).toList();
   }
 }

@@ -50,7 +50,7 @@ final class DownloadCommand implements Callable<Integer> {
       splitSynopsisLabel = ",",
       description =
           "Contact this host without asking: HOST, HOST:PORT or *.DOMAIN. Repeatable. In CI and without a terminal, no other host is contacted.")
-  private List<String> hosts = new ArrayList<>();
+  private List<String> hostPatterns = new ArrayList<>();
 
   @Option(
       names = "--since",
@@ -67,7 +67,7 @@ final class DownloadCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    List<String> allowed = hosts.stream().filter(it -> !it.isEmpty()).toList();
+    List<String> allowed = hostPatterns.stream().filter(it -> !it.isEmpty()).toList();
     if (!allowed.stream().allMatch(Host::isPattern)) {
       throw new UserError(
           "--allow-host takes HOST, HOST:PORT or *.DOMAIN, without a scheme or a path");

@@ -18,6 +18,8 @@ final class DownloadProgress implements DownloadListener {
   private final Godmode.RunContext context;
   private final boolean mayAsk;
   private final PrintWriter err;
+
+  /** The width of the progress line on the terminal, which the next output must overwrite. */
   private int lineWidth;
 
   DownloadProgress(Godmode.RunContext context, boolean mayAsk, PrintWriter err) {
@@ -30,20 +32,21 @@ final class DownloadProgress implements DownloadListener {
   public boolean allows(SortedMap<Host, List<Item>> hosts) throws IOException {
     clearLine();
     if (!mayAsk) {
-      list(hosts, "godmode: these hosts are needed and not allowed:", err);
+      printHosts(hosts, "godmode: these hosts are needed and not allowed:", err);
       String names = hosts.keySet().stream().map(Host::name).collect(Collectors.joining(","));
       err.println("godmode: if you trust them, add --allow-host " + names);
       return false;
     }
     try (Terminal terminal = context.terminals().open()) {
-      list(hosts, "godmode needs to contact:", terminal.writer());
+      printHosts(hosts, "godmode needs to contact:", terminal.writer());
       terminal.flush();
       String question = hosts.size() == 1 ? "Allow this host? [y/N] " : "Allow these hosts? [y/N] ";
       return LinePrompt.plain(terminal).line(question, "").text().matches("(?i)y|yes");
     }
   }
 
-  private static void list(SortedMap<Host, List<Item>> hosts, String heading, PrintWriter out) {
+  private static void printHosts(
+      SortedMap<Host, List<Item>> hosts, String heading, PrintWriter out) {
     out.println(heading);
     hosts.forEach(
         (host, items) -> {
@@ -75,10 +78,10 @@ final class DownloadProgress implements DownloadListener {
     if (!result.reason().isEmpty()) {
       String verb = result.status() == DownloadResult.Status.FAILED ? "cannot download" : "skipped";
       // A digest would be masked like a token.
-      String why =
+      String reason =
           result.reason().contains("sha256:") ? result.reason() : Secrets.redact(result.reason());
       StandardErrorMessages.say(
-          result.at() + ": " + verb + " " + redacted(result.item()) + ": " + why, err);
+          result.at() + ": " + verb + " " + redacted(result.item()) + ": " + reason, err);
     }
   }
 

@@ -10,11 +10,13 @@ public enum ExitCode {
   USAGE(2),
   /** Open decisions that the asked part needs, or unread input where that fails. */
   OPEN(3),
-  /** Nothing was found to analyse. */
+
+  /** Nothing was found to analyze. */
   NOTHING_FOUND(4),
   /** A defect in this program, never a verdict. */
   DEFECT(70),
-  /** The person stopped it; nothing half-written is left behind. */
+
+  /** The user interrupted the run; no file is left half-written. */
   INTERRUPTED(130);
 
   private final int value;

@@ -63,7 +63,7 @@ final class ExplainCommand implements Callable<Integer> {
       names = "--on",
       paramLabel = "NAME",
       description = "Show why the rule did or did not report this component.")
-  private Optional<String> on = Optional.empty();
+  private Optional<String> subjectName = Optional.empty();
 
   ExplainCommand(Godmode.RunContext context) {
     this.context = context;
@@ -71,44 +71,46 @@ final class ExplainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    RuleNameResolver names = RuleNameResolver.bundled();
-    boolean here = on.isPresent() || path.isPresent();
-    Optional<String> other =
-        names.find(name).isPresent() || here ? Optional.empty() : Optional.of(other(name));
-    if (other.isPresent()) {
-      spec.commandLine().getOut().print(other.get());
+    RuleNameResolver ruleNames = RuleNameResolver.bundled();
+    boolean isAboutRepository = subjectName.isPresent() || path.isPresent();
+    Optional<String> nonRulePage =
+        ruleNames.find(name).isPresent() || isAboutRepository
+            ? Optional.empty()
+            : Optional.of(technologyOrConceptPage(name));
+    if (nonRulePage.isPresent()) {
+      spec.commandLine().getOut().print(nonRulePage.get());
       return ExitCode.OK.value();
     }
-    Rule rule = names.find(name).orElseThrow(() -> new UserError(names.unknown(name)));
-    if (on.isEmpty() && path.isPresent()) {
+    Rule rule = ruleNames.find(name).orElseThrow(() -> new UserError(ruleNames.unknown(name)));
+    if (subjectName.isEmpty() && path.isPresent()) {
       throw new UserError("a path needs --on; add --on NAME or remove " + path.get());
     }
     spec.commandLine()
         .getOut()
         .print(
-            on.isPresent()
-                ? here(rule, on.get())
+            subjectName.isPresent()
+                ? traceInRepository(rule, subjectName.get())
                 : page(rule) + ReproducedVersions.section(Rules.name(rule)));
     return ExitCode.OK.value();
   }
 
   /** The page of a technology or of a concept. */
-  private static String other(String name) {
-    ExplainableNameIndex known = ExplainableNameIndex.bundled();
+  private static String technologyOrConceptPage(String name) {
+    ExplainableNameIndex index = ExplainableNameIndex.bundled();
     if (name.equals("concepts")) {
-      return known.conceptTable();
+      return index.conceptTable();
     }
-    return known
+    return index
         .technology(name)
         .map(TechnologyPage::of)
-        .or(() -> known.concept(name))
-        .orElseThrow(() -> new UserError(known.unknown(name)));
+        .or(() -> index.concept(name))
+        .orElseThrow(() -> new UserError(index.unknown(name)));
   }
 
-  private String here(Rule rule, String subject) throws IOException {
+  private String traceInRepository(Rule rule, String subject) throws IOException {
     Session session =
         new Session(Engine.bundled(), SessionRequest.of(path.stream().toList(), context.clock()));
-    List<String> judged = RuleTraceText.subjects(session.review(), Rules.name(rule));
+    List<String> checkedSubjects = RuleTraceText.subjects(session.review(), Rules.name(rule));
     String text = RuleTraceText.of(session.review(), Rules.name(rule), subject);
     if (text.isEmpty()) {
       throw new UserError(
@@ -116,9 +118,9 @@ final class ExplainCommand implements Callable<Integer> {
               + " did not check '"
               + UntrustedTextEscaper.line(subject)
               + "' in this repository; "
-              + (judged.isEmpty()
+              + (checkedSubjects.isEmpty()
                   ? "it found nothing to check here"
-                  : "it checked " + String.join(", ", judged)));
+                  : "it checked " + String.join(", ", checkedSubjects)));
     }
     return text;
   }

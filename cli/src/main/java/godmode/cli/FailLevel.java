@@ -10,7 +10,7 @@ final class FailLevel {
 
   private FailLevel() {}
 
-  /** Refuses a level that is none. */
+  /** Throws a {@link UserError} unless the value of {@code --fail-on} is a severity or "never". */
   static void check(Optional<String> level) {
     if (level.isPresent() && !level.get().equals(NEVER) && Severity.ofWord(level.get()).isEmpty()) {
       throw new UserError(

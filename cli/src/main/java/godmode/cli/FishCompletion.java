@@ -11,42 +11,49 @@ final class FishCompletion {
 
   /** The script. */
   static String of(CommandLine commandLine) {
-    String name = commandLine.getCommandName();
-    StringBuilder out = new StringBuilder("# Completions of " + name + " for fish\n");
+    String program = commandLine.getCommandName();
+    StringBuilder script = new StringBuilder("# Completions of " + program + " for fish\n");
     for (Map.Entry<String, CommandLine> command : commandLine.getSubcommands().entrySet()) {
       CommandSpec spec = command.getValue().getCommandSpec();
-      out.append("complete -c " + name + " -n __fish_use_subcommand -f -a ")
+      script
+          .append("complete -c " + program + " -n __fish_use_subcommand -f -a ")
           .append(quoted(command.getKey()))
           .append(" -d " + description(spec.usageMessage().description()))
           .append('\n');
       for (OptionSpec option : spec.options()) {
         if (!option.hidden()) {
-          option(out, name, command.getKey(), option);
+          appendOption(script, program, command.getKey(), option);
         }
       }
     }
-    return out.toString();
+    return script.toString();
   }
 
-  private static void option(StringBuilder out, String name, String command, OptionSpec option) {
-    out.append("complete -c " + name + " -n ")
+  private static void appendOption(
+      StringBuilder script, String program, String command, OptionSpec option) {
+    script
+        .append("complete -c " + program + " -n ")
         .append(quoted("__fish_seen_subcommand_from " + command));
     for (String spelling : option.names()) {
-      out.append(spelling.startsWith("--") ? " -l " : " -s ")
+      // In fish, -l names a long option and -s a short one, both without dashes.
+      script
+          .append(spelling.startsWith("--") ? " -l " : " -s ")
           .append(spelling.replaceFirst("^--?", ""));
     }
     if (option.arity().max() > 0) {
-      out.append(" -r");
+      // -r requires an argument, and "-f -a" offers these values instead of file names.
+      script.append(" -r");
       if (option.completionCandidates() != null) {
-        out.append(" -f -a ").append(quoted(String.join(" ", option.completionCandidates())));
+        script.append(" -f -a ").append(quoted(String.join(" ", option.completionCandidates())));
       }
     }
-    out.append(" -d " + description(option.description())).append('\n');
+    script.append(" -d " + description(option.description())).append('\n');
   }
 
   private static String description(String[] lines) {
-    String first = lines.length == 0 ? "" : lines[0];
-    return quoted(first.replace("${DEFAULT-VALUE}", "").replace("%n", " "));
+    String firstLine = lines.length == 0 ? "" : lines[0];
+    // picocli's placeholders mean nothing to fish.
+    return quoted(firstLine.replace("${DEFAULT-VALUE}", "").replace("%n", " "));
   }
 
   private static String quoted(String text) {

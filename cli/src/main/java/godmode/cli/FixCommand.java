@@ -103,7 +103,7 @@ final class FixCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     Session session = new Session(Engine.bundled(), input.request(context.clock()));
-    Predicate<Finding> findings =
+    Predicate<Finding> findingFilter =
         FindingFilter.of(session, rules, environment.map(Environment::named), preview);
     if (session.analysis().topology().isEmpty()) {
       return StandardErrorMessages.nothingFound(session, err).value();
@@ -113,39 +113,44 @@ final class FixCommand implements Callable<Integer> {
       return ExitCode.DEFECT.value();
     }
     ReportRequest request = ReportRequest.WHOLE.withColumns(context.columns());
+    // With --diff, standard output holds only the patch.
     PrintWriter messages = diff ? err : out;
     Fixer fixer =
         risks ? Fixer.ofRisks(session, environment.map(Environment::named)) : new Fixer(session);
-    Predicate<Finding> selected = risks ? RiskTasks::isRisk : findings;
-    boolean asks = !apply && !diff && context.interactive() && !input.isPiped();
+    Predicate<Finding> isSelected = risks ? RiskTasks::isRisk : findingFilter;
+    boolean isInteractive = !apply && !diff && context.interactive() && !input.isPiped();
     Fixer.Result result =
-        asks
-            ? FixPrompts.ask(fixer, selected, context, request)
+        isInteractive
+            ? FixPrompts.ask(fixer, isSelected, context, request)
             : fixer.fix(
-                selected.and(
-                    it -> fixer.applicability(it).map(needs -> allows(it, needs)).orElse(true)),
+                isSelected.and(
+                    it ->
+                        fixer
+                            .applicability(it)
+                            .map(applicability -> allows(it, applicability))
+                            .orElse(true)),
                 this::accepts);
     ChangedFiles changes = fixer.changes();
     if (diff) {
       print(changes.patch(), out, err);
     }
-    List<String> notes = apply || asks ? changes.write() : List.of();
-    for (Proposal proposal : asks ? List.<Proposal>of() : result.proposals()) {
+    List<String> notes = apply || isInteractive ? changes.write() : List.of();
+    for (Proposal proposal : isInteractive ? List.<Proposal>of() : result.proposals()) {
       messages.println(FixText.of(proposal.patch(), diff ? "" : proposal.diff(), request));
     }
     result
         .refusals()
         .forEach(it -> messages.print(FixText.refused(it.finding(), it.reason(), request)));
-    List<Finding> left = fixer.open().stream().filter(selected).toList();
-    List<Finding> held =
-        left.stream().filter(it -> withheld.containsKey(it.fingerprint())).toList();
-    held.forEach(
-        it ->
+    List<Finding> remainingFindings = fixer.open().stream().filter(isSelected).toList();
+    List<Finding> withheldFindings =
+        remainingFindings.stream().filter(it -> withheld.containsKey(it.fingerprint())).toList();
+    withheldFindings.forEach(
+        finding ->
             messages.print(
                 FixText.withheld(
-                    it,
+                    finding,
                     risks,
-                    withheld.getOrDefault(it.fingerprint(), it.remedy().applicability()),
+                    withheld.getOrDefault(finding.fingerprint(), finding.remedy().applicability()),
                     request)));
     notes.forEach(it -> messages.print(FixText.wrap("", it, request)));
     messages.print(
@@ -154,12 +159,12 @@ final class FixCommand implements Callable<Integer> {
             summary(
                 // One edit can bring up the next: only several replicas need a budget.
                 risks
-                    ? result.proposals().size() + left.size()
-                    : session.review().findings().stream().filter(selected).count(),
-                left.size(),
-                held.size(),
+                    ? result.proposals().size() + remainingFindings.size()
+                    : session.review().findings().stream().filter(isSelected).count(),
+                remainingFindings.size(),
+                withheldFindings.size(),
                 changes.paths().size(),
-                apply || asks),
+                apply || isInteractive),
             request));
     return ExitCode.OK.value();
   }
@@ -179,6 +184,9 @@ final class FixCommand implements Callable<Integer> {
     }
   }
 
+  /**
+   * Whether the options allow the edit. One that they do not allow is remembered for the summary.
+   */
   private boolean allows(Finding finding, Applicability applicability) {
     boolean allowed = allows(applicability);
     if (allowed) {
@@ -189,7 +197,10 @@ final class FixCommand implements Callable<Integer> {
     return allowed;
   }
 
-  /** To name a rule is to take its decision. A listing shows everything. */
+  /**
+   * Naming a rule with {@code --rule} counts as making its decision. Without {@code --apply} and
+   * {@code --diff}, all edits are only shown, so all are allowed.
+   */
   private boolean allows(Applicability applicability) {
     return (!apply && !diff)
         || switch (applicability) {
@@ -223,33 +234,38 @@ final class FixCommand implements Callable<Integer> {
     }
   }
 
-  private String summary(long found, int left, int held, int files, boolean written) {
-    if (found == 0) {
+  private String summary(
+      long totalCount, int remainingCount, int withheldCount, int fileCount, boolean isWritten) {
+    if (totalCount == 0) {
       return risks
           ? "No risk has an edit; 'godmode distributed --failures' shows the risks."
           : "No findings to fix.";
     }
     String noun = risks ? " risk" : " finding";
     String command = risks ? "'godmode fix --risks'" : "'godmode fix'";
-    String share = (found - left) + " of " + found + noun + (found == 1 ? "" : "s");
-    String where = " in " + files + (files == 1 ? " file." : " files.");
+    String fixedOfTotal =
+        (totalCount - remainingCount) + " of " + totalCount + noun + (totalCount == 1 ? "" : "s");
+    String inFiles = " in " + fileCount + (fileCount == 1 ? " file." : " files.");
     StringBuilder text = new StringBuilder();
-    if (files == 0) {
+    if (fileCount == 0) {
       text.append(
-          "Nothing was changed; " + found + noun + (found == 1 ? " remains." : "s remain."));
-    } else if (written) {
-      text.append("Fixed " + share + where);
+          "Nothing was changed; "
+              + totalCount
+              + noun
+              + (totalCount == 1 ? " remains." : "s remain."));
+    } else if (isWritten) {
+      text.append("Fixed " + fixedOfTotal + inFiles);
     } else if (diff) {
-      text.append("The patch fixes " + share + where);
+      text.append("The patch fixes " + fixedOfTotal + inFiles);
     } else {
-      text.append("These edits fix " + share + where)
+      text.append("These edits fix " + fixedOfTotal + inFiles)
           .append(" Nothing was written: add --apply for the safe ones, or --apply --unsafe.");
     }
-    if (held > 0) {
+    if (withheldCount > 0) {
       text.append(
-              held == 1
+              withheldCount == 1
                   ? " 1 more has an edit that needs"
-                  : " " + held + " more have edits that need")
+                  : " " + withheldCount + " more have edits that need")
           .append(
               unsafe
                   ? " a decision; " + command + " asks for it."

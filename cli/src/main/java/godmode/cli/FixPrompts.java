@@ -20,7 +20,7 @@ final class FixPrompts {
   private final Terminal terminal;
   private final Prompt prompt;
   private final ReportRequest request;
-  private boolean ended;
+  private boolean hasQuit;
 
   private FixPrompts(Terminal terminal, ReportRequest request) {
     this.terminal = terminal;
@@ -30,19 +30,20 @@ final class FixPrompts {
 
   /** Lets the fixer keep the edits that the person accepts. Nothing is written. */
   static Fixer.Result ask(
-      Fixer fixer, Predicate<Finding> wanted, Godmode.RunContext context, ReportRequest request)
+      Fixer fixer, Predicate<Finding> isSelected, Godmode.RunContext context, ReportRequest request)
       throws IOException {
-    if (fixer.open().stream().filter(wanted).noneMatch(fixer::hasEdit)) {
-      return fixer.fix(wanted, proposal -> false);
+    // Without any edit there is nothing to ask, so no terminal is opened.
+    if (fixer.open().stream().filter(isSelected).noneMatch(fixer::hasEdit)) {
+      return fixer.fix(isSelected, proposal -> false);
     }
     try (Terminal terminal = context.terminals().open()) {
       FixPrompts prompts = new FixPrompts(terminal, request);
       try {
-        return fixer.fix(wanted.and(it -> !prompts.ended), prompts::accepts);
-      } catch (TerminalAnswers.Interrupted stopped) {
+        return fixer.fix(isSelected.and(it -> !prompts.hasQuit), prompts::accepts);
+      } catch (TerminalAnswers.Interrupted e) {
         terminal.writer().println("godmode: interrupted; no edit was written");
         terminal.flush();
-        throw stopped;
+        throw e;
       }
     }
   }
@@ -52,10 +53,10 @@ final class FixPrompts {
       Session session, Godmode.RunContext context, ReportRequest request, PrintWriter out)
       throws IOException {
     Fixer fixer = new Fixer(session);
-    Predicate<Finding> shown = FindingFilter.of(session, List.of(), Optional.empty(), false);
-    if (fixer.open().stream().filter(shown).anyMatch(fixer::hasEdit)
-        && isWanted(context)
-        && !ask(fixer, shown, context, request).proposals().isEmpty()) {
+    Predicate<Finding> isShown = FindingFilter.of(session, List.of(), Optional.empty(), false);
+    if (fixer.open().stream().filter(isShown).anyMatch(fixer::hasEdit)
+        && confirmsShowingFixes(context)
+        && !ask(fixer, isShown, context, request).proposals().isEmpty()) {
       fixer.changes().write().forEach(it -> out.print(FixText.wrap("", it, request)));
       String changed = "Changed " + String.join(", ", fixer.changes().paths());
       out.print(
@@ -63,8 +64,8 @@ final class FixPrompts {
     }
   }
 
-  /** The edits would push the result of the session off the screen. */
-  private static boolean isWanted(Godmode.RunContext context) throws IOException {
+  /** Asks first, because the edits would push the result of the session off the screen. */
+  private static boolean confirmsShowingFixes(Godmode.RunContext context) throws IOException {
     try (Terminal terminal = context.terminals().open()) {
       terminal.writer().println();
       Prompt.Input input =
@@ -74,19 +75,20 @@ final class FixPrompts {
   }
 
   private boolean accepts(Proposal proposal) {
-    if (!ended) {
+    if (!hasQuit) {
       terminal.writer().println();
       terminal.writer().print(FixText.of(proposal.patch(), proposal.diff(), request));
       terminal.flush();
     }
-    while (!ended) {
+    while (!hasQuit) {
       Prompt.Input input = prompt.line("Apply this edit? [y/N/q] ", "");
       String answer = input.text().toLowerCase(Locale.ROOT);
-      ended =
+      hasQuit =
           input
               .command()
               .filter(it -> it == Prompt.Command.ENOUGH || it == Prompt.Command.LEAVE)
               .isPresent();
+      // An empty answer means no; any other text repeats the question.
       if (input.command().isEmpty() && answer.matches("y|yes|n|no|")) {
         return answer.startsWith("y");
       }

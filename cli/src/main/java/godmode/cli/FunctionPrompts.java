@@ -27,15 +27,18 @@ final class FunctionPrompts {
 
   /** The function with this number on the map, or with this name. */
   Optional<UserFunction> find(String text) {
-    List<UserFunction> all = editor.functions();
-    return IntStream.range(0, all.size())
+    List<UserFunction> functions = editor.functions();
+    return IntStream.range(0, functions.size())
         .filter(
-            i -> text.equals(Integer.toString(i + 1)) || text.equalsIgnoreCase(all.get(i).name()))
-        .mapToObj(all::get)
+            i ->
+                text.equals(Integer.toString(i + 1))
+                    || text.equalsIgnoreCase(functions.get(i).name()))
+        .mapToObj(functions::get)
         .findFirst();
   }
 
-  private UserFunction function(String typed, String question) throws CorrectionDialog.Canceled {
+  private UserFunction askForFunction(String typed, String question)
+      throws CorrectionDialog.Canceled {
     String text = typed.isEmpty() ? dialog.required(question) : typed;
     while (find(text).isEmpty()) {
       dialog.say("The map has no function '" + text + "'. Type its number. Enter cancels.");
@@ -44,7 +47,7 @@ final class FunctionPrompts {
     return find(text).orElseThrow();
   }
 
-  private String newName(String typed, String question) throws CorrectionDialog.Canceled {
+  private String askForNewName(String typed, String question) throws CorrectionDialog.Canceled {
     String name = typed.isEmpty() ? dialog.required(question) : typed;
     while (editor.problem(name).isPresent()) {
       dialog.say(editor.problem(name).orElseThrow() + " Enter cancels.");
@@ -54,20 +57,23 @@ final class FunctionPrompts {
   }
 
   /**
+   * Renames a function, and asks for the parts that are missing.
+   *
    * @param typed {@code 2 place an order}, {@code orders to place an order}, or less
    */
   void rename(String typed) throws CorrectionDialog.Canceled {
+    // After a number, "to" is optional; a name may have spaces, so it needs "to".
     String[] parts = typed.split(typed.matches("\\d+ .*") ? " (to )?" : " to ", 2);
-    UserFunction function = function(parts[0], "Rename which function?");
+    UserFunction function = askForFunction(parts[0], "Rename which function?");
     editor.rename(
         function,
-        newName(
+        askForNewName(
             parts.length > 1 ? parts[1].strip() : "",
             "What do users call '" + function.name() + "'?"));
   }
 
   void drop(String typed) throws CorrectionDialog.Canceled {
-    UserFunction function = function(typed, "Drop which function?");
+    UserFunction function = askForFunction(typed, "Drop which function?");
     if (editor.functions().size() == 1) {
       dialog.say("The last function cannot be dropped. Rename it, or add another one first.");
       throw new CorrectionDialog.Canceled();
@@ -76,27 +82,29 @@ final class FunctionPrompts {
   }
 
   void merge(UserFunction function, String typed) throws CorrectionDialog.Canceled {
-    UserFunction into = function(typed, "Merge '" + function.name() + "' into which function?");
-    if (into.name().equals(function.name())) {
+    UserFunction target =
+        askForFunction(typed, "Merge '" + function.name() + "' into which function?");
+    if (target.name().equals(function.name())) {
       throw new CorrectionDialog.Canceled();
     }
-    editor.merge(function, into);
+    editor.merge(function, target);
     if (!function.promise().equals(FunctionPromise.NONE)
-        && !function.promise().equals(into.promise())) {
+        && !function.promise().equals(target.promise())) {
       dialog.say(
           "The decisions about '"
               + function.name()
               + "' are removed; those about '"
-              + into.name()
+              + target.name()
               + "' apply.");
     }
   }
 
   void add(String typed) throws CorrectionDialog.Canceled {
-    String name = newName(typed, "What do users do? For example: place an order");
-    List<String> free = editor.uncovered();
-    if (!free.isEmpty()) {
-      dialog.say("In no function yet: " + SharedPhrases.some(free, ENTRY_POINTS_SHOWN));
+    String name = askForNewName(typed, "What do users do? For example: place an order");
+    List<String> uncoveredEntryPoints = editor.uncovered();
+    if (!uncoveredEntryPoints.isEmpty()) {
+      dialog.say(
+          "In no function yet: " + SharedPhrases.some(uncoveredEntryPoints, ENTRY_POINTS_SHOWN));
     }
     while (true) {
       List<String> texts =
@@ -107,24 +115,24 @@ final class FunctionPrompts {
                       .split(",", -1))
               .map(String::strip)
               .toList();
-      Optional<String> unknown =
+      Optional<String> unmatchedText =
           texts.stream().filter(it -> editor.matching(it).isEmpty()).findFirst();
-      if (unknown.isEmpty()) {
-        List<UserFunction> before = editor.functions();
+      if (unmatchedText.isEmpty()) {
+        List<UserFunction> earlierFunctions = editor.functions();
         editor.add(
             name, texts.stream().flatMap(it -> editor.matching(it).stream()).distinct().toList());
-        before.forEach(it -> sayEffect(name, it));
+        earlierFunctions.forEach(it -> sayEffect(name, it));
         return;
       }
-      List<String> several = editor.components(unknown.get());
+      List<String> ambiguousComponents = editor.components(unmatchedText.get());
       dialog.say(
-          (several.isEmpty()
+          (ambiguousComponents.isEmpty()
                   ? "No route, listener or service of this deployment matches '"
-                      + unknown.get()
+                      + unmatchedText.get()
                       + "'."
-                      + similar(unknown.get())
+                      + similar(unmatchedText.get())
                       + " If the files do not show the service, add it first with 'add service'."
-                  : TypedComponentNames.ambiguity(unknown.get(), several))
+                  : TypedComponentNames.ambiguity(unmatchedText.get(), ambiguousComponents))
               + " Enter cancels.");
     }
   }
@@ -142,20 +150,22 @@ final class FunctionPrompts {
   }
 
   /** Says what a new function took from an earlier one, or shares with it. */
-  private void sayEffect(String added, UserFunction earlier) {
-    List<SystemFunction> now = members(earlier.name());
+  private void sayEffect(String addedName, UserFunction earlier) {
+    List<SystemFunction> remainingMembers = members(earlier.name());
     List<SystemFunction> moved =
-        earlier.members().stream().filter(it -> !now.contains(it)).toList();
-    List<SystemFunction> shared = members(added).stream().filter(now::contains).toList();
+        earlier.members().stream().filter(it -> !remainingMembers.contains(it)).toList();
+    List<SystemFunction> shared =
+        members(addedName).stream().filter(remainingMembers::contains).toList();
     if (!moved.isEmpty()) {
-      dialog.say("Moved from '" + earlier.name() + "' to '" + added + "': " + names(moved) + ".");
+      dialog.say(
+          "Moved from '" + earlier.name() + "' to '" + addedName + "': " + names(moved) + ".");
     }
     if (!shared.isEmpty()) {
       dialog.say(
           "Both '"
               + earlier.name()
               + "' and '"
-              + added
+              + addedName
               + "' cover "
               + names(shared)
               + ". Use drop or merge if they are one function.");

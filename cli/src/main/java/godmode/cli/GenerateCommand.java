@@ -64,7 +64,7 @@ final class GenerateCommand implements Callable<Integer> {
       paramLabel = "PATTERN",
       arity = "0..*",
       description = "One or more patterns; see --list.")
-  private List<String> asked = new ArrayList<>();
+  private List<String> patternNames = new ArrayList<>();
 
   @Option(
       names = "--list",
@@ -122,14 +122,14 @@ final class GenerateCommand implements Callable<Integer> {
           "Take names and sizes of deployments from this design record, or from the one of this"
               + " repository (default: the one in --out). Without a pattern, list the patterns that"
               + " fit the design.")
-  private Optional<Path> design = Optional.empty();
+  private Optional<Path> designPath = Optional.empty();
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
       defaultValue = "",
       description = "Root of the project (default: the current directory).")
-  private Path out;
+  private Path projectRoot;
 
   @Option(names = "--force", description = "Overwrite existing files.")
   private boolean force;
@@ -139,61 +139,71 @@ final class GenerateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    PrintWriter printed = spec.commandLine().getOut();
+    PrintWriter out = spec.commandLine().getOut();
     if (list) {
-      printed.print(listed());
+      out.print(patternListing());
       return ExitCode.OK.value();
     }
-    Optional<Path> recorded = asked.isEmpty() ? recorded() : Optional.empty();
-    if (recorded.isPresent()) {
-      printed.print(PatternsFromDesignRecord.in(recorded.get()).listed());
+    Optional<Path> designRecord = patternNames.isEmpty() ? findDesignRecord() : Optional.empty();
+    if (designRecord.isPresent()) {
+      out.print(PatternsFromDesignRecord.in(designRecord.get()).listed());
       return ExitCode.OK.value();
     }
-    generate(printed);
+    generate(out);
     return ExitCode.OK.value();
   }
 
-  private String folder() {
+  private String javaPackage() {
     return packageName.orElse("com.example");
   }
 
-  private String listed() {
-    PatternSearch all = new PatternSearch(PatternRegistry.onClassPath());
-    return asked.isEmpty()
-        ? new PatternList(all.all()).brief()
+  private String patternListing() {
+    PatternSearch search = new PatternSearch(PatternRegistry.onClassPath());
+    return patternNames.isEmpty()
+        ? new PatternList(search.all()).brief()
             + "\nRun 'godmode generate --list lock' or '--list etcd' for descriptions.\n"
-        : new PatternList(all.about(asked)).full();
+        : new PatternList(search.about(patternNames)).full();
   }
 
-  private void generate(PrintWriter printed) throws IOException {
-    refuseWhatCannotBe();
-    GeneratedCodeFolder target = new GeneratedCodeFolder(out);
-    List<Pattern> patterns = new PatternSearch(PatternRegistry.onClassPath()).named(asked);
+  private void generate(PrintWriter out) throws IOException {
+    validateOptions();
+    GeneratedCodeFolder target = new GeneratedCodeFolder(projectRoot);
+    List<Pattern> patterns = new PatternSearch(PatternRegistry.onClassPath()).named(patternNames);
     List<CodeGenerator.SourceFile> files = new ArrayList<>();
     for (Pattern pattern : patterns) {
-      files.addAll(code(pattern).of(pattern, flavour(pattern)));
+      files.addAll(generatorFor(pattern).of(pattern, flavour(pattern)));
     }
-    files = namespace.isPresent() ? within(namespace.get(), files) : files;
+    files = namespace.isPresent() ? inNamespace(namespace.get(), files) : files;
     target.refuseWhatIsThere(files, force);
-    List<Pattern> code =
-        patterns.stream().filter(each -> each.flavours().contains(wanted())).toList();
-    if (target.isEmpty() && !code.isEmpty()) {
-      NewProjectBuildFile.of(code, wanted(), folder(), target.name()).ifPresent(files::add);
+    List<Pattern> codePatterns =
+        patterns.stream()
+            .filter(pattern -> pattern.flavours().contains(requestedFlavour()))
+            .toList();
+    // An empty folder also gets a build file, so that the tests can run.
+    if (target.isEmpty() && !codePatterns.isEmpty()) {
+      NewProjectBuildFile.of(codePatterns, requestedFlavour(), javaPackage(), target.name())
+          .ifPresent(files::add);
     }
     for (CodeGenerator.SourceFile file : files) {
       if (!dryRun) {
         target.write(file);
       }
-      printed.println((dryRun ? "would write " : "wrote ") + out.resolve(file.path()));
+      out.println((dryRun ? "would write " : "wrote ") + projectRoot.resolve(file.path()));
     }
-    printed.print(new StepsAfterGeneration(target, wanted(), patterns, files).text());
+    out.print(new StepsAfterGeneration(target, requestedFlavour(), patterns, files).text());
   }
 
-  private Optional<Path> recorded() throws IOException {
-    if (design.isEmpty() || !Files.isDirectory(design.get())) {
-      return design.isPresent() ? design : StandaloneDesignRecord.in(out.toAbsolutePath());
+  /**
+   * The design record that {@code --design} names directly or by its repository, else the one in
+   * {@code --out}.
+   */
+  private Optional<Path> findDesignRecord() throws IOException {
+    if (designPath.isEmpty() || !Files.isDirectory(designPath.get())) {
+      return designPath.isPresent()
+          ? designPath
+          : StandaloneDesignRecord.in(projectRoot.toAbsolutePath());
     }
-    Path repository = design.get();
+    Path repository = designPath.get();
     return Optional.of(
         StandaloneDesignRecord.in(repository)
             .orElseThrow(
@@ -206,35 +216,45 @@ final class GenerateCommand implements Callable<Integer> {
                             + "' to write one")));
   }
 
-  /** What a pattern is filled with: flags, then the design record, then what is usual. */
-  private CodeGenerator code(Pattern pattern) throws IOException {
+  /**
+   * The generator for a pattern. Its values come from the options, else from the design record,
+   * else from the defaults.
+   */
+  private CodeGenerator generatorFor(Pattern pattern) throws IOException {
     Optional<Path> record =
-        pattern.flavours().contains(Flavour.DEPLOYMENT) ? recorded() : Optional.empty();
-    Optional<Zones> places = zones.flatMap(Zones::read);
+        pattern.flavours().contains(Flavour.DEPLOYMENT) ? findDesignRecord() : Optional.empty();
+    Optional<Zones> parsedZones = zones.flatMap(Zones::read);
     return record.isPresent()
-        ? PatternsFromDesignRecord.in(record.get()).code(pattern, folder(), members, places)
+        ? PatternsFromDesignRecord.in(record.get())
+            .code(pattern, javaPackage(), members, parsedZones)
         : new CodeGenerator(
-            folder(), members.orElse(3), Optional.empty(), places.orElse(Zones.ANY), Set.of());
+            javaPackage(),
+            members.orElse(3),
+            Optional.empty(),
+            parsedZones.orElse(Zones.ANY),
+            Set.of());
   }
 
-  private void refuseWhatCannotBe() {
-    if (asked.isEmpty()) {
+  private void validateOptions() {
+    if (patternNames.isEmpty()) {
       throw new UserError("no pattern given; run 'godmode generate --list' to see all patterns");
     }
-    if (Files.exists(out) && !Files.isDirectory(out) && !out.toString().isEmpty()) {
-      throw new UserError("--out " + out + " is a file; use a directory");
+    if (Files.exists(projectRoot)
+        && !Files.isDirectory(projectRoot)
+        && !projectRoot.toString().isEmpty()) {
+      throw new UserError("--out " + projectRoot + " is a file; use a directory");
     }
-    String folder = folder();
+    String javaPackage = javaPackage();
     if (language != Language.JAVA && (spring || packageName.isPresent())) {
       throw new UserError(
-          (spring ? "--spring" : "--package " + folder)
+          (spring ? "--spring" : "--package " + javaPackage)
               + " works only for Java; remove it or --language "
               + language.flavour.word());
     }
-    if (!CodeGenerator.isPackage(folder)) {
+    if (!CodeGenerator.isPackage(javaPackage)) {
       throw new UserError(
           "--package "
-              + folder
+              + javaPackage
               + " is not a valid Java package; use a name such as com.example.orders");
     }
     if (members.filter(n -> !CodeGenerator.isMembership(n)).isPresent()) {
@@ -254,7 +274,7 @@ final class GenerateCommand implements Callable<Integer> {
     }
   }
 
-  private static List<CodeGenerator.SourceFile> within(
+  private static List<CodeGenerator.SourceFile> inNamespace(
       String name, List<CodeGenerator.SourceFile> files) {
     if (!KubernetesNamespace.isName(name)) {
       throw new UserError(
@@ -270,27 +290,27 @@ final class GenerateCommand implements Callable<Integer> {
     return new ArrayList<>(files.stream().map(new KubernetesNamespace(name)::of).toList());
   }
 
-  private Flavour wanted() {
+  private Flavour requestedFlavour() {
     return spring ? Flavour.SPRING : language.flavour;
   }
 
-  /** What this pattern is written in: as asked for, but files to deploy are in no language. */
+  /** The requested flavor, except for deployment files, which are the same for every language. */
   private Flavour flavour(Pattern pattern) {
-    Flavour wanted = wanted();
+    Flavour requested = requestedFlavour();
     if (pattern.flavours().contains(Flavour.DEPLOYMENT)) {
       return Flavour.DEPLOYMENT;
     }
-    if (!pattern.flavours().contains(wanted)) {
+    if (!pattern.flavours().contains(requested)) {
       throw new UserError(
           pattern.name()
               + " is not available in "
-              + wanted.word()
+              + requested.word()
               + "; use "
               + pattern.flavours().stream()
                   .map(GenerateCommand::option)
                   .collect(Collectors.joining(" or ")));
     }
-    return wanted;
+    return requested;
   }
 
   private static String option(Flavour flavour) {

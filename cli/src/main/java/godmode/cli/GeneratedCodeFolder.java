@@ -14,16 +14,20 @@ import java.util.stream.Stream;
 /**
  * The folder that receives generated files.
  *
- * @param root of the project; it need not be there
+ * @param root the root of the project, which need not exist
  */
 record GeneratedCodeFolder(Path root) {
-  /** What it is called. */
+
+  /** The folder's own name; empty for the root of the file system. */
   String name() {
     Path name = root.toAbsolutePath().normalize().getFileName();
     return name == null ? "" : name.toString();
   }
 
-  /** Whether there is no project yet: the folder is missing, or has nothing that one sees. */
+  /**
+   * Whether there is no project yet: the folder is missing, or has only hidden files such as {@code
+   * .git}.
+   */
   boolean isEmpty() throws IOException {
     Path folder = root.toAbsolutePath();
     if (!Files.exists(folder)) {
@@ -46,21 +50,23 @@ record GeneratedCodeFolder(Path root) {
 
   /** All or nothing: half a pattern does not compile. */
   void refuseWhatIsThere(List<CodeGenerator.SourceFile> files, boolean force) {
-    List<String> there =
+    List<String> existingPaths =
         files.stream()
             .map(CodeGenerator.SourceFile::path)
             .filter(path -> Files.exists(root.resolve(path), LinkOption.NOFOLLOW_LINKS))
             .toList();
-    if (!there.isEmpty() && !force) {
+    if (!existingPaths.isEmpty() && !force) {
       throw new UserError(
-          ValueFormat.count(there.size(), "file")
-              + (there.size() == 1 ? " already exists" : " already exist")
+          ValueFormat.count(existingPaths.size(), "file")
+              + (existingPaths.size() == 1 ? " already exists" : " already exist")
               + "; nothing was written, use --force to overwrite: "
-              + String.join(", ", there));
+              + String.join(", ", existingPaths));
     }
   }
 
-  /** What a person can put right is no defect of ours: permissions, a file in the way. */
+  /**
+   * Writes a file. A failure, such as a missing permission, is an error that the user can correct.
+   */
   void write(CodeGenerator.SourceFile file) {
     Path path = root.resolve(file.path());
     try {

@@ -55,20 +55,21 @@ public final class Godmode implements Callable<Integer> {
   public static void main(String[] args) {
     // Otherwise picocli opens every jar to look for Groovy.
     System.setProperty("picocli.disable.closures", "true");
+    // Only these commands always review a repository at once.
     if (args.length > 0 && List.of("distributed", "check", "failures").contains(args[0])) {
       Engine.preload();
     }
     PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-    int code;
+    int exitCode;
     try {
-      code = run(out, err, RunContext.ofProcess(), args);
-    } catch (OutOfMemoryError full) {
-      code = failed(full, err);
+      exitCode = run(out, err, RunContext.ofProcess(), args);
+    } catch (OutOfMemoryError e) {
+      exitCode = reportFailure(e, err);
     }
     out.flush();
     err.flush();
-    System.exit(code);
+    System.exit(exitCode);
   }
 
   /**
@@ -84,16 +85,17 @@ public final class Godmode implements Callable<Integer> {
       out.flush();
       return ExitCode.OK.value();
     }
-    CommandLine line =
-        commandLine(context, needed(args))
+    CommandLine commandLine =
+        commandLine(context, commandsToLoad(args))
             .setOut(out)
             .setErr(err)
-            .setParameterExceptionHandler(Godmode::misused)
-            .setExecutionExceptionHandler((failure, command, parsed) -> failed(failure, err));
-    int code = line.execute(args);
+            .setParameterExceptionHandler(Godmode::reportUsageError)
+            .setExecutionExceptionHandler(
+                (failure, command, parsed) -> reportFailure(failure, err));
+    int exitCode = commandLine.execute(args);
     out.flush();
     err.flush();
-    return code;
+    return exitCode;
   }
 
   /** Every command with its options. */
@@ -102,7 +104,7 @@ public final class Godmode implements Callable<Integer> {
   }
 
   /** The command that is named first, or all. Each takes time to load. */
-  private static List<Class<?>> needed(String... args) {
+  private static List<Class<?>> commandsToLoad(String... args) {
 
     return COMMANDS.stream()
         .filter(type -> args.length > 0 && name(type).equals(args[0]))
@@ -117,10 +119,11 @@ public final class Godmode implements Callable<Integer> {
   }
 
   private static CommandLine commandLine(RunContext context, List<Class<?>> commands) {
-    CommandLine line = new CommandLine(new Godmode(), new Commands(context));
-    commands.forEach(line::addSubcommand);
-    HelpLayout.apply(line);
-    return line.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
+    CommandLine commandLine = new CommandLine(new Godmode(), new Commands(context));
+    commands.forEach(commandLine::addSubcommand);
+    HelpLayout.apply(commandLine);
+    return commandLine
+        .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
         .setUsageHelpWidth(100)
         .setCaseInsensitiveEnumValuesAllowed(true);
   }
@@ -131,13 +134,13 @@ public final class Godmode implements Callable<Integer> {
     return ExitCode.USAGE.value();
   }
 
-  private static int misused(ParameterException misuse, String[] args) {
+  private static int reportUsageError(ParameterException misuse, String[] args) {
     PrintWriter err = misuse.getCommandLine().getErr();
     err.println("godmode: " + UsageErrors.of(misuse));
     return ExitCode.USAGE.value();
   }
 
-  private static int failed(Throwable failure, PrintWriter err) {
+  private static int reportFailure(Throwable failure, PrintWriter err) {
     if (failure instanceof OutOfMemoryError || failure.getCause() instanceof OutOfMemoryError) {
       err.println(
           "godmode: out of memory, no result; give it more, or skip folders with paths.ignore");
@@ -158,7 +161,7 @@ public final class Godmode implements Callable<Integer> {
     return ExitCode.DEFECT.value();
   }
 
-  /** Makes the commands, handing each what surrounds the process. */
+  /** Creates the commands, and passes the {@link RunContext} to each whose constructor takes it. */
   private record Commands(RunContext context) implements CommandLine.IFactory {
     @Override
     public <K> K create(Class<K> type) throws Exception {
@@ -189,15 +192,15 @@ public final class Godmode implements Callable<Integer> {
   }
 
   /**
-   * What surrounds the process; tests give their own.
+   * The environment of the process; tests supply their own.
    *
    * @param clock for the session log
    * @param interactive whether a person can be asked: a terminal, and no {@code CI=true}
-   * @param colours whether standard output is a terminal that wants colour
+   * @param colours whether standard output is a terminal that wants color
    * @param user who answers, for the design record
    * @param columns how wide the terminal is
-   * @param automated whether this is a CI job, in which files of people's are not touched
-   * @param terminals where a person is asked
+   * @param automated whether this is a CI job, which must not change files such as the baseline
+   * @param terminals opens the terminal on which a person is asked
    */
   public record RunContext(
       Clock clock,
@@ -210,7 +213,8 @@ public final class Godmode implements Callable<Integer> {
     /** Opens a terminal. */
     @FunctionalInterface
     public interface TerminalSource {
-      /** That of the process. */
+
+      /** Opens the terminal of the process. */
       TerminalSource PROCESS =
           () -> TerminalBuilder.builder().graphemeCluster(false).dumb(true).build();
 
@@ -240,16 +244,17 @@ public final class Godmode implements Callable<Integer> {
 
     /** The launcher tells what is a terminal: Java 17 cannot ask for each stream by itself. */
     static RunContext ofProcess() {
-      boolean input = Boolean.getBoolean("godmode.terminal.input");
-      boolean output = Boolean.getBoolean("godmode.terminal.output");
+      boolean isInputTerminal = Boolean.getBoolean("godmode.terminal.input");
+      boolean isOutputTerminal = Boolean.getBoolean("godmode.terminal.output");
       boolean automated = "true".equalsIgnoreCase(System.getenv("CI"));
-      boolean plain = System.getenv("NO_COLOR") != null || "dumb".equals(System.getenv("TERM"));
+      boolean isColorDisabled =
+          System.getenv("NO_COLOR") != null || "dumb".equals(System.getenv("TERM"));
       return new RunContext(
           Clock.systemUTC(),
-          input && output && !automated,
-          output && !plain,
+          isInputTerminal && isOutputTerminal && !automated,
+          isOutputTerminal && !isColorDisabled,
           System.getProperty("user.name", ""),
-          output
+          isOutputTerminal
               ? Integer.getInteger("godmode.terminal.columns", ReportRequest.COLUMNS)
               : ReportRequest.COLUMNS,
           automated);

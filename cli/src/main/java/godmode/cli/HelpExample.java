@@ -16,13 +16,14 @@ record HelpExample(String commandLine, String purpose) {
       return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .map(line -> line.split("\t", -1))
+          // The columns are the command, its arguments and the purpose.
           .filter(cells -> cells[0].equals(command.name()))
           .map(
               cells ->
                   new HelpExample((command.qualifiedName() + " " + cells[1]).strip(), cells[2]))
           .toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

@@ -9,8 +9,8 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Starts each help page with examples, and a long one with the options that most people need. */
 final class HelpLayout {
-  private static final String EXAMPLES = "examples";
-  private static final String COMMON = "commonOptions";
+  private static final String EXAMPLES_SECTION = "examples";
+  private static final String COMMON_OPTIONS_SECTION = "commonOptions";
 
   /** The other commands have so few options that their list serves. */
   private static final Map<String, List<String>> COMMON_OPTIONS =
@@ -30,11 +30,14 @@ final class HelpLayout {
     UsageMessageSpec usage = command.getCommandSpec().usageMessage();
     List<String> sections = new ArrayList<>(usage.sectionKeys());
     sections.addAll(
-        sections.indexOf(UsageMessageSpec.SECTION_KEY_DESCRIPTION) + 1, List.of(EXAMPLES, COMMON));
+        sections.indexOf(UsageMessageSpec.SECTION_KEY_DESCRIPTION) + 1,
+        List.of(EXAMPLES_SECTION, COMMON_OPTIONS_SECTION));
     usage.abbreviateSynopsis(true).sectionKeys(sections);
-    usage.sectionMap().put(EXAMPLES, HelpLayout::examples);
-    usage.sectionMap().put(COMMON, HelpLayout::commonOptions);
-    if (command.getCommand() instanceof DistributedCommand review && review.isShortcut()) {
+    usage.sectionMap().put(EXAMPLES_SECTION, HelpLayout::examples);
+    usage.sectionMap().put(COMMON_OPTIONS_SECTION, HelpLayout::commonOptions);
+    // A short form such as "check" refers to the long command instead of repeating its options.
+    if (command.getCommand() instanceof DistributedCommand distributed
+        && distributed.isShortcut()) {
       usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_PARAMETER_LIST, help -> "");
       usage
           .sectionMap()
