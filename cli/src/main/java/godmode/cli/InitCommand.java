@@ -37,8 +37,11 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 final class InitCommand implements Callable<Integer> {
-  /** Where what is said about a file begins. */
-  private static final int COLUMN = 12;
+
+  /**
+   * The column at which a file's path and description begin, after a status such as "would write".
+   */
+  private static final int DESCRIPTION_COLUMN = 12;
 
   private final Godmode.RunContext context;
 
@@ -60,7 +63,7 @@ final class InitCommand implements Callable<Integer> {
   @Option(
       names = "--agent",
       description = "Only write a skill file that tells coding agents how to use godmode.")
-  private boolean agent;
+  private boolean onlyAgentSkill;
 
   @Option(names = "--dry-run", description = "Write nothing; list what would be written.")
   private boolean dryRun;
@@ -71,19 +74,20 @@ final class InitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    // Files that are written in CI would never be committed.
     if (context.automated() && !dryRun) {
       throw new UserError(
           "init does not write files with CI=true; run it outside CI and commit the result, or add"
               + " --dry-run");
     }
-    if (agent) {
+    if (onlyAgentSkill) {
       PrintWriter out = spec.commandLine().getOut();
       AgentSkillFile skill = new AgentSkillFile(path.orElse(Path.of("")));
-      boolean written = !dryRun && skill.write();
+      boolean wasWritten = !dryRun && skill.write();
       out.println(
-          (written ? "wrote " : dryRun ? "would write " : "kept ")
+          (wasWritten ? "wrote " : dryRun ? "would write " : "kept ")
               + skill.path()
-              + (written || dryRun ? "" : ", which already exists"));
+              + (wasWritten || dryRun ? "" : ", which already exists"));
       return ExitCode.OK.value();
     }
     Optional<PinnedRelease> release =
@@ -98,7 +102,7 @@ final class InitCommand implements Callable<Integer> {
     if (!dryRun) {
       setup.write();
     }
-    out.println(found(session));
+    out.println(detectionSummary(session));
     out.println();
     setup.steps().forEach(step -> print(step, out));
     out.println();
@@ -114,7 +118,7 @@ final class InitCommand implements Callable<Integer> {
     return ExitCode.OK.value();
   }
 
-  private static String found(Session session) {
+  private static String detectionSummary(Session session) {
     String environments =
         session.review().designs().stream()
             .map(Design::environment)
@@ -137,12 +141,13 @@ final class InitCommand implements Callable<Integer> {
           case KEPT -> "kept";
           case MANUAL -> "to do";
         };
-    String what =
+    String description =
         step.status() == RepositoryInitializer.Status.KEPT ? "already exists" : step.what();
-    out.print(WrappedMessage.beside(status, COLUMN, step.path(), context.columns()));
+    out.print(WrappedMessage.beside(status, DESCRIPTION_COLUMN, step.path(), context.columns()));
     String colon = step.lines().isEmpty() ? "" : ":";
-    out.print(WrappedMessage.beside("", COLUMN, what + colon, context.columns()));
-    String indent = " ".repeat(COLUMN + 2);
+    out.print(
+        WrappedMessage.beside("", DESCRIPTION_COLUMN, description + colon, context.columns()));
+    String indent = " ".repeat(DESCRIPTION_COLUMN + 2);
     step.lines().forEach(line -> out.println(indent + UntrustedTextEscaper.line(line)));
   }
 }

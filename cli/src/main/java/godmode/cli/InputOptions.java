@@ -26,7 +26,7 @@ final class InputOptions {
       names = "--values",
       paramLabel = "FILE",
       description = "Render Helm charts with this values file. Repeatable; later files win.")
-  private List<Path> values = new ArrayList<>();
+  private List<Path> valuesFiles = new ArrayList<>();
 
   /** A request for this input. It reads standard input, so call it once. */
   SessionRequest request(Clock clock) throws IOException {
@@ -35,7 +35,7 @@ final class InputOptions {
             isPiped()
                 ? Optional.of(SnapshotFactory.readStandardInput(System.in))
                 : Optional.empty(),
-            values);
+            valuesFiles);
   }
 
   boolean isPiped() {
@@ -44,26 +44,28 @@ final class InputOptions {
 
   /** Whether the review sees the repository as it is, so that a finding that is absent is gone. */
   boolean isWholeRepository() {
-    return values.isEmpty() && SnapshotFactory.isWholeDirectories(paths);
+    return valuesFiles.isEmpty() && SnapshotFactory.isWholeDirectories(paths);
   }
 
   /**
    * The parts to run. A design describes a whole repository, so files and piped text are validated.
    *
-   * @param writing whether a design would be written
+   * @param wouldWrite whether a design would be written
    * @throws UserError if a design of such input is asked for
    */
-  List<ReviewSection> parts(List<ReviewSection> asked, boolean writing) throws IOException {
+  List<ReviewSection> parts(List<ReviewSection> requestedSections, boolean wouldWrite)
+      throws IOException {
     SnapshotFactory.roots(paths); // a missing path is the first thing to report
     if (SnapshotFactory.isWholeDirectories(paths)) {
-      return asked;
+      return requestedSections;
     }
-    Optional<ReviewSection> designed = asked.stream().filter(ReviewSection::isDesigned).findFirst();
-    if (writing && designed.isPresent()) {
+    Optional<ReviewSection> designSection =
+        requestedSections.stream().filter(ReviewSection::isDesigned).findFirst();
+    if (wouldWrite && designSection.isPresent()) {
       throw new UserError(
-          designed.get().flag()
+          designSection.get().flag()
               + " writes a design and needs a directory; use --validate or --failures, or add --dry-run");
     }
-    return asked.isEmpty() ? List.of(ReviewSection.VALIDATE) : asked;
+    return requestedSections.isEmpty() ? List.of(ReviewSection.VALIDATE) : requestedSections;
   }
 }

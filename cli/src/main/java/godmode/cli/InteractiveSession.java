@@ -16,8 +16,8 @@ import java.util.List;
 /** Runs the interview at a terminal: resumes an interrupted one, and saves after each answer. */
 final class InteractiveSession {
   private final Session session;
-  private final List<ReviewSection> parts;
-  private final AnswerOptions answers;
+  private final List<ReviewSection> sections;
+  private final AnswerOptions answerOptions;
   private final Godmode.RunContext context;
   private final ReportRequest request;
 
@@ -28,35 +28,36 @@ final class InteractiveSession {
       Godmode.RunContext context,
       ReportRequest request) {
     this.session = session;
-    this.parts = parts;
-    this.answers = answers;
+    this.sections = parts;
+    this.answerOptions = answers;
     this.context = context;
     this.request = request;
   }
 
   /**
-   * Asks until nothing is open or the person ends it.
+   * Asks until nothing is open or the person ends the interview.
    *
-   * @param dry whether nothing is written, kept answers included
+   * @param isDryRun whether to write nothing, not even the draft that saves the answers so far
    */
-  void hold(boolean dry, PrintWriter out, PrintWriter err) throws IOException {
-    if (dry) {
-      ask(new Interview(session, parts, answers.roundsMax()), () -> {}, true);
+  void hold(boolean isDryRun, PrintWriter out, PrintWriter err) throws IOException {
+    if (isDryRun) {
+      ask(new Interview(session, sections, answerOptions.roundsMax()), () -> {}, true);
       return;
     }
     try (SessionDraft draft =
         SessionDraft.open(session, context.user(), context.clock().instant())) {
-      if (answers.isRestarted()) {
+      if (answerOptions.isRestarted()) {
         draft.forget();
       }
-      Interview interview = new Interview(session, parts, answers.roundsMax(), draft::keep);
-      int resumed = interview.resume(draft);
-      if (resumed > 0) {
+      Interview interview =
+          new Interview(session, sections, answerOptions.roundsMax(), draft::keep);
+      int resumedCount = interview.resume(draft);
+      if (resumedCount > 0) {
         out.print(
             QuestionText.remark(
                 "Resuming with "
-                    + resumed
-                    + (resumed == 1 ? " saved answer" : " saved answers")
+                    + resumedCount
+                    + (resumedCount == 1 ? " saved answer" : " saved answers")
                     + " from "
                     + draft.path()
                     + "; --restart discards them.",
@@ -66,16 +67,17 @@ final class InteractiveSession {
       try {
         ask(interview, draft::keep, !interview.isPastMap());
       } catch (TerminalAnswers.Interrupted stopped) {
-        boolean kept = !session.answers().answeredPaths().isEmpty();
-        String how =
-            kept
+        boolean hasAnswers = !session.answers().answeredPaths().isEmpty();
+        String message =
+            hasAnswers
                 ? "godmode: interrupted; the design record is unchanged. Your answers are saved in "
                     + draft.path()
                     + "; run the same command to resume, or add --restart to discard them"
                 : "godmode: interrupted; nothing was written";
-        err.print(WrappedMessage.paragraph(how, request.columns()));
+        err.print(WrappedMessage.paragraph(message, request.columns()));
         throw stopped;
       }
+      // Otherwise the answers cannot go into the design record yet, so the draft must keep them.
       if (!interview.isGateClosed() && interview.impossible().isEmpty()) {
         draft.forget();
       }
@@ -85,21 +87,24 @@ final class InteractiveSession {
   /**
    * @param withMap whether the map comes first; a resumed session may have been past it
    */
-  private void ask(Interview interview, Runnable kept, boolean withMap) throws IOException {
-    try (TerminalAnswers people =
-        TerminalAnswers.on(context.terminals().open(), answers.isPlain(), request)) {
+  private void ask(Interview interview, Runnable onAnswer, boolean withMap) throws IOException {
+    try (TerminalAnswers terminalAnswers =
+        TerminalAnswers.on(context.terminals().open(), answerOptions.isPlain(), request)) {
+      // A planned system has no detected map that could be corrected.
       if (PlannedStoreSettings.of(session.review()).isEmpty()) {
-        people.offer(new TopologyCorrectionEditor(session, kept));
+        terminalAnswers.offer(new TopologyCorrectionEditor(session, onAnswer));
       }
       if (withMap) {
-        interview.confirmMap(people, answers.isRestarted());
+        interview.confirmMap(terminalAnswers, answerOptions.isRestarted());
       }
-      interview.run(people);
-      if ((parts.isEmpty() || parts.contains(ReviewSection.CAP)) && !interview.isGateClosed()) {
-        people.confirmFixes();
+      interview.run(terminalAnswers);
+      // The CAP analysis lists the fixes, and is written only once CAP is decided.
+      if ((sections.isEmpty() || sections.contains(ReviewSection.CAP))
+          && !interview.isGateClosed()) {
+        terminalAnswers.confirmFixes();
       }
-      if (parts.isEmpty()) {
-        people.aspects(session.review());
+      if (sections.isEmpty()) {
+        terminalAnswers.aspects(session.review());
       }
     }
   }

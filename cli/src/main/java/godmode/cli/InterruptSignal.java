@@ -6,14 +6,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Turns Ctrl-C into a flag, so that a computation can end early and print partial results. The
- * process then ends with what the signal gives, 130.
+ * process then ends with exit code 130, as usual for that signal.
  */
 final class InterruptSignal implements AutoCloseable {
-  private static final long SECONDS_MAX = 10;
+  private static final long PRINT_TIMEOUT_SECONDS = 10;
 
-  private final AtomicBoolean heard = new AtomicBoolean();
+  private final AtomicBoolean interrupted = new AtomicBoolean();
   private final CountDownLatch printed = new CountDownLatch(1);
-  private final Thread hook = new Thread(this::hear, "interrupt");
+  private final Thread hook = new Thread(this::onInterrupt, "interrupt");
 
   /** Listens from now on. */
   static InterruptSignal listening() {
@@ -22,31 +22,32 @@ final class InterruptSignal implements AutoCloseable {
     return interrupt;
   }
 
-  private void hear() {
-    heard.set(true);
+  /** Runs as a shutdown hook, and keeps the JVM alive until the results are printed. */
+  private void onInterrupt() {
+    interrupted.set(true);
     try {
-      if (!printed.await(SECONDS_MAX, TimeUnit.SECONDS)) {
-        heard.set(true);
+      if (!printed.await(PRINT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+        interrupted.set(true);
       }
-    } catch (InterruptedException again) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
   /** Whether somebody wants it to end. */
   boolean isHeard() {
-    return heard.get();
+    return interrupted.get();
   }
 
   /** Lets the process end; everything is printed. */
   @Override
   public void close() {
     printed.countDown();
-    if (!heard.get()) {
+    if (!interrupted.get()) {
       try {
         Runtime.getRuntime().removeShutdownHook(hook);
-      } catch (IllegalStateException ending) {
-        heard.set(true);
+      } catch (IllegalStateException alreadyShuttingDown) {
+        interrupted.set(true);
       }
     }
   }

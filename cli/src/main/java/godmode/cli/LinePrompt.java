@@ -19,34 +19,43 @@ import org.jline.terminal.Terminal;
 final class LinePrompt implements Prompt {
   private final Terminal terminal;
   private final LineReader reader;
-  private final boolean edits;
-  private String proposed = "";
+  private final boolean isEditable;
 
-  /** Where nothing is redrawn, a proposal is taken with Enter, or typed anew. */
+  /** The proposed answer that the current line was filled with; empty if there is none. */
+  private String proposal = "";
+
+  /**
+   * Returns a prompt that redraws nothing. The person accepts a proposal with Enter, or types
+   * another answer.
+   */
   static LinePrompt plain(Terminal terminal) {
     return new LinePrompt(terminal, false);
   }
 
-  /** Where a line can be edited it holds what is proposed, and makes room for what was taken. */
+  /**
+   * Returns a prompt that fills the line with the proposal for editing, and erases the line once it
+   * is entered.
+   */
   static LinePrompt editing(Terminal terminal) {
     return new LinePrompt(terminal, true);
   }
 
-  private LinePrompt(Terminal terminal, boolean edits) {
+  private LinePrompt(Terminal terminal, boolean isEditable) {
     this.terminal = terminal;
-    this.edits = edits;
+    this.isEditable = isEditable;
     this.reader =
         LineReaderBuilder.builder()
             .terminal(terminal)
+            // Without this, "!" in an answer would be expanded from the history, as in a shell.
             .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
             .option(LineReader.Option.BRACKETED_PASTE, false)
-            .option(LineReader.Option.ERASE_LINE_ON_FINISH, edits)
+            .option(LineReader.Option.ERASE_LINE_ON_FINISH, isEditable)
             .build();
-    if (edits) {
+    if (isEditable) {
       KeyMap<Binding> keys = Objects.requireNonNull(reader.getKeyMaps().get(LineReader.MAIN));
-      keys.bind((Widget) () -> commanded("?"), "?");
-      keys.bind((Widget) () -> commanded("<"), "<");
-      keys.bind((Widget) this::left, KeyMap.ctrl('D'));
+      keys.bind((Widget) () -> typeCommandKey("?"), "?");
+      keys.bind((Widget) () -> typeCommandKey("<"), "<");
+      keys.bind((Widget) this::onCtrlD, KeyMap.ctrl('D'));
     }
   }
 
@@ -65,22 +74,23 @@ final class LinePrompt implements Prompt {
 
   @Override
   public Input line(String prompt, String buffer) {
-    proposed = edits ? buffer : "";
+    proposal = isEditable ? buffer : "";
     return read(prompt, buffer);
   }
 
   /** Goes on with a line of which a person has typed the beginning. */
-  Input typing(String prompt, String begun) {
-    proposed = "";
-    return read(prompt, begun);
+  Input typing(String prompt, String typedSoFar) {
+    proposal = "";
+    return read(prompt, typedSoFar);
   }
 
   private Input read(String prompt, String buffer) {
     try {
-      String text = reader.readLine(prompt, null, (Character) null, edits ? buffer : null).strip();
+      String text =
+          reader.readLine(prompt, null, (Character) null, isEditable ? buffer : null).strip();
       return command(text).map(Input::command).orElse(Input.text(text));
     } catch (EndOfFileException end) {
-      terminal.writer().print(edits ? "" : System.lineSeparator());
+      terminal.writer().print(isEditable ? "" : System.lineSeparator());
       terminal.flush();
       return Input.command(Command.LEAVE);
     } catch (UserInterruptException stop) {
@@ -91,13 +101,16 @@ final class LinePrompt implements Prompt {
   /** Whether the line holds what is proposed and nobody has touched it. */
   private boolean isUntouched() {
     Buffer line = reader.getBuffer();
-    return !proposed.isEmpty()
+    return !proposal.isEmpty()
         && line.cursor() == line.length()
-        && line.toString().equals(proposed);
+        && line.toString().equals(proposal);
   }
 
-  /** A command takes the place of a proposal; elsewhere it is a character like others. */
-  private boolean commanded(String key) {
+  /**
+   * Handles {@code ?} and {@code <}, which replace an untouched proposal and are ordinary
+   * characters elsewhere. Like every JLine widget, it returns true for success.
+   */
+  private boolean typeCommandKey(String key) {
     if (isUntouched()) {
       reader.getBuffer().clear();
     }
@@ -105,7 +118,8 @@ final class LinePrompt implements Prompt {
     return true;
   }
 
-  private boolean left() {
+  /** Ends the input if the proposal is untouched, and otherwise deletes a character. */
+  private boolean onCtrlD() {
     if (isUntouched()) {
       throw new EndOfFileException();
     }

@@ -36,29 +36,33 @@ public final class ManPage {
   private static String page(CommandSpec spec) {
     StringBuilder out = new StringBuilder();
     String name = spec.qualifiedName("-");
-    List<String> about = lines(spec.usageMessage().description());
+    List<String> description = nonEmptyLines(spec.usageMessage().description());
+    // In roff, .TH is the title, .SH a section, .SS a subsection and .TP an item with a term.
     out.append(".TH " + name.toUpperCase(Locale.ROOT) + " 1\n");
-    out.append(".SH NAME\n" + plain(name) + " \\- " + plain(phrase(about.get(0))) + "\n");
+    out.append(".SH NAME\n" + escaped(name) + " \\- " + escaped(phrase(description.get(0))) + "\n");
     String synopsis = spec.commandLine().getHelp().synopsis(0).strip().replaceAll("\\s+", " ");
-    out.append(".SH SYNOPSIS\n" + plain(synopsis) + "\n");
-    if (about.size() > 1) {
+    out.append(".SH SYNOPSIS\n" + escaped(synopsis) + "\n");
+    if (description.size() > 1) {
       out.append(".SH DESCRIPTION\n");
-      about.subList(1, about.size()).forEach(line -> out.append(plain(line) + "\n"));
+      description.subList(1, description.size()).forEach(line -> out.append(escaped(line) + "\n"));
     }
     out.append(".SH EXAMPLES\n");
-    HelpExample.of(spec).forEach(it -> item(out, it.commandLine(), List.of(it.purpose())));
-    arguments(spec, out);
+    HelpExample.of(spec).forEach(it -> appendItem(out, it.commandLine(), List.of(it.purpose())));
+    appendArguments(spec, out);
     if (!spec.subcommands().isEmpty()) {
       out.append(".SH COMMANDS\n");
       spec.subcommands()
           .forEach(
               (word, command) ->
-                  item(out, word, lines(command.getCommandSpec().usageMessage().description())));
+                  appendItem(
+                      out,
+                      word,
+                      nonEmptyLines(command.getCommandSpec().usageMessage().description())));
     }
     Map<String, String> codes = spec.usageMessage().exitCodeList();
     if (!codes.isEmpty()) {
       out.append(".SH EXIT STATUS\n");
-      codes.forEach((code, meaning) -> item(out, code, List.of(meaning)));
+      codes.forEach((code, meaning) -> appendItem(out, code, List.of(meaning)));
     }
     return out.toString();
   }
@@ -69,44 +73,45 @@ public final class ManPage {
         + sentence.substring(1).replaceFirst("\\.$", "");
   }
 
-  private static void arguments(CommandSpec spec, StringBuilder out) {
-    List<OptionSpec> grouped = new ArrayList<>();
-    spec.argGroups().forEach(group -> grouped.addAll(group.allOptionsNested()));
+  private static void appendArguments(CommandSpec spec, StringBuilder out) {
+    List<OptionSpec> groupedOptions = new ArrayList<>();
+    spec.argGroups().forEach(group -> groupedOptions.addAll(group.allOptionsNested()));
     if (!spec.positionalParameters().isEmpty()) {
       out.append(".SH ARGUMENTS\n");
       for (PositionalParamSpec parameter : spec.positionalParameters()) {
-        item(out, parameter.paramLabel(), described(parameter));
+        appendItem(out, parameter.paramLabel(), descriptionLines(parameter));
       }
     }
     out.append(".SH OPTIONS\n");
     for (ArgGroupSpec group : spec.argGroups()) {
-      out.append(".SS " + plain(String.format(group.heading()).strip().replace(":", "")) + "\n");
-      group.allOptionsNested().forEach(option -> option(out, option));
+      // A heading of picocli is a format string, which contains %n.
+      out.append(".SS " + escaped(String.format(group.heading()).strip().replace(":", "")) + "\n");
+      group.allOptionsNested().forEach(option -> appendOption(out, option));
     }
-    if (!grouped.isEmpty()) {
+    if (!groupedOptions.isEmpty()) {
       out.append(".SS Others\n");
     }
     spec.options().stream()
-        .filter(option -> !grouped.contains(option) && !option.hidden())
-        .forEach(option -> option(out, option));
+        .filter(option -> !groupedOptions.contains(option) && !option.hidden())
+        .forEach(option -> appendOption(out, option));
   }
 
-  private static void option(StringBuilder out, OptionSpec option) {
+  private static void appendOption(StringBuilder out, OptionSpec option) {
     String value = option.arity().max() > 0 ? " " + option.paramLabel() : "";
-    item(out, String.join(", ", option.names()) + value, described(option));
+    appendItem(out, String.join(", ", option.names()) + value, descriptionLines(option));
   }
 
-  /** With what stands for values, such as defaults, filled in. */
-  private static List<String> described(ArgSpec argument) {
+  /** Returns the description of an argument, with its default value filled in. */
+  private static List<String> descriptionLines(ArgSpec argument) {
     List<String> lines = new ArrayList<>();
     for (String line : argument.description()) {
-      String fallback = String.valueOf(argument.defaultValue());
-      lines.add(line.replace("${DEFAULT-VALUE}", fallback));
+      String defaultValue = String.valueOf(argument.defaultValue());
+      lines.add(line.replace("${DEFAULT-VALUE}", defaultValue));
     }
     return lines;
   }
 
-  private static List<String> lines(String[] description) {
+  private static List<String> nonEmptyLines(String[] description) {
     List<String> lines = new ArrayList<>();
     for (String line : description) {
       if (!line.isEmpty()) {
@@ -116,13 +121,15 @@ public final class ManPage {
     return lines;
   }
 
-  private static void item(StringBuilder out, String term, List<String> lines) {
-    out.append(".TP\n.B " + plain(term) + "\n");
-    lines.forEach(line -> out.append(plain(line) + "\n"));
+  private static void appendItem(StringBuilder out, String term, List<String> lines) {
+    out.append(".TP\n.B " + escaped(term) + "\n");
+    lines.forEach(line -> out.append(escaped(line) + "\n"));
   }
 
-  /** Text that the formatter takes as it is. */
-  private static String plain(String text) {
+  /**
+   * Escapes text for roff, which reads a line that starts with a dot or an apostrophe as a request.
+   */
+  private static String escaped(String text) {
     String line = text.replace("\\", "\\e").replace("-", "\\-").strip();
     return line.startsWith(".") || line.startsWith("'") ? "\\&" + line : line;
   }

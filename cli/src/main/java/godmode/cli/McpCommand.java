@@ -36,6 +36,7 @@ final class McpCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Workspace workspace = root.workspace();
     Operations operations = Operations.in(workspace, context.clock(), context.user());
+    // The protocol's messages go straight to the file descriptor, not through System.out.
     try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
       McpService.run(
           operations, workspace, System.in, out, Godmode.Version.number().orElse("unreleased"));

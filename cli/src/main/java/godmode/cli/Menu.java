@@ -13,15 +13,22 @@ import org.jline.utils.InfoCmp.Capability;
  * takes an item, so that no key answers two questions.
  */
 final class Menu {
-  private static final int LINES_KEPT = 3;
-  private static final int ROWS_USUAL = 24;
+
+  /**
+   * The lines of the screen that are left to the question, and also the least that the list gets.
+   */
+  private static final int RESERVED_LINES = 3;
+
+  private static final int DEFAULT_ROWS = 24;
 
   private final Terminal terminal;
   private final List<String> items;
 
-  private int at;
-  private int drawn;
-  private int typed;
+  private int selectedIndex;
+  private int drawnLineCount;
+
+  /** The item number that the latest digits form; 0 after any other key. */
+  private int typedNumber;
 
   /** What a key does. */
   private enum Key {
@@ -51,11 +58,11 @@ final class Menu {
     record Command(Prompt.Command command) implements Choice {}
   }
 
-  private Menu(Terminal terminal, List<String> items, int at) {
+  private Menu(Terminal terminal, List<String> items, int selectedIndex) {
     this.terminal = terminal;
     this.items = items;
 
-    this.at = at;
+    this.selectedIndex = selectedIndex;
   }
 
   /** Whether a terminal can redraw lines in place. */
@@ -72,15 +79,16 @@ final class Menu {
    * @param first which one the cursor is on, from 0
    */
   static Choice choose(Terminal terminal, List<String> items, int first) {
-    Attributes before = terminal.enterRawMode();
+    Attributes originalAttributes = terminal.enterRawMode();
     try {
       Attributes raw = new Attributes(terminal.getAttributes());
+      // Ctrl-C must arrive as a key, and a carriage return must not become a line feed.
       raw.setLocalFlag(Attributes.LocalFlag.ISIG, false);
       raw.setInputFlag(Attributes.InputFlag.ICRNL, false);
       terminal.setAttributes(raw);
       return new Menu(terminal, items, first).run();
     } finally {
-      terminal.setAttributes(before);
+      terminal.setAttributes(originalAttributes);
     }
   }
 
@@ -90,20 +98,21 @@ final class Menu {
     while (true) {
       draw();
       Key key = reader.readBinding(keys);
-      typed = key == Key.NUMBER ? typed : 0;
+      typedNumber = key == Key.NUMBER ? typedNumber : 0;
+      // The reader returns null at the end of the input.
       if (key == null) {
         erase();
         return new Choice.Command(Prompt.Command.LEAVE);
       }
       switch (key) {
-        case UP -> at = (at + items.size() - 1) % items.size();
-        case DOWN -> at = (at + 1) % items.size();
-        case FIRST -> at = 0;
-        case LAST -> at = items.size() - 1;
+        case UP -> selectedIndex = (selectedIndex + items.size() - 1) % items.size();
+        case DOWN -> selectedIndex = (selectedIndex + 1) % items.size();
+        case FIRST -> selectedIndex = 0;
+        case LAST -> selectedIndex = items.size() - 1;
         case ENTER -> {
           swallowLineFeed(reader);
           erase();
-          return new Choice.Item(at);
+          return new Choice.Item(selectedIndex);
         }
         case EXPLAIN -> {
           return command(Prompt.Command.EXPLAIN);
@@ -122,7 +131,7 @@ final class Menu {
           throw new TerminalAnswers.Interrupted();
         }
 
-        case NUMBER -> number(Integer.parseInt(String.valueOf(reader.getLastBinding())));
+        case NUMBER -> selectByDigit(Integer.parseInt(String.valueOf(reader.getLastBinding())));
         case TYPE -> {
           erase();
           return new Choice.Typed(String.valueOf(reader.getLastBinding()));
@@ -139,13 +148,14 @@ final class Menu {
   }
 
   /** Goes to the item of that number; further digits belong to the same number. */
-  private void number(int digit) {
-    int longer = typed * 10 + digit;
-    typed = longer <= items.size() ? longer : digit;
-    if (typed > 0 && typed <= items.size()) {
-      at = typed - 1;
-    } else if (typed == 0) {
-      at = items.size() - 1;
+  private void selectByDigit(int digit) {
+    int extendedNumber = typedNumber * 10 + digit;
+    typedNumber = extendedNumber <= items.size() ? extendedNumber : digit;
+    if (typedNumber > 0 && typedNumber <= items.size()) {
+      selectedIndex = typedNumber - 1;
+    } else if (typedNumber == 0) {
+      // 0 selects the last item.
+      selectedIndex = items.size() - 1;
     }
   }
 
@@ -156,6 +166,7 @@ final class Menu {
 
   private KeyMap<Key> keys() {
     KeyMap<Key> keys = new KeyMap<>();
+    // Terminals send one of two escape sequences for these keys, depending on their mode.
     bind(keys, Key.UP, Capability.key_up, "\033[A", "\033OA");
     bind(keys, Key.DOWN, Capability.key_down, "\033[B", "\033OB", "\t");
     bind(keys, Key.FIRST, Capability.key_home, "\033[H", "\033OH");
@@ -175,44 +186,46 @@ final class Menu {
         keys.bind(Key.TYPE, String.valueOf(c));
       }
     }
+    // Waits this many milliseconds for the rest of an escape sequence.
     keys.setAmbiguousTimeout(50);
     return keys;
   }
 
   private void bind(KeyMap<Key> keys, Key key, Capability capability, String... sequences) {
-    String known = KeyMap.key(terminal, capability);
-    if (known != null) {
-      keys.bind(key, known);
+    String terminalSequence = KeyMap.key(terminal, capability);
+    if (terminalSequence != null) {
+      keys.bind(key, terminalSequence);
     }
     keys.bind(key, sequences);
   }
 
   private void draw() {
     erase();
-    int rows = terminal.getSize().getRows() > 0 ? terminal.getSize().getRows() : ROWS_USUAL;
-    List<String> lines = visible(Math.max(LINES_KEPT, rows - LINES_KEPT - 2));
+    int rows = terminal.getSize().getRows() > 0 ? terminal.getSize().getRows() : DEFAULT_ROWS;
+    // Two more lines are needed for "more above" and "more below".
+    List<String> lines = visibleLines(Math.max(RESERVED_LINES, rows - RESERVED_LINES - 2));
     lines.forEach(line -> terminal.writer().print(line + "\r\n"));
-    drawn = lines.size();
+    drawnLineCount = lines.size();
     terminal.flush();
   }
 
   /** As many items around the cursor as fit. */
-  private List<String> visible(int room) {
-    int from = at;
-    int to = at + 1;
-    int used = lines(at).size();
-    boolean grown = true;
-    while (grown) {
-      grown = false;
-      if (from > 0 && used + lines(from - 1).size() <= room) {
+  private List<String> visibleLines(int maxLines) {
+    int from = selectedIndex;
+    int to = selectedIndex + 1;
+    int usedLines = lines(selectedIndex).size();
+    boolean hasGrown = true;
+    while (hasGrown) {
+      hasGrown = false;
+      if (from > 0 && usedLines + lines(from - 1).size() <= maxLines) {
         from--;
-        used += lines(from).size();
-        grown = true;
+        usedLines += lines(from).size();
+        hasGrown = true;
       }
-      if (to < items.size() && used + lines(to).size() <= room) {
-        used += lines(to).size();
+      if (to < items.size() && usedLines + lines(to).size() <= maxLines) {
+        usedLines += lines(to).size();
         to++;
-        grown = true;
+        hasGrown = true;
       }
     }
     List<String> visible = new ArrayList<>();
@@ -230,19 +243,24 @@ final class Menu {
 
   private List<String> lines(int item) {
     List<String> lines = new ArrayList<>(items.get(item).lines().toList());
-    String first = lines.get(0);
-    String mark = item == at ? "  > " : "    ";
-    lines.set(0, first.startsWith("    ") ? mark + first.substring(mark.length()) : mark + first);
+    String firstLine = lines.get(0);
+    String mark = item == selectedIndex ? "  > " : "    ";
+    // The mark replaces the item's indentation, if it has one.
+    lines.set(
+        0,
+        firstLine.startsWith("    ")
+            ? mark + firstLine.substring(mark.length())
+            : mark + firstLine);
     return lines;
   }
 
   private void erase() {
-    if (drawn > 0) {
+    if (drawnLineCount > 0) {
       terminal.writer().print("\r");
-      terminal.puts(Capability.parm_up_cursor, drawn);
+      terminal.puts(Capability.parm_up_cursor, drawnLineCount);
       terminal.puts(Capability.clr_eos);
       terminal.flush();
-      drawn = 0;
+      drawnLineCount = 0;
     }
   }
 }

@@ -33,7 +33,9 @@ final class ModelCheckLimitOptions {
   private Optional<Integer> secondsMax = Optional.empty();
 
   /**
-   * @throws UserError if a search could not even begin
+   * Checks the limits.
+   *
+   * @throws UserError if a limit is below 1
    */
   void check() {
     if (statesMax < 1) {
@@ -43,30 +45,34 @@ final class ModelCheckLimitOptions {
     atLeastOne("--seconds", secondsMax);
   }
 
-  private static void atLeastOne(String option, Optional<Integer> given) {
-    if (given.filter(n -> n < 1).isPresent()) {
-      throw new UserError(option + " " + given.get() + TOO_SMALL);
+  private static void atLeastOne(String option, Optional<Integer> limit) {
+    if (limit.filter(n -> n < 1).isPresent()) {
+      throw new UserError(option + " " + limit.get() + TOO_SMALL);
     }
   }
 
-  /** What a search may take; it says now and then how far it is. */
+  /** Returns the limits of a search, with a monitor that prints its progress. */
   Budget budget(InterruptSignal interrupt, Godmode.RunContext context, PrintWriter err) {
+    // The shift turns megabytes into bytes.
     long bytesMax =
         megabytesMax.map(n -> (long) n << 20).orElse(Runtime.getRuntime().maxMemory() / 4 * 3);
     return new Budget(statesMax, bytesMax, new Progress(interrupt, context, err, secondsMax));
   }
 
-  /** Says now and then how far a search is, less and less often. */
+  /**
+   * Prints the progress of a search at growing intervals, and stops it at the deadline or on
+   * Ctrl-C.
+   */
   private static final class Progress implements Monitor {
-    private static final long MILLIS_MIN = 2_000;
-    private static final long MILLIS_MAX = 60_000;
+    private static final long INTERVAL_MILLIS_MIN = 2_000;
+    private static final long INTERVAL_MILLIS_MAX = 60_000;
 
     private final InterruptSignal interrupt;
     private final Godmode.RunContext context;
     private final PrintWriter err;
-    private final long end;
-    private long last;
-    private long pause = MILLIS_MIN;
+    private final long deadlineMillis;
+    private long lastReportMillis;
+    private long intervalMillis = INTERVAL_MILLIS_MIN;
 
     Progress(
         InterruptSignal interrupt,
@@ -76,21 +82,22 @@ final class ModelCheckLimitOptions {
       this.interrupt = interrupt;
       this.context = context;
       this.err = err;
-      this.last = context.clock().millis();
-      this.end = secondsMax.map(n -> last + 1_000L * n).orElse(Long.MAX_VALUE);
+      this.lastReportMillis = context.clock().millis();
+      this.deadlineMillis =
+          secondsMax.map(n -> lastReportMillis + 1_000L * n).orElse(Long.MAX_VALUE);
     }
 
     @Override
     public boolean stops(int states, int depth) {
       long now = context.clock().millis();
-      if (now - last >= pause) {
-        last = now;
-        pause = Math.min(2 * pause, MILLIS_MAX);
+      if (now - lastReportMillis >= intervalMillis) {
+        lastReportMillis = now;
+        intervalMillis = Math.min(2 * intervalMillis, INTERVAL_MILLIS_MAX);
         err.println(
             String.format(
                 Locale.ROOT, "godmode: %,d states checked, executions of %d steps", states, depth));
       }
-      return interrupt.isHeard() || now >= end;
+      return interrupt.isHeard() || now >= deadlineMillis;
     }
   }
 }

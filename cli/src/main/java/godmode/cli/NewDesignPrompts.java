@@ -27,13 +27,17 @@ import org.jline.terminal.Terminal;
  * placement.
  */
 final class NewDesignPrompts {
-  /** What the record takes as the name of a service or store. */
+
+  /**
+   * Matches a name that the design record accepts for a service or store, such as {@code
+   * order-api}.
+   */
   static final String NAME = "[\\p{L}\\p{N}][\\p{L}\\p{N}._-]*";
 
   private static final String SERVICES = "services";
   private static final String STORES = "stores";
   private static final String FUNCTIONS = "functions";
-  private static final String DOMAIN = "survives.domain";
+  private static final String FAILURE_DOMAIN = "survives.domain";
   private static final String REGIONS = "system.regions";
 
   /**
@@ -54,7 +58,7 @@ final class NewDesignPrompts {
 
   private final Terminal terminal;
   private final Prompt prompt;
-  private final Map<String, String> answers = new HashMap<>();
+  private final Map<String, String> answersByKey = new HashMap<>();
 
   private NewDesignPrompts(Terminal terminal) {
     this.terminal = terminal;
@@ -73,7 +77,7 @@ final class NewDesignPrompts {
           (plain ? "" : "\n")
               + folder
               + " is empty, so this is a new design.\nType < to go back, or q to quit without writing anything.");
-      return planning.isComplete()
+      return planning.askAllSteps()
           ? new Plan(planning.plan(), planning.proposed())
           : new Plan(Map.of(), Set.of());
     }
@@ -84,24 +88,27 @@ final class NewDesignPrompts {
     terminal.flush();
   }
 
-  /** Later steps depend on earlier answers, so the list is rebuilt after each one. */
-  private boolean isComplete() {
-    int at = 0;
-    while (at < steps().size()) {
-      Step step = steps().get(at);
-      String proposal = answers.getOrDefault(step.key(), step.proposal());
+  /**
+   * Asks the questions, and returns false if the person quits. Later steps depend on earlier
+   * answers, so the list is rebuilt after each one.
+   */
+  private boolean askAllSteps() {
+    int stepIndex = 0;
+    while (stepIndex < steps().size()) {
+      Step step = steps().get(stepIndex);
+      String proposal = answersByKey.getOrDefault(step.key(), step.proposal());
       say("\n" + step.question());
       Prompt.Input input = prompt.line(proposal.isEmpty() ? "> " : "[" + proposal + "] > ", "");
       if (input.command().isEmpty()) {
         try {
-          answers.put(
+          answersByKey.put(
               step.key(), step.parse().apply(input.text().isEmpty() ? proposal : input.text()));
-          at++;
+          stepIndex++;
         } catch (UserError e) {
           say(String.valueOf(e.getMessage()));
         }
       } else if (input.command().get() == Prompt.Command.BACK) {
-        at = Math.max(0, at - 1);
+        stepIndex = Math.max(0, stepIndex - 1);
       } else if (List.of(Prompt.Command.ENOUGH, Prompt.Command.LEAVE)
           .contains(input.command().get())) {
         return false;
@@ -113,11 +120,11 @@ final class NewDesignPrompts {
   }
 
   private List<String> listed(String key) {
-    return words(answers.getOrDefault(key, ""));
+    return words(answersByKey.getOrDefault(key, ""));
   }
 
   private int number(String key) {
-    return Integer.parseInt(answers.getOrDefault(key, "1"));
+    return Integer.parseInt(answersByKey.getOrDefault(key, "1"));
   }
 
   private static String path(String store, String field) {
@@ -132,13 +139,14 @@ final class NewDesignPrompts {
             SERVICES,
             "Which services do you plan? For example: orders, payments",
             "",
-            NewDesignPrompts::names));
+            NewDesignPrompts::parseNames));
     steps.add(
         new Step(
             STORES,
             "Which databases, caches and brokers? For example: postgres, redis, kafka",
             "",
-            NewDesignPrompts::products));
+            NewDesignPrompts::parseProducts));
+    // With one store, every service uses it.
     if (stores.size() > 1) {
       for (String service : listed(SERVICES)) {
         steps.add(
@@ -146,21 +154,22 @@ final class NewDesignPrompts {
                 DesignRecordKey.of("services.*.uses", service),
                 "Which of them does " + service + " use? " + numbered(stores) + ", or none",
                 "",
-                text -> used(text, stores)));
+                text -> parseUsedStores(text, stores)));
       }
     }
-    steps.addAll(functions());
+    steps.addAll(functionSteps());
     stores.forEach(
         store ->
-            steps.add(count(path(store, "nodes"), "How many members will " + store + " have?")));
-    steps.add(count(REGIONS, "In how many regions will the system run?"));
+            steps.add(
+                countStep(path(store, "nodes"), "How many members will " + store + " have?")));
+    steps.add(countStep(REGIONS, "In how many regions will the system run?"));
     stores.stream()
         .filter(store -> number(path(store, "nodes")) > 1)
-        .forEach(store -> steps.addAll(replication(store)));
+        .forEach(store -> steps.addAll(replicationSteps(store)));
     if (number(REGIONS) > 1) {
       steps.add(
-          choice(
-              DOMAIN,
+          choiceStep(
+              FAILURE_DOMAIN,
               "What is the largest failure that the system must survive?",
               AnswerChoices.FAILURE_DOMAIN,
               "member"));
@@ -168,8 +177,11 @@ final class NewDesignPrompts {
     return steps;
   }
 
-  /** With one service, all functions are its work. */
-  private List<Step> functions() {
+  /**
+   * Returns the questions about functions. It need not ask for a function's service if there is
+   * only one, or if the function has a service's name.
+   */
+  private List<Step> functionSteps() {
     List<String> services = listed(SERVICES);
     List<Step> steps = new ArrayList<>();
     steps.add(
@@ -178,24 +190,24 @@ final class NewDesignPrompts {
             "What will users do with it? For example: place an order, browse the catalog",
             String.join(", ", services),
             NewDesignPrompts::functionNames));
-    for (String function : phrases(answers.getOrDefault(FUNCTIONS, ""))) {
+    for (String function : splitAtCommas(answersByKey.getOrDefault(FUNCTIONS, ""))) {
       if (services.size() > 1 && !services.contains(function)) {
         steps.add(
             new Step(
-                covers(function),
+                coversPath(function),
                 "Which service receives the requests for '" + function + "'? " + numbered(services),
                 "",
-                text -> among(text, services)));
+                text -> parseChoice(text, services)));
       }
     }
     return steps;
   }
 
-  private static String covers(String function) {
+  private static String coversPath(String function) {
     return DesignRecordKey.of(DeclaredFunction.COVERS, function);
   }
 
-  private static List<String> phrases(String text) {
+  private static List<String> splitAtCommas(String text) {
     return Stream.of(text.split(",", -1))
         .map(String::strip)
         .filter(it -> !it.isEmpty())
@@ -204,7 +216,7 @@ final class NewDesignPrompts {
   }
 
   private static String functionNames(String text) {
-    if (phrases(text).isEmpty() || text.chars().anyMatch(Character::isISOControl)) {
+    if (splitAtCommas(text).isEmpty() || text.chars().anyMatch(Character::isISOControl)) {
       throw new UserError("Type at least one function, with commas between several.");
     }
     return text;
@@ -216,12 +228,12 @@ final class NewDesignPrompts {
         .collect(Collectors.joining(", "));
   }
 
-  private List<Step> replication(String store) {
+  private List<Step> replicationSteps(String store) {
     Technology product = StoreProductNames.find(store).orElseThrow();
     List<Step> steps = new ArrayList<>();
     if (StoreProductNames.canReplicateSynchronously(product)) {
       steps.add(
-          choice(
+          choiceStep(
               path(store, "replication.mode"),
               "How will " + store + " replicate?",
               AnswerChoices.REPLICATION_MODE,
@@ -229,21 +241,21 @@ final class NewDesignPrompts {
     }
     if (StoreProductNames.hasPrimary(product)) {
       steps.add(
-          choice(
+          choiceStep(
               path(store, "failover"),
               "What happens when the primary of " + store + " fails?",
               AnswerChoices.FAILOVER,
               "automatic"));
     }
-    boolean regions = number(REGIONS) > 1;
+    boolean isMultiRegion = number(REGIONS) > 1;
     steps.add(
-        choice(
+        choiceStep(
             path(store, "spread"),
             "Where will the members of " + store + " run?",
             AnswerChoices.SPREAD.stream()
-                .filter(it -> regions || !it.value().equals("region"))
+                .filter(it -> isMultiRegion || !it.value().equals("region"))
                 .toList(),
-            regions ? "region" : "zone"));
+            isMultiRegion ? "region" : "zone"));
     return steps;
   }
 
@@ -252,15 +264,17 @@ final class NewDesignPrompts {
     List<String> stores = listed(STORES);
     stores.forEach(
         it -> plan.put(path(it, "technology"), StoreProductNames.find(it).orElseThrow().id()));
+    // These are the values for the questions that were not asked; answers override them below.
     listed(SERVICES)
         .forEach(it -> plan.put(DesignRecordKey.of("services.*.uses", it), stores.get(0)));
     List<String> services = listed(SERVICES);
-    phrases(answers.getOrDefault(FUNCTIONS, ""))
-        .forEach(it -> plan.put(covers(it), services.contains(it) ? it : services.get(0)));
+    splitAtCommas(answersByKey.getOrDefault(FUNCTIONS, ""))
+        .forEach(it -> plan.put(coversPath(it), services.contains(it) ? it : services.get(0)));
     steps().stream()
         .filter(step -> !List.of(SERVICES, STORES, FUNCTIONS).contains(step.key()))
-        .forEach(step -> plan.put(step.key(), answers.getOrDefault(step.key(), "")));
-    if (!plan.getOrDefault(DOMAIN, "member").equals("member")) {
+        .forEach(step -> plan.put(step.key(), answersByKey.getOrDefault(step.key(), "")));
+    // Surviving a failure domain larger than a member means surviving the loss of one of them.
+    if (!plan.getOrDefault(FAILURE_DOMAIN, "member").equals("member")) {
       plan.put("survives.failures", "1");
     }
     plan.put("system.topology", number(REGIONS) == 1 ? "single-region" : "multi-region");
@@ -269,12 +283,12 @@ final class NewDesignPrompts {
 
   private Set<String> proposed() {
     return steps().stream()
-        .filter(step -> step.proposal().equals(answers.get(step.key())))
+        .filter(step -> step.proposal().equals(answersByKey.get(step.key())))
         .map(Step::key)
         .collect(Collectors.toSet());
   }
 
-  private static Step count(String key, String question) {
+  private static Step countStep(String key, String question) {
     return new Step(
         key,
         question,
@@ -287,7 +301,7 @@ final class NewDesignPrompts {
         });
   }
 
-  private static Step choice(
+  private static Step choiceStep(
       String key, String question, List<AnswerChoice> choices, String proposal) {
     List<String> values = choices.stream().map(AnswerChoice::value).toList();
     String list =
@@ -301,11 +315,12 @@ final class NewDesignPrompts {
                         values.get(i),
                         choices.get(i).label()))
             .collect(Collectors.joining());
-    return new Step(key, question + list, proposal, text -> among(text, values));
+    return new Step(key, question + list, proposal, text -> parseChoice(text, values));
   }
 
   /** The item that a number or a name stands for. */
-  private static String among(String word, List<String> items) {
+  private static String parseChoice(String word, List<String> items) {
+    // A number from 1 to 99 is a position in the list.
     int index =
         word.matches("[1-9]\\d?")
             ? Integer.parseInt(word) - 1
@@ -316,11 +331,11 @@ final class NewDesignPrompts {
     return items.get(index);
   }
 
-  private static String used(String text, List<String> stores) {
+  private static String parseUsedStores(String text, List<String> stores) {
     return text.equals("none")
         ? text
-        : words(names(text)).stream()
-            .map(it -> among(it, stores))
+        : words(parseNames(text)).stream()
+            .map(it -> parseChoice(it, stores))
             .distinct()
             .collect(Collectors.joining(", "));
   }
@@ -329,7 +344,7 @@ final class NewDesignPrompts {
     return Stream.of(text.split("[,\\s]+", -1)).filter(it -> !it.isEmpty()).distinct().toList();
   }
 
-  private static String names(String text) {
+  private static String parseNames(String text) {
     if (words(text).isEmpty()) {
       throw new UserError("Type at least one name.");
     }
@@ -342,8 +357,8 @@ final class NewDesignPrompts {
     return String.join(", ", words(text));
   }
 
-  private static String products(String text) {
-    String names = names(text.toLowerCase(Locale.ROOT));
+  private static String parseProducts(String text) {
+    String names = parseNames(text.toLowerCase(Locale.ROOT));
     for (String name : words(names)) {
       if (StoreProductNames.find(name).isEmpty()) {
         throw new UserError(ExplainableNameIndex.bundled().unknownStore(name));

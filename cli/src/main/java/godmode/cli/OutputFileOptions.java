@@ -16,7 +16,7 @@ final class OutputFileOptions {
       paramLabel = "DIR",
       defaultValue = "docs/distributed",
       description = "Directory for documents, relative to PATH (default: ${DEFAULT-VALUE}).")
-  private String out;
+  private String outputDirectory;
 
   @Option(
       names = "--also-write",
@@ -25,7 +25,7 @@ final class OutputFileOptions {
       description =
           "Write further documents: decisions (one page per decision), experiments (chaos scripts"
               + " and a health check).")
-  private List<OptionalDocument> extras = new ArrayList<>();
+  private List<OptionalDocument> optionalDocuments = new ArrayList<>();
 
   @Option(names = "--dry-run", description = "Write nothing.")
   private boolean dryRun;
@@ -40,7 +40,7 @@ final class OutputFileOptions {
 
   /** Which documents are written, and where. */
   DocumentRequest documents(List<ReviewSection> parts) {
-    return new DocumentRequest(out, parts, Set.copyOf(extras));
+    return new DocumentRequest(outputDirectory, parts, Set.copyOf(optionalDocuments));
   }
 
   boolean isDryRun() {

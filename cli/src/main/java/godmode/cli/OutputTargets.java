@@ -25,14 +25,16 @@ record OutputTargets(List<Output> outputs) {
   /** Reads {@code FORMAT} and {@code FORMAT=FILE}; nothing asked means text on standard output. */
   static OutputTargets of(List<String> formats) {
     List<Output> outputs = new ArrayList<>();
-    for (String asked : formats.isEmpty() ? List.of("text") : formats) {
-      int equals = asked.indexOf('=');
-      String format = equals < 0 ? asked : asked.substring(0, equals);
-      if (equals >= 0 && equals == asked.length() - 1) {
-        throw new UserError("--format " + asked + " names no file; use --format json=FILE");
+    for (String argument : formats.isEmpty() ? List.of("text") : formats) {
+      int equalsIndex = argument.indexOf('=');
+      String format = equalsIndex < 0 ? argument : argument.substring(0, equalsIndex);
+      if (equalsIndex >= 0 && equalsIndex == argument.length() - 1) {
+        throw new UserError("--format " + argument + " names no file; use --format json=FILE");
       }
       Optional<Path> file =
-          equals < 0 ? Optional.empty() : Optional.of(Path.of(asked.substring(equals + 1)));
+          equalsIndex < 0
+              ? Optional.empty()
+              : Optional.of(Path.of(argument.substring(equalsIndex + 1)));
       outputs.add(new Output(writer(format), file));
     }
     if (outputs.stream().filter(output -> output.file().isEmpty()).count() > 1) {
@@ -40,6 +42,7 @@ record OutputTargets(List<Output> outputs) {
           "only one format can go to standard output; write the others to files: --format"
               + " json=FILE");
     }
+    // If all formats go to files, standard output still gets the text report.
     if (outputs.stream().noneMatch(output -> output.file().isEmpty())) {
       outputs.add(new Output(writer("text"), Optional.empty()));
     }
@@ -47,8 +50,8 @@ record OutputTargets(List<Output> outputs) {
   }
 
   private static ReportWriter writer(String format) {
-    List<ReportWriter> known = ReportWriters.onClassPath();
-    return known.stream()
+    List<ReportWriter> writers = ReportWriters.onClassPath();
+    return writers.stream()
         .filter(writer -> writer.format().equals(format))
         .findFirst()
         .orElseThrow(
@@ -57,7 +60,7 @@ record OutputTargets(List<Output> outputs) {
                     "unknown format '"
                         + format
                         + "'; use one of "
-                        + known.stream()
+                        + writers.stream()
                             .map(ReportWriter::format)
                             .collect(Collectors.joining(", "))));
   }
@@ -76,6 +79,7 @@ record OutputTargets(List<Output> outputs) {
         output.writer().write(review, request, out);
       } else {
         StringBuilder text = new StringBuilder();
+        // A file gets no colors, and includes the first screen even if the terminal has shown it.
         output.writer().write(review, request.in(TextStyle.PLAIN).after(""), text);
         ReportFile.write(output.file().get(), text.toString());
       }

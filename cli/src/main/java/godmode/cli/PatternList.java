@@ -14,63 +14,68 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Patterns as they are listed, by theme.
+ * Prints the list of code patterns that {@code godmode generate} offers, grouped by theme.
  *
- * @param patterns by theme and name
+ * @param patterns sorted by theme and name
  */
 record PatternList(List<Pattern> patterns) {
   private static final int COLUMNS = 80;
 
-  /** Nothing but names; all of them fit on a screen. */
+  /** Lists only the names, so that all of them fit on a screen. */
   String brief() {
-    int width =
+    int themeWidth =
         Stream.of(Theme.values()).mapToInt(it -> PatternSearch.word(it).length()).max().orElse(0);
     StringBuilder lines = new StringBuilder();
     for (Theme theme : Theme.values()) {
-      List<Pattern> its = of(theme);
-      if (!its.isEmpty()) {
-        String names = String.join(", ", folded(its));
-        lines.append(WrappedMessage.beside(PatternSearch.word(theme), width + 2, names, COLUMNS));
+      List<Pattern> themePatterns = of(theme);
+      if (!themePatterns.isEmpty()) {
+        String names = String.join(", ", shortenedNames(themePatterns));
+        lines.append(
+            WrappedMessage.beside(PatternSearch.word(theme), themeWidth + 2, names, COLUMNS));
       }
     }
     return lines.toString();
   }
 
-  /** Of files to deploy, what they deploy: there are several ways for each. */
-  private static List<String> folded(List<Pattern> patterns) {
-    Map<String, List<String>> names = new LinkedHashMap<>();
+  /**
+   * Returns the names. Deployment patterns with the same first word, which deploy one product in
+   * several ways, become one entry such as {@code etcd-…}.
+   */
+  private static List<String> shortenedNames(List<Pattern> patterns) {
+    Map<String, List<String>> namesByLabel = new LinkedHashMap<>();
     for (Pattern pattern : patterns) {
-      boolean folds = pattern.theme() == Theme.DEPLOYMENT;
-      String first = folds ? pattern.name().replaceFirst("-.*", "-…") : pattern.name();
-      names.computeIfAbsent(first, none -> new ArrayList<>()).add(pattern.name());
+      boolean isDeployment = pattern.theme() == Theme.DEPLOYMENT;
+      String label = isDeployment ? pattern.name().replaceFirst("-.*", "-…") : pattern.name();
+      namesByLabel.computeIfAbsent(label, unused -> new ArrayList<>()).add(pattern.name());
     }
-    return names.entrySet().stream()
-        .map(each -> each.getValue().size() > 1 ? each.getKey() : each.getValue().get(0))
+    return namesByLabel.entrySet().stream()
+        .map(entry -> entry.getValue().size() > 1 ? entry.getKey() : entry.getValue().get(0))
         .toList();
   }
 
-  /** What each does, and in which languages it is there. */
+  /** Lists each pattern with its purpose and its languages. */
   String full() {
-    int width = patterns.stream().mapToInt(pattern -> pattern.name().length()).max().orElse(0);
+    int nameWidth = patterns.stream().mapToInt(pattern -> pattern.name().length()).max().orElse(0);
     StringBuilder lines = new StringBuilder();
     for (Theme theme : Theme.values()) {
-      List<Pattern> its = of(theme);
-      if (!its.isEmpty()) {
+      List<Pattern> themePatterns = of(theme);
+      if (!themePatterns.isEmpty()) {
         lines.append(lines.isEmpty() ? "" : "\n").append(theme.title()).append('\n');
       }
-      for (Pattern pattern : its) {
-        String told = pattern.about() + languages(pattern);
-        lines.append(WrappedMessage.beside("  " + pattern.name(), width + 4, told, COLUMNS));
+      for (Pattern pattern : themePatterns) {
+        String description = pattern.about() + languages(pattern);
+        lines.append(
+            WrappedMessage.beside("  " + pattern.name(), nameWidth + 4, description, COLUMNS));
       }
     }
     return lines.toString();
   }
 
   private List<Pattern> of(Theme theme) {
-    return patterns.stream().filter(each -> each.theme() == theme).toList();
+    return patterns.stream().filter(pattern -> pattern.theme() == theme).toList();
   }
 
-  /** The languages of a pattern, where it is not the one that is written when nothing is said. */
+  /** Returns the languages of a pattern in parentheses; empty if it only has the default one. */
   private static String languages(Pattern pattern) {
     return pattern.flavours().equals(Set.of(Flavour.JAVA))
             || pattern.flavours().equals(Set.of(Flavour.DEPLOYMENT))

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** Derives the patterns to generate, and their sizes, from a design record. */
 record PatternsFromDesignRecord(Path file, PatternSelector design) {
-  private static final int MEMBERS_STANDARD = 3;
+  private static final int DEFAULT_MEMBERS = 3;
 
   static PatternsFromDesignRecord in(Path file) throws IOException {
     return new PatternsFromDesignRecord(
@@ -25,45 +25,54 @@ record PatternsFromDesignRecord(Path file, PatternSelector design) {
 
   /** Each declared value, and the patterns that follow from it. */
   String listed() {
-    List<PatternSelector.Followed> all = design.followed(PatternRegistry.onClassPath());
-    if (all.isEmpty()) {
+    List<PatternSelector.Followed> decisions = design.followed(PatternRegistry.onClassPath());
+    if (decisions.isEmpty()) {
       return "no pattern fits the decisions in "
           + file
           + "; run 'godmode generate --list' to see all patterns\n";
     }
     StringBuilder lines = new StringBuilder();
-    String before = "";
-    for (PatternSelector.Followed one : all) {
-      if (!one.path().equals(before)) {
-        lines.append(one.path()).append(": ").append(one.value());
-        one.at().ifPresent(at -> lines.append("  (").append(at).append(')'));
+    String previousPath = "";
+    for (PatternSelector.Followed decision : decisions) {
+      if (!decision.path().equals(previousPath)) {
+        lines.append(decision.path()).append(": ").append(decision.value());
+        decision.at().ifPresent(at -> lines.append("  (").append(at).append(')'));
         lines.append('\n');
       }
-      before = one.path();
-      lines.append("  ").append(one.isChoice() ? "one of " : "");
-      lines.append(one.patterns().stream().map(Pattern::name).collect(Collectors.joining(", ")));
+      previousPath = decision.path();
+      lines.append("  ").append(decision.isChoice() ? "one of " : "");
+      lines.append(
+          decision.patterns().stream().map(Pattern::name).collect(Collectors.joining(", ")));
       lines.append('\n');
     }
     return lines + "\nRun 'godmode generate PATTERN … --design " + file + "' to generate them.\n";
   }
 
-  /** What a pattern is filled with; what was asked for counts before what is recorded. */
+  /**
+   * Returns the generator for a pattern. Options from the command line win over the design record.
+   */
   CodeGenerator code(
       Pattern pattern, String folder, Optional<Integer> members, Optional<Zones> zones) {
     List<PatternSelector.Deployed> clusters = design.deployedBy(pattern);
-    Optional<PatternSelector.Deployed> only =
+    // If the pattern fits several clusters, it is unknown whose name and size apply.
+    Optional<PatternSelector.Deployed> onlyCluster =
         clusters.size() == 1 ? Optional.of(clusters.get(0)) : Optional.empty();
-    int count =
+    int memberCount =
         members.orElseGet(
             () ->
-                only.flatMap(one -> one.members().map(text -> members(one, text)))
-                    .orElse(MEMBERS_STANDARD));
-    Zones places = zones.orElseGet(() -> Zones.of(Math.min(design.zones(), Zones.MAX)));
+                onlyCluster
+                    .flatMap(cluster -> cluster.members().map(text -> parseMembers(cluster, text)))
+                    .orElse(DEFAULT_MEMBERS));
+    Zones chosenZones = zones.orElseGet(() -> Zones.of(Math.min(design.zones(), Zones.MAX)));
     return new CodeGenerator(
-        folder, count, only.map(PatternSelector.Deployed::name), places, Set.of());
+        folder,
+        memberCount,
+        onlyCluster.map(PatternSelector.Deployed::name),
+        chosenZones,
+        Set.of());
   }
 
-  private int members(PatternSelector.Deployed cluster, String text) {
+  private int parseMembers(PatternSelector.Deployed cluster, String text) {
     return Optional.of(text)
         .filter(it -> it.matches("\\d{1,4}"))
         .map(Integer::valueOf)

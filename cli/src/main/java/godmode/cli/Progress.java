@@ -21,12 +21,16 @@ final class Progress implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(200);
 
   private final PrintWriter err;
-  private final boolean timings;
+  private final boolean printsTimings;
   private final Timer timer = new Timer("progress", true);
-  private final Map<Phase, Long> nanos = new EnumMap<>(Phase.class);
-  private final long started = System.nanoTime();
-  private long phaseStarted = started;
+  private final Map<Phase, Long> nanosByPhase = new EnumMap<>(Phase.class);
+  private final long startNanos = System.nanoTime();
+  private long phaseStartNanos = startNanos;
+
+  /** The current phase; {@code OTHER} while no timed work runs. */
   private Phase phase = Phase.OTHER;
+
+  /** The width of the progress line on the screen; 0 if there is none. */
   private int lineWidth;
 
   /** Work that prints nothing. */
@@ -36,13 +40,13 @@ final class Progress implements AutoCloseable {
   }
 
   /**
-   * @param terminal whether to show the progress line
-   * @param timings whether {@link #close} prints the time of each phase
+   * @param isTerminal whether to show the progress line
+   * @param printsTimings whether {@link #close} prints the time of each phase
    */
-  Progress(PrintWriter err, boolean terminal, boolean timings) {
+  Progress(PrintWriter err, boolean isTerminal, boolean printsTimings) {
     this.err = err;
-    this.timings = timings;
-    if (terminal) {
+    this.printsTimings = printsTimings;
+    if (isTerminal) {
       timer.schedule(
           new TimerTask() {
             @Override
@@ -56,8 +60,8 @@ final class Progress implements AutoCloseable {
   }
 
   /** Runs work. The line is shown only meanwhile, so it never mixes with a report or a prompt. */
-  <T> T during(Phase first, Work<T> work) throws IOException {
-    switchTo(first);
+  <T> T during(Phase firstPhase, Work<T> work) throws IOException {
+    switchTo(firstPhase);
     try {
       return work.run();
     } finally {
@@ -65,7 +69,7 @@ final class Progress implements AutoCloseable {
     }
   }
 
-  /** The same edits; their verification is shown and timed when a report asks for it. */
+  /** Wraps the fixes, so that their verification is shown and timed when a report asks for it. */
   AutomaticFixes following(AutomaticFixes fixes) {
     return new AutomaticFixes() {
       @Override
@@ -85,7 +89,10 @@ final class Progress implements AutoCloseable {
     };
   }
 
-  /** Follows the engine within {@link #during}. Further reviews count as comparing or verifying. */
+  /**
+   * Switches to the phase that the engine reports, within {@link #during}. The reviews that
+   * comparing and verifying run count toward those phases.
+   */
   synchronized void enter(Phase next) {
     if (phase != Phase.OTHER && phase != Phase.COMPARE && phase != Phase.VERIFY) {
       switchTo(next);
@@ -94,8 +101,8 @@ final class Progress implements AutoCloseable {
 
   private synchronized void switchTo(Phase next) {
     long now = System.nanoTime();
-    nanos.merge(phase, now - phaseStarted, Long::sum);
-    phaseStarted = now;
+    nanosByPhase.merge(phase, now - phaseStartNanos, Long::sum);
+    phaseStartNanos = now;
     phase = next;
     if (next == Phase.OTHER && lineWidth > 0) {
       err.print("\r" + " ".repeat(lineWidth) + "\r");
@@ -106,7 +113,7 @@ final class Progress implements AutoCloseable {
 
   private synchronized void draw() {
     if (phase != Phase.OTHER) {
-      long seconds = Duration.ofNanos(System.nanoTime() - started).toSeconds();
+      long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
       String line = "godmode: " + phase.activity() + " (" + seconds + " s)";
       lineWidth = Math.max(lineWidth, line.length());
       err.print("\r" + line + " ".repeat(lineWidth - line.length()));
@@ -118,16 +125,20 @@ final class Progress implements AutoCloseable {
   public synchronized void close() {
     timer.cancel();
     switchTo(Phase.OTHER);
-    if (timings) {
-      long sinceStart = System.nanoTime() - started;
-      long total = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()).toNanos();
-      nanos.put(Phase.START, Math.max(0, total - sinceStart));
-      nanos.forEach((each, took) -> printTime(took, each.activity()));
-      printTime(nanos.values().stream().mapToLong(Long::longValue).sum(), "total");
+    if (printsTimings) {
+      long sinceStart = System.nanoTime() - startNanos;
+      long jvmUptime =
+          Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()).toNanos();
+      // The time before this object existed is the start-up of the JVM.
+      nanosByPhase.put(Phase.START, Math.max(0, jvmUptime - sinceStart));
+      nanosByPhase.forEach(
+          (timedPhase, elapsedNanos) -> printTime(elapsedNanos, timedPhase.activity()));
+      printTime(nanosByPhase.values().stream().mapToLong(Long::longValue).sum(), "total");
     }
   }
 
-  private void printTime(long took, String activity) {
-    err.printf(Locale.ROOT, "godmode: %6d ms %s%n", Duration.ofNanos(took).toMillis(), activity);
+  private void printTime(long elapsedNanos, String activity) {
+    err.printf(
+        Locale.ROOT, "godmode: %6d ms %s%n", Duration.ofNanos(elapsedNanos).toMillis(), activity);
   }
 }

@@ -7,19 +7,24 @@ import java.util.Optional;
 interface Prompt {
   /** What a person may say instead of an answer. */
   enum Command {
-    /** Why is it asked? */
+
+    /** Explains why the question is asked. */
     EXPLAIN,
-    /** The one before, once more. */
+
+    /** Returns to the previous question. */
     BACK,
-    /** It stays open. */
+
+    /** Skips the question, and leaves it open. */
     LEAVE,
-    /** That is all. */
+
+    /** Ends the interview. */
     ENOUGH,
-    /** Nobody knows. */
+
+    /** Answers that nobody knows. */
     NOT_KNOWN
   }
 
-  /** Something that was said: a text, possibly empty for Enter, or a command. */
+  /** What the person entered: a text, which is empty for Enter, or a command. */
   record Input(String text, Optional<Command> command) {
     static Input text(String text) {
       return new Input(text, Optional.empty());
@@ -44,10 +49,10 @@ interface Prompt {
   /**
    * Lets a person type a line.
    *
-   * @param buffer what can be edited, where a list marks its items
+   * @param buffer the initial text to edit; used only where lines can be redrawn
    */
   Input line(String prompt, String buffer);
 
-  /** Whether a list or a line shows by itself what Enter takes. */
+  /** Whether this prompt preselects the proposed answer, so that no hint has to name it. */
   boolean marks();
 }

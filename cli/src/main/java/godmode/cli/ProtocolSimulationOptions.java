@@ -78,18 +78,18 @@ final class ProtocolSimulationOptions {
       names = "--options",
       paramLabel = "FILE",
       description = "Read the options of a protocol run from a YAML or JSON file.")
-  private Optional<Path> file = Optional.empty();
+  private Optional<Path> optionsFile = Optional.empty();
 
   @Option(
       names = "--design",
       description =
           "Take members, sites and timeouts from the design in PATH; --on names the cluster (for"
               + " 2pc and saga the service, for lock the lock).")
-  private boolean design;
+  private boolean usesDesign;
 
-  /** Whether any of them was given. */
+  /** Whether any of these options was given. */
   boolean isAsked() {
-    return file.isPresent()
+    return optionsFile.isPresent()
         || nodes.isPresent()
         || seed.isPresent()
         || runs.isPresent()
@@ -97,75 +97,81 @@ final class ProtocolSimulationOptions {
         || schedule.isPresent()
         || mutant.isPresent()
         || network.isAsked()
-        || design;
+        || usesDesign;
   }
 
   boolean isOfDesign() {
-    return design;
+    return usesDesign;
   }
 
-  /** The protocol that the file of options names, where no other is named. */
-  Optional<String> protocol(Optional<String> asked) throws IOException {
-    return asked.isPresent() || file.isEmpty() ? asked : OptionsFile.read(file.get()).protocol();
-  }
-
-  /** Whether somebody says how many servers there are, whatever a design says. */
-  boolean isCounted() throws IOException {
-    Optional<OptionsFile> given = Optional.empty();
-    if (file.isPresent()) {
-      given = Optional.of(OptionsFile.read(file.get()));
-    }
-    return network.isCounted(nodes, given);
+  /** Returns the protocol that the command line names, or else the one in the options file. */
+  Optional<String> protocol(Optional<String> namedProtocol) throws IOException {
+    return namedProtocol.isPresent() || optionsFile.isEmpty()
+        ? namedProtocol
+        : OptionsFile.read(optionsFile.get()).protocol();
   }
 
   /**
-   * Makes a protocol ready.
+   * Whether the command line or the options file sets the number of servers, which then wins over a
+   * design.
+   */
+  boolean isCounted() throws IOException {
+    Optional<OptionsFile> fileOptions = Optional.empty();
+    if (optionsFile.isPresent()) {
+      fileOptions = Optional.of(OptionsFile.read(optionsFile.get()));
+    }
+    return network.isCounted(nodes, fileOptions);
+  }
+
+  /**
+   * Prepares the runs of a protocol. The command line wins over the options file, and that over the
+   * design.
    *
-   * @param with numbers of the command line
-   * @param ofDesign what the design says, where it was asked
+   * @param overrides the protocol's parameters from the command line
+   * @param designParameters the parameters from the design, if {@code --design} was given
    */
   SimulationRunner laboratory(
-      String protocol, Map<String, String> with, Optional<DesignParameters> ofDesign)
+      String protocol, Map<String, String> overrides, Optional<DesignParameters> designParameters)
       throws IOException {
-    Optional<OptionsFile> given = Optional.empty();
-    if (file.isPresent()) {
-      given = Optional.of(OptionsFile.read(file.get()));
+    Optional<OptionsFile> fileOptions = Optional.empty();
+    if (optionsFile.isPresent()) {
+      fileOptions = Optional.of(OptionsFile.read(optionsFile.get()));
     }
-    Map<String, String> numbers = new LinkedHashMap<>();
-    ofDesign.ifPresent(known -> numbers.putAll(known.with()));
-    given.ifPresent(known -> numbers.putAll(known.with()));
-    numbers.putAll(network.numbers());
-    numbers.putAll(with);
-    int often = runs.or(optional(given.flatMap(OptionsFile::runs))).orElse(100);
-    if (often < 1 || often > RUNS_MAX) {
+    Map<String, String> parameters = new LinkedHashMap<>();
+    designParameters.ifPresent(design -> parameters.putAll(design.with()));
+    fileOptions.ifPresent(options -> parameters.putAll(options.with()));
+    parameters.putAll(network.numbers());
+    parameters.putAll(overrides);
+    int runCount = runs.or(optional(fileOptions.flatMap(OptionsFile::runs))).orElse(100);
+    if (runCount < 1 || runCount > RUNS_MAX) {
       throw new UserError(
-          "--runs " + often + " is out of range; use a whole number from 1 to " + RUNS_MAX);
+          "--runs " + runCount + " is out of range; use a whole number from 1 to " + RUNS_MAX);
     }
-    Optional<String> lacking = mutant.or(optional(given.flatMap(OptionsFile::mutant)));
-    List<String> kinds =
-        faults.isEmpty() ? given.map(OptionsFile::faults).orElse(List.of()) : faults;
-    if (kinds.isEmpty() && lacking.isPresent() && schedule.isEmpty()) {
-      kinds = List.of(FaultParser.ALL); // what is left out is missed when something fails
+    Optional<String> chosenMutant = mutant.or(optional(fileOptions.flatMap(OptionsFile::mutant)));
+    List<String> faultKinds =
+        faults.isEmpty() ? fileOptions.map(OptionsFile::faults).orElse(List.of()) : faults;
+    if (faultKinds.isEmpty() && chosenMutant.isPresent() && schedule.isEmpty()) {
+      faultKinds = List.of(FaultParser.ALL); // A removed mechanism is only missed under faults.
     }
     return SimulationRunner.of(
         new SimulationRequest(
             protocol,
-            network.where(nodes, given, ofDesign),
-            seed.or(optional(given.flatMap(OptionsFile::seed))).orElse(1L),
-            often,
-            kinds,
-            lacking,
-            numbers),
+            network.where(nodes, fileOptions, designParameters),
+            seed.or(optional(fileOptions.flatMap(OptionsFile::seed))).orElse(1L),
+            runCount,
+            faultKinds,
+            chosenMutant,
+            parameters),
         schedule);
   }
 
-  private static <T> java.util.function.Supplier<Optional<T>> optional(Optional<T> other) {
-    return () -> other;
+  private static <T> java.util.function.Supplier<Optional<T>> optional(Optional<T> value) {
+    return () -> value;
   }
 
   /** Runs, prints, and says how it ended. */
   static ExitCode run(
-      SimulationRunner laboratory,
+      SimulationRunner runner,
       SimulateCommand.Format format,
       Godmode.RunContext context,
       PrintWriter out,
@@ -174,9 +180,9 @@ final class ProtocolSimulationOptions {
     try (InterruptSignal interrupt = InterruptSignal.listening()) {
       Progress progress = new Progress(context, err);
       SimulationReport report =
-          laboratory.report(
-              (done, wrong) -> {
-                progress.tell(done, laboratory.runs(), wrong);
+          runner.report(
+              (finishedRuns, failedRuns) -> {
+                progress.tell(finishedRuns, runner.runs(), failedRuns);
                 return interrupt.isHeard();
               });
       out.print(printed(report, format, context));
@@ -188,34 +194,34 @@ final class ProtocolSimulationOptions {
     }
   }
 
-  /** Says now and then how far it is, less and less often, and only to a person. */
+  /** Prints the progress at growing intervals, and only to a terminal. */
   private static final class Progress {
-    private static final long MILLIS_MIN = 2_000;
-    private static final long MILLIS_MAX = 60_000;
+    private static final long INTERVAL_MILLIS_MIN = 2_000;
+    private static final long INTERVAL_MILLIS_MAX = 60_000;
 
     private final Godmode.RunContext context;
     private final PrintWriter err;
-    private long last;
-    private long pause = MILLIS_MIN;
+    private long lastReportMillis;
+    private long intervalMillis = INTERVAL_MILLIS_MIN;
 
     Progress(Godmode.RunContext context, PrintWriter err) {
       this.context = context;
       this.err = err;
-      this.last = context.clock().millis();
+      this.lastReportMillis = context.clock().millis();
     }
 
-    void tell(int done, int asked, int wrong) {
+    void tell(int finishedRuns, int totalRuns, int failedRuns) {
       long now = context.clock().millis();
-      if (context.isErrorTerminal() && now - last >= pause) {
-        last = now;
-        pause = Math.min(2 * pause, MILLIS_MAX);
+      if (context.isErrorTerminal() && now - lastReportMillis >= intervalMillis) {
+        lastReportMillis = now;
+        intervalMillis = Math.min(2 * intervalMillis, INTERVAL_MILLIS_MAX);
         err.println(
             String.format(
                 Locale.ROOT,
                 "godmode: %,d of %,d runs done, %,d with a violation",
-                done,
-                asked,
-                wrong));
+                finishedRuns,
+                totalRuns,
+                failedRuns));
         err.flush();
       }
     }

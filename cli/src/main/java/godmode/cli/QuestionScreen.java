@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /** Asks one question: its fields in sequence, or as a form if there are many. */
 final class QuestionScreen {
   /** More fields than this are shown as a form. */
-  private static final int ALONE_MAX = 2;
+  private static final int SEPARATE_FIELDS_MAX = 2;
 
   /**
    * A required question is skipped this often before the interview ends, as at the end of input.
@@ -53,41 +53,47 @@ final class QuestionScreen {
 
   /** What the person does with the question. */
   Reply reply() {
-    return question.fields().size() > ALONE_MAX ? form() : oneByOne(question.fields());
+    return question.fields().size() > SEPARATE_FIELDS_MAX ? form() : oneByOne(question.fields());
   }
 
   /** Asks each field; going back leads to the field before, and from the first one away. */
   private Reply oneByOne(List<QuestionField> fields) {
-    int at = 0;
-    while (at < fields.size()) {
-      QuestionField field = fields.get(at);
+    int fieldIndex = 0;
+    while (fieldIndex < fields.size()) {
+      QuestionField field = fields.get(fieldIndex);
       if (question.applies(field, answers.texts())) {
+        // A field needs its own sentence only if the question's sentence does not ask for it.
         if (question.fields().size() > 1 && !field.sentence().equals(question.sentence())) {
           out.accept(QuestionText.sentence(field, request));
         }
-        Optional<Reply> other = one(field);
-        if (other.isPresent() && (other.get() != Reply.BACK || at == 0)) {
-          return other.get();
+        Optional<Reply> command = askField(field);
+        if (command.isPresent() && (command.get() != Reply.BACK || fieldIndex == 0)) {
+          return command.get();
         }
-        if (other.isPresent()) {
-          at = at - 2;
+        if (command.isPresent()) {
+          // With the increment below, this goes back by one field.
+          fieldIndex = fieldIndex - 2;
         }
       }
-      at = Math.max(0, at + 1);
+      fieldIndex = Math.max(0, fieldIndex + 1);
     }
     return new Reply.Answered(answers.answers());
   }
 
-  /** Hears one field; gives what the person does instead, if anything. */
-  private Optional<Reply> one(QuestionField field) {
-    boolean first = true;
+  /**
+   * Asks one field until it is answered; returns the reply if the person gives a command instead.
+   */
+  private Optional<Reply> askField(QuestionField field) {
+    boolean showsChoices = true;
     while (true) {
-      Prompt.Input input = hear(field, first);
-      first = input.command().filter(Prompt.Command.EXPLAIN::equals).isPresent();
+      Prompt.Input input = readAnswer(field, showsChoices);
+      showsChoices = input.command().filter(Prompt.Command.EXPLAIN::equals).isPresent();
       if (input.command().isPresent()) {
         Optional<Reply> reply = command(input.command().get(), field);
-        boolean known = input.command().get() == Prompt.Command.NOT_KNOWN && answers.has(field);
-        if (reply.isPresent() || known) {
+        // "Not known" answers the field if it has a safe value to assume.
+        boolean hasAssumedValue =
+            input.command().get() == Prompt.Command.NOT_KNOWN && answers.has(field);
+        if (reply.isPresent() || hasAssumedValue) {
           return reply;
         }
       } else if (answers.take(field, input.text())) {
@@ -97,12 +103,13 @@ final class QuestionScreen {
   }
 
   /**
-   * Hears one answer.
+   * Reads one answer.
    *
-   * @param first whether what may be said is shown; not again after each answer that is none
+   * @param showsChoices whether to print the hint and the choices, which are not repeated after an
+   *     invalid answer
    */
-  private Prompt.Input hear(QuestionField field, boolean first) {
-    Optional<String> now = Optional.of(answers.now(field)).filter(text -> !text.isEmpty());
+  private Prompt.Input readAnswer(QuestionField field, boolean showsChoices) {
+    Optional<String> currentValue = Optional.of(answers.now(field)).filter(text -> !text.isEmpty());
     String hint =
         answers.has(field)
             ? QuestionText.remark("Enter keeps " + answers.now(field) + ".", request)
@@ -111,30 +118,34 @@ final class QuestionScreen {
                 : QuestionText.hint(answers.asked(field), request);
 
     if (prompt.marks()) {
-      out.accept(first ? hint : "");
+      out.accept(showsChoices ? hint : "");
     }
     if (field.choices().isEmpty() && prompt.marks()) {
-      return prompt.line(QuestionText.prompt(Optional.empty()), now.orElse(""));
+      return prompt.line(QuestionText.prompt(Optional.empty()), currentValue.orElse(""));
     }
-    if (field.choices().isEmpty() || (!first && !prompt.marks())) {
-      out.accept(first ? hint : "");
-      return prompt.line(QuestionText.prompt(now), "");
+    if (field.choices().isEmpty() || (!showsChoices && !prompt.marks())) {
+      out.accept(showsChoices ? hint : "");
+      return prompt.line(QuestionText.prompt(currentValue), "");
     }
     List<String> values = field.choices().stream().map(AnswerChoice::value).toList();
-    int cursor = now.map(value -> values.indexOf(word(value))).orElse(-1);
+    int cursor = currentValue.map(value -> values.indexOf(choiceOf(value))).orElse(-1);
     List<String> items =
         new ArrayList<>(QuestionText.choices(field, answers.mayNotKnow(field), true, request));
     if (cursor < 0 && prompt.marks()) {
       // Without a proposal, Enter must not choose an answer that nobody picked.
       items.add(field.mayStayEmpty() ? "      skip" : "      (choose one)");
       Prompt.Input input = prompt.choose(items, items.size() - 1, hint, "");
+      // Choosing the added item equals an empty answer.
       return input.text().equals(Integer.toString(items.size())) ? Prompt.Input.text("") : input;
     }
-    return prompt.choose(items, cursor, hint, QuestionText.prompt(now));
+    return prompt.choose(items, cursor, hint, QuestionText.prompt(currentValue));
   }
 
-  /** The first word of a value that has a bound behind it. */
-  private static String word(String value) {
+  /**
+   * Returns the choice to which a value belongs, such as {@code stale-at-most} for {@code
+   * stale-at-most 5s}.
+   */
+  private static String choiceOf(String value) {
     return value.startsWith(AnswerChoices.STALE) ? AnswerChoices.STALE : value;
   }
 
@@ -155,15 +166,18 @@ final class QuestionScreen {
     return Optional.empty();
   }
 
-  private int ends;
+  private int skipCount;
 
-  /** The gate cannot be left; an input that has ended is not asked for ever. */
+  /**
+   * Skips the question. A gate question, such as CAP, is required and so is asked again, but not
+   * forever, because the input may have ended.
+   */
   private Optional<Reply> leave() {
-    ends++;
+    skipCount++;
     if (!question.gate()) {
       return Optional.of(Reply.LEFT);
     }
-    if (ends >= SKIPS_MAX) {
+    if (skipCount >= SKIPS_MAX) {
       return Optional.of(Reply.ENOUGH);
     }
     out.accept(QuestionText.remark(REQUIRED, request));
@@ -172,22 +186,26 @@ final class QuestionScreen {
 
   /** A form: everything as it is proposed, to be taken as a whole or changed line by line. */
   private Reply form() {
-    boolean first = true;
-    Map<String, String> shown = new LinkedHashMap<>();
-    question.fields().forEach(f -> f.proposal().ifPresent(it -> shown.put(f.path(), it.value())));
+    boolean isFirstRound = true;
+    Map<String, String> valuesByPath = new LinkedHashMap<>();
+    question
+        .fields()
+        .forEach(f -> f.proposal().ifPresent(it -> valuesByPath.put(f.path(), it.value())));
     while (true) {
-      shown.putAll(answers.texts());
+      valuesByPath.putAll(answers.texts());
       List<QuestionField> fields =
-          question.fields().stream().filter(f -> question.applies(f, shown)).toList();
+          question.fields().stream().filter(f -> question.applies(f, valuesByPath)).toList();
       List<QuestionField> missing =
-          fields.stream().filter(f -> f.isNeeded() && !shown.containsKey(f.path())).toList();
-      if (first && shown.isEmpty()) {
+          fields.stream().filter(f -> f.isNeeded() && !valuesByPath.containsKey(f.path())).toList();
+      // Without any proposal, the form would have nothing to accept.
+      if (isFirstRound && valuesByPath.isEmpty()) {
         return oneByOne(question.fields());
       }
-      first = false;
-      Prompt.Input input = heard(fields, missing, shown);
+      isFirstRound = false;
+      Prompt.Input input = readFormInput(fields, missing, valuesByPath);
       if (input.command().isPresent()) {
         if (input.command().get() == Prompt.Command.NOT_KNOWN) {
+          // A gate question has no safe values, so only the answers so far count.
           return question.gate() ? new Reply.Answered(answers.answers()) : Reply.NOT_KNOWN;
         }
         Optional<Reply> reply = command(input.command().get(), question.fields().get(0));
@@ -195,7 +213,7 @@ final class QuestionScreen {
           return reply.get();
         }
       } else {
-        Optional<Integer> row = row(input.text(), fields.size());
+        Optional<Integer> row = parseRowNumber(input.text(), fields.size());
         if (row.isPresent()) {
           change(fields.get(row.get() - 1));
         } else if (!input.text().isEmpty()) {
@@ -204,29 +222,30 @@ final class QuestionScreen {
                   "Type a number from 1 to " + fields.size() + ", or press Enter.", request));
         } else if (missing.isEmpty()) {
           if (prompt.marks()) {
-            out.accept(QuestionText.taken(QuestionText.rows(fields, shown, request), request));
+            out.accept(
+                QuestionText.taken(QuestionText.rows(fields, valuesByPath, request), request));
           }
           return new Reply.Answered(answers.all(fields));
         } else {
-          Optional<Reply> other = fill(missing);
-          if (other.isPresent()) {
-            return other.get();
+          Optional<Reply> interruption = askMissing(missing);
+          if (interruption.isPresent()) {
+            return interruption.get();
           }
         }
       }
     }
   }
 
-  private Prompt.Input heard(
-      List<QuestionField> fields, List<QuestionField> missing, Map<String, String> shown) {
-    List<QuestionText.Row> rows = QuestionText.rows(fields, shown, request);
-    String enter =
+  private Prompt.Input readFormInput(
+      List<QuestionField> fields, List<QuestionField> missing, Map<String, String> valuesByPath) {
+    List<QuestionText.Row> rows = QuestionText.rows(fields, valuesByPath, request);
+    String hint =
         missing.isEmpty()
             ? "Enter accepts all; type a number to edit a line."
             : "Enter continues with the missing answers (?); type a number to edit a line.";
     if (!prompt.marks()) {
       out.accept(QuestionText.form(rows, request));
-      out.accept(QuestionText.remark(enter, request));
+      out.accept(QuestionText.remark(hint, request));
       return prompt.line("    > ", "");
     }
     List<String> items = new ArrayList<>();
@@ -237,25 +256,27 @@ final class QuestionScreen {
       return input;
     }
     int item = Integer.parseInt(input.text());
+    // The first item stands for Enter, so the others are one above their row's number.
     return Prompt.Input.text(item <= 1 ? "" : Integer.toString(item - 1));
   }
 
-  private static Optional<Integer> row(String text, int rows) {
+  private static Optional<Integer> parseRowNumber(String text, int rowCount) {
     if (!text.matches("\\d{1,3}")) {
       return Optional.empty();
     }
     int number = Integer.parseInt(text);
-    return number >= 1 && number <= rows ? Optional.of(number) : Optional.empty();
+    return number >= 1 && number <= rowCount ? Optional.of(number) : Optional.empty();
   }
 
   /** Asks for what has no value yet; gives what the person does instead, if anything. */
-  private Optional<Reply> fill(List<QuestionField> missing) {
+  private Optional<Reply> askMissing(List<QuestionField> missing) {
     for (QuestionField field : missing) {
       if (question.applies(field, answers.texts())) {
         out.accept(QuestionText.sentence(field, request));
-        Optional<Reply> other = one(field);
-        if (other.isPresent()) {
-          return other.filter(reply -> reply != Reply.BACK);
+        Optional<Reply> interruption = askField(field);
+        if (interruption.isPresent()) {
+          // Going back from here returns to the form.
+          return interruption.filter(reply -> reply != Reply.BACK);
         }
       }
     }
@@ -268,17 +289,18 @@ final class QuestionScreen {
       return;
     }
     out.accept(QuestionText.sentence(field, request));
-    one(field);
+    askField(field);
   }
 
-  /** Another choice than the recommended one, with its reason. */
+  /** Asks for a choice other than the recommended one, and for its reason. */
   private void disagree(QuestionField field) {
     question.advice(field).ifPresent(advice -> out.accept(QuestionText.advice(advice, request)));
-    Prompt.Input instead = prompt.line("    your choice, Enter keeps the recommended one > ", "");
-    if (instead.command().isPresent() || instead.text().isEmpty()) {
+    Prompt.Input otherChoice =
+        prompt.line("    your choice, Enter keeps the recommended one > ", "");
+    if (otherChoice.command().isPresent() || otherChoice.text().isEmpty()) {
       return;
     }
-    Optional<String> problem = progress.check().problem(field.path(), instead.text());
+    Optional<String> problem = progress.check().problem(field.path(), otherChoice.text());
     if (problem.isPresent()) {
       out.accept(QuestionText.remark(problem.get(), request));
       return;
@@ -291,6 +313,8 @@ final class QuestionScreen {
       }
       why = input.text();
     }
-    answers.answers().put(field.path(), new FieldValue(instead.text(), Provenance.ANSWERED, why));
+    answers
+        .answers()
+        .put(field.path(), new FieldValue(otherChoice.text(), Provenance.ANSWERED, why));
   }
 }

@@ -34,7 +34,7 @@ final class ReportOptions {
       description =
           "Whether open questions fail the run: allow or fail (default: fail for parts that the"
               + " design record has begun).")
-  private Optional<OpenPolicy> open = Optional.empty();
+  private Optional<OpenPolicy> openQuestionPolicy = Optional.empty();
 
   @Option(
       names = "--explain",
@@ -103,7 +103,7 @@ final class ReportOptions {
 
   /** Whether open questions fail, where the command line says so. */
   Optional<Boolean> openFails() {
-    return open.map(OpenPolicy.FAIL::equals);
+    return openQuestionPolicy.map(OpenPolicy.FAIL::equals);
   }
 
   /** The only environment to review, where one is asked for. */
@@ -133,10 +133,11 @@ final class ReportOptions {
   /**
    * How text looks.
    *
-   * @param terminal whether standard output is a terminal that wants colour
+   * @param isColorTerminal whether standard output is a terminal that wants colour
    */
-  TextStyle style(boolean terminal) {
-    boolean colour = color == ColorPolicy.ALWAYS || (color == ColorPolicy.AUTO && terminal);
-    return colour ? TextStyle.ANSI : TextStyle.PLAIN;
+  TextStyle style(boolean isColorTerminal) {
+    boolean usesColor =
+        color == ColorPolicy.ALWAYS || (color == ColorPolicy.AUTO && isColorTerminal);
+    return usesColor ? TextStyle.ANSI : TextStyle.PLAIN;
   }
 }

@@ -65,7 +65,7 @@ final class ReproduceCommand implements Callable<Integer> {
   }
 
   private final Godmode.RunContext context;
-  private final Map<String, Boolean> answers = new HashMap<>();
+  private final Map<String, Boolean> downloadConsents = new HashMap<>();
 
   @Spec private CommandSpec spec;
 
@@ -74,14 +74,14 @@ final class ReproduceCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "RULE",
       description = "Name of a rule as printed in reports.")
-  private Optional<String> first = Optional.empty();
+  private Optional<String> firstArgument = Optional.empty();
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "PATH",
       description = "Directory or file to review (default: the current directory).")
-  private Optional<Path> second = Optional.empty();
+  private Optional<Path> secondArgument = Optional.empty();
 
   @Option(names = "--on", paramLabel = "STORE", description = "Try only this store.")
   private Optional<String> store = Optional.empty();
@@ -102,7 +102,7 @@ final class ReproduceCommand implements Callable<Integer> {
       names = "--programs",
       paramLabel = "DIR",
       description = "Look here first for servers, or for the jars of Kafka. Repeatable.")
-  private List<Path> folders = new ArrayList<>();
+  private List<Path> programFolders = new ArrayList<>();
 
   @Option(names = "--download", description = "Let Maven download Kafka without asking.")
   private boolean download;
@@ -135,13 +135,13 @@ final class ReproduceCommand implements Callable<Integer> {
       }
       return ExitCode.OK.value();
     }
-    for (Path folder : folders) {
+    for (Path folder : programFolders) {
       if (!Files.isDirectory(folder)) {
         throw new UserError("--programs " + folder + " is not a directory");
       }
     }
     List<Experiment> experiments = plan();
-    Programs programs = new Programs(folders, Programs.standardCache(), this::mayDownload);
+    Programs programs = new Programs(programFolders, Programs.standardCache(), this::mayDownload);
     List<Result> results = new ArrayList<>();
     try (InterruptSignal interrupt = InterruptSignal.listening()) {
       for (Experiment experiment : experiments) {
@@ -167,6 +167,7 @@ final class ReproduceCommand implements Callable<Integer> {
 
   private Result run(Experiment experiment, Programs programs, InterruptSignal interrupt) {
     PrintWriter err = spec.commandLine().getErr();
+    // Other plans start no servers, so there is no progress to announce.
     if (experiment.plan() instanceof Experiment.Trial) {
       err.println(
           UntrustedTextEscaper.line(
@@ -187,12 +188,12 @@ final class ReproduceCommand implements Callable<Integer> {
     RuleNameResolver names = RuleNameResolver.bundled();
     // A single argument is the path if it is no rule and such a file exists.
     boolean isPath =
-        second.isEmpty()
-            && first
+        secondArgument.isEmpty()
+            && firstArgument
                 .filter(it -> names.find(it).isEmpty() && Files.exists(Path.of(it)))
                 .isPresent();
     Optional<String> rule =
-        first
+        firstArgument
             .filter(it -> !isPath)
             .map(
                 it ->
@@ -200,7 +201,7 @@ final class ReproduceCommand implements Callable<Integer> {
     if (rule.isPresent() && fault.isPresent()) {
       throw new UserError("a rule has its own fault; remove --fault or " + rule.get());
     }
-    List<Path> paths = (isPath ? first.map(Path::of) : second).stream().toList();
+    List<Path> paths = (isPath ? firstArgument.map(Path::of) : secondArgument).stream().toList();
     SessionRequest request =
         SessionRequest.of(paths, context.clock())
             .in(environment.map(Environment::named))
@@ -208,13 +209,13 @@ final class ReproduceCommand implements Callable<Integer> {
     Review review = new Session(Engine.bundled(), request).review();
     Planner planner = new Planner(review, store);
     if (store.isPresent() && planner.stores().isEmpty()) {
-      List<String> known = new Planner(review, Optional.empty()).stores();
+      List<String> availableStores = new Planner(review, Optional.empty()).stores();
       throw new UserError(
           UntrustedTextEscaper.line(
               "there is no store '"
                   + store.get()
                   + "'; found: "
-                  + (known.isEmpty() ? "none" : String.join(", ", known))));
+                  + (availableStores.isEmpty() ? "none" : String.join(", ", availableStores))));
     }
     List<Experiment> experiments =
         rule.map(planner::forRule).orElseGet(() -> planner.forRows(fault));
@@ -233,22 +234,24 @@ final class ReproduceCommand implements Callable<Integer> {
     return experiments;
   }
 
-  private boolean mayDownload(String what) {
+  private boolean mayDownload(String artifact) {
     boolean isAllowed =
-        download || (context.interactive() && answers.computeIfAbsent(what, this::askToDownload));
+        download
+            || (context.interactive()
+                && downloadConsents.computeIfAbsent(artifact, this::askToDownload));
     if (isAllowed) {
-      spec.commandLine().getErr().println("godmode: downloading " + what);
+      spec.commandLine().getErr().println("godmode: downloading " + artifact);
     }
     return isAllowed;
   }
 
-  private boolean askToDownload(String what) {
+  private boolean askToDownload(String artifact) {
     try (Terminal terminal = context.terminals().open()) {
       String answer =
           LineReaderBuilder.builder()
               .terminal(terminal)
               .build()
-              .readLine("Download " + what + "? [y/N] ");
+              .readLine("Download " + artifact + "? [y/N] ");
       return answer.strip().matches("(?i)y(es)?");
     } catch (EndOfFileException declined) {
       return false;

@@ -9,10 +9,18 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Shows the fixes that the page will list, and lets the user reject those that do not apply. */
+/**
+ * Shows the fixes that the page of the CAP analysis will list, and lets the user reject those that
+ * do not apply.
+ */
 final class RiskPrompts {
   private static final String HELP =
       "Enter accepts them. If one does not apply, type its number and the reason, such as '2 this profile is never deployed'.";
+
+  /**
+   * Matches {@code 2 never deployed} or {@code reject 2: never deployed}; group 1 is the number and
+   * group 2 the optional reason.
+   */
   private static final Pattern REJECTION =
       Pattern.compile("(?i)(?:(?:reject|dismiss|drop|not)\\s+)?(\\d{1,2})(?:[\\s:,]+(.*))?");
 
@@ -35,6 +43,7 @@ final class RiskPrompts {
       } else if (input.command().equals(Optional.of(Prompt.Command.BACK))) {
         editor.restore();
         show();
+        // Enter, "y", "yes" and "ok" accept the list.
       } else if (input.command().isPresent() || input.text().matches("(?i)|y|yes|ok")) {
         return;
       } else {
