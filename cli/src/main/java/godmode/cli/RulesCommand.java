@@ -60,14 +60,14 @@ final class RulesCommand implements Callable<Integer> {
     }
     out.print(
         switch (format) {
-          case TEXT -> RulesText.of(rules, page());
+          case TEXT -> RulesText.of(rules, reportRequest());
           case MARKDOWN -> RulesText.markdown(rules);
           case JSON -> RulesJson.of(rules);
         });
     return ExitCode.OK.value();
   }
 
-  private ReportRequest page() {
+  private ReportRequest reportRequest() {
     return ReportRequest.WHOLE
         .in(context.colours() ? TextStyle.ANSI : TextStyle.PLAIN)
         .withColumns(context.columns());

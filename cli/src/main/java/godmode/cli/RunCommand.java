@@ -113,7 +113,7 @@ final class RunCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Operations operations =
         Operations.in(Workspace.open(Path.of("")), context.clock(), context.user());
-    Operation<?, ?> asked =
+    Operation<?, ?> requestedOperation =
         operations
             .named(operation)
             .orElseThrow(
@@ -127,7 +127,7 @@ final class RunCommand implements Callable<Integer> {
     String response;
     ExitCode code = ExitCode.OK;
     try {
-      response = RequestJson.write(answered(asked));
+      response = RequestJson.write(answer(requestedOperation));
     } catch (Refused refused) {
       response = RequestJson.write(new Failure(refused.problem()));
       code = ExitCode.USAGE;
@@ -140,14 +140,14 @@ final class RunCommand implements Callable<Integer> {
     return code.value();
   }
 
-  private <Q, A> A answered(Operation<Q, A> asked) throws IOException {
+  private <Q, A> A answer(Operation<Q, A> requestedOperation) throws IOException {
     PrintWriter err = spec.commandLine().getErr();
-    Q request = RequestJson.read(request(), asked.request());
+    Q request = RequestJson.read(request(), requestedOperation.request());
     if (debug) {
-      err.print(asked.name() + " " + RequestJson.write(request));
+      err.print(requestedOperation.name() + " " + RequestJson.write(request));
     }
     long start = System.nanoTime();
-    A answer = asked.answer(request);
+    A answer = requestedOperation.answer(request);
     if (debug) {
       err.println(
           "answered in " + Math.round((System.nanoTime() - start) / NANOS_PER_MILLI) + " ms");
@@ -157,52 +157,54 @@ final class RunCommand implements Callable<Integer> {
 
   /** The request of the file or of standard input, with what the options say. */
   private Map<String, Object> request() throws IOException {
-    boolean isShort = topic.isPresent() || system.isPresent() || algorithm.isPresent();
+    boolean isGivenByOptions = topic.isPresent() || system.isPresent() || algorithm.isPresent();
     Map<String, Object> request = new LinkedHashMap<>();
-    if (input.isPresent() || !isShort) {
-      request.putAll(RequestJson.object(text()));
+    if (input.isPresent() || !isGivenByOptions) {
+      request.putAll(RequestJson.object(readRequestText()));
     }
     topic.ifPresent(text -> request.put("topic", text));
     action.ifPresent(text -> request.put("action", text));
     algorithm.ifPresent(text -> request.put("algorithm", text));
-    system.ifPresent(text -> request.put("system", described(text)));
+    system.ifPresent(text -> request.put("system", parseSystem(text)));
     return request;
   }
 
-  private String text() throws IOException {
+  private String readRequestText() throws IOException {
     if (input.isEmpty() && context.interactive()) {
       throw new UserError("no request given; use --topic, or --input FILE, or pipe one in");
     }
-    boolean piped = input.filter(file -> !file.equals(Path.of("-"))).isEmpty();
-    if (!piped && !Files.isRegularFile(input.orElseThrow())) {
+    boolean isStandardInput = input.filter(file -> !file.equals(Path.of("-"))).isEmpty();
+    if (!isStandardInput && !Files.isRegularFile(input.orElseThrow())) {
       throw new UserError(input.orElseThrow() + " does not exist; name a file with a request");
     }
-    try (InputStream in = piped ? System.in : Files.newInputStream(input.orElseThrow())) {
+    try (InputStream in = isStandardInput ? System.in : Files.newInputStream(input.orElseThrow())) {
+      // One byte more than the limit reveals that the request is too long.
       byte[] bytes = in.readNBytes(BYTES_MAX + 1);
       if (bytes.length > BYTES_MAX) {
         throw new UserError("the request has more than 1 MiB; shorten it");
       }
       return BufferedStandardInput.decode(
-          bytes, piped ? "standard input" : input.orElseThrow().toString());
+          bytes, isStandardInput ? "standard input" : input.orElseThrow().toString());
     }
   }
 
-  private static Map<String, Object> described(String text) {
+  private static Map<String, Object> parseSystem(String text) {
     if (text.startsWith("{")) {
       return RequestJson.object(text);
     }
     Map<String, Object> system = new LinkedHashMap<>();
     for (String part : text.split(",", -1)) {
-      int equals = part.indexOf('=');
-      if (equals < 1) {
+      int equalsIndex = part.indexOf('=');
+      if (equalsIndex < 1) {
         throw new UserError(
             "--system "
                 + text
                 + " is not valid; use NAME=VALUE,… such as db=cassandra,consistency=eventual");
       }
-      String value = part.substring(equals + 1).strip();
+      String value = part.substring(equalsIndex + 1).strip();
+      // Up to nine digits always fit an int, and become a number in the request.
       system.put(
-          part.substring(0, equals).strip(),
+          part.substring(0, equalsIndex).strip(),
           value.matches("\\d{1,9}") ? (Object) Integer.valueOf(value) : value);
     }
     return system;

@@ -32,12 +32,15 @@ record RunOutcome(
     boolean needed,
     boolean strict) {
 
-  /** The exit code; a defect outweighs findings, and those an open decision. */
+  /**
+   * The exit code. A defect of godmode takes precedence over findings, and findings over open
+   * decisions.
+   */
   ExitCode code() {
     if (review.notices().stream().anyMatch(RunNotice::defect)) {
       return ExitCode.DEFECT;
     }
-    if (stale || isReached()) {
+    if (stale || hasBlockingFindings()) {
       return ExitCode.FINDINGS;
     }
     return needed || isOpenFailing() || isUnreadFailing() ? ExitCode.OPEN : ExitCode.OK;
@@ -46,15 +49,16 @@ record RunOutcome(
   /** The exit code and why. */
   ExitReason reason() {
     ExitCode code = code();
-    boolean shown = code == ExitCode.OK || (code == ExitCode.FINDINGS && isReached());
-    return new ExitReason(code.value(), why(code), shown);
+    boolean isShownInReport =
+        code == ExitCode.OK || (code == ExitCode.FINDINGS && hasBlockingFindings());
+    return new ExitReason(code.value(), why(code), isShownInReport);
   }
 
   private String why(ExitCode code) {
     return switch (code) {
       case DEFECT -> "internal error in godmode, no result";
       case FINDINGS ->
-          isReached()
+          hasBlockingFindings()
               ? (gate.comparison().isPresent() ? "new " : "")
                   + "findings at or above --fail-on "
                   + level()
@@ -75,46 +79,51 @@ record RunOutcome(
     return gate.failOn().map(Severity::word).orElse("never");
   }
 
-  private boolean isReached() {
-    return gate.blocksAny(shown());
+  private boolean hasBlockingFindings() {
+    return gate.blocksAny(shownFindings());
   }
 
   /** The findings that the asked parts show; the others do not fail a run that hides them. */
-  private List<Finding> shown() {
+  private List<Finding> shownFindings() {
+    // These sections, like a run without any, are about the whole design.
     if (asked.isEmpty()
         || asked.contains(ReviewSection.VALIDATE)
         || asked.contains(ReviewSection.TOPOLOGY)) {
       return review.findings();
     }
-    List<Finding> ofParts =
+    List<Finding> sectionFindings =
         SectionFindingFilter.of(
             review, asked.stream().flatMap(section -> section.items().stream()).toList());
     return review.findings().stream()
-        .filter(finding -> finding.isAboutChange() || ofParts.contains(finding))
+        .filter(finding -> finding.isAboutChange() || sectionFindings.contains(finding))
         .toList();
   }
 
   /** By default, only the parts that the design record has begun must be complete. */
   private boolean isOpenFailing() {
+    // --failures alone needs no decisions.
     return !asked.equals(List.of(ReviewSection.FAILURES))
         && openFails
-            .map(fails -> fails && !review.open().isEmpty())
+            .map(shouldFail -> shouldFail && !review.open().isEmpty())
             .orElseGet(() -> review.open().stream().anyMatch(this::isStarted));
   }
 
-  private boolean isStarted(OpenDecision open) {
-    List<String> wanted = DesignRecordKey.split(open.path());
+  private boolean isStarted(OpenDecision decision) {
+    List<String> openPath = DesignRecordKey.split(decision.path());
     return review.declared().all().keySet().stream()
         .map(DesignRecordKey::split)
-        .anyMatch(given -> isBeside(given, wanted));
+        .anyMatch(declaredPath -> isBeside(declaredPath, openPath));
   }
 
   /** Whether two paths are in one group of fields, such as the replication of any store. */
-  private static boolean isBeside(List<String> given, List<String> wanted) {
-    boolean names = given.size() > 2 && given.get(2).equals("stores");
-    return given.get(0).equals(wanted.get(0))
-        && !names
-        && (wanted.size() < 4 || (given.size() > 2 && given.get(2).equals(wanted.get(2))));
+  private static boolean isBeside(List<String> declaredPath, List<String> openPath) {
+    // In "data.orders.reads", the parts are the section, the name and the group of fields.
+    // Listing the stores of some data decides nothing about it.
+    boolean onlyListsStores = declaredPath.size() > 2 && declaredPath.get(2).equals("stores");
+    return declaredPath.get(0).equals(openPath.get(0))
+        && !onlyListsStores
+        && (openPath.size() < 4
+            || (declaredPath.size() > 2 && declaredPath.get(2).equals(openPath.get(2))));
   }
 
   private boolean isUnreadFailing() {

@@ -25,11 +25,13 @@ final class ScreenAnswers {
   private final Prompt prompt;
   private final ReportRequest request;
   private final Consumer<String> out;
-  private final Map<String, FieldValue> stated = new LinkedHashMap<>();
-  private final Map<String, String> refused = new LinkedHashMap<>();
+  private final Map<String, FieldValue> answersByPath = new LinkedHashMap<>();
 
-  /** Where a choice was refused; what is proposed may be just that, so Enter takes nothing. */
-  private final Set<String> rejected = new LinkedHashSet<>();
+  /** Texts that were refused, which the prompt offers again for editing. */
+  private final Map<String, String> refusedTextsByPath = new LinkedHashMap<>();
+
+  /** The refused choice may be the proposal itself, so Enter accepts nothing for these paths. */
+  private final Set<String> pathsWithRefusedChoice = new LinkedHashSet<>();
 
   ScreenAnswers(
       Question question,
@@ -46,50 +48,54 @@ final class ScreenAnswers {
 
   /** Every answer by its path. */
   Map<String, FieldValue> answers() {
-    return stated;
+    return answersByPath;
   }
 
   boolean has(QuestionField field) {
-    return stated.containsKey(field.path());
+    return answersByPath.containsKey(field.path());
   }
 
   Map<String, String> texts() {
     Map<String, String> texts = new LinkedHashMap<>();
-    stated.forEach((path, value) -> texts.put(path, value.text()));
+    answersByPath.forEach((path, value) -> texts.put(path, value.text()));
     return texts;
   }
 
   /** What was said, and what was proposed for the rest. */
   Map<String, FieldValue> all(List<QuestionField> fields) {
-    Map<String, FieldValue> all = new LinkedHashMap<>();
+    Map<String, FieldValue> values = new LinkedHashMap<>();
     for (QuestionField field : fields) {
-      FieldValue value = stated.get(field.path());
+      FieldValue value = answersByPath.get(field.path());
       if (value != null) {
-        all.put(field.path(), value);
+        values.put(field.path(), value);
       } else {
         field
             .proposal()
             .ifPresent(
-                it -> all.put(field.path(), new FieldValue(it.value(), Provenance.CONFIRMED, "")));
+                it ->
+                    values.put(field.path(), new FieldValue(it.value(), Provenance.CONFIRMED, "")));
       }
     }
-    return all;
+    return values;
   }
 
   /** What there is to edit: what was refused, else what was said, else what is proposed. */
   String now(QuestionField field) {
-    FieldValue value = stated.get(field.path());
-    String taken =
+    FieldValue value = answersByPath.get(field.path());
+    String currentText =
         value == null ? asked(field).proposal().map(Proposal::value).orElse("") : value.text();
-    return refused.getOrDefault(field.path(), taken);
+    return refusedTextsByPath.getOrDefault(field.path(), currentText);
   }
 
   /** The field as it is asked now: without a proposal that was refused. */
   QuestionField asked(QuestionField field) {
-    return rejected.contains(field.path()) ? field.proposing(Optional.empty()) : field;
+    return pathsWithRefusedChoice.contains(field.path())
+        ? field.proposing(Optional.empty())
+        : field;
   }
 
   boolean mayNotKnow(QuestionField field) {
+    // A gate is a required question, on which the rest of the design depends.
     return !question.gate() && !field.safe().isEmpty();
   }
 
@@ -111,56 +117,58 @@ final class ScreenAnswers {
     if (text.isEmpty()) {
       return takeEmpty(field);
     }
-    Optional<String> chosen = chosen(field, text);
-    if (chosen.isEmpty()) {
+    Optional<String> chosenValue = chosen(field, text);
+    if (chosenValue.isEmpty()) {
+      // The number of "not sure" was typed, which has already stored the safe value.
       return has(field);
     }
-    Optional<String> whole = bounded(field, chosen.get());
-    return whole.isPresent() && takeWhole(field, whole.get());
+    Optional<String> completeValue = withMaximumAge(field, chosenValue.get());
+    return completeValue.isPresent() && takeIfValid(field, completeValue.get());
   }
 
-  private boolean takeWhole(QuestionField field, String value) {
+  private boolean takeIfValid(QuestionField field, String value) {
     Optional<String> problem = progress.check().problem(field.path(), value);
     if (problem.isPresent()) {
       remark(problem.get());
       if (!field.choices().isEmpty()) {
-        rejected.add(field.path());
+        pathsWithRefusedChoice.add(field.path());
       }
+      // Only a prompt that can prefill its line can offer the text for editing.
       if (prompt.marks() && field.choices().isEmpty()) {
-        refused.put(field.path(), value);
+        refusedTextsByPath.put(field.path(), value);
       }
       return false;
     }
-    refused.remove(field.path());
-    boolean proposed = field.proposal().filter(it -> it.value().equals(value)).isPresent();
-    take(field, new FieldValue(value, proposed ? Provenance.CONFIRMED : Provenance.ANSWERED, ""));
+    refusedTextsByPath.remove(field.path());
+    boolean isProposed = field.proposal().filter(it -> it.value().equals(value)).isPresent();
+    take(field, new FieldValue(value, isProposed ? Provenance.CONFIRMED : Provenance.ANSWERED, ""));
     show(field);
     return true;
   }
 
-  /** A value that needs a bound gets it. */
-  private Optional<String> bounded(QuestionField field, String value) {
+  /** Asks for the maximum age that the answer "stale" needs; empty if none is typed. */
+  private Optional<String> withMaximumAge(QuestionField field, String value) {
     if (!value.equals(AnswerChoices.STALE)) {
       return Optional.of(value);
     }
-    String before = now(field);
-    String bound =
-        before.startsWith(AnswerChoices.STALE)
-            ? before.substring(AnswerChoices.STALE.length()).strip()
+    String previousText = now(field);
+    String previousAge =
+        previousText.startsWith(AnswerChoices.STALE)
+            ? previousText.substring(AnswerChoices.STALE.length()).strip()
             : "";
-    String heard = prompt.line("    maximum age, such as 5s > ", bound).text().strip();
-    return heard.isEmpty() ? Optional.empty() : Optional.of(value + " " + heard);
+    String typedAge = prompt.line("    maximum age, such as 5s > ", previousAge).text().strip();
+    return typedAge.isEmpty() ? Optional.empty() : Optional.of(value + " " + typedAge);
   }
 
   /** Enter alone. A line that held something was emptied on purpose, and that is no answer. */
   private boolean takeEmpty(QuestionField field) {
-    boolean emptied = prompt.marks() && field.choices().isEmpty() && !now(field).isEmpty();
-    refused.remove(field.path());
-    if (emptied && field.role() != Role.OPTIONAL) {
+    boolean wasEmptied = prompt.marks() && field.choices().isEmpty() && !now(field).isEmpty();
+    refusedTextsByPath.remove(field.path());
+    if (wasEmptied && field.role() != Role.OPTIONAL) {
       remark("Type an answer.");
       return false;
     }
-    if (!emptied && has(field)) {
+    if (!wasEmptied && has(field)) {
       show(field);
       return true;
     }
@@ -168,7 +176,7 @@ final class ScreenAnswers {
       return take(field, asked(field).proposal().orElseThrow().value());
     }
     if (field.role() == Role.OPTIONAL) {
-      stated.remove(field.path());
+      answersByPath.remove(field.path());
       show(field);
       return true;
     }
@@ -179,13 +187,14 @@ final class ScreenAnswers {
     return false;
   }
 
-  /** The value of a number; a text as it is. Nothing where the number is that of not knowing. */
+  /** The choice that a typed number stands for, or else the text itself; empty for "not sure". */
   private Optional<String> chosen(QuestionField field, String text) {
     if (!field.choices().isEmpty() && text.matches("\\d{1,2}")) {
       int number = Integer.parseInt(text);
       if (number >= 1 && number <= field.choices().size()) {
         return Optional.of(field.choices().get(number - 1).value());
       }
+      // "Not sure" is numbered 0, and is also the item after the last choice.
       if (mayNotKnow(field) && (number == 0 || number == field.choices().size() + 1)) {
         notKnown(field);
         return Optional.empty();
@@ -195,15 +204,16 @@ final class ScreenAnswers {
   }
 
   private void take(QuestionField field, FieldValue value) {
-    stated.put(field.path(), value);
+    answersByPath.put(field.path(), value);
     progress.check().taken(field.path(), value);
   }
 
   /** What was asked and what was taken, in one line. */
   private void show(QuestionField field) {
-    Map<String, String> taken = new LinkedHashMap<>();
-    all(List.of(field)).forEach((path, value) -> taken.put(path, value.text()));
-    out.accept(QuestionText.taken(QuestionText.rows(List.of(field), taken, request), request));
+    Map<String, String> textsByPath = new LinkedHashMap<>();
+    all(List.of(field)).forEach((path, value) -> textsByPath.put(path, value.text()));
+    out.accept(
+        QuestionText.taken(QuestionText.rows(List.of(field), textsByPath, request), request));
   }
 
   private void remark(String text) {

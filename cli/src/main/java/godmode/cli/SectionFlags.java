@@ -48,23 +48,24 @@ final class SectionFlags {
   private boolean validate;
 
   List<ReviewSection> asked() {
-    List<ReviewSection> asked = new ArrayList<>();
-    add(asked, cap, ReviewSection.CAP);
-    add(asked, consensus, ReviewSection.CONSENSUS);
-    add(asked, lock, ReviewSection.LOCK);
-    add(asked, shard, ReviewSection.SHARD);
-    add(asked, consistency, ReviewSection.CONSISTENCY);
-    add(asked, leader, ReviewSection.LEADER);
-    add(asked, partition, ReviewSection.PARTITION);
-    add(asked, topology, ReviewSection.TOPOLOGY);
-    add(asked, failures, ReviewSection.FAILURES);
-    add(asked, validate, ReviewSection.VALIDATE);
-    return asked;
+    List<ReviewSection> sections = new ArrayList<>();
+    add(sections, cap, ReviewSection.CAP);
+    add(sections, consensus, ReviewSection.CONSENSUS);
+    add(sections, lock, ReviewSection.LOCK);
+    add(sections, shard, ReviewSection.SHARD);
+    add(sections, consistency, ReviewSection.CONSISTENCY);
+    add(sections, leader, ReviewSection.LEADER);
+    add(sections, partition, ReviewSection.PARTITION);
+    add(sections, topology, ReviewSection.TOPOLOGY);
+    add(sections, failures, ReviewSection.FAILURES);
+    add(sections, validate, ReviewSection.VALIDATE);
+    return sections;
   }
 
-  private static void add(List<ReviewSection> asked, boolean flag, ReviewSection section) {
-    if (flag) {
-      asked.add(section);
+  private static void add(
+      List<ReviewSection> sections, boolean isRequested, ReviewSection section) {
+    if (isRequested) {
+      sections.add(section);
     }
   }
 }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 final class ServeCommand implements Callable<Integer> {
-  private static final String KEY = "GODMODE_API_KEY";
+  private static final String KEY_VARIABLE = "GODMODE_API_KEY";
 
   /** Loads what the first request would otherwise wait for. */
   private static final String WARM_UP = "{\"topic\": \"cap\"}";
@@ -73,7 +73,7 @@ final class ServeCommand implements Callable<Integer> {
     HttpServer server =
         HttpServer.start(
             operations,
-            ServerSettings.of(host, port, key(System.getenv(KEY))),
+            ServerSettings.of(host, port, key(System.getenv(KEY_VARIABLE))),
             defect -> {
               err.println("godmode: internal error; please report this:");
               defect.printStackTrace(err);
@@ -91,7 +91,7 @@ final class ServeCommand implements Callable<Integer> {
     }
     if (value.length() < ApiKey.LENGTH_MIN) {
       throw new UserError(
-          KEY
+          KEY_VARIABLE
               + " has fewer than "
               + ApiKey.LENGTH_MIN
               + " characters; use a long random one, or unset it");

@@ -19,12 +19,12 @@ final class ServedDirectoryOptions {
   @Option(
       names = "--allow-write",
       description = "Let requests write design records and documents below --root.")
-  private boolean write;
+  private boolean isWriteAllowed;
 
   /** The directory, which must exist. */
   Workspace workspace() {
     try {
-      return Workspace.confined(root.toAbsolutePath(), write);
+      return Workspace.confined(root.toAbsolutePath(), isWriteAllowed);
     } catch (Refused missing) {
       throw new UserError("--root " + root + " does not exist; name a directory");
     }

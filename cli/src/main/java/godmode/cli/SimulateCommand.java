@@ -81,7 +81,7 @@ final class SimulateCommand implements Callable<Integer> {
       index = "0",
       arity = "0..1",
       description = "Rule with a model, model that needs no repository, or protocol; see --list.")
-  private Optional<String> asked = Optional.empty();
+  private Optional<String> requestedName = Optional.empty();
 
   @Parameters(
       paramLabel = "PATH",
@@ -100,13 +100,13 @@ final class SimulateCommand implements Callable<Integer> {
       paramLabel = "COMPONENT",
       description =
           "Check this component, lock, topic or other subject (default: the only one that fits).")
-  private Optional<String> on = Optional.empty();
+  private Optional<String> subject = Optional.empty();
 
   @Option(
       names = "--with",
       paramLabel = "NAME=VALUE",
       description = "Try another value, such as read-quorum=2. Repeatable.")
-  private Map<String, String> with = new LinkedHashMap<>();
+  private Map<String, String> overrides = new LinkedHashMap<>();
 
   @Option(
       names = "--replay",
@@ -114,7 +114,7 @@ final class SimulateCommand implements Callable<Integer> {
       description = "Replay the execution with this token.")
   private Optional<String> replay = Optional.empty();
 
-  @Mixin private ModelCheckLimitOptions search = new ModelCheckLimitOptions();
+  @Mixin private ModelCheckLimitOptions searchLimits = new ModelCheckLimitOptions();
 
   @Option(names = "--env", paramLabel = "NAME", description = "Use the design of this environment.")
   private Optional<String> environment = Optional.empty();
@@ -132,7 +132,7 @@ final class SimulateCommand implements Callable<Integer> {
       names = "--set",
       paramLabel = "PATH=VALUE",
       description = "Set one decision, such as data.orders.reads=latest. Repeatable.")
-  private Map<String, String> set = new LinkedHashMap<>();
+  private Map<String, String> decisions = new LinkedHashMap<>();
 
   @Option(
       names = "--format",
@@ -143,7 +143,7 @@ final class SimulateCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE}).")
   private Format format;
 
-  @Mixin private ProtocolSimulationOptions lab = new ProtocolSimulationOptions();
+  @Mixin private ProtocolSimulationOptions protocolOptions = new ProtocolSimulationOptions();
 
   SimulateCommand(Godmode.RunContext context) {
     this.context = context;
@@ -153,41 +153,44 @@ final class SimulateCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
-    search.check();
+    searchLimits.check();
     if (list) {
       return list(out);
     }
-    String wanted = lab.protocol(asked).orElseThrow(SimulateCommand::nothingAsked);
-    boolean isModel = RuleSimulator.named().containsKey(wanted);
-    if (SimulationRunner.protocols().containsKey(wanted) && !(isModel && !lab.isAsked())) {
-      return protocol(wanted, out, err);
+    String requested =
+        protocolOptions.protocol(requestedName).orElseThrow(SimulateCommand::nothingAsked);
+    boolean isModel = RuleSimulator.named().containsKey(requested);
+    // A name can be both a protocol and a model; an option for protocols then selects the protocol.
+    if (SimulationRunner.protocols().containsKey(requested)
+        && !(isModel && !protocolOptions.isAsked())) {
+      return runProtocol(requested, out, err);
     }
-    if (lab.isAsked()) {
+    if (protocolOptions.isAsked()) {
       throw new UserError(
-          wanted
+          requested
               + " is not a protocol; these are: "
               + String.join(", ", SimulationRunner.protocols().keySet()));
     }
     if (format != Format.TEXT && format != Format.JSON) {
       throw new UserError("--format " + format + " works only for protocols; use text or json");
     }
-    if (RuleSimulator.named().containsKey(wanted)) {
-      return named(wanted, out, err);
+    if (RuleSimulator.named().containsKey(requested)) {
+      return runNamedModel(requested, out, err);
     }
     Engine engine = Engine.bundled();
-    String name = RuleSimulator.rule(engine, wanted);
+    String rule = RuleSimulator.rule(engine, requested);
     Session session = new Session(engine, request());
     if (session.analysis().topology().isEmpty()) {
       return StandardErrorMessages.nothingFound(session, err).value();
     }
     StandardErrorMessages.notices(session.review(), err);
-    RuleSimulator simulator = RuleSimulator.of(engine, session.review(), name, on, with);
+    RuleSimulator simulator = RuleSimulator.of(engine, session.review(), rule, subject, overrides);
     try (InterruptSignal interrupt = InterruptSignal.listening()) {
       ModelCheckRun run =
           replay.isPresent()
               ? simulator.ofReplay(simulator.replay(replay.get()))
-              : simulator.search(search.budget(interrupt, context, err));
-      return ended(run, interrupt, out);
+              : simulator.search(searchLimits.budget(interrupt, context, err));
+      return printAndGetExitCode(run, interrupt, out);
     }
   }
 
@@ -203,55 +206,63 @@ final class SimulateCommand implements Callable<Integer> {
     out.println("Models that take their values from --with:");
     RuleSimulator.named()
         .forEach(
-            (name, about) -> out.println(String.format(Locale.ROOT, "  %-17s %s", name, about)));
+            (name, description) ->
+                out.println(String.format(Locale.ROOT, "  %-17s %s", name, description)));
     out.println();
     out.println("Protocols that run under faults, and the mechanisms that --mutant can remove:");
     SimulationRunner.protocols()
         .forEach(
-            (name, about) -> {
-              out.println(String.format(Locale.ROOT, "  %-17s %s", name, about));
+            (name, description) -> {
+              out.println(String.format(Locale.ROOT, "  %-17s %s", name, description));
               String mutants = String.join(", ", SimulationRunner.mutants(name).keySet());
               out.print(WrappedMessage.beside("    without:", 13, mutants, LIST_COLUMNS));
             });
     return ExitCode.OK.value();
   }
 
-  private int protocol(String name, PrintWriter out, PrintWriter err) throws IOException {
+  private int runProtocol(String name, PrintWriter out, PrintWriter err) throws IOException {
     if (replay.isPresent()) {
       throw new UserError("--replay works only for models; repeat a protocol run with its --seed");
     }
-    Optional<DesignParameters> numbers = Optional.empty();
-    if (lab.isOfDesign()) {
+    Optional<DesignParameters> designParameters = Optional.empty();
+    if (protocolOptions.isOfDesign()) {
       Session session = new Session(Engine.bundled(), request());
       if (session.analysis().topology().isEmpty()) {
         return StandardErrorMessages.nothingFound(session, err).value();
       }
-      numbers =
+      designParameters =
           Optional.of(
-              new SimulationTargetFinder(session.review(), name, on, lab.isCounted()).read());
-    } else if (on.isPresent() || !paths.isEmpty()) {
+              new SimulationTargetFinder(
+                      session.review(), name, subject, protocolOptions.isCounted())
+                  .read());
+    } else if (subject.isPresent() || !paths.isEmpty()) {
       throw new UserError(
           name + " reads no repository by default; add --design to take its values from one");
     }
     return ProtocolSimulationOptions.run(
-            lab.laboratory(name, with, numbers), format, context, out, err)
+            protocolOptions.laboratory(name, overrides, designParameters),
+            format,
+            context,
+            out,
+            err)
         .value();
   }
 
-  private int named(String name, PrintWriter out, PrintWriter err) throws IOException {
-    if (on.isPresent() || !paths.isEmpty()) {
+  private int runNamedModel(String name, PrintWriter out, PrintWriter err) throws IOException {
+    if (subject.isPresent() || !paths.isEmpty()) {
       throw new UserError(
           name + " is a model that reads no repository; set its values with --with NAME=VALUE");
     }
     try (InterruptSignal interrupt = InterruptSignal.listening()) {
-      return ended(
-          RuleSimulator.named(name, with, replay, search.budget(interrupt, context, err)),
+      return printAndGetExitCode(
+          RuleSimulator.named(
+              name, overrides, replay, searchLimits.budget(interrupt, context, err)),
           interrupt,
           out);
     }
   }
 
-  private int ended(ModelCheckRun run, InterruptSignal interrupt, PrintWriter out)
+  private int printAndGetExitCode(ModelCheckRun run, InterruptSignal interrupt, PrintWriter out)
       throws IOException {
     print(run, out);
     out.flush();
@@ -260,7 +271,7 @@ final class SimulateCommand implements Callable<Integer> {
 
   private SessionRequest request() {
     return SessionRequest.of(paths, context.clock())
-        .withAnswers(system, answers, set)
+        .withAnswers(system, answers, decisions)
         .in(environment.map(Environment::named));
   }
 
@@ -273,14 +284,14 @@ final class SimulateCommand implements Callable<Integer> {
         ReportRequest.WHOLE
             .in(context.colours() ? TextStyle.ANSI : TextStyle.PLAIN)
             .withColumns(context.columns());
-    out.print(ModelCheckText.of(run, ReplayCommands.command(run, with, set), request));
+    out.print(ModelCheckText.of(run, ReplayCommands.command(run, overrides, decisions), request));
   }
 
   private static ExitCode code(CounterexampleSearchResult result) {
     return result.match(
         found -> found.counterexample().endsInViolation() ? ExitCode.FINDINGS : ExitCode.OK,
-        all -> ExitCode.OK,
+        exhausted -> ExitCode.OK,
         unfinished -> ExitCode.OPEN,
-        none -> ExitCode.USAGE);
+        notModeled -> ExitCode.USAGE);
   }
 }

@@ -91,7 +91,7 @@ final class SimulatedNetworkOptions {
     return sites.isPresent() || matrix.isPresent() || roundTrip.isPresent() || !numbers().isEmpty();
   }
 
-  /** Numbers of the run that stand here. */
+  /** The parameters of the simulation that these options set, by name. */
   Map<String, String> numbers() {
     Map<String, String> numbers = new LinkedHashMap<>();
     latency.ifPresent(text -> numbers.put("latency", text));
@@ -108,30 +108,42 @@ final class SimulatedNetworkOptions {
 
   /** Servers and where they are: the command line, else a file of options, else a design. */
   SimulationRequest.Placement where(
-      Optional<Integer> nodes, Optional<OptionsFile> said, Optional<DesignParameters> ofDesign) {
-    Optional<String> asked =
-        sites.or(() -> nodes.isPresent() ? Optional.empty() : said.flatMap(OptionsFile::sites));
-    Optional<Integer> count =
-        nodes.or(() -> asked.isPresent() ? Optional.empty() : said.flatMap(OptionsFile::nodes));
+      Optional<Integer> nodes,
+      Optional<OptionsFile> optionsFile,
+      Optional<DesignParameters> ofDesign) {
+    // Sites and a number of nodes exclude each other, so either one on the command line hides the
+    // other in the file.
+    Optional<String> requestedSites =
+        sites.or(
+            () -> nodes.isPresent() ? Optional.empty() : optionsFile.flatMap(OptionsFile::sites));
+    Optional<Integer> nodeCount =
+        nodes.or(
+            () ->
+                requestedSites.isPresent()
+                    ? Optional.empty()
+                    : optionsFile.flatMap(OptionsFile::nodes));
+    // The design's placement applies only if nothing else asks for a different one.
     Optional<DesignParameters> design =
         ofDesign.filter(
-            known -> asked.isEmpty() && (count.isEmpty() || count.equals(known.nodes())));
+            parameters ->
+                requestedSites.isEmpty()
+                    && (nodeCount.isEmpty() || nodeCount.equals(parameters.nodes())));
     return new SimulationRequest.Placement(
-        count.or(() -> design.flatMap(DesignParameters::nodes)),
+        nodeCount.or(() -> design.flatMap(DesignParameters::nodes)),
         design.map(DesignParameters::names).orElse(List.of()),
-        asked.or(() -> design.flatMap(DesignParameters::sites)),
-        matrix.or(() -> said.flatMap(OptionsFile::matrix)),
+        requestedSites.or(() -> design.flatMap(DesignParameters::sites)),
+        matrix.or(() -> optionsFile.flatMap(OptionsFile::matrix)),
         roundTrip
-            .or(() -> said.flatMap(OptionsFile::roundTrip))
+            .or(() -> optionsFile.flatMap(OptionsFile::roundTrip))
             .or(() -> design.flatMap(DesignParameters::roundTrip)),
         ofDesign.map(DesignParameters::of));
   }
 
   /** Whether the command line or a file says how many servers there are. */
-  boolean isCounted(Optional<Integer> nodes, Optional<OptionsFile> said) {
+  boolean isCounted(Optional<Integer> nodes, Optional<OptionsFile> optionsFile) {
     return nodes.isPresent()
         || sites.isPresent()
-        || said.flatMap(OptionsFile::nodes).isPresent()
-        || said.flatMap(OptionsFile::sites).isPresent();
+        || optionsFile.flatMap(OptionsFile::nodes).isPresent()
+        || optionsFile.flatMap(OptionsFile::sites).isPresent();
   }
 }

@@ -43,22 +43,25 @@ final class SingleChoiceScreen {
 
   /** What the person does; empty if they want to set each value themselves. */
   Optional<Reply> reply() {
-    int proposed = question.consequences().proposed();
-    String name = options.get(proposed).name();
+    int proposedIndex = question.consequences().proposed();
+    String proposedName = options.get(proposedIndex).name();
     for (int skips = 0; skips < QuestionScreen.SKIPS_MAX; ) {
       Prompt.Input input =
           prompt.choose(
               AnswerOptionsText.items(options, request),
-              proposed,
+              proposedIndex,
               "",
-              QuestionText.prompt(Optional.of(name)));
+              QuestionText.prompt(Optional.of(proposedName)));
       if (input.command().isEmpty()) {
-        int index = input.text().isEmpty() ? proposed : index(input.text());
+        int index = input.text().isEmpty() ? proposedIndex : index(input.text());
+        // The item after the last option is "other", which lets the person set each value.
         if (index == options.size()) {
           return Optional.empty();
         }
         Optional<Reply> reply =
-            index < 0 ? other(input.text()) : take(options.get(index), index == proposed);
+            index < 0
+                ? correctOrRefuse(input.text())
+                : take(options.get(index), index == proposedIndex);
         if (reply.isPresent()) {
           return reply;
         }
@@ -85,7 +88,7 @@ final class SingleChoiceScreen {
   }
 
   /** A text that names no option may correct what a function needs. */
-  private Optional<Reply> other(String text) {
+  private Optional<Reply> correctOrRefuse(String text) {
     if (question.topic() != QuestionTopic.FUNCTIONS || text.matches("\\d+")) {
       return refuse("Type a number from 1 to " + (options.size() + 1) + ".");
     }
@@ -94,6 +97,7 @@ final class SingleChoiceScreen {
     return problem.isPresent() ? refuse(problem.get()) : Optional.of(Reply.CORRECTED);
   }
 
+  /** The index of the option that a number or a name selects; -1 if there is none. */
   private int index(String text) {
     List<String> names =
         new ArrayList<>(options.stream().map(AnswerConsequences.Option::name).toList());
@@ -103,12 +107,13 @@ final class SingleChoiceScreen {
       return number <= names.size() ? number - 1 : -1;
     }
     String word = text.equalsIgnoreCase("y") ? "yes" : text.toLowerCase(Locale.ROOT);
+    // Without an option of that name, "yes" means keeping the current behavior.
     return names.indexOf(
         word.equals("yes") && !names.contains(word) ? AnswerConsequences.KEEP : word);
   }
 
-  private Optional<Reply> refuse(String why) {
-    out.accept(QuestionText.remark(why, request));
+  private Optional<Reply> refuse(String reason) {
+    out.accept(QuestionText.remark(reason, request));
     return Optional.empty();
   }
 
@@ -119,13 +124,14 @@ final class SingleChoiceScreen {
       return refuse(problem.get());
     }
     out.accept(AnswerOptionsText.taken(option, request));
-    Map<String, Reply.FieldValue> given = new LinkedHashMap<>();
-    Optional<String> path =
+    Map<String, Reply.FieldValue> answers = new LinkedHashMap<>();
+    // A reason is asked for only if the option changes something.
+    Optional<String> reasonPath =
         question.fields().stream()
             .map(QuestionField::path)
             .filter(it -> it.endsWith(".because") && !option.name().equals(AnswerConsequences.KEEP))
             .findFirst();
-    while (path.isPresent()) {
+    while (reasonPath.isPresent()) {
       Prompt.Input input = prompt.line("    Why? One line, or Enter to skip > ", "");
       if (input.command().equals(Optional.of(Prompt.Command.BACK))) {
         return Optional.empty();
@@ -134,20 +140,21 @@ final class SingleChoiceScreen {
         isLast = input.command().equals(Optional.of(Prompt.Command.ENOUGH));
         break;
       }
-      problem = progress.check().problem(path.get(), input.text());
+      problem = progress.check().problem(reasonPath.get(), input.text());
       if (problem.isEmpty()) {
-        given.put(path.get(), new Reply.FieldValue(input.text(), Reply.Provenance.ANSWERED, ""));
+        answers.put(
+            reasonPath.get(), new Reply.FieldValue(input.text(), Reply.Provenance.ANSWERED, ""));
         out.accept(prompt.marks() ? QuestionText.plain("  > " + input.text(), request) : "");
         break;
       }
       refuse(problem.get());
     }
-    Reply.Provenance how =
-        isProposed && given.isEmpty() ? Reply.Provenance.CONFIRMED : Reply.Provenance.ANSWERED;
+    Reply.Provenance provenance =
+        isProposed && answers.isEmpty() ? Reply.Provenance.CONFIRMED : Reply.Provenance.ANSWERED;
     option
         .values()
-        .forEach((field, value) -> given.put(field, new Reply.FieldValue(value, how, "")));
-    return Optional.of(new Reply.Answered(given));
+        .forEach((field, value) -> answers.put(field, new Reply.FieldValue(value, provenance, "")));
+    return Optional.of(new Reply.Answered(answers));
   }
 
   /** Whether the person asked to finish after this answer. */

@@ -15,21 +15,21 @@ import java.util.List;
 /** Prints the notices that accompany a report to standard error. */
 final class StandardErrorMessages {
   /** Where a setting begins, behind its flag. */
-  private static final int SETTING = 8;
+  private static final int SETTING_COLUMN = 8;
 
   private StandardErrorMessages() {}
 
-  /** One line, in which names from a repository can do nothing. */
+  /** Prints one line, with control characters in names from the repository escaped. */
   static void say(String text, PrintWriter err) {
     err.println("godmode: " + UntrustedTextEscaper.line(text));
   }
 
-  /** Says what there is to say about the run. */
+  /** Prints the notices about the run. */
   static void notices(Review review, PrintWriter err) {
     review.notices().forEach(notice -> say(notice.text(), err));
   }
 
-  /** Says what people can put right: one line, or several that each begin with our name. */
+  /** Prints an error that the user can correct. Each of its lines begins with "godmode: ". */
   static void failed(UserError error, PrintWriter err) {
     for (String line : String.valueOf(error.getMessage()).split("\ngodmode: ", -1)) {
       say(line, err);
@@ -44,13 +44,13 @@ final class StandardErrorMessages {
         .unread()
         .forEach(unread -> say(unread.at() + ": " + unread.why(), err));
     notices(session.review(), err);
-    boolean defect = session.review().notices().stream().anyMatch(notice -> notice.defect());
+    boolean hasDefect = session.review().notices().stream().anyMatch(notice -> notice.defect());
     err.println(
         "godmode: no components found: none of "
             + session.analysis().filesRead()
             + " files describes a service, a store or a broker; supported are Compose files,"
             + " Kubernetes manifests, Helm charts, Terraform, build files and Spring configuration");
-    return defect ? ExitCode.DEFECT : ExitCode.NOTHING_FOUND;
+    return hasDefect ? ExitCode.DEFECT : ExitCode.NOTHING_FOUND;
   }
 
   /**
@@ -68,8 +68,8 @@ final class StandardErrorMessages {
       List<QuestionField> further,
       int columns,
       PrintWriter err) {
-    int open = needed.size() + further.size();
-    if (open == 0) {
+    int openCount = needed.size() + further.size();
+    if (openCount == 0) {
       return;
     }
     if (gated) {
@@ -79,23 +79,24 @@ final class StandardErrorMessages {
                   + " partition",
               columns));
     }
-    List<OpenDecision> others = needed.stream().filter(one -> !isShown(one, shown)).toList();
+    List<OpenDecision> notShown =
+        needed.stream().filter(decision -> !isShown(decision, shown)).toList();
     err.print(
         WrappedMessage.paragraph(
             "godmode: "
-                + open
-                + (open == 1 ? " decision is" : " decisions are")
+                + openCount
+                + (openCount == 1 ? " decision is" : " decisions are")
                 + " open; answer in a terminal, with --answers FILE, or with --set"
-                + listing(open, others.size() + further.size()),
+                + listIntroduction(openCount, notShown.size() + further.size()),
             columns));
-    for (OpenDecision decision : others) {
+    for (OpenDecision decision : notShown) {
       String setting = decision.path() + "=" + AllowedAnswers.hint(decision.attribute());
-      err.print(WrappedMessage.beside("  --set", SETTING, setting, columns));
+      err.print(WrappedMessage.beside("  --set", SETTING_COLUMN, setting, columns));
     }
     for (QuestionField field : further) {
       for (String path : field.paths()) {
         String setting = path + "=" + AllowedAnswers.hint(field);
-        err.print(WrappedMessage.beside("  --set", SETTING, setting, columns));
+        err.print(WrappedMessage.beside("  --set", SETTING_COLUMN, setting, columns));
       }
     }
     if (!further.isEmpty()) {
@@ -110,10 +111,10 @@ final class StandardErrorMessages {
     return shown.stream().anyMatch(other -> other.path().equals(decision.path()));
   }
 
-  private static String listing(int needed, int others) {
-    if (others == 0) {
+  private static String listIntroduction(int openCount, int listedCount) {
+    if (listedCount == 0) {
       return ", as shown above";
     }
-    return others == needed ? ":" : "; besides those shown above:";
+    return listedCount == openCount ? ":" : "; besides those shown above:";
   }
 }

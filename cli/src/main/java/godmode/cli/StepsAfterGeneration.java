@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 /**
  * Lists the manual steps that remain after code generation.
  *
- * @param flavour of what is code
+ * @param flavour the language or framework of the generated code
  * @param patterns in the order in which they were asked for
- * @param files of all of them
+ * @param files the generated files of all patterns
  */
 record StepsAfterGeneration(
     GeneratedCodeFolder folder,
@@ -47,20 +47,23 @@ record StepsAfterGeneration(
     return parts.stream().map(part -> "\n" + part).collect(Collectors.joining());
   }
 
-  private List<Pattern> code() {
-    return patterns.stream().filter(each -> each.flavours().contains(flavour)).toList();
+  private List<Pattern> patternsWithCode() {
+    return patterns.stream().filter(pattern -> pattern.flavours().contains(flavour)).toList();
   }
 
   /** What the build file does not name; a parent or another module may have it all the same. */
   private Optional<String> libraries() throws IOException {
-    if (!flavour.isJava() || code().isEmpty() || paths("pom.xml"::equals).findAny().isPresent()) {
+    // A generated pom.xml already lists the libraries.
+    if (!flavour.isJava()
+        || patternsWithCode().isEmpty()
+        || paths("pom.xml"::equals).findAny().isPresent()) {
       return Optional.empty();
     }
-    BuildFiles needed = BuildFiles.of(code(), flavour);
-    Optional<String> gradle = gradle();
-    if (gradle.isPresent()) {
+    BuildFiles needed = BuildFiles.of(patternsWithCode(), flavour);
+    Optional<String> gradleBuild = gradleBuildText();
+    if (gradleBuild.isPresent()) {
       return text(
-          needed.missingFrom(gradle.get()),
+          needed.missingFrom(gradleBuild.get()),
           "dependencies of your Gradle build",
           BuildFiles::gradle);
     }
@@ -69,13 +72,13 @@ record StepsAfterGeneration(
   }
 
   private static Optional<String> text(
-      BuildFiles lacked, String where, Function<BuildFiles, String> how) {
-    return lacked.libraries().isEmpty()
+      BuildFiles missing, String buildSection, Function<BuildFiles, String> format) {
+    return missing.libraries().isEmpty()
         ? Optional.empty()
-        : Optional.of("Needed in the " + where + ":\n" + how.apply(lacked));
+        : Optional.of("Needed in the " + buildSection + ":\n" + format.apply(missing));
   }
 
-  private Optional<String> gradle() throws IOException {
+  private Optional<String> gradleBuildText() throws IOException {
     return folder.text("build.gradle", "build.gradle.kts");
   }
 
@@ -88,11 +91,13 @@ record StepsAfterGeneration(
     }
     String names =
         tests.stream()
+            // "src/test/java/LockTest.java" becomes "LockTest".
             .map(path -> path.substring(path.lastIndexOf('/') + 1).replaceFirst("\\..*", ""))
             .collect(Collectors.joining(flavour.isJava() ? "," : " "));
     String command =
         switch (flavour) {
-          case JAVA, SPRING -> gradle().isPresent() ? "gradle test" : "mvn test -Dtest=" + names;
+          case JAVA, SPRING ->
+              gradleBuildText().isPresent() ? "gradle test" : "mvn test -Dtest=" + names;
           case PYTHON -> "python3 -m unittest " + names;
           case GO ->
               tests.stream()
@@ -101,32 +106,33 @@ record StepsAfterGeneration(
                   .collect(Collectors.joining(" ", "go test ", ""));
           case DEPLOYMENT -> throw new IllegalStateException("it has no tests");
         };
-    return Optional.of("  " + in() + command + "\n");
+    return Optional.of("  " + changeDirectoryPrefix() + command + "\n");
   }
 
-  private String in() {
+  private String changeDirectoryPrefix() {
     String path = folder.root().toString();
     return path.isEmpty() ? "" : "cd " + path + " && ";
   }
 
   private Stream<String> deployment() {
     return patterns.stream()
-        .filter(each -> each.flavours().contains(Flavour.DEPLOYMENT))
+        .filter(pattern -> pattern.flavours().contains(Flavour.DEPLOYMENT))
         .map(
             pattern -> {
-              List<String> its = pattern.in(Flavour.DEPLOYMENT).files();
+              List<String> fileNames = pattern.in(Flavour.DEPLOYMENT).files();
               String directory = folder.root().resolve("deploy/" + pattern.name()).toString();
+              // The first lines of experiment.sh are its instructions.
               String command =
-                  its.contains("experiment.sh")
+                  fileNames.contains("experiment.sh")
                       ? "head -n 9 " + directory + "/experiment.sh  # how to run it"
-                      : its.contains("compose.yaml")
+                      : fileNames.contains("compose.yaml")
                           ? "docker compose -f " + directory + "/compose.yaml up -d --wait"
                           : "kubectl apply -f " + directory;
               return "  " + command + "\n";
             });
   }
 
-  private Stream<String> paths(Predicate<String> wanted) {
-    return files.stream().map(CodeGenerator.SourceFile::path).filter(wanted);
+  private Stream<String> paths(Predicate<String> isWanted) {
+    return files.stream().map(CodeGenerator.SourceFile::path).filter(isWanted);
   }
 }

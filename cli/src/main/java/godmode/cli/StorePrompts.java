@@ -35,10 +35,10 @@ final class StorePrompts {
    * @param typedProduct what was typed after its name; may be empty
    */
   void add(String typedProduct) throws CorrectionDialog.Canceled {
-    Optional<Technology> named = StoreProductNames.find(name);
-    if (typedProduct.isEmpty() && named.isPresent()) {
-      dialog.say("Its product is " + named.get().name() + ".");
-      fields.put("technology", named.get().id());
+    Optional<Technology> productOfName = StoreProductNames.find(name);
+    if (typedProduct.isEmpty() && productOfName.isPresent()) {
+      dialog.say("Its product is " + productOfName.get().name() + ".");
+      fields.put("technology", productOfName.get().id());
     } else if (typedProduct.isEmpty() || !take("technology", product(typedProduct))) {
       ask("technology", "Which product is it?", "");
     }
@@ -72,8 +72,8 @@ final class StorePrompts {
   }
 
   /** Records these fields beside the answered ones, and the reason if one is typed. */
-  void recordWithReason(Map<String, String> more) throws CorrectionDialog.Canceled {
-    fields.putAll(more);
+  void recordWithReason(Map<String, String> additionalFields) throws CorrectionDialog.Canceled {
+    fields.putAll(additionalFields);
     ask("because", "Why? One line, or Enter to skip.", "");
     editor.record(name, fields);
   }
@@ -88,7 +88,7 @@ final class StorePrompts {
 
   /** The storage of an external store is unknown, so that word records nothing. */
   private void askPlace(String hint) throws CorrectionDialog.Canceled {
-    Map<String, String> before = new LinkedHashMap<>(fields);
+    Map<String, String> originalFields = new LinkedHashMap<>(fields);
     while (true) {
       String text =
           dialog.line(
@@ -97,8 +97,9 @@ final class StorePrompts {
       if (Stream.of(text.toLowerCase(Locale.ROOT).split("[\\s,]+", -1)).allMatch(this::takePlace)) {
         return;
       }
+      // One invalid word discards the whole line.
       fields.clear();
-      fields.putAll(before);
+      fields.putAll(originalFields);
     }
   }
 
@@ -144,11 +145,11 @@ final class StorePrompts {
         .map(String::strip)
         .map(
             typed -> {
-              List<String> found =
+              List<String> matchingServices =
                   editor.functions().components(typed).stream()
                       .filter(it -> design.service(it).isPresent())
                       .toList();
-              return found.size() == 1 ? found.get(0) : typed;
+              return matchingServices.size() == 1 ? matchingServices.get(0) : typed;
             })
         .collect(Collectors.joining(", "));
   }

@@ -22,8 +22,8 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
   private final Terminal terminal;
   private final WaitingPrompt prompt;
   private final ReportRequest request;
-  private Optional<TopologyCorrectionEditor> map = Optional.empty();
-  private boolean begun;
+  private Optional<TopologyCorrectionEditor> mapEditor = Optional.empty();
+  private boolean hasShownKeyHelp;
   private boolean isFinished;
 
   private TerminalAnswers(Terminal terminal, boolean plain, ReportRequest request) {
@@ -49,7 +49,7 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
 
   /** Lets the person see and correct the map. A plan has none: it is what they just typed. */
   void offer(TopologyCorrectionEditor editor) {
-    map = Optional.of(editor);
+    mapEditor = Optional.of(editor);
   }
 
   @Override
@@ -57,15 +57,15 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
     if (isFinished) {
       return Reply.ENOUGH;
     }
-    if (!begun) {
-      begun = true;
-      String how =
+    if (!hasShownKeyHelp) {
+      hasShownKeyHelp = true;
+      String instructions =
           prompt.marks()
               ? "Choose with arrow keys or digits, then Enter."
               : "Type a number or text.";
       print(
           (progress.number() == 0 ? "" : "\n")
-              + QuestionText.plain(how, request)
+              + QuestionText.plain(instructions, request)
               + QuestionText.plain(
                   "? details, < back, q finish now, Ctrl-D skip, Ctrl-C quit", request));
     }
@@ -77,31 +77,32 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
       reply = screen.reply();
       isFinished = screen.isLast();
     }
-    Reply given =
+    Reply finalReply =
         reply.orElseGet(
             () -> new QuestionScreen(question, progress, prompt, request, this::print).reply());
-    isFinished |= given.equals(Reply.ENOUGH);
-    return given;
+    isFinished |= finalReply.equals(Reply.ENOUGH);
+    return finalReply;
   }
 
   @Override
   public boolean confirmMap(boolean hasPrevious) {
-    if (map.isEmpty() || isFinished) {
+    if (mapEditor.isEmpty() || isFinished) {
       return true;
     }
     print(hasPrevious ? "\n" : "");
     TopologyCorrectionPrompts.Exit exit =
-        new TopologyCorrectionPrompts(map.get(), prompt, request, this::print).confirm(hasPrevious);
+        new TopologyCorrectionPrompts(mapEditor.get(), prompt, request, this::print)
+            .confirm(hasPrevious);
     isFinished = exit == TopologyCorrectionPrompts.Exit.FINISH;
     return exit != TopologyCorrectionPrompts.Exit.BACK;
   }
 
   @Override
   public void confirmNeeds(List<String> functions) {
-    if (map.isPresent() && !isFinished) {
+    if (mapEditor.isPresent() && !isFinished) {
       print("\n");
       isFinished =
-          new TopologyCorrectionPrompts(map.get(), prompt, request, this::print)
+          new TopologyCorrectionPrompts(mapEditor.get(), prompt, request, this::print)
                   .confirmNeeds(functions)
               == TopologyCorrectionPrompts.Exit.FINISH;
     }
@@ -109,8 +110,8 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
 
   /** Lets the person reject fixes before the page is written. */
   void confirmFixes() {
-    if (map.isPresent() && !isFinished) {
-      new RiskPrompts(map.get().risks(), new CorrectionDialog(prompt, request, this::print))
+    if (mapEditor.isPresent() && !isFinished) {
+      new RiskPrompts(mapEditor.get().risks(), new CorrectionDialog(prompt, request, this::print))
           .confirm();
     }
   }

@@ -20,10 +20,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Shows the functions and the stores of a deployment, and lets the user correct them. */
+/**
+ * Shows the <em>map</em> of a deployment, which lists its functions (what users do) and its stores,
+ * and lets the user correct it with typed commands.
+ */
 final class TopologyCorrectionPrompts {
   private static final String HELP =
       "Is this right? Enter accepts it. To change it, type rename, drop, merge, add or show for a function, or role, correct, remove, merge or add for a store. For a missing service, type 'add service', and for a dependency, 'A needs B'.";
+
+  /** Matches an empty line, "y", "yes" and "ok". */
+  private static final String ACCEPTANCE = "(?i)|y|yes|ok";
 
   private final TopologyCorrectionEditor editor;
   private final Prompt prompt;
@@ -78,7 +84,7 @@ final class TopologyCorrectionPrompts {
                       + " Examples: 'rename 1 place an order', 'merge 3 into 2', 'drop 4', 'role redis queue', 'add store jobs Amazon SQS', 'gateway needs orders', 'orders needs search optional'."
                       + " The type of a dependency is waits, unless you add optional, queued or startup. 'show 2' says what function 2 needs, and '2 needs db, not redis' corrects that.");
         }
-      } else if (input.text().matches("(?i)|y|yes|ok")) {
+      } else if (input.text().matches(ACCEPTANCE)) {
         editor.functions().confirm();
         return Exit.ONWARD;
       } else {
@@ -99,15 +105,18 @@ final class TopologyCorrectionPrompts {
   }
 
   /**
-   * @param typed what stands behind the command
+   * Runs one typed command.
+   *
+   * @param typed the text after the command
    */
   private void change(String command, String typed) {
     Optional<UserFunction> function = functions.find(command.equals("show") ? typed : command);
+    // "show 2" shows a function, and "2 needs db" corrects it.
     if (function.isPresent() && command.matches("show|\\d+")) {
-      needs(function.get().name(), command.equals("show") ? "" : typed);
+      showNeeds(function.get().name(), command.equals("show") ? "" : typed);
       return;
     }
-    List<UserFunction> before = editor.functions().functions();
+    List<UserFunction> functionsBefore = editor.functions().functions();
     try {
       switch (command) {
         case "add", "a" -> addEither(typed);
@@ -115,8 +124,9 @@ final class TopologyCorrectionPrompts {
         case "drop", "remove", "r" -> remove(command, typed);
         case "merge", "m" -> merge(typed);
         case "role" -> role(words(typed));
-        case "correct", "c" -> describe(store(words(typed), "Correct which store?"));
+        case "correct", "c" -> correctStore(store(words(typed), "Correct which store?"));
         default -> {
+          // In "gateway needs orders", the first word is a component rather than a command.
           String[] words = typed.split("\\s+", 2);
           if (!words[0].equalsIgnoreCase("needs")) {
             say(
@@ -131,7 +141,7 @@ final class TopologyCorrectionPrompts {
     } catch (Canceled e) {
       say("Nothing was changed.");
     }
-    editor.functions().retain(before);
+    editor.functions().retain(functionsBefore);
     out.accept("\n");
     show();
   }
@@ -139,11 +149,12 @@ final class TopologyCorrectionPrompts {
   /** Shows what the functions without a question of their own need, for correction. */
   Exit confirmNeeds(List<String> names) {
     say("These functions get no question of their own. Is this what they need?");
-    List<String> all = editor.functions().functions().stream().map(UserFunction::name).toList();
-    names.forEach(it -> needs(it, ""));
+    List<String> functionNames =
+        editor.functions().functions().stream().map(UserFunction::name).toList();
+    names.forEach(it -> showNeeds(it, ""));
     String help =
         "Enter accepts it. To correct a function, type its number first, as in '"
-            + (all.indexOf(names.get(0)) + 1)
+            + (functionNames.indexOf(names.get(0)) + 1)
             + " needs db, not redis'.";
     while (true) {
       say(help);
@@ -152,7 +163,7 @@ final class TopologyCorrectionPrompts {
         say(FunctionQuestions.HOW_TO_CORRECT);
       } else if (input.command().equals(Optional.of(Prompt.Command.BACK))) {
         say("The next question leads back to the earlier ones.");
-      } else if (input.command().isPresent() || input.text().matches("(?i)|y|yes|ok")) {
+      } else if (input.command().isPresent() || input.text().matches(ACCEPTANCE)) {
         return input.command().equals(Optional.of(Prompt.Command.ENOUGH))
             ? Exit.FINISH
             : Exit.ONWARD;
@@ -162,14 +173,14 @@ final class TopologyCorrectionPrompts {
         functions
             .find(words[0])
             .ifPresentOrElse(
-                it -> needs(it.name(), words.length > 1 ? words[1] : ""),
+                it -> showNeeds(it.name(), words.length > 1 ? words[1] : ""),
                 () -> say("'" + input.text() + "' was not understood."));
       }
     }
   }
 
   /** Shows what a function needs, after a correction if one was typed. */
-  private void needs(String function, String correction) {
+  private void showNeeds(String function, String correction) {
     Optional<String> problem =
         correction.isEmpty() ? Optional.empty() : editor.needs().correct(function, correction);
     if (problem.isPresent()) {
@@ -177,8 +188,9 @@ final class TopologyCorrectionPrompts {
       return;
     }
     Design design = editor.review().shownDesign();
-    List<String> all = editor.functions().functions().stream().map(UserFunction::name).toList();
-    say((all.indexOf(function) + 1) + " " + function + ":");
+    List<String> functionNames =
+        editor.functions().functions().stream().map(UserFunction::name).toList();
+    say((functionNames.indexOf(function) + 1) + " " + function + ":");
     FunctionBehavior.allOf(design).stream()
         .filter(it -> it.name().equals(function))
         .flatMap(it -> NeedSentences.of(it, design).stream())
@@ -211,9 +223,9 @@ final class TopologyCorrectionPrompts {
     } else if (kind.matches("(?i)(a )?service")) {
       addService(rest.isEmpty() ? dialog.required("What is the service called?") : rest);
     } else if (kind.matches("(?i)(a )?store")) {
-      add(rest.isEmpty() ? dialog.required("What is the store called?") : rest);
+      addStore(rest.isEmpty() ? dialog.required("What is the store called?") : rest);
     } else if (rest.isEmpty()) {
-      add(kind);
+      addStore(kind);
     } else {
       functions.add(typed);
     }
@@ -251,22 +263,23 @@ final class TopologyCorrectionPrompts {
   private ReviewedStore store(Deque<String> words, String question) throws Canceled {
     while (true) {
       String name = words.isEmpty() ? dialog.required(question) : words.remove();
-      List<ReviewedStore> found = editor.stores(name);
-      if (found.size() == 1) {
-        return found.get(0);
+      List<ReviewedStore> matchingStores = editor.stores(name);
+      if (matchingStores.size() == 1) {
+        return matchingStores.get(0);
       }
       words.clear();
       say(
-          (found.isEmpty()
+          (matchingStores.isEmpty()
                   ? "The map has no store '" + name + "'."
                   : TypedComponentNames.ambiguity(
-                      name, found.stream().map(ReviewedStore::id).toList()))
+                      name, matchingStores.stream().map(ReviewedStore::id).toList()))
               + " Enter cancels.");
     }
   }
 
   private void merge(String typed) throws Canceled {
     String text = typed.isEmpty() ? dialog.required("Merge which function or store?") : typed;
+    // The name of a function may hold spaces, so only " into " can separate two of those.
     String[] parts =
         text.split(
             text.contains(" into ") || functions.find(text).isPresent() ? " into " : "\\s+", 2);
@@ -278,22 +291,24 @@ final class TopologyCorrectionPrompts {
     }
     Deque<String> words = words(String.join(" ", parts));
     String name = store(words, "Which entry is only another name of a store?").id();
-    String kept = store(words, "Merge " + name + " into which store?").id();
-    if (kept.equals(name)) {
+    String keptName = store(words, "Merge " + name + " into which store?").id();
+    if (keptName.equals(name)) {
       throw new Canceled();
     }
-    record(name, Map.of("same-as", kept));
+    record(name, Map.of("same-as", keptName));
   }
 
   /**
+   * Adds a store, or corrects it if it is on the map already.
+   *
    * @param typed its name, and perhaps its product
    */
-  private void add(String typed) throws Canceled {
+  private void addStore(String typed) throws Canceled {
     String[] parts = typed.split("\\s+", 2);
     String name = parts[0];
-    Optional<ReviewedStore> present = editor.store(name);
-    if (present.isPresent()) {
-      describe(present.get());
+    Optional<ReviewedStore> existingStore = editor.store(name);
+    if (existingStore.isPresent()) {
+      correctStore(existingStore.get());
       return;
     }
     requireValid(name);
@@ -304,7 +319,7 @@ final class TopologyCorrectionPrompts {
     new StorePrompts(editor, dialog, name).add(parts.length > 1 ? parts[1] : "");
   }
 
-  private void describe(ReviewedStore store) throws Canceled {
+  private void correctStore(ReviewedStore store) throws Canceled {
     new StorePrompts(editor, dialog, store.id()).correct(store);
   }
 

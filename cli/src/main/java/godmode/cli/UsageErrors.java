@@ -37,46 +37,46 @@ final class UsageErrors {
 
   /** One sentence that names the argument, what it is, and what to write. */
   static String of(ParameterException misuse) {
-    String name = misuse.getCommandLine().getCommandSpec().qualifiedName();
-    String what = what(misuse);
-    boolean commands =
+    String commandName = misuse.getCommandLine().getCommandSpec().qualifiedName();
+    String problem = describe(misuse);
+    boolean isAboutCommand =
         misuse instanceof UnmatchedArgumentException unmatched && kind(unmatched).equals(COMMAND);
-    return what
-        + (what.endsWith("?") ? " Run '" : "; run '")
-        + name
+    return problem
+        + (problem.endsWith("?") ? " Run '" : "; run '")
+        + commandName
         + " --help' to see all "
-        + (commands ? "commands" : "options");
+        + (isAboutCommand ? "commands" : "options");
   }
 
-  private static String what(ParameterException misuse) {
+  private static String describe(ParameterException misuse) {
     if (misuse instanceof UnmatchedArgumentException unmatched) {
       return unmatched(unmatched);
     }
     if (misuse.getArgSpec() instanceof OptionSpec option && misuse.getValue() != null) {
-      String is =
+      String prefix =
           "invalid value '" + misuse.getValue() + "' for " + option.longestName() + "; use ";
       if (option.typeInfo().isMap()) {
-        return is + option.paramLabel();
+        return prefix + option.paramLabel();
       }
-      Optional<String> words = words(option);
-      if (words.isPresent()) {
-        return is + words.get();
+      Optional<String> allowedValues = enumValues(option);
+      if (allowedValues.isPresent()) {
+        return prefix + allowedValues.get();
       }
-      if (Stream.of(option.typeInfo().getAuxiliaryTypes()).anyMatch(UsageErrors::isWhole)) {
-        return is + "a whole number";
+      if (Stream.of(option.typeInfo().getAuxiliaryTypes()).anyMatch(UsageErrors::isWholeNumber)) {
+        return prefix + "a whole number";
       }
     }
-    String theirs = String.valueOf(misuse.getMessage());
-    return theirs.substring(0, 1).toLowerCase(Locale.ROOT) + theirs.substring(1);
+    String picocliMessage = String.valueOf(misuse.getMessage());
+    return picocliMessage.substring(0, 1).toLowerCase(Locale.ROOT) + picocliMessage.substring(1);
   }
 
-  private static boolean isWhole(Class<?> type) {
+  private static boolean isWholeNumber(Class<?> type) {
     return type == int.class || type == Integer.class || type == Long.class;
   }
 
   private static String unmatched(UnmatchedArgumentException unmatched) {
     String typed = unmatched.getUnmatched().get(0);
-    String meant =
+    String hint =
         Optional.ofNullable(SYNONYMS.get(typed))
             .filter(unused -> kind(unmatched).equals(COMMAND))
             .or(
@@ -85,25 +85,27 @@ final class UsageErrors {
                         .max(Comparator.comparingLong(it -> sharedPairs(it, typed))))
             .map(suggestion -> "; did you mean " + suggestion + "?")
             .orElse("");
-    return "unknown " + kind(unmatched) + " '" + typed + "'" + meant;
+    return "unknown " + kind(unmatched) + " '" + typed + "'" + hint;
   }
 
-  /** How alike two words are; picocli suggests all options that start alike, in their order. */
-  private static long sharedPairs(String known, String typed) {
+  /**
+   * Counts shared pairs of letters, because picocli does not rank its suggestions by similarity.
+   */
+  private static long sharedPairs(String suggestion, String typed) {
     return IntStream.range(1, typed.length())
-        .filter(i -> known.contains(typed.substring(i - 1, i + 1)))
+        .filter(i -> suggestion.contains(typed.substring(i - 1, i + 1)))
         .count();
   }
 
   private static String kind(UnmatchedArgumentException unmatched) {
-    boolean chooses = !unmatched.getCommandLine().getSubcommands().isEmpty();
+    boolean hasSubcommands = !unmatched.getCommandLine().getSubcommands().isEmpty();
     return unmatched.getUnmatched().get(0).startsWith("-")
         ? "option"
-        : chooses ? COMMAND : "argument";
+        : hasSubcommands ? COMMAND : "argument";
   }
 
   /** The words of an enumeration: {@code auto, always or never}. */
-  private static Optional<String> words(OptionSpec option) {
+  private static Optional<String> enumValues(OptionSpec option) {
     List<String> words = new ArrayList<>();
     for (Class<?> type : option.typeInfo().getAuxiliaryTypes()) {
       if (type.isEnum()) {

@@ -15,7 +15,7 @@ final class WaitingPrompt implements Prompt, AutoCloseable {
   private final Prompt prompt;
   private final PrintWriter out;
   private final Timer timer = new Timer("waiting", true);
-  private long since = System.nanoTime();
+  private long workStartNanos = System.nanoTime();
   private boolean isWorking = true;
   private int lineWidth;
 
@@ -53,9 +53,9 @@ final class WaitingPrompt implements Prompt, AutoCloseable {
 
   private Input read(Supplier<Input> input) {
     setWorking(false);
-    Input heard = input.get();
+    Input result = input.get();
     setWorking(true);
-    return heard;
+    return result;
   }
 
   /** Prints whole lines in the place of the elapsed time. */
@@ -68,11 +68,11 @@ final class WaitingPrompt implements Prompt, AutoCloseable {
   private synchronized void setWorking(boolean working) {
     erase();
     isWorking = working;
-    since = System.nanoTime();
+    workStartNanos = System.nanoTime();
   }
 
   private synchronized void draw() {
-    Duration elapsed = Duration.ofNanos(System.nanoTime() - since);
+    Duration elapsed = Duration.ofNanos(System.nanoTime() - workStartNanos);
     if (isWorking && elapsed.compareTo(DELAY) > 0) {
       String line = "  Reviewing with your answers (" + elapsed.toSeconds() + " s)";
       lineWidth = line.length();

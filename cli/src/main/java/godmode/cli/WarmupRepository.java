@@ -25,6 +25,7 @@ final class WarmupRepository {
     try (InputStream in = WarmupRepository.class.getResourceAsStream("warmup.txt")) {
       files = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
     }
+    // In warmup.txt, a line "=== path" starts each file.
     for (String file : files.substring("=== ".length()).split("\n=== ", -1)) {
       String[] pathAndText = file.split("\r?\n", 2);
       write(root.resolve(pathAndText[0]), bytes(pathAndText[1]));
@@ -35,6 +36,7 @@ final class WarmupRepository {
 
   private static void commit(Path git, String name, byte[] content) throws IOException {
     ByteArrayOutputStream entry = new ByteArrayOutputStream();
+    // A tree entry is the mode of a regular file, the name, NUL and the binary ID of the blob.
     entry.writeBytes(bytes("100644 " + name + "\0"));
     entry.writeBytes(HexFormat.of().parseHex(store(git, "blob", content)));
     String tree = store(git, "tree", entry.toByteArray());
@@ -55,6 +57,7 @@ final class WarmupRepository {
     try {
       String id =
           HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(object.toByteArray()));
+      // Git names the folder after the first two digits of the ID.
       write(
           git.resolve("objects/" + id.substring(0, 2) + "/" + id.substring(2)),
           deflated.toByteArray());

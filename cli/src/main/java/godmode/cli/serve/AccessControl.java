@@ -27,8 +27,8 @@ final class AccessControl {
    */
   void checkSite(Request request) throws Thrown {
     String host = header(request, "Host").toLowerCase(Locale.ROOT);
-    String name = host.replaceFirst(":\\d{1,5}$", "");
-    if (settings.key().isEmpty() && !LOOPBACK.contains(name)) {
+    String hostWithoutPort = host.replaceFirst(":\\d{1,5}$", "");
+    if (settings.key().isEmpty() && !LOOPBACK.contains(hostWithoutPort)) {
       throw new Thrown(
           Status.FORBIDDEN,
           "foreign-host",
@@ -36,8 +36,11 @@ final class AccessControl {
     }
     String origin = header(request, "Origin").toLowerCase(Locale.ROOT);
     String site = header(request, "Sec-Fetch-Site");
-    boolean own = origin.equals("http://" + host) || origin.equals("https://" + host);
-    if ((!origin.isEmpty() && !own) || site.equals("cross-site") || site.equals("same-site")) {
+    boolean isSameOrigin = origin.equals("http://" + host) || origin.equals("https://" + host);
+    // "same-site" includes other ports of this machine, which are other applications.
+    if ((!origin.isEmpty() && !isSameOrigin)
+        || site.equals("cross-site")
+        || site.equals("same-site")) {
       throw new Thrown(
           Status.FORBIDDEN, "foreign-page", "pages of other sites may not use this server");
     }
@@ -48,12 +51,12 @@ final class AccessControl {
     if (settings.key().isEmpty()) {
       return;
     }
-    String sent = header(request, HttpHeader.AUTHORIZATION.asString());
-    String given =
-        sent.toLowerCase(Locale.ROOT).startsWith(BEARER)
-            ? sent.substring(BEARER.length()).strip()
+    String authorization = header(request, HttpHeader.AUTHORIZATION.asString());
+    String presentedKey =
+        authorization.toLowerCase(Locale.ROOT).startsWith(BEARER)
+            ? authorization.substring(BEARER.length()).strip()
             : header(request, "X-API-Key");
-    if (!settings.key().get().is(given)) {
+    if (!settings.key().get().is(presentedKey)) {
       throw new Thrown(
           Status.UNAUTHORIZED, "unauthorized", "send the API key as 'Authorization: Bearer KEY'");
     }

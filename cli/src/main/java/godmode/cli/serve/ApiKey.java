@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The key that callers need. It is kept as a hash, is never printed, and tells nothing by time. */
+/**
+ * The key that callers need. It is kept as a hash, never printed, and compared in constant time.
+ */
 public final class ApiKey {
   /** A shorter one can be guessed. */
   public static final int LENGTH_MIN = 16;
@@ -24,8 +26,8 @@ public final class ApiKey {
   }
 
   /** Whether it is this one; hashes are compared, so that not even the length shows. */
-  boolean is(String given) {
-    return MessageDigest.isEqual(hash, hash(given));
+  boolean is(String candidate) {
+    return MessageDigest.isEqual(hash, hash(candidate));
   }
 
   @Override

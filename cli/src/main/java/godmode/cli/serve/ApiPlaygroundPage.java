@@ -35,8 +35,9 @@ final class ApiPlaygroundPage {
   }
 
   private static String hash(String element) {
-    int from = TEXT.indexOf("<" + element + ">") + element.length() + 2;
-    String text = TEXT.substring(from, TEXT.indexOf("</" + element + ">"));
+    // The two characters are the angle brackets of the opening tag.
+    int contentStart = TEXT.indexOf("<" + element + ">") + element.length() + 2;
+    String text = TEXT.substring(contentStart, TEXT.indexOf("</" + element + ">"));
     try {
       byte[] hash =
           MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
