@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 public final class AllowedAnswers {
   private AllowedAnswers() {}
 
-  /** Every legal answer to what an attribute asks; empty where any text will do. */
+  /** Returns every legal answer for an attribute; empty if the answer is free text. */
   public static List<AnswerChoice> choices(Attribute<?> attribute) {
     return switch (attribute.name()) {
       case "reads" -> AnswerChoices.READS;
@@ -29,13 +29,14 @@ public final class AllowedAnswers {
     return hint(choices(attribute), example(attribute));
   }
 
-  /** The same for what a screen asks. */
+  /** Returns what may be typed in a field of a question: alternatives, or an example. */
   public static String hint(QuestionField field) {
+    // A field may list several examples, as in "0s, 5m, 1d", and the hint takes the first.
     String example = field.example().replaceFirst(", .*", "");
-    return hint(field.choices(), example.isEmpty() ? proposed(field) : example);
+    return hint(field.choices(), example.isEmpty() ? proposedValue(field) : example);
   }
 
-  private static String proposed(QuestionField field) {
+  private static String proposedValue(QuestionField field) {
     return field.proposal().map(Question.Proposal::value).orElse(field.safe());
   }
 
@@ -48,6 +49,7 @@ public final class AllowedAnswers {
             .collect(Collectors.joining("|"));
   }
 
+  /** Quotes text that a shell would not take as one plain word. */
   private static String quoted(String text) {
     return text.matches("[\\w./-]+") ? text : "'" + text + "'";
   }

@@ -18,6 +18,7 @@ public final class AnswerChoices {
           new AnswerChoice("edge", "many small sites near the users"),
           new AnswerChoice("hybrid", "own data centers and a cloud"));
 
+  /** Whether the system must survive a network partition. */
   public static final List<AnswerChoice> TOLERANCE =
       List.of(
           new AnswerChoice("must-survive", "it must keep working during a network partition"),
@@ -55,6 +56,7 @@ public final class AnswerChoices {
           new AnswerChoice("index", "a search index that can be built again from other data"),
           new AnswerChoice("coordination", "addresses, locks and leases of running services"));
 
+  /** Whether a store without a backup needs one. */
   public static final List<AnswerChoice> NO_BACKUP =
       List.of(
           new AnswerChoice("missing", "there is no backup, and one is needed"),
@@ -76,6 +78,7 @@ public final class AnswerChoices {
           new AnswerChoice(STALE, "may lag by a limited time, such as 5s"),
           new AnswerChoice("any", "may be arbitrarily old"));
 
+  /** What a store does during a network partition. */
   public static final List<AnswerChoice> PARTITION =
       List.of(
           new AnswerChoice("refuse", "the minority side returns errors, data stays consistent"),
@@ -83,6 +86,7 @@ public final class AnswerChoices {
               "serve", "both sides keep accepting requests, conflicts are resolved later"),
           new AnswerChoice("single-copy", "no replica, the store may be unavailable"));
 
+  /** What a store favors when there is no partition: the "else" of PACELC. */
   public static final List<AnswerChoice> ELSE =
       List.of(
           new AnswerChoice("latency", "respond before replicas have caught up"),
@@ -120,6 +124,7 @@ public final class AnswerChoices {
           new AnswerChoice("manual", "a person promotes a standby"),
           new AnswerChoice("none", "unavailable until the member is back"));
 
+  /** What is at stake if two processes hold a lock at once. */
   public static final List<AnswerChoice> PURPOSE =
       List.of(
           new AnswerChoice("efficiency", "only work is wasted"),
@@ -158,6 +163,7 @@ public final class AnswerChoices {
           new AnswerChoice("geographic", "by user location"),
           new AnswerChoice("directory", "by lookup table"));
 
+  /** The largest unit whose failure the stores must survive. */
   public static final List<AnswerChoice> FAILURE_DOMAIN =
       List.of(
           new AnswerChoice("member", "one process or container"),
@@ -165,6 +171,7 @@ public final class AnswerChoices {
           new AnswerChoice("zone", "a zone, rack or room"),
           new AnswerChoice("region", "a region or site"));
 
+  /** Whether the data of a store may be thrown away. */
   public static final List<AnswerChoice> DISPOSABLE =
       List.of(
           new AnswerChoice("false", "it must be kept"),
@@ -177,12 +184,14 @@ public final class AnswerChoices {
           new AnswerChoice("container", "no volume, so a new container starts empty"),
           new AnswerChoice("memory", "in memory only"));
 
+  /** How the members of a store are placed. */
   public static final List<AnswerChoice> SPREAD =
       List.of(
           new AnswerChoice("node", "on separate machines in one zone"),
           new AnswerChoice("zone", "evenly over three zones of one region"),
           new AnswerChoice("region", "evenly over the regions"));
 
+  /** What callers do while a dependency is unavailable. */
   public static final List<AnswerChoice> WHEN_DOWN =
       List.of(
           new AnswerChoice("fail", "return an error immediately"),
@@ -190,12 +199,14 @@ public final class AnswerChoices {
           new AnswerChoice("queue", "accept the work and process it later"),
           new AnswerChoice("degrade", "omit that part of the response"));
 
+  /** What must hold if a service crashes between two writes. */
   public static final List<AnswerChoice> AFTER_CRASH =
       List.of(
           new AnswerChoice("both", "both writes must complete eventually"),
           new AnswerChoice("second-may-be-lost", "the first counts, the second may be lost"),
           new AnswerChoice("first-may-be-undone", "the first may be undone"));
 
+  /** Whether a message may be processed twice. */
   public static final List<AnswerChoice> DUPLICATES =
       List.of(
           new AnswerChoice("must-not", "no, a duplicate causes damage"),
@@ -206,16 +217,19 @@ public final class AnswerChoices {
           new AnswerChoice("per-key", "messages with the same key must stay in order"),
           new AnswerChoice("any", "order does not matter"));
 
+  /** Whether one server per store can carry the load. */
   public static final List<AnswerChoice> LOAD =
       List.of(
           new AnswerChoice("small", "one server plus replicas is enough for years"),
           new AnswerChoice("large", "measured, one server is or will be too small"));
 
+  /** How many distinct values the shard key has. */
   public static final List<AnswerChoice> KEY_VALUES =
       List.of(
           new AnswerChoice("many", "many evenly used values"),
           new AnswerChoice("few", "few values, or some that dominate"));
 
+  /** How new values of the shard key are distributed. */
   public static final List<AnswerChoice> KEY_ORDER =
       List.of(
           new AnswerChoice("random", "evenly distributed"),
@@ -227,11 +241,13 @@ public final class AnswerChoices {
           new AnswerChoice("unmonitored", "synchronized, not monitored"),
           new AnswerChoice("unknown", "not known"));
 
+  /** Whether the resource that a lock protects can check a fencing token. */
   public static final List<AnswerChoice> RESOURCE =
       List.of(
           new AnswerChoice("can-check", "yes, it can compare a token with each write"),
           new AnswerChoice("cannot-check", "no, it accepts every write"));
 
+  /** What happens if two leaders act at once. */
   public static final List<AnswerChoice> TWO_LEADERS =
       List.of(
           new AnswerChoice("harmless", "nothing, or wasted work"),

@@ -7,9 +7,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Describes today's behavior, and the options that answer a whole question.
+ * What an interview question shows besides its fields: how the system behaves today, and the
+ * options that answer the whole question at once.
  *
- * @param today one sentence each, the worst first
+ * @param today one sentence for each behavior, the worst first
  * @param options each sets several fields of the question at once; none if they are asked singly
  * @param proposed the index of the option that Enter takes
  */
@@ -29,7 +30,7 @@ public record AnswerConsequences(List<String> today, List<Option> options, int p
    *
    * @param name one word that can be typed
    * @param label what it means and what it costs
-   * @param terms every value that it records, in the terms of the trade
+   * @param terms a summary of the values that it records, in technical terms
    * @param values by their path in the design record
    */
   public record Option(String name, String label, String terms, Map<String, String> values) {
@@ -38,11 +39,12 @@ public record AnswerConsequences(List<String> today, List<Option> options, int p
     }
 
     Option without(Set<String> paths) {
-      Map<String, String> rest = new LinkedHashMap<>(values);
-      rest.keySet().removeAll(paths);
-      List<String> omitted =
+      Map<String, String> remainingValues = new LinkedHashMap<>(values);
+      remainingValues.keySet().removeAll(paths);
+      List<String> omittedKeys =
           paths.stream().map(it -> it.substring(it.lastIndexOf('.') + 1)).toList();
-      return new Option(name, label, terms + "; leaves open: " + String.join(", ", omitted), rest);
+      return new Option(
+          name, label, terms + "; leaves open: " + String.join(", ", omittedKeys), remainingValues);
     }
   }
 }

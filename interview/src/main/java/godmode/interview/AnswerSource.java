@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /** Supplies answers: from the user at a terminal, or none in a non-interactive run. */
 public interface AnswerSource {
-  /** Answers nothing: continuous integration, no terminal, {@code --no-input}. */
+
+  /** The source that answers nothing, for CI, a run without a terminal, and {@code --no-input}. */
   AnswerSource NOBODY = (question, progress) -> Reply.ENOUGH;
 
   /** Asks a question. */
@@ -36,12 +37,12 @@ public interface AnswerSource {
   /** Says something between questions. */
   default void remark(String text) {}
 
-  /** What becomes of single answers on a screen, before the whole screen is answered. */
+  /** Validates and saves single answers on a screen, before the whole screen is answered. */
   interface Check {
     /** Says what is wrong with a value, as a sentence; nothing if it may stand at that path. */
     Optional<String> problem(String path, String text);
 
-    /** The same for values that are chosen together. */
+    /** Says what is wrong with values that are chosen together; empty if they are valid. */
     default Optional<String> problem(Map<String, String> values) {
       return Optional.empty();
     }
@@ -58,9 +59,9 @@ public interface AnswerSource {
   /**
    * Where the interview stands.
    *
-   * @param number of this question, from 1; 0 for the choice of a deployment
-   * @param about how many there will be, as far as is known now
-   * @param remark why it is put again; empty at first
+   * @param number the number of this question, from 1; 0 for the choice of a deployment
+   * @param about the estimated total number of questions
+   * @param remark why the question is asked again; empty the first time
    */
   record Progress(int number, int about, String remark, Check check) {}
 }

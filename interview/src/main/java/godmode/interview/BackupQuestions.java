@@ -16,10 +16,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** One question about all stores of record for which the repository shows no backup. */
+/**
+ * Builds one question about all stores that hold irreplaceable data and for which the repository
+ * shows no backup. Answers are recorded by data class, a name for the stores that share their
+ * requirements.
+ */
 final class BackupQuestions {
-  private static final String BACKUP = Attributes.NAMED_BACKUP.record();
-  private static final String NO_BACKUP = Attributes.NO_BACKUP.record();
+
+  /** Further stores are only counted. */
+  private static final int NAMES_MAX = 3;
+
+  private static final String BACKUP_PATH = Attributes.NAMED_BACKUP.record();
+  private static final String NO_BACKUP_PATH = Attributes.NO_BACKUP.record();
 
   private BackupQuestions() {}
 
@@ -30,13 +38,15 @@ final class BackupQuestions {
             .filter(it -> it.backup() == StoreRecovery.Backup.NOT_FOUND)
             .flatMap(it -> design.cluster(it.component()).stream())
             .filter(store -> StoreRole.of(design, store).equals(Optional.of(StoreRole.RECORD)))
+            // A store that is only planned has no files that could show a backup.
             .filter(store -> !RequirementEnvironments.isPlanned(store))
-            .filter(store -> context.isMissing(DesignRecordKey.of(NO_BACKUP, store.dataClass())))
+            .filter(
+                store -> context.isMissing(DesignRecordKey.of(NO_BACKUP_PATH, store.dataClass())))
             .toList();
     if (stores.isEmpty()) {
       return List.of();
     }
-    List<String> classes = stores.stream().map(Cluster::dataClass).distinct().toList();
+    List<String> dataClasses = stores.stream().map(Cluster::dataClass).distinct().toList();
     List<Option> options =
         List.of(
             new Option("unknown", "leave it open", "records nothing", Map.of()),
@@ -44,17 +54,17 @@ final class BackupQuestions {
                 "yes",
                 "a backup is made outside this repository",
                 "backup: made outside this repository",
-                values(BACKUP, classes, "made outside this repository")),
+                values(BACKUP_PATH, dataClasses, "made outside this repository")),
             new Option(
                 "no",
                 "there is none, and one is needed",
                 "no backup: missing",
-                values(NO_BACKUP, classes, "missing")),
+                values(NO_BACKUP_PATH, dataClasses, "missing")),
             new Option(
                 "not-needed",
                 "there is none, and none is needed",
                 "no backup: not needed",
-                values(NO_BACKUP, classes, "not-needed")));
+                values(NO_BACKUP_PATH, dataClasses, "not-needed")));
     return List.of(
         context
             .question(
@@ -63,36 +73,41 @@ final class BackupQuestions {
                 "No backup of " + names(stores) + " was found in this repository. Is there one?",
                 List.of(),
                 context.brief(stores),
-                classes.stream().flatMap(data -> fields(context, data, stores)).toList())
+                dataClasses.stream()
+                    .flatMap(dataClass -> fields(context, dataClass, stores))
+                    .toList())
             .with(new AnswerConsequences(List.of(), options, 0)));
   }
 
   private static String names(List<Cluster> stores) {
-    return SharedPhrases.some(stores.stream().map(Cluster::id).toList(), 3);
+    return SharedPhrases.some(stores.stream().map(Cluster::id).toList(), NAMES_MAX);
   }
 
-  private static Map<String, String> values(String pattern, List<String> classes, String value) {
+  private static Map<String, String> values(
+      String pathPattern, List<String> dataClasses, String value) {
     Map<String, String> values = new LinkedHashMap<>();
-    classes.forEach(data -> values.put(DesignRecordKey.of(pattern, data), value));
+    dataClasses.forEach(dataClass -> values.put(DesignRecordKey.of(pathPattern, dataClass), value));
     return values;
   }
 
   private static Stream<QuestionField> fields(
-      QuestionContext context, String data, List<Cluster> all) {
-    List<Cluster> stores = all.stream().filter(store -> store.dataClass().equals(data)).toList();
-    String label = stores.size() == 1 ? stores.get(0).id() : data;
-    String backup = DesignRecordKey.of(BACKUP, data);
+      QuestionContext context, String dataClass, List<Cluster> allStores) {
+    List<Cluster> stores =
+        allStores.stream().filter(store -> store.dataClass().equals(dataClass)).toList();
+    String label = stores.size() == 1 ? stores.get(0).id() : dataClass;
+    String backupPath = DesignRecordKey.of(BACKUP_PATH, dataClass);
     return Stream.of(
             context
-                .field(backup, label + " backup", "What backs up " + names(stores) + "?")
+                .field(backupPath, label + " backup", "What backs up " + names(stores) + "?")
                 .like("daily snapshots of the host"),
             context
                 .field(
-                    DesignRecordKey.of(NO_BACKUP, data),
+                    DesignRecordKey.of(NO_BACKUP_PATH, dataClass),
                     label + " without backup",
                     "If nothing backs up " + names(stores) + ", is a backup needed?")
                 .of(AnswerChoices.NO_BACKUP)
-                .when(backup, ""))
+                // This field is asked only if the one for the backup stays empty.
+                .when(backupPath, ""))
         .map(draft -> draft.role(QuestionField.Role.OPTIONAL).make());
   }
 }

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What failures do to a function today, in a few sentences with their places. */
+/**
+ * Describes in a few sentences, with source locations, what failures do today to a function
+ * (something that users do, such as "place an order").
+ */
 final class BehaviorSentences {
   private final FunctionBehavior behavior;
 
@@ -24,16 +27,17 @@ final class BehaviorSentences {
   }
 
   record Sentence(String text, Optional<SourceLocation> at) {
-    /** With the name of its file and the line; a plan has no file to cite yet. */
+
+    /** Returns the text with its file name and line. A planned system has no file to cite yet. */
     String cited() {
       return text
           + at.filter(it -> !it.file().endsWith(".design.yaml"))
               .map(
-                  it ->
+                  location ->
                       " ("
-                          + it.file().substring(it.file().lastIndexOf('/') + 1)
+                          + location.file().substring(location.file().lastIndexOf('/') + 1)
                           + ":"
-                          + it.line()
+                          + location.line()
                           + ")")
               .orElse("")
           + ".";
@@ -41,8 +45,10 @@ final class BehaviorSentences {
   }
 
   static List<Sentence> of(FunctionBehavior behavior) {
-    BehaviorSentences it = new BehaviorSentences(behavior);
-    return Stream.of(it.onFailure(), it.loss(), it.repeat()).flatMap(Optional::stream).toList();
+    BehaviorSentences writer = new BehaviorSentences(behavior);
+    return Stream.of(writer.onFailure(), writer.loss(), writer.repeat())
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   private Optional<Sentence> onFailure() {
@@ -62,11 +68,16 @@ final class BehaviorSentences {
     return Optional.of(new Sentence(condition + effect, impact.evidence().stream().findFirst()));
   }
 
+  /**
+   * Describes one way to lose work: by a store's failure, else by a lost message, else by a weak
+   * store.
+   */
   private Optional<Sentence> loss() {
     return behavior.storeLosses().stream()
+        // The loss of all data sorts first.
         .min(Comparator.comparing(it -> it.outcome().loss() != Loss.ALL))
         .map(BehaviorSentences::loss)
-        .or(() -> first(behavior.messageLosses(), "Its messages can be lost if "))
+        .or(() -> firstCause(behavior.messageLosses(), "Its messages can be lost if "))
         .or(() -> behavior.weakStores().stream().findFirst().map(BehaviorSentences::loss));
   }
 
@@ -96,10 +107,10 @@ final class BehaviorSentences {
   }
 
   private Optional<Sentence> repeat() {
-    return first(behavior.repeats(), "Its work may be done twice if ");
+    return firstCause(behavior.repeats(), "Its work may be done twice if ");
   }
 
-  private static Optional<Sentence> first(List<DeliveryCause> causes, String start) {
-    return causes.stream().findFirst().map(it -> new Sentence(start + it.when(), it.at()));
+  private static Optional<Sentence> firstCause(List<DeliveryCause> causes, String opening) {
+    return causes.stream().findFirst().map(it -> new Sentence(opening + it.when(), it.at()));
   }
 }

@@ -10,51 +10,61 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What follows from the CAP choice: the trade-off in normal operation, and conflict resolution. */
+/**
+ * Builds the questions that follow from the CAP choice: the trade-off in normal operation, and
+ * conflict resolution. They are asked per data class, a name for the stores that share their
+ * requirements.
+ */
 final class CapQuestions {
+
+  /** Further stores are only counted. */
+  private static final int NAMES_MAX = 3;
 
   private CapQuestions() {}
 
-  static String path(Attribute<?> attribute, String data) {
-    return DesignRecordKey.of(attribute.record(), data);
+  static String path(Attribute<?> attribute, String dataClass) {
+    return DesignRecordKey.of(attribute.record(), dataClass);
   }
 
-  /** The stores by name; where one answer covers several, with the class of data. */
-  private static String stores(QuestionContext context, String data) {
-    List<String> ids = context.context().storesOf(data).stream().map(Cluster::id).toList();
-    int more = ids.size() - 3;
+  /** Names the stores of a data class, and adds the class if there are several. */
+  private static String describeStores(QuestionContext context, String dataClass) {
+    List<String> ids = context.context().storesOf(dataClass).stream().map(Cluster::id).toList();
+    int unnamedCount = ids.size() - NAMES_MAX;
     if (ids.size() < 2) {
-      return ids.isEmpty() ? data : ids.get(0);
+      return ids.isEmpty() ? dataClass : ids.get(0);
     }
-    return (more > 1
-            ? String.join(", ", ids.subList(0, 3)) + " and " + more + " more"
+    // Naming one further store is no longer than "and 1 more".
+    return (unnamedCount > 1
+            ? String.join(", ", ids.subList(0, NAMES_MAX)) + " and " + unnamedCount + " more"
             : String.join(", ", ids))
         + " ("
-        + data
+        + dataClass
         + ")";
   }
 
-  /** Short enough for a form: the store, or the class of data of several. */
-  private static String label(QuestionContext context, String data) {
-    List<Cluster> stores = context.context().storesOf(data);
-    return stores.size() == 1 ? stores.get(0).id() : data;
+  /** Returns a label that is short enough for a form: the only store, or else the data class. */
+  private static String label(QuestionContext context, String dataClass) {
+    List<Cluster> stores = context.context().storesOf(dataClass);
+    return stores.size() == 1 ? stores.get(0).id() : dataClass;
   }
 
   static List<Question> staleness(QuestionContext context) {
     List<QuestionField> fields = new ArrayList<>();
     List<Cluster> stores = new ArrayList<>();
-    for (String data : context.context().classes()) {
-      String path = path(Attributes.ELSE, data);
+    for (String dataClass : context.context().classes()) {
+      String path = path(Attributes.ELSE, dataClass);
       if (context.isWanted(path)) {
-        List<Cluster> holders = context.context().storesOf(data);
+        List<Cluster> holders = context.context().storesOf(dataClass);
         stores.addAll(holders);
-        String reads = context.context().of(data, Attributes.READS).orElse("any");
+        String reads = context.context().of(dataClass, Attributes.READS).orElse("any");
         fields.add(
             context
                 .field(
                     path,
-                    label(context, data) + " normally",
-                    "In normal operation, what matters more for " + stores(context, data) + "?")
+                    label(context, dataClass) + " normally",
+                    "In normal operation, what matters more for "
+                        + describeStores(context, dataClass)
+                        + "?")
                 .of(AnswerChoices.ELSE)
                 .propose(
                     reads.equals("latest")
@@ -80,19 +90,19 @@ final class CapQuestions {
   static List<Question> conflicts(QuestionContext context) {
     List<QuestionField> fields = new ArrayList<>();
     List<Cluster> stores = new ArrayList<>();
-    for (String data : context.context().classes()) {
-      String path = path(Attributes.CONFLICTS, data);
+    for (String dataClass : context.context().classes()) {
+      String path = path(Attributes.CONFLICTS, dataClass);
       if (context.isWanted(path)) {
-        List<Cluster> holders = context.context().storesOf(data);
+        List<Cluster> holders = context.context().storesOf(dataClass);
         stores.addAll(holders);
-        DataClassFailureRisk risk = context.risk(data);
+        DataClassFailureRisk risk = context.risk(dataClass);
         fields.add(
             context
                 .field(
                     path,
-                    label(context, data) + " conflicts",
+                    label(context, dataClass) + " conflicts",
                     "If two users change the same item in "
-                        + stores(context, data)
+                        + describeStores(context, dataClass)
                         + " on different sides, which change wins?")
                 .of(AnswerChoices.CONFLICTS)
                 .propose(
@@ -100,6 +110,8 @@ final class CapQuestions {
                             new Proposal(
                                 "last-writer-wins",
                                 "it needs no code, but drops one of the writes"))
+                        // A cache can afford to drop a write, and leaderless stores do so by
+                        // default.
                         .filter(unused -> risk.isCache() || risk.isLeaderless()))
                 .safe("home-region")
                 .make());

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which chaos experiments test the partition plan. */
+/** Builds the question about which chaos experiments test the partition plan. */
 final class ChaosExperimentQuestions {
   private ChaosExperimentQuestions() {}
 
@@ -34,6 +34,7 @@ final class ChaosExperimentQuestions {
                     .map(it -> new Proposal(it, "drafted for these stores")))
             .safe(names)
             .make();
+    // A draft that targets a service but has no command needs a note on why it has none.
     List<String> warnings =
         Stream.concat(
                 drafts.stream().flatMap(experiment -> experiment.warning().stream()),
@@ -58,29 +59,32 @@ final class ChaosExperimentQuestions {
   }
 
   /**
-   * The fields that the record lacks for drafted experiments that were just accepted.
+   * Returns the fields that the record lacks for drafted experiments that were just accepted.
    *
-   * @param now which paths were just answered
+   * @param wasJustAnswered tells whether a path was just answered
    */
-  static Map<String, String> details(QuestionContext context, Predicate<String> now) {
+  static Map<String, String> details(QuestionContext context, Predicate<String> wasJustAnswered) {
     DeclaredValues declared = context.review().declared();
     Map<String, String> details = new LinkedHashMap<>();
     for (String key : declared.keys("experiments")) {
-      String path = "experiments." + key + ".";
-      if (now.test(path + "name")) {
+      String pathPrefix = "experiments." + key + ".";
+      if (wasJustAnswered.test(pathPrefix + "name")) {
         ChaosPlan.of(context.review()).stream()
             .filter(
-                experiment -> declared.text(path + "name").equals(Optional.of(experiment.name())))
+                experiment ->
+                    declared.text(pathPrefix + "name").equals(Optional.of(experiment.name())))
             .findFirst()
             .ifPresent(
                 experiment -> {
-                  details.put(path + "target", experiment.target().id());
-                  experiment.command().ifPresent(command -> details.put(path + "command", command));
-                  details.put(path + "duration", experiment.duration());
-                  details.put(path + "observe", experiment.observe());
+                  details.put(pathPrefix + "target", experiment.target().id());
+                  experiment
+                      .command()
+                      .ifPresent(command -> details.put(pathPrefix + "command", command));
+                  details.put(pathPrefix + "duration", experiment.duration());
+                  details.put(pathPrefix + "observe", experiment.observe());
                   details.put(
-                      path + "must-hold",
-                      experiment.warning().map(w -> w + " Otherwise: ").orElse("")
+                      pathPrefix + "must-hold",
+                      experiment.warning().map(warning -> warning + " Otherwise: ").orElse("")
                           + experiment.mustHold());
                 });
       }

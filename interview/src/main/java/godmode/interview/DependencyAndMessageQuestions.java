@@ -19,12 +19,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What callers do without a dependency; crashes between two writes; repeated messages. */
+/**
+ * Builds three questions: what callers do without a dependency, what must hold after a crash
+ * between two writes, and whether messages may be repeated or reordered.
+ */
 final class DependencyAndMessageQuestions {
   /** More components of one type than this share one answer. */
-  private static final int ALONE_MAX = 3;
+  private static final int SEPARATE_ANSWERS_MAX = 3;
 
-  private static final Set<ConnectionKind> NEEDED =
+  private static final Set<ConnectionKind> RUNTIME_CONNECTIONS =
       EnumSet.of(
           ConnectionKind.CALL,
           ConnectionKind.DATA,
@@ -40,26 +43,30 @@ final class DependencyAndMessageQuestions {
 
   /** The components that others need while they run, by type. */
   private static Map<ComponentType, Set<String>> needed(QuestionContext context) {
-    Map<ComponentType, Set<String>> needed = new TreeMap<>();
+    Map<ComponentType, Set<String>> idsByType = new TreeMap<>();
 
     for (DependencyLink link : context.context().links()) {
-      boolean internal =
+      // A store inside another product is that product's concern, and needs no decision.
+      boolean isInternalStore =
           context.context().cluster(link.target()).filter(context::isInternal).isPresent();
-      if (internal) {
+      if (isInternalStore) {
         continue;
       }
       Optional<ComponentType> type =
           context.review().topology().component(link.target()).map(Component::type);
-      if (NEEDED.contains(link.kind())
-          && type.filter(DependencyAndMessageQuestions::isAnswered).isPresent()) {
-        needed.computeIfAbsent(type.get(), first -> new TreeSet<>()).add(link.target());
+      if (RUNTIME_CONNECTIONS.contains(link.kind())
+          && type.filter(DependencyAndMessageQuestions::needsOutagePlan).isPresent()) {
+        idsByType.computeIfAbsent(type.get(), unused -> new TreeSet<>()).add(link.target());
       }
     }
-    return needed;
+    return idsByType;
   }
 
-  /** What only watches can be away without anybody's decision. */
-  private static boolean isAnswered(ComponentType type) {
+  /**
+   * Whether callers need a plan for an outage of this type. Monitoring, entry points and jobs need
+   * none.
+   */
+  private static boolean needsOutagePlan(ComponentType type) {
     return switch (type) {
       case SERVICE,
           DATABASE,
@@ -90,20 +97,21 @@ final class DependencyAndMessageQuestions {
     };
   }
 
-  private static String whenDown(String name) {
+  private static String whenDownPath(String name) {
     return DesignRecordKey.of("dependencies.*.when-down", name);
   }
 
   static List<Question> dependencies(QuestionContext context) {
     List<QuestionField> fields = new ArrayList<>();
-    Set<SupportingFact> seen = new LinkedHashSet<>();
+    Set<SupportingFact> evidence = new LinkedHashSet<>();
     needed(context)
         .forEach(
             (type, ids) -> {
-              if (ids.size() > ALONE_MAX) {
-                dependency(context, type, type.word(), ids, fields, seen);
+              if (ids.size() > SEPARATE_ANSWERS_MAX) {
+                addDependencyField(context, type, type.word(), ids, fields, evidence);
               } else {
-                ids.forEach(id -> dependency(context, type, id, Set.of(id), fields, seen));
+                ids.forEach(
+                    id -> addDependencyField(context, type, id, Set.of(id), fields, evidence));
               }
             });
     return fields.isEmpty()
@@ -114,29 +122,29 @@ final class DependencyAndMessageQuestions {
                 QuestionTopic.DEPENDENCIES,
                 "What should callers do while a dependency is unavailable?",
                 List.of("queue", "stale"),
-                List.copyOf(seen),
+                List.copyOf(evidence),
                 fields));
   }
 
-  /** One component, or all of a type under the name of the type. */
-  private static void dependency(
+  /** Adds the field for one component, or for all of a type under the name of the type. */
+  private static void addDependencyField(
       QuestionContext context,
       ComponentType type,
       String name,
       Set<String> ids,
       List<QuestionField> fields,
-      Set<SupportingFact> seen) {
-    String path = whenDown(name);
+      Set<SupportingFact> evidence) {
+    String path = whenDownPath(name);
     if (!context.isMissing(path)) {
       return;
     }
-    String first = ids.iterator().next();
+    String firstId = ids.iterator().next();
     String label = ids.size() == 1 ? name : "each " + name + " (" + ids.size() + ")";
-    int users = context.context().usersOf(first).size();
+    int userCount = context.context().usersOf(firstId).size();
     context
         .component(
-            first, ids.size() == 1 ? "used by " + users : "and " + (ids.size() - 1) + " more")
-        .ifPresent(seen::add);
+            firstId, ids.size() == 1 ? "used by " + userCount : "and " + (ids.size() - 1) + " more")
+        .ifPresent(evidence::add);
     fields.add(
         context
             .field(
@@ -170,25 +178,30 @@ final class DependencyAndMessageQuestions {
 
   static List<Question> crashes(QuestionContext context) {
     List<String> writers =
-        context.context().dualWriters().stream().filter(id -> context.isMissing(path(id))).toList();
+        context.context().dualWriters().stream()
+            .filter(id -> context.isMissing(afterCrashPath(id)))
+            .toList();
     if (writers.isEmpty()) {
       return List.of();
     }
     List<QuestionField> fields = new ArrayList<>();
-    Set<SupportingFact> seen = new LinkedHashSet<>();
+    Set<SupportingFact> evidence = new LinkedHashSet<>();
     for (String writer : writers) {
-      List<String> places = new ArrayList<>(context.context().storesOfService(writer));
-      places.addAll(context.context().brokersOfService(writer));
-      context.component(writer, "writes to " + String.join(", ", places)).ifPresent(seen::add);
+      List<String> writeTargets = new ArrayList<>(context.context().storesOfService(writer));
+      writeTargets.addAll(context.context().brokersOfService(writer));
+      context
+          .component(writer, "writes to " + String.join(", ", writeTargets))
+          .ifPresent(evidence::add);
     }
-    if (writers.size() > ALONE_MAX) {
+    if (writers.size() > SEPARATE_ANSWERS_MAX) {
       fields.add(
-          crash(
+          crashField(
               context,
-              writers.stream().map(DependencyAndMessageQuestions::path).toList(),
+              writers.stream().map(DependencyAndMessageQuestions::afterCrashPath).toList(),
               "each writer (" + writers.size() + ")"));
     } else {
-      writers.forEach(writer -> fields.add(crash(context, List.of(path(writer)), writer)));
+      writers.forEach(
+          writer -> fields.add(crashField(context, List.of(afterCrashPath(writer)), writer)));
     }
     return List.of(
         context.question(
@@ -196,15 +209,16 @@ final class DependencyAndMessageQuestions {
             QuestionTopic.CRASH,
             "If a service crashes between its two writes, what must hold afterwards?",
             List.of("saga", "outbox", "after-commit"),
-            List.copyOf(seen),
+            List.copyOf(evidence),
             fields));
   }
 
-  private static String path(String writer) {
+  private static String afterCrashPath(String writer) {
     return DesignRecordKey.of("dual-writes.*.after-crash", writer);
   }
 
-  private static QuestionField crash(QuestionContext context, List<String> paths, String label) {
+  private static QuestionField crashField(
+      QuestionContext context, List<String> paths, String label) {
     return context
         .field(
             paths,
@@ -220,9 +234,9 @@ final class DependencyAndMessageQuestions {
     List<QuestionField> fields = new ArrayList<>();
     List<Cluster> brokers = new ArrayList<>();
     for (Cluster broker : context.context().brokersInUse()) {
-      int before = fields.size();
-      message(context, broker.id(), fields);
-      if (fields.size() > before) {
+      int fieldCountBefore = fields.size();
+      addMessageFields(context, broker.id(), fields);
+      if (fields.size() > fieldCountBefore) {
         brokers.add(broker);
       }
     }
@@ -238,16 +252,17 @@ final class DependencyAndMessageQuestions {
                 fields));
   }
 
-  private static void message(QuestionContext context, String broker, List<QuestionField> fields) {
-    String duplicates = DesignRecordKey.of("messages.*.duplicates", broker);
-    String order = DesignRecordKey.of("messages.*.order", broker);
-    String key = DesignRecordKey.of("messages.*.key", broker);
-    String redelivery = DesignRecordKey.of("messages.*.redelivery", broker);
-    if (context.isMissing(duplicates)) {
+  private static void addMessageFields(
+      QuestionContext context, String broker, List<QuestionField> fields) {
+    String duplicatesPath = DesignRecordKey.of("messages.*.duplicates", broker);
+    String orderPath = DesignRecordKey.of("messages.*.order", broker);
+    String keyPath = DesignRecordKey.of("messages.*.key", broker);
+    String redeliveryPath = DesignRecordKey.of("messages.*.redelivery", broker);
+    if (context.isMissing(duplicatesPath)) {
       fields.add(
           context
               .field(
-                  duplicates,
+                  duplicatesPath,
                   broker + " duplicates",
                   "May a message from " + broker + " be processed twice?")
               .of(AnswerChoices.DUPLICATES)
@@ -257,20 +272,20 @@ final class DependencyAndMessageQuestions {
       fields.add(
           context
               .field(
-                  redelivery,
+                  redeliveryPath,
                   broker + " redelivers within",
                   "How long can " + broker + " redeliver a message?")
               .like("7d")
-              .when(duplicates, "must-not")
+              .when(duplicatesPath, "must-not")
               .safe("7d")
               .role(Role.OPTIONAL)
               .make());
     }
-    if (context.isMissing(order)) {
+    if (context.isMissing(orderPath)) {
       fields.add(
           context
               .field(
-                  order,
+                  orderPath,
                   broker + " order",
                   "Does the order of messages from " + broker + " matter?")
               .of(AnswerChoices.ORDER)
@@ -279,9 +294,9 @@ final class DependencyAndMessageQuestions {
               .make());
       fields.add(
           context
-              .field(key, broker + " key", "Which key must stay in order in " + broker + "?")
+              .field(keyPath, broker + " key", "Which key must stay in order in " + broker + "?")
               .like("order id")
-              .when(order, "per-key")
+              .when(orderPath, "per-key")
               .role(Role.OPTIONAL)
               .make());
     }

@@ -13,7 +13,7 @@ import java.util.Map;
 public final class DesignAspectStatuses {
   private DesignAspectStatuses() {}
 
-  /** What becomes of an aspect. */
+  /** The status of an aspect, such as CAP or consensus. */
   public enum State {
     /** Everything passes. */
     KEEP,
@@ -34,35 +34,35 @@ public final class DesignAspectStatuses {
 
   /** Every aspect that applies. */
   public static List<Aspect> of(Review review) {
-    Map<String, List<ChecklistRow>> rows = new LinkedHashMap<>();
+    Map<String, List<ChecklistRow>> rowsByAspect = new LinkedHashMap<>();
     for (ChecklistRow row : review.checklist()) {
       if (row.status() != ChecklistRow.Status.NOT_APPLICABLE) {
-        rows.computeIfAbsent(row.item().aspect(), name -> new ArrayList<>()).add(row);
+        rowsByAspect.computeIfAbsent(row.item().aspect(), name -> new ArrayList<>()).add(row);
       }
     }
-    List<ConflictingAnswers> impossible =
+    List<ConflictingAnswers> contradictions =
         SystemConsistency.of(review.designs(), review.declared()).contradictions();
     List<Aspect> aspects = new ArrayList<>();
-    rows.forEach(
+    rowsByAspect.forEach(
         (name, items) ->
             aspects.add(
-                name.equals("cap") && !impossible.isEmpty()
-                    ? new Aspect(name, State.CRASH, impossible.get(0).why())
+                name.equals("cap") && !contradictions.isEmpty()
+                    ? new Aspect(name, State.CRASH, contradictions.get(0).why())
                     : aspect(name, items)));
     return aspects;
   }
 
   private static Aspect aspect(String name, List<ChecklistRow> rows) {
-    ChecklistRow shown = rows.get(0);
-    State state = State.KEEP;
+    ChecklistRow worstRow = rows.get(0);
+    State worstState = State.KEEP;
     for (ChecklistRow row : rows) {
-      State of = state(row.status());
-      if (rank(of) > rank(state)) {
-        state = of;
-        shown = row;
+      State rowState = state(row.status());
+      if (rank(rowState) > rank(worstState)) {
+        worstState = rowState;
+        worstRow = row;
       }
     }
-    return new Aspect(name, state, shown.because());
+    return new Aspect(name, worstState, worstRow.because());
   }
 
   private static State state(ChecklistRow.Status status) {

@@ -18,30 +18,34 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Which failure domain the stores must survive; how much they may lose, and for how long. */
+/**
+ * Builds the questions about which failures the stores must survive, how much data they may lose
+ * (RPO), and how long they may be down (RTO).
+ */
 final class FaultToleranceQuestions {
-  private static final String FAILURES = "survives.failures";
-  private static final String DOMAIN = "survives.domain";
+  private static final String FAILURES_PATH = "survives.failures";
+  private static final String DOMAIN_PATH = "survives.domain";
   private static final int SENTENCES_MAX = 4;
 
   private FaultToleranceQuestions() {}
 
   static List<Question> survival(QuestionContext context) {
-    DecisionContext decided = context.context();
+    DecisionContext decisions = context.context();
     List<ReviewedStore> replicated =
         context.stores().stream()
             .filter(store -> store.isInScope() && store.holdsApplicationData())
-            .filter(store -> decided.isReplicated(store.cluster()))
+            .filter(store -> decisions.isReplicated(store.cluster()))
+            // The record exempts a store whose data need not survive any failure.
             .filter(store -> !ownFailures(context, store).equals(Optional.of("0")))
             .toList();
     boolean needsNumber = replicated.stream().anyMatch(it -> ownFailures(context, it).isEmpty());
-    boolean hasDomains = replicated.stream().anyMatch(it -> !it.analysis().isOnOneHost());
+    boolean spansHosts = replicated.stream().anyMatch(it -> !it.analysis().isOnOneHost());
     List<QuestionField> fields = new ArrayList<>();
-    if (needsNumber && context.isMissing(FAILURES)) {
+    if (needsNumber && context.isMissing(FAILURES_PATH)) {
       fields.add(
           context
               .field(
-                  FAILURES,
+                  FAILURES_PATH,
                   "failures to survive",
                   "How many failures at once must the stores survive?")
               .like("1")
@@ -55,12 +59,12 @@ final class FaultToleranceQuestions {
               .make());
     }
     String sentence = "What is the largest failure that the replicated stores must survive?";
-    if (hasDomains && context.isMissing(DOMAIN)) {
+    if (spansHosts && context.isMissing(DOMAIN_PATH)) {
       fields.add(
           context
-              .field(DOMAIN, "failure domain", sentence)
+              .field(DOMAIN_PATH, "failure domain", sentence)
               .of(AnswerChoices.FAILURE_DOMAIN)
-              .propose(domain(context, replicated))
+              .propose(proposeDomain(context, replicated))
               .safe("node")
               .make());
       if (context.isMissing("survives.round-trip")) {
@@ -71,7 +75,7 @@ final class FaultToleranceQuestions {
                     "round trip",
                     "What is the round-trip time between the regions?")
                 .like("80ms")
-                .when(DOMAIN, "region")
+                .when(DOMAIN_PATH, "region")
                 .safe("100ms")
                 .role(QuestionField.Role.OPTIONAL)
                 .make());
@@ -84,20 +88,24 @@ final class FaultToleranceQuestions {
                 .question(
                     "survival",
                     QuestionTopic.SURVIVAL,
-                    fields.get(0).path().equals(DOMAIN)
+                    fields.get(0).path().equals(DOMAIN_PATH)
                         ? sentence
                         : "Which failures must the stores survive?",
                     List.of("two-sites", "wide-area", "majority"),
                     List.of(),
                     fields)
-                .with(new AnswerConsequences(today(replicated), List.of(), 0)));
+                .with(new AnswerConsequences(describeToday(replicated), List.of(), 0)));
   }
 
+  /** Returns the number of failures that the record sets for this store's data in particular. */
   private static Optional<String> ownFailures(QuestionContext context, ReviewedStore store) {
     return context.context().text("data", store.cluster().dataClass(), "survives");
   }
 
-  private static List<String> today(List<ReviewedStore> stores) {
+  /**
+   * Describes what the loss of a node or a zone does to the stores today, the bad outcomes first.
+   */
+  private static List<String> describeToday(List<ReviewedStore> stores) {
     record Entry(String store, FaultDescription description) {}
     return stores.stream()
         .flatMap(store -> store.scenarios().stream().map(it -> new Entry(store.id(), it)))
@@ -109,10 +117,10 @@ final class FaultToleranceQuestions {
   }
 
   /**
-   * The largest unit whose loss the stores survive today. A larger unit would also tighten what
-   * functions promise.
+   * Proposes the largest unit whose loss the stores survive today. If functions promise to survive
+   * failures, it proposes a member, because a larger unit would tighten those promises.
    */
-  private static Proposal domain(QuestionContext context, List<ReviewedStore> stores) {
+  private static Proposal proposeDomain(QuestionContext context, List<ReviewedStore> stores) {
     boolean hasPromises =
         context.behaviors().stream()
             .flatMap(it -> it.function().promise().onFailure().stream())
@@ -126,14 +134,15 @@ final class FaultToleranceQuestions {
         .orElse(new Proposal("member", "it requires nothing new"));
   }
 
+  /** Whether a store survives a fault, and loses no more data in it than when one member fails. */
   private static boolean survives(ReviewedStore store, Fault fault) {
     return store
         .analysis()
         .outcome(fault)
         .filter(
-            it ->
-                it.survives()
-                    && it.loss()
+            outcome ->
+                outcome.survives()
+                    && outcome.loss()
                         == store
                             .analysis()
                             .outcome(Fault.MEMBER)
@@ -145,11 +154,12 @@ final class FaultToleranceQuestions {
   static List<Question> objectives(QuestionContext context) {
     List<QuestionField> fields = new ArrayList<>();
     List<Cluster> stores = new ArrayList<>();
-    for (String data : context.context().classes()) {
-      List<QuestionField> open = isKept(context, data) ? objectives(context, data) : List.of();
-      if (!open.isEmpty()) {
-        fields.addAll(open);
-        stores.addAll(context.context().storesOf(data));
+    for (String dataClass : context.context().classes()) {
+      List<QuestionField> openFields =
+          isDurableData(context, dataClass) ? objectives(context, dataClass) : List.of();
+      if (!openFields.isEmpty()) {
+        fields.addAll(openFields);
+        stores.addAll(context.context().storesOf(dataClass));
       }
     }
     return fields.isEmpty()
@@ -164,29 +174,30 @@ final class FaultToleranceQuestions {
                 fields));
   }
 
-  private static boolean isKept(QuestionContext context, String data) {
-    return !context.risk(data).isCache()
-        && context.context().storesOf(data).stream()
+  /** Whether the data is meant to last, so that RPO and RTO apply to it. */
+  private static boolean isDurableData(QuestionContext context, String dataClass) {
+    return !context.risk(dataClass).isCache()
+        && context.context().storesOf(dataClass).stream()
             .map(Cluster::type)
             .anyMatch(
                 List.of(ComponentType.DATABASE, ComponentType.BROKER, ComponentType.OBJECT_STORE)
                     ::contains);
   }
 
-  private static List<QuestionField> objectives(QuestionContext context, String data) {
-    List<Cluster> stores = context.context().storesOf(data);
-    String name = stores.size() == 1 ? stores.get(0).id() : data;
-    ServiceLevel today = context.risk(data).provided();
-    boolean staysUp =
+  private static List<QuestionField> objectives(QuestionContext context, String dataClass) {
+    List<Cluster> stores = context.context().storesOf(dataClass);
+    String name = stores.size() == 1 ? stores.get(0).id() : dataClass;
+    ServiceLevel today = context.risk(dataClass).provided();
+    boolean mustSurviveFailure =
         context
             .context()
-            .text("data", data, "survives")
+            .text("data", dataClass, "survives")
             .map(it -> !it.equals("0"))
             .orElse(today.failures() > 0);
     return Stream.of(
             context
                 .field(
-                    DesignRecordKey.of(Attributes.RPO.record(), data),
+                    DesignRecordKey.of(Attributes.RPO.record(), dataClass),
                     name + " RPO",
                     "How much recent data may " + name + " lose, as a time span?")
                 .like("0s, 5m, 1d")
@@ -197,21 +208,21 @@ final class FaultToleranceQuestions {
                 .safe("0s"),
             context
                 .field(
-                    DesignRecordKey.of(Attributes.RTO.record(), data),
+                    DesignRecordKey.of(Attributes.RTO.record(), dataClass),
                     name + " RTO",
                     "How long may " + name + " be unavailable?")
                 .like("60s, 1h")
                 .propose(
-                    staysUp
+                    mustSurviveFailure
                         ? new Proposal("5m", "a replica has to take over")
                         : new Proposal("1h", "a person may have to act"))
-                .safe(context.context().isReplicated(data) ? "1m" : "1h"))
+                .safe(context.context().isReplicated(dataClass) ? "1m" : "1h"))
         .filter(draft -> context.isMissing(draft.path()))
-        // Who has kept a store that can lose all its data has left its objectives open.
+        // A user who has accepted a store that can lose all its data need not set objectives.
         .map(
             draft ->
                 today.loss() == Loss.ALL
-                        && !context.isMissing(DesignRecordKey.of("data.*.survives", data))
+                        && !context.isMissing(DesignRecordKey.of("data.*.survives", dataClass))
                     ? draft.role(QuestionField.Role.OPTIONAL)
                     : draft)
         .map(QuestionContext.Draft::make)

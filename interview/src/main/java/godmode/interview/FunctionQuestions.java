@@ -27,8 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One question for each function: this is what it needs, and what a failure does to it today; is
- * that what you want? The first part can be corrected before the question is answered.
+ * Builds one question for each function (something that users do, such as "place an order"). The
+ * question shows what the function needs and what a failure does to it today, and asks whether that
+ * is wanted. The needs can be corrected before the question is answered.
  */
 public final class FunctionQuestions {
 
@@ -36,43 +37,45 @@ public final class FunctionQuestions {
   public static final String HOW_TO_CORRECT =
       "Type, for example: needs db gateway, late kafka, not redis, that is all. Other words: partly, lost, optional; 'the rest' for all that say 'may'; 'all' in front for every function.";
 
+  /** How many of the function's routes and listeners are named. */
   private static final int COVERS_SHOWN = 6;
 
   private final QuestionContext context;
   private final FunctionBehavior behavior;
   private final String name;
-  private final FunctionPromise today;
+  private final FunctionPromise currentPromise;
 
   private FunctionQuestions(QuestionContext context, FunctionBehavior behavior) {
     this.context = context;
     this.behavior = behavior;
     this.name = behavior.name();
-    this.today = proven(behavior, context.design());
+    this.currentPromise = proven(behavior, context.design());
   }
 
   /** Today's behavior without the guarantees that rest on a guess, or on code that was not read. */
   private static FunctionPromise proven(FunctionBehavior behavior, Design design) {
     FunctionPromise promise = behavior.asPromise();
-    boolean isKnown =
+    boolean areNeedsKnown =
         NeedSentences.shown(behavior, design).stream().allMatch(ComponentNeed::certain)
             && DependencyGraph.of(design).nodes().stream()
                 .noneMatch(it -> behavior.isUnknown(it.id()));
     // Answers can say what it needs, but only its code shows that it loses and repeats nothing.
-    boolean isRead = isKnown && behavior.isTraced();
+    boolean isCodeRead = areNeedsKnown && behavior.isTraced();
+    // An answer that promises nothing, such as "may stop" or "may lose", needs no proof.
     return new FunctionPromise(
         promise
             .onFailure()
             .filter(
-                it ->
-                    isKnown
-                        || it == OnFailure.MAY_STOP
-                        || (it == OnFailure.MAY_BE_LATE && behavior.onFailure().certain())),
-        promise.unreachable().filter(it -> isKnown || it == WhenUnreachable.REFUSE),
-        promise.mayLose().filter(may -> isRead || may),
-        promise.mayRepeat().filter(may -> isRead || may));
+                onFailure ->
+                    areNeedsKnown
+                        || onFailure == OnFailure.MAY_STOP
+                        || (onFailure == OnFailure.MAY_BE_LATE && behavior.onFailure().certain())),
+        promise.unreachable().filter(it -> areNeedsKnown || it == WhenUnreachable.REFUSE),
+        promise.mayLose().filter(may -> isCodeRead || may),
+        promise.mayRepeat().filter(may -> isCodeRead || may));
   }
 
-  /** Those about functions of which nothing is decided: first those that can lose work. */
+  /** Returns the questions about undecided functions, first those that can lose work. */
   static List<Question> open(QuestionContext context) {
     return context.behaviors().stream()
         .filter(it -> it.function().promise().equals(FunctionPromise.NONE))
@@ -88,18 +91,20 @@ public final class FunctionQuestions {
    */
   private static boolean isDecidedByOperations(FunctionBehavior behavior, QuestionContext context) {
     Design design = context.design();
-    List<String> decided = design.operations().stream().map(BusinessOperation::dataClass).toList();
+    List<String> decidedDataClasses =
+        design.operations().stream().map(BusinessOperation::dataClass).toList();
     List<Cluster> stores =
         behavior.needs().stream().flatMap(it -> design.cluster(it.component()).stream()).toList();
     return context.review().declared().has("survives")
         && !stores.isEmpty()
-        && stores.stream().allMatch(store -> decided.contains(store.dataClass()));
+        && stores.stream().allMatch(store -> decidedDataClasses.contains(store.dataClass()));
   }
 
   /** The name of the function that a question is about; empty for other questions. */
   public static Optional<String> functionOf(Question question) {
     return Optional.of(question)
         .filter(it -> it.topic() == QuestionTopic.FUNCTIONS)
+        // The path of a field is functions.NAME.KEY.
         .map(it -> DesignRecordKey.split(it.fields().get(0).path()).get(1));
   }
 
@@ -121,7 +126,7 @@ public final class FunctionQuestions {
             QuestionTopic.FUNCTIONS,
             "Is that what you want for " + subject() + "?",
             List.of(),
-            start(behavior.function()).stream().toList(),
+            entryPointFact(behavior.function()).stream().toList(),
             fields())
         .with(new AnswerConsequences(sentences, options(), 0));
   }
@@ -130,7 +135,8 @@ public final class FunctionQuestions {
     return "'" + name + "'";
   }
 
-  private Optional<SupportingFact> start(UserFunction function) {
+  /** Returns the fact that says what the function covers, located at its first entry point. */
+  private Optional<SupportingFact> entryPointFact(UserFunction function) {
     String text = "covers " + SharedPhrases.some(function.covers(), COVERS_SHOWN);
     return function.starts().stream()
         .flatMap(it -> it.evidence().stream())
@@ -148,36 +154,48 @@ public final class FunctionQuestions {
   private List<Option> options() {
     Optional<Boolean> never = Optional.of(false);
     // Work that runs at most once today is kept by sending it again.
-    boolean needsRepeats = today.mayRepeat().equals(never) && !today.mayLose().equals(never);
-    Optional<Boolean> repeats = needsRepeats ? Optional.of(true) : today.mayRepeat();
-    String price = needsRepeats ? ", but may run twice" : "";
+    boolean preventingLossNeedsRepeats =
+        currentPromise.mayRepeat().equals(never) && !currentPromise.mayLose().equals(never);
+    Optional<Boolean> repeats =
+        preventingLossNeedsRepeats ? Optional.of(true) : currentPromise.mayRepeat();
+    String caveat = preventingLossNeedsRepeats ? ", but may run twice" : "";
     return List.of(
-        new Option(AnswerConsequences.KEEP, "keep it as it is", terms(today), today.values(name)),
+        new Option(
+            AnswerConsequences.KEEP,
+            "keep it as it is",
+            terms(currentPromise),
+            currentPromise.values(name)),
         option(
             "durable",
-            "must lose nothing" + price,
-            new FunctionPromise(today.onFailure(), today.unreachable(), never, repeats)),
+            "must lose nothing" + caveat,
+            new FunctionPromise(
+                currentPromise.onFailure(), currentPromise.unreachable(), never, repeats)),
         option(
             "once",
             "must lose nothing, and nothing may run twice",
-            new FunctionPromise(today.onFailure(), today.unreachable(), never, never)),
+            new FunctionPromise(
+                currentPromise.onFailure(), currentPromise.unreachable(), never, never)),
         option(
             "available",
             "must keep working when one instance fails",
             new FunctionPromise(
                 Optional.of(OnFailure.KEEPS_WORKING),
-                today.unreachable(),
-                today.mayLose(),
-                today.mayRepeat())),
+                currentPromise.unreachable(),
+                currentPromise.mayLose(),
+                currentPromise.mayRepeat())),
         option(
             "catch-up",
-            "must accept work while cut off, and lose none" + price,
+            "must accept work while cut off, and lose none" + caveat,
             new FunctionPromise(
-                today.onFailure(), Optional.of(WhenUnreachable.CONTINUE), never, repeats)));
+                currentPromise.onFailure(),
+                Optional.of(WhenUnreachable.CONTINUE),
+                never,
+                repeats)));
   }
 
   private Option option(String word, String label, FunctionPromise promise) {
-    String terms = promise.equals(today) ? "the same as keep: it does that today" : terms(promise);
+    String terms =
+        promise.equals(currentPromise) ? "the same as keep: it does that today" : terms(promise);
     return new Option(word, label, terms, promise.values(name));
   }
 
@@ -205,7 +223,7 @@ public final class FunctionQuestions {
 
   /** The same decisions one by one, for answers files and for people who want other values. */
   private List<QuestionField> fields() {
-    Map<String, String> kept = today.values(name);
+    Map<String, String> currentValues = currentPromise.values(name);
     return Stream.of(
             field(
                     FunctionPromise.ON_FAILURE,
@@ -229,7 +247,7 @@ public final class FunctionQuestions {
             draft ->
                 draft
                     .propose(
-                        Optional.ofNullable(kept.get(draft.path()))
+                        Optional.ofNullable(currentValues.get(draft.path()))
                             .map(it -> new Question.Proposal(it, "it behaves like that today")))
                     .make())
         .toList();

@@ -9,15 +9,17 @@ public final class ImpliedAnswers {
 
   /** Further fields that follow from a value, by their paths. */
   public static Map<String, String> of(String path, String text) {
-    Map<String, String> further = new LinkedHashMap<>();
+    Map<String, String> impliedValues = new LinkedHashMap<>();
+    // What two leaders at once would do tells what the leader is for.
     if (path.startsWith("leaders.") && path.endsWith(".two-at-once")) {
-      further.put(
+      impliedValues.put(
           path.replaceFirst("two-at-once$", "purpose"),
           text.equals("corruption") ? "correctness" : "efficiency");
     }
+    // A fencing token is useless if the resource cannot check it.
     if (path.startsWith("locks.") && path.endsWith(".resource") && text.equals("cannot-check")) {
-      further.put(path.replaceFirst("resource$", "fencing.token"), "none");
+      impliedValues.put(path.replaceFirst("resource$", "fencing.token"), "none");
     }
-    return further;
+    return impliedValues;
   }
 }

@@ -10,30 +10,35 @@ import java.util.List;
 
 /** Asks about data volume, the shard key and clock accuracy. */
 final class LoadQuestions {
-  private static final String SIZE = "load.size";
-  private static final String CLOCKS = "clocks.synchronised";
+  private static final String SIZE_PATH = "load.size";
+  private static final String CLOCKS_PATH = "clocks.synchronised";
 
   private LoadQuestions() {}
 
   static List<Question> load(QuestionContext context) {
-    boolean sharded = context.context().text(Attributes.SHARDING_STRATEGY.record()).isPresent();
-    if (!context.isMissing(SIZE) || sharded || context.context().classes().isEmpty()) {
+    boolean hasShardingDecision =
+        context.context().text(Attributes.SHARDING_STRATEGY.record()).isPresent();
+    if (!context.isMissing(SIZE_PATH)
+        || hasShardingDecision
+        || context.context().classes().isEmpty()) {
       return List.of();
     }
     List<QuestionField> fields = new ArrayList<>();
     fields.add(
         context
             .field(
-                SIZE, "expected load", "Is one server per store, plus replicas, enough for years?")
+                SIZE_PATH,
+                "expected load",
+                "Is one server per store, plus replicas, enough for years?")
             .of(AnswerChoices.LOAD)
             .propose(new Proposal("small", "the repository configures no sharding"))
             .safe("small")
             .make());
-    number(context, fields, "load.peak-reads", "reads/s at peak", "20000");
-    number(context, fields, "load.peak-writes", "writes/s at peak", "3000");
-    number(context, fields, "load.item-size", "item size", "2kB");
-    number(context, fields, "system.volume", "data in three years", "2TB");
-    number(context, fields, "load.largest-key-share", "share of the largest key", "5%");
+    addAmountField(context, fields, "load.peak-reads", "reads/s at peak", "20000");
+    addAmountField(context, fields, "load.peak-writes", "writes/s at peak", "3000");
+    addAmountField(context, fields, "load.item-size", "item size", "2kB");
+    addAmountField(context, fields, "system.volume", "data in three years", "2TB");
+    addAmountField(context, fields, "load.largest-key-share", "share of the largest key", "5%");
     return List.of(
         context.question(
             "load",
@@ -44,7 +49,7 @@ final class LoadQuestions {
             fields));
   }
 
-  private static void number(
+  private static void addAmountField(
       QuestionContext context,
       List<QuestionField> fields,
       String path,
@@ -55,28 +60,28 @@ final class LoadQuestions {
           context
               .field(path, label, "How much: " + label + "?")
               .like(example)
-              .when(SIZE, "large")
+              .when(SIZE_PATH, "large")
               .role(Role.OPTIONAL)
               .make());
     }
   }
 
   static List<Question> sharding(QuestionContext context) {
-    String strategy = Attributes.SHARDING_STRATEGY.record();
-    String key = Attributes.SHARDING_KEY.record();
-    boolean large = context.context().text(SIZE).filter("large"::equals).isPresent();
+    String strategyPath = Attributes.SHARDING_STRATEGY.record();
+    String keyPath = Attributes.SHARDING_KEY.record();
+    boolean isLargeLoad = context.context().text(SIZE_PATH).filter("large"::equals).isPresent();
     List<QuestionField> fields = new ArrayList<>();
-    if (context.isWanted(strategy) && large) {
+    if (context.isWanted(strategyPath) && isLargeLoad) {
       fields.add(
           context
-              .field(strategy, "strategy", "How is the data sharded?")
+              .field(strategyPath, "strategy", "How is the data sharded?")
               .of(AnswerChoices.SHARDING_STRATEGY)
               .propose(new Proposal("hash", "it distributes keys evenly, in any order"))
               .safe("none")
               .make());
-      key(context, fields, key, strategy);
-    } else if (context.isWanted(key)) {
-      key(context, fields, key, "");
+      addKeyFields(context, fields, keyPath, strategyPath);
+    } else if (context.isWanted(keyPath)) {
+      addKeyFields(context, fields, keyPath, "");
     }
     return fields.isEmpty()
         ? List.of()
@@ -90,11 +95,16 @@ final class LoadQuestions {
                 fields));
   }
 
-  private static void key(
-      QuestionContext context, List<QuestionField> fields, String key, String strategy) {
+  /**
+   * Adds the fields about the shard key.
+   *
+   * @param strategyPath the field whose answer decides whether they are asked; empty to always ask
+   */
+  private static void addKeyFields(
+      QuestionContext context, List<QuestionField> fields, String keyPath, String strategyPath) {
     List<QuestionContext.Draft> drafts =
         List.of(
-            context.field(key, "key", "Which attribute is the shard key?").like("customer id"),
+            context.field(keyPath, "key", "Which attribute is the shard key?").like("customer id"),
             context
                 .field(
                     "sharding.key-values",
@@ -108,32 +118,37 @@ final class LoadQuestions {
                 .safe("monotonic"));
     for (QuestionContext.Draft draft : drafts) {
       fields.add(
-          (strategy.isEmpty()
+          (strategyPath.isEmpty()
                   ? draft
                   : draft.when(
-                      strategy, "hash", "range", "consistent-hashing", "geographic", "directory"))
+                      strategyPath,
+                      "hash",
+                      "range",
+                      "consistent-hashing",
+                      "geographic",
+                      "directory"))
               .make());
     }
   }
 
   static List<Question> clocks(QuestionContext context) {
-    boolean lastWriter =
+    boolean usesLastWriterWins =
         context.context().classes().stream()
             .anyMatch(
-                data ->
+                dataClass ->
                     context
                         .context()
-                        .of(data, Attributes.CONFLICTS)
+                        .of(dataClass, Attributes.CONFLICTS)
                         .filter(ConflictStrategy.LAST_WRITER_WINS::equals)
                         .isPresent());
-    boolean leases = !context.context().guards(MutualExclusionKind.LEADER).isEmpty();
-    if (!context.isMissing(CLOCKS) || (!lastWriter && !leases)) {
+    boolean usesLeases = !context.context().guards(MutualExclusionKind.LEADER).isEmpty();
+    if (!context.isMissing(CLOCKS_PATH) || (!usesLastWriterWins && !usesLeases)) {
       return List.of();
     }
     List<QuestionField> fields = new ArrayList<>();
     fields.add(
         context
-            .field(CLOCKS, "clocks", "Are the clocks synchronized and monitored?")
+            .field(CLOCKS_PATH, "clocks", "Are the clocks synchronized and monitored?")
             .of(AnswerChoices.CLOCKS)
             .safe("unknown")
             .make());
@@ -141,15 +156,15 @@ final class LoadQuestions {
         context
             .field("clocks.bound", "bound", "What is the maximum clock skew?")
             .like("10ms")
-            .when(CLOCKS, "monitored")
+            .when(CLOCKS_PATH, "monitored")
             .role(Role.OPTIONAL)
             .make());
-    String why = lastWriter ? "Last-writer-wins" : "A leader's lease";
+    String clockUser = usesLastWriterWins ? "Last-writer-wins" : "A leader's lease";
     return List.of(
         context.question(
             "clocks",
             QuestionTopic.CLOCKS,
-            why + " depends on clocks. Are they synchronized and monitored?",
+            clockUser + " depends on clocks. Are they synchronized and monitored?",
             List.of("clocks", "last-writer"),
             List.of(),
             fields));

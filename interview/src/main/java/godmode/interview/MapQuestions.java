@@ -19,9 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What all other questions rest on: which deployment is meant, and what its users do. */
+/**
+ * Builds the questions that all others rest on: which deployment is meant, and what its users do.
+ * The answers form the "map" of the system.
+ */
 public final class MapQuestions {
-  private static final String ENVIRONMENT = Attributes.CHOSEN_ENVIRONMENT.record();
+  private static final String ENVIRONMENT_PATH = Attributes.CHOSEN_ENVIRONMENT.record();
 
   private MapQuestions() {}
 
@@ -40,14 +43,15 @@ public final class MapQuestions {
 
   /** Whether an answer at this path belongs to the choice of the deployment, or to its map. */
   public static boolean isAbout(String path) {
-    List<String> names = DesignRecordKey.split(path);
-    return path.equals(ENVIRONMENT)
-        || names.get(0).equals("map")
-        || (names.size() == 3
-            && path.equals(DesignRecordKey.of(DeclaredFunction.COVERS, names.get(1))));
+    List<String> keys = DesignRecordKey.split(path);
+    // The path with three keys is functions.NAME.covers.
+    return path.equals(ENVIRONMENT_PATH)
+        || keys.get(0).equals("map")
+        || (keys.size() == 3
+            && path.equals(DesignRecordKey.of(DeclaredFunction.COVERS, keys.get(1))));
   }
 
-  /** Empty if there is only one deployment. */
+  /** Returns the question about which deployment to describe; empty if there is only one. */
   public static Optional<Question> deployment(Review review) {
     if (review.designs().size() < 2) {
       return Optional.empty();
@@ -61,7 +65,7 @@ public final class MapQuestions {
     String sentence = "Which deployment of " + review.system() + " do you want to describe?";
     QuestionField field =
         new QuestionField(
-            List.of(ENVIRONMENT),
+            List.of(ENVIRONMENT_PATH),
             "deployment",
             sentence,
             ChosenDeployment.candidates(review.designs()).stream()
@@ -86,16 +90,16 @@ public final class MapQuestions {
   }
 
   private static String contents(Design design, Review review) {
-    int services =
+    int serviceCount =
         (int) design.services().stream().filter(it -> it.type().answersRequests()).count();
-    int stores =
+    int storeCount =
         (int)
             design.clusters().stream()
                 .filter(store -> StoreRole.of(design, store).isPresent())
                 .count();
-    return SharedPhrases.count(services, "service")
+    return SharedPhrases.count(serviceCount, "service")
         + ", "
-        + SharedPhrases.count(stores, "store")
+        + SharedPhrases.count(storeCount, "store")
         + review.topology().deployment(design.environment()).stream()
             .flatMap(it -> it.files().stream())
             .findFirst()
@@ -120,7 +124,10 @@ public final class MapQuestions {
     return values;
   }
 
-  /** What it covers, without the names that a list of the design record cannot hold. */
+  /**
+   * Returns the entry points of a function, without names that a comma-separated list in the design
+   * record cannot hold.
+   */
   public static List<String> listable(UserFunction function) {
     return function.covers().stream()
         .filter(it -> !it.isBlank() && !it.contains(",") && !it.startsWith("["))

@@ -15,10 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The column of one function in the outage table, as sentences for a person to correct. */
+/**
+ * Says in sentences which components a function (something that users do) needs, and what happens
+ * without each, so that a person can correct it. They match the function's column in the outage
+ * table.
+ */
 public final class NeedSentences {
 
-  /** A longer list of components that do not matter to a function is not read. */
+  /** Nobody would read a longer list of components that do not matter to a function. */
   private static final int OTHERS_MAX = 16;
 
   private static final Comparator<ComponentNeed> WORST_FIRST =
@@ -35,41 +39,47 @@ public final class NeedSentences {
 
   /** Every need by name, the worst first, and then the other components. */
   public static List<String> of(FunctionBehavior behavior, Design design) {
-    Map<String, List<String>> byOpening = new LinkedHashMap<>();
+    Map<String, List<String>> componentsByOpening = new LinkedHashMap<>();
     shown(behavior, design).stream()
         .sorted(WORST_FIRST)
         .forEach(
-            it ->
-                byOpening
-                    .computeIfAbsent(opening(it), unused -> new ArrayList<>())
-                    .add(it.component()));
+            need ->
+                componentsByOpening
+                    .computeIfAbsent(opening(need), unused -> new ArrayList<>())
+                    .add(need.component()));
     List<String> sentences = new ArrayList<>();
-    byOpening.forEach(
+    componentsByOpening.forEach(
         (opening, names) ->
             sentences.add(opening + " without " + SharedPhrases.joined(names, " or ") + "."));
-    List<String> others = others(behavior, design);
-    add(
+    List<String> others = otherComponents(behavior, design);
+    addSentence(
         "It is not known whether it needs ",
         others.stream().filter(behavior::isUnknown),
         sentences);
-    add("It does not need ", others.stream().filter(it -> !behavior.isUnknown(it)), sentences);
+    addSentence(
+        "It does not need ", others.stream().filter(it -> !behavior.isUnknown(it)), sentences);
     return sentences;
   }
 
-  private static void add(String opening, Stream<String> components, List<String> sentences) {
+  private static void addSentence(
+      String opening, Stream<String> components, List<String> sentences) {
     List<String> names = new ArrayList<>(components.toList());
     if (names.size() > OTHERS_MAX) {
-      String rest = "any of the other " + (names.size() - OTHERS_MAX + 1) + " components";
+      String remainderPhrase =
+          "any of the other " + (names.size() - OTHERS_MAX + 1) + " components";
       names.subList(OTHERS_MAX - 1, names.size()).clear();
-      names.add(rest);
+      names.add(remainderPhrase);
     }
     if (!names.isEmpty()) {
       sentences.add(opening + SharedPhrases.joined(names, " or ") + ".");
     }
   }
 
-  /** First those that other functions need, because these are the rows of the table. */
-  private static List<String> others(FunctionBehavior behavior, Design design) {
+  /**
+   * Returns the components that the function is not known to need. Those that other functions need
+   * come first, because they are the rows of the table.
+   */
+  private static List<String> otherComponents(FunctionBehavior behavior, Design design) {
     // Beside containers, a module without one may be a package that runs inside one of them.
     boolean runsInContainers =
         behavior.function().starts().stream()

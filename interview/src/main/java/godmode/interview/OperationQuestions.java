@@ -11,18 +11,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the operations need that a design record or an answers file names. */
+/**
+ * Builds the question about the requirements of the business operations that a design record or an
+ * answers file names.
+ */
 final class OperationQuestions {
+
+  /** Further operations are only counted. */
+  private static final int NAMES_MAX = 3;
+
   private OperationQuestions() {}
 
-  /** What a retry does, and which consistency each needs where its data has replicas. */
+  /**
+   * Asks what a retry of each operation does, and which consistency it needs if its data has
+   * replicas.
+   */
   static List<Question> levels(QuestionContext context) {
-    List<BusinessOperation> open =
+    List<BusinessOperation> openOperations =
         context.context().operations().stream()
             .filter(it -> context.isWanted(path(it, ".consistency")) || isNew(context, it))
             .toList();
     List<QuestionField> fields = new ArrayList<>();
-    for (BusinessOperation operation : open) {
+    for (BusinessOperation operation : openOperations) {
       if (context.isWanted(path(operation, ".consistency"))) {
         fields.add(consistency(context, operation));
       }
@@ -33,7 +43,7 @@ final class OperationQuestions {
     if (fields.isEmpty()) {
       return List.of();
     }
-    List<String> names = open.stream().map(BusinessOperation::id).toList();
+    List<String> names = openOperations.stream().map(BusinessOperation::id).toList();
     return List.of(
         context.question(
             "consistency",
@@ -41,8 +51,8 @@ final class OperationQuestions {
             fields.size() == 1
                 ? fields.get(0).sentence()
                 : "What "
-                    + (open.size() == 1 ? "does " : "do ")
-                    + SharedPhrases.some(names, 3)
+                    + (openOperations.size() == 1 ? "does " : "do ")
+                    + SharedPhrases.some(names, NAMES_MAX)
                     + " need?",
             List.of("invariant"),
             List.of(),
@@ -61,7 +71,7 @@ final class OperationQuestions {
 
   private static QuestionField consistency(QuestionContext context, BusinessOperation operation) {
     String name = operation.id();
-    Optional<Proposal> ofData =
+    Optional<Proposal> proposalFromData =
         context
             .context()
             .text("data", operation.dataClass(), "reads")
@@ -73,19 +83,19 @@ final class OperationQuestions {
     return context
         .field(path(operation, ".consistency"), name, "Which consistency does " + name + " need?")
         .of(AnswerChoices.CONSISTENCY)
-        .propose(ofData.orElseGet(() -> weakest(context)))
-        .safe(ofData.map(Proposal::value).orElse("linearizable"))
+        .propose(proposalFromData.orElseGet(() -> weakest(context)))
+        .safe(proposalFromData.map(Proposal::value).orElse("linearizable"))
         .make();
   }
 
   /** For an operation whose data is not known: it can rely only on what all data provides. */
   private static Proposal weakest(QuestionContext context) {
-    boolean stale =
+    boolean allowsStaleReads =
         context.context().classes().stream()
             .filter(data -> !context.risk(data).isCache())
             .flatMap(data -> context.context().text("data", data, "reads").stream())
             .anyMatch(reads -> !reads.equals("latest"));
-    return stale
+    return allowsStaleReads
         ? new Proposal("eventual", "some data may be read stale")
         : new Proposal("linearizable", "no data may be read stale");
   }

@@ -19,25 +19,35 @@ import java.util.stream.Collectors;
 
 /** Proposals for the partition plan and the consensus protocol, read from the failure analysis. */
 final class PartitionPlanProposals {
+
+  /** Further stores are only counted. */
+  private static final int NAMES_MAX = 3;
+
   private final List<ReviewedStore> stores;
 
   PartitionPlanProposals(List<ReviewedStore> stores) {
     this.stores = stores.stream().filter(ReviewedStore::isInScope).toList();
   }
 
-  /** One clause for the stores that share it; the fallback if no store has one. */
-  private String clauses(Function<ReviewedStore, Optional<String>> clause, String fallback) {
-    Map<String, List<String>> names = new LinkedHashMap<>();
+  /**
+   * Joins the clauses of all stores, each once after the names of the stores that share it. Returns
+   * the fallback if no store has a clause.
+   */
+  private String clauses(Function<ReviewedStore, Optional<String>> clauseOf, String fallback) {
+    Map<String, List<String>> storesByClause = new LinkedHashMap<>();
     stores.forEach(
         store ->
-            clause
+            clauseOf
                 .apply(store)
                 .ifPresent(
-                    it -> names.computeIfAbsent(it, k -> new ArrayList<>()).add(store.id())));
-    return names.isEmpty()
+                    it ->
+                        storesByClause
+                            .computeIfAbsent(it, unused -> new ArrayList<>())
+                            .add(store.id())));
+    return storesByClause.isEmpty()
         ? fallback
-        : names.entrySet().stream()
-            .map(it -> SharedPhrases.some(it.getValue(), 3) + ": " + it.getKey())
+        : storesByClause.entrySet().stream()
+            .map(it -> SharedPhrases.some(it.getValue(), NAMES_MAX) + ": " + it.getKey())
             .collect(Collectors.joining("; "));
   }
 
@@ -65,16 +75,18 @@ final class PartitionPlanProposals {
     return "callers should reconnect and retry with backoff";
   }
 
-  /** Whether a partition can leave two different histories behind. */
-  String after(Predicate<Cluster> serves) {
+  /**
+   * Proposes how to reconcile after a partition, for the stores that accept writes on both sides.
+   */
+  String after(Predicate<Cluster> servesBothSides) {
     return clauses(
         store ->
             Optional.of("the replicas should be compared, and their conflicts resolved")
-                .filter(unused -> serves.test(store.cluster())),
+                .filter(unused -> servesBothSides.test(store.cluster())),
         "no store is meant to accept writes on both sides");
   }
 
-  /** The first store with several members whose product runs a protocol that the record names. */
+  /** Proposes the protocol of the first store with several members that runs Raft, Zab or Paxos. */
   Optional<Question.Proposal> protocol() {
     return stores.stream()
         .filter(store -> !store.analysis().members().is(1))
