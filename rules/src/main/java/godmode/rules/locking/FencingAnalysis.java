@@ -15,7 +15,10 @@ import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
 import java.util.Optional;
 
-/** Whether a store can reject a former holder of a lock or leadership whose lease has expired. */
+/**
+ * Judges whether a store can reject a former lock holder or leader whose lease has expired. That
+ * takes a fencing token, a number that grows with each new holder, and a store that checks it.
+ */
 final class FencingAnalysis {
   private FencingAnalysis() {}
 
@@ -28,15 +31,18 @@ final class FencingAnalysis {
       MutualExclusionGuard guard, String role, Severity severity, ConsultedFacts facts) {
     Fact<String> token = guard.fact(Attributes.FENCING_TOKEN);
     Fact<String> checkedBy = guard.fact(Attributes.FENCING_CHECKED_BY);
+    // A placeholder answer, such as "none", states that there is no token or no check.
     if (facts.optional(token).filter(PlaceholderAnswers::isPlaceholder).isPresent()) {
       return unfenced(guard, role, severity, "no fencing token", token);
     }
     if (facts.optional(checkedBy).filter(PlaceholderAnswers::isPlaceholder).isPresent()) {
       return unfenced(guard, role, severity, "no store checks its fencing token", checkedBy);
     }
-    Optional<Technology> tokenless = guard.technology().filter(FencingAnalysis::hasNoTokens);
-    if (token.isAbsent() && tokenless.isPresent()) {
-      String cause = tokenless.get().id() + " provides no fencing tokens";
+    Optional<Technology> mechanismWithoutTokens =
+        guard.technology().filter(FencingAnalysis::hasNoTokens);
+    // A declared token wins over the catalog, because the application may create its own.
+    if (token.isAbsent() && mechanismWithoutTokens.isPresent()) {
+      String cause = mechanismWithoutTokens.get().id() + " provides no fencing tokens";
       return unfenced(guard, role, severity, cause, guard.fact(Attributes.MECHANISM));
     }
     facts.requireAll(token, checkedBy);
@@ -48,12 +54,14 @@ final class FencingAnalysis {
   private static boolean hasNoTokens(Technology mechanism) {
     return mechanism
         .fencing()
-        .filter(known -> !known.hasToken() || known.usableByResource() == FencingTokenUsability.NO)
+        .filter(
+            fencing ->
+                !fencing.hasToken() || fencing.usableByResource() == FencingTokenUsability.NO)
         .isPresent();
   }
 
   private static RuleOutcome unfenced(
-      MutualExclusionGuard guard, String role, Severity severity, String cause, Fact<?> ground) {
+      MutualExclusionGuard guard, String role, Severity severity, String cause, Fact<?> evidence) {
     return violated(severity, "the %s %s cannot stop a stale holder: %s", role, guard.id(), cause)
         .because(
             "A holder can be paused, for example by garbage collection, until its lease has"
@@ -68,6 +76,6 @@ final class FencingAnalysis {
                         + " stored token must only grow.")
                 .or("Or make every write conditional on a version column.")
                 .or("Or declare 'purpose: efficiency' if two holders only waste work."),
-            ground);
+            evidence);
   }
 }
