@@ -31,15 +31,15 @@ final class HttpApi extends Handler.Abstract {
   static final String ROOT = "/api/v1/";
   static final String SKILL = ROOT + "skills/arch-distributed";
   private static final String JSON = "application/json";
-  private static final int CHUNK = 8192;
+  private static final int CHUNK_BYTES = 8192;
 
-  private final Map<String, Operation<?, ?>> resources = new LinkedHashMap<>();
-  private final Map<String, Document> documents = new LinkedHashMap<>();
+  private final Map<String, Operation<?, ?>> operationsByPath = new LinkedHashMap<>();
+  private final Map<String, Document> documentsByPath = new LinkedHashMap<>();
   private final ServerSettings settings;
-  private final AccessControl guard;
+  private final AccessControl accessControl;
   private final RequestExecutor executor;
-  private final SlowConnectionCloser slow;
-  private final Consumer<Throwable> defects;
+  private final SlowConnectionCloser connectionCloser;
+  private final Consumer<Throwable> defectLog;
 
   /** A response body and its media type. */
   private record Document(String type, String text) {}
@@ -48,18 +48,18 @@ final class HttpApi extends Handler.Abstract {
       Operations operations,
       ServerSettings settings,
       RequestExecutor executor,
-      SlowConnectionCloser slow,
-      Consumer<Throwable> defects) {
-    this.slow = slow;
+      SlowConnectionCloser connectionCloser,
+      Consumer<Throwable> defectLog) {
+    this.connectionCloser = connectionCloser;
     this.settings = settings;
-    this.guard = new AccessControl(settings);
+    this.accessControl = new AccessControl(settings);
     this.executor = executor;
-    this.defects = defects;
-    operations.all().forEach(it -> resources.put(path(it), it));
-    String api = RequestJson.write(OpenApi.of(operations));
-    documents.put(ROOT + "openapi.json", new Document(JSON, api));
-    documents.put(ROOT + "health", new Document(JSON, "{\"status\": \"ok\"}\n"));
-    documents.put("/", new Document("text/html; charset=utf-8", ApiPlaygroundPage.TEXT));
+    this.defectLog = defectLog;
+    operations.all().forEach(it -> operationsByPath.put(path(it), it));
+    String openApiJson = RequestJson.write(OpenApi.of(operations));
+    documentsByPath.put(ROOT + "openapi.json", new Document(JSON, openApiJson));
+    documentsByPath.put(ROOT + "health", new Document(JSON, "{\"status\": \"ok\"}\n"));
+    documentsByPath.put("/", new Document("text/html; charset=utf-8", ApiPlaygroundPage.TEXT));
   }
 
   /** The path of an operation. */
@@ -69,28 +69,29 @@ final class HttpApi extends Handler.Abstract {
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) {
-    slow.awaitClient(connection(request));
+    connectionCloser.awaitClient(connection(request));
     Document answer;
     int status = 200;
     try {
       answer = answer(request, response);
     } catch (Thrown refused) {
       status = refused.problem().status();
-      answer = problem(refused.problem(), response);
+      answer = problemDocument(refused.problem(), response);
     } catch (Refused refused) {
       HttpProblem problem =
           HttpProblem.of(refused.problem(), RequestJson.word(refused.problem().code()));
       status = problem.status();
-      answer = problem(problem, response);
+      answer = problemDocument(problem, response);
     } catch (Exception defect) {
-      defects.accept(defect);
+      defectLog.accept(defect);
       status = Status.DEFECT.code();
       answer =
-          problem(
+          problemDocument(
               HttpProblem.of(Status.DEFECT, "defect", "godmode failed; its log has the reason"),
               response);
     }
-    slow.awaitClient(connection(request));
+    // The client gets a fresh deadline for reading the response.
+    connectionCloser.awaitClient(connection(request));
     return send(request, response, status, answer, callback);
   }
 
@@ -105,7 +106,7 @@ final class HttpApi extends Handler.Abstract {
     String code = title.toLowerCase(Locale.ROOT).replace(' ', '-');
     HttpProblem problem =
         new HttpProblem("about:blank", title, status, detail, code, "", List.of());
-    return send(request, response, status, problem(problem, response), callback);
+    return send(request, response, status, problemDocument(problem, response), callback);
   }
 
   private static Connection connection(Request request) {
@@ -126,7 +127,7 @@ final class HttpApi extends Handler.Abstract {
     return true;
   }
 
-  private static Document problem(HttpProblem problem, Response response) {
+  private static Document problemDocument(HttpProblem problem, Response response) {
     if (problem.status() == Status.UNAUTHORIZED.code()) {
       response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, "Bearer");
     }
@@ -138,36 +139,38 @@ final class HttpApi extends Handler.Abstract {
   }
 
   private Document answer(Request request, Response response) throws Exception {
-    guard.checkSite(request);
+    accessControl.checkSite(request);
     String path = Request.getPathInContext(request);
 
-    Document document = documents.get(path);
+    Document document = documentsByPath.get(path);
+    // The static documents hold no repository data, so they need no API key.
     if (document != null) {
-      allow(List.of("GET", "HEAD"), request, response);
+      requireMethod(List.of("GET", "HEAD"), request, response);
       return document;
     }
-    guard.checkKey(request);
-    Operation<?, ?> operation = resources.get(path);
+    accessControl.checkKey(request);
+    Operation<?, ?> operation = operationsByPath.get(path);
     if (operation == null) {
       throw new Thrown(
           Status.NOT_FOUND,
           "no-such-resource",
           "there is no such resource; see " + ROOT + "openapi.json");
     }
-    allow(List.of("POST"), request, response);
-    String type = String.valueOf(request.getHeaders().get(HttpHeader.CONTENT_TYPE));
-    if (!type.split(";", -1)[0].strip().equalsIgnoreCase(JSON)) {
+    requireMethod(List.of("POST"), request, response);
+    String contentType = String.valueOf(request.getHeaders().get(HttpHeader.CONTENT_TYPE));
+    // Parameters such as "; charset=utf-8" are ignored.
+    if (!contentType.split(";", -1)[0].strip().equalsIgnoreCase(JSON)) {
       throw new Thrown(
           Status.UNSUPPORTED, "unsupported-media-type", "send the request as application/json");
     }
-    String body = body(request);
-    slow.working(connection(request));
+    String body = readBody(request);
+    connectionCloser.working(connection(request));
     return executor.run(
         Request.getRemoteAddr(request),
         () -> new Document(JSON, RequestJson.write(operation.answer(body))));
   }
 
-  private static void allow(List<String> methods, Request request, Response response)
+  private static void requireMethod(List<String> methods, Request request, Response response)
       throws Thrown {
     if (!methods.contains(request.getMethod())) {
       response.getHeaders().put(HttpHeader.ALLOW, String.join(", ", methods));
@@ -175,33 +178,36 @@ final class HttpApi extends Handler.Abstract {
     }
   }
 
-  private String body(Request request) throws Thrown {
-    long end = System.nanoTime() + settings.bodyTime().toNanos();
+  private String readBody(Request request) throws Thrown {
+    long deadlineNanos = System.nanoTime() + settings.bodyTime().toNanos();
     if (request.getLength() > settings.bytesMax()) {
       throw tooLarge();
     }
     ByteArrayOutputStream body = new ByteArrayOutputStream();
-    byte[] chunk = new byte[CHUNK];
+    byte[] chunk = new byte[CHUNK_BYTES];
     EndPoint client = connection(request).getEndPoint();
     long idleTimeout = client.getIdleTimeout();
     client.setIdleTimeout(settings.bodyTime().toMillis());
     try (InputStream in = Request.asInputStream(request)) {
-      for (int n = in.read(chunk); n >= 0; n = in.read(chunk)) {
-        body.write(chunk, 0, n);
+      for (int byteCount = in.read(chunk); byteCount >= 0; byteCount = in.read(chunk)) {
+        body.write(chunk, 0, byteCount);
+        // A chunked request declares no length, so the size is checked while reading too.
         if (body.size() > settings.bytesMax()) {
           throw tooLarge();
         }
-        long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-        if (left <= 0) {
-          throw late();
+        long remainingMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+        if (remainingMillis <= 0) {
+          throw bodyTimedOut();
         }
-        client.setIdleTimeout(left);
+        // Each read may wait only until the overall deadline, so that a trickle cannot extend it.
+        client.setIdleTimeout(remainingMillis);
       }
     } catch (IOException interrupted) {
-      throw late();
+      throw bodyTimedOut();
     } finally {
       client.setIdleTimeout(idleTimeout);
     }
+    // Removes a leading byte order mark, which some Windows tools send.
     return body.toString(StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "");
   }
 
@@ -212,7 +218,7 @@ final class HttpApi extends Handler.Abstract {
         "the body has more than " + settings.bytesMax() + " bytes; send less");
   }
 
-  private static Thrown late() {
+  private static Thrown bodyTimedOut() {
     return new Thrown(Status.TIMEOUT, "slow-body", "the body did not arrive in time");
   }
 }

@@ -85,7 +85,7 @@ record HttpProblem(
     }
   }
 
-  /** Carries a problem out of a request. */
+  /** Ends a request with an error response. */
   static final class Thrown extends Exception {
     private static final long serialVersionUID = 1L;
 

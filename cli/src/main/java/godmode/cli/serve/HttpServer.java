@@ -18,11 +18,14 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** Serves the operations over HTTP until it is closed. */
 public final class HttpServer implements AutoCloseable {
-  /** A request blocks a thread, so every connection can have one. */
-  private static final int THREADS = SlowConnectionCloser.CONNECTIONS_MAX + 16;
 
-  private static final int HEADER_BYTES = 16 << 10;
-  private static final Duration IDLE = Duration.ofSeconds(15);
+  /** A request blocks a thread, so every connection can have one; the rest are for Jetty itself. */
+  private static final int THREADS_MAX = SlowConnectionCloser.CONNECTIONS_MAX + 16;
+
+  private static final int THREADS_MIN = 4;
+
+  private static final int HEADER_BYTES_MAX = 16 << 10;
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
 
   private final Server server;
   private final ServerConnector connector;
@@ -38,54 +41,59 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /**
-   * Listens.
+   * Starts a server.
    *
    * @param defects receives internal errors
-   * @throws UserError if it may not listen there, or cannot
+   * @throws UserError if the address is not allowed without an API key, or cannot be bound
    */
   public static HttpServer start(
       Operations operations, ServerSettings settings, Consumer<Throwable> defects) {
-    InetAddress address = address(settings.host());
+    InetAddress address = resolveHost(settings.host());
     if (settings.key().isEmpty() && !address.isLoopbackAddress()) {
       throw new UserError(
           "without an API key only the loopback interface is served; set GODMODE_API_KEY, or use"
               + " --host 127.0.0.1");
     }
-    QueuedThreadPool threads = new QueuedThreadPool(THREADS, 4);
+    QueuedThreadPool threads = new QueuedThreadPool(THREADS_MAX, THREADS_MIN);
     threads.setName("godmode-http");
     Server server = new Server(threads);
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
-    http.setRequestHeaderSize(HEADER_BYTES);
-    http.setIdleTimeout(IDLE.toMillis());
+    http.setRequestHeaderSize(HEADER_BYTES_MAX);
+    http.setIdleTimeout(IDLE_TIMEOUT.toMillis());
+    // The two numbers are the acceptor and selector threads.
     ServerConnector connector = new ServerConnector(server, 1, 1, new HttpConnectionFactory(http));
     connector.setHost(address.getHostAddress());
     connector.setPort(settings.port());
-    connector.setIdleTimeout(IDLE.toMillis());
+    connector.setIdleTimeout(IDLE_TIMEOUT.toMillis());
     server.addConnector(connector);
     connector.setAcceptQueueSize(SlowConnectionCloser.CONNECTIONS_MAX);
     server.addBean(new NetworkConnectionLimit(SlowConnectionCloser.CONNECTIONS_MAX, connector));
-    SlowConnectionCloser slow = new SlowConnectionCloser(settings.bodyTime());
-    connector.addEventListener(slow);
+    SlowConnectionCloser connectionCloser = new SlowConnectionCloser(settings.bodyTime());
+    connector.addEventListener(connectionCloser);
     server.setErrorHandler(HttpApi::protocolError);
     RequestExecutor executor = new RequestExecutor(settings);
     server.setHandler(
-        new GracefulHandler(new HttpApi(operations, settings, executor, slow, defects)));
+        new GracefulHandler(
+            new HttpApi(operations, settings, executor, connectionCloser, defects)));
+    // On shutdown, a running request may use its whole time limit and still send its response.
     server.setStopTimeout(settings.time().plusSeconds(5).toMillis());
     HttpServer started = new HttpServer(server, connector, executor, settings.host());
     started.listen(settings);
-    started.sweep(slow);
+    started.sweepPeriodically(connectionCloser);
     return started;
   }
 
-  private void sweep(SlowConnectionCloser slow) {
-    slow.sweep();
+  private void sweepPeriodically(SlowConnectionCloser connectionCloser) {
+    connectionCloser.sweep();
     if (server.isRunning()) {
-      server.getScheduler().schedule(() -> sweep(slow), SlowConnectionCloser.SWEEP_INTERVAL);
+      server
+          .getScheduler()
+          .schedule(() -> sweepPeriodically(connectionCloser), SlowConnectionCloser.SWEEP_INTERVAL);
     }
   }
 
-  private static InetAddress address(String host) {
+  private static InetAddress resolveHost(String host) {
     try {
       return InetAddress.getByName(host);
     } catch (UnknownHostException unknown) {
@@ -114,6 +122,7 @@ public final class HttpServer implements AutoCloseable {
 
   /** Where it listens. */
   public URI address() {
+    // A URL needs brackets around an IPv6 address.
     String name = host.contains(":") ? "[" + host + "]" : host;
     return URI.create("http://" + name + ":" + connector.getLocalPort() + "/");
   }
@@ -123,8 +132,8 @@ public final class HttpServer implements AutoCloseable {
   public void close() {
     try {
       server.stop();
-    } catch (Exception late) {
-      throw new IllegalStateException("a request did not end in time", late);
+    } catch (Exception e) {
+      throw new IllegalStateException("a request did not end in time", e);
     } finally {
       executor.close();
     }

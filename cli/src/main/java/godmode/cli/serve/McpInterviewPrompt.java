@@ -33,7 +33,7 @@ final class McpInterviewPrompt {
         prompt,
         (exchange, request) -> {
           Object path = request.arguments() == null ? null : request.arguments().get("path");
-          String text = questions(operations, path == null ? Map.of() : Map.of("path", path));
+          String text = promptText(operations, path == null ? Map.of() : Map.of("path", path));
           return GetPromptResult.builder(
                   List.of(new PromptMessage(Role.USER, TextContent.builder(text).build())))
               .description("Open design decisions")
@@ -41,32 +41,32 @@ final class McpInterviewPrompt {
         });
   }
 
-  private static String questions(Operations operations, Map<String, Object> request) {
-    QuestionsResponse open;
+  private static String promptText(Operations operations, Map<String, Object> request) {
+    QuestionsResponse response;
     try {
-      open = (QuestionsResponse) operations.named("questions").orElseThrow().answer(request);
+      response = (QuestionsResponse) operations.named("questions").orElseThrow().answer(request);
     } catch (Refused refused) {
       return "There is nothing to ask: " + refused.problem().message();
     }
-    if (open.questions().isEmpty()) {
-      return "There is nothing to ask: no decision about " + open.system() + " is open.";
+    if (response.questions().isEmpty()) {
+      return "There is nothing to ask: no decision about " + response.system() + " is open.";
     }
     StringBuilder text =
         new StringBuilder(
             "Interview me about the design of "
-                + open.system()
+                + response.system()
                 + ". Ask one question at a time, in this order, and offer the proposal. Then call"
                 + " the tool 'answer' with the answers by their paths, and tell me what"
                 + " follows.\n");
-    for (QuestionsResponse.Question question : open.questions()) {
+    for (QuestionsResponse.Question question : response.questions()) {
       text.append("\n## ").append(question.question()).append("\n\n").append(question.why());
       text.append("\n\n");
-      question.answers().forEach(answer -> answer(answer, text));
+      question.answers().forEach(answer -> appendAnswer(answer, text));
     }
     return text.toString();
   }
 
-  private static void answer(QuestionsResponse.Answer answer, StringBuilder text) {
+  private static void appendAnswer(QuestionsResponse.Answer answer, StringBuilder text) {
     text.append("- `").append(answer.path()).append("`: ").append(answer.question());
     if (!answer.choices().isEmpty()) {
       text.append(" One of ");

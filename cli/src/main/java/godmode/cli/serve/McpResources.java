@@ -47,20 +47,23 @@ final class McpResources {
   }
 
   private static SyncResourceSpecification resource(
-      String name, String title, String type, Supplier<String> text) {
+      String name, String title, String mediaType, Supplier<String> text) {
     String uri = ROOT + name;
     return new SyncResourceSpecification(
-        Resource.builder(uri, name).title(title).mimeType(type).build(),
-        (exchange, request) -> read(uri, type, text.get()));
+        Resource.builder(uri, name).title(title).mimeType(mediaType).build(),
+        (exchange, request) -> read(uri, mediaType, text.get()));
   }
 
-  private static ReadResourceResult read(String uri, String type, String text) {
+  private static ReadResourceResult read(String uri, String mediaType, String text) {
     return ReadResourceResult.builder(
-            List.of(TextResourceContents.builder(uri, text).mimeType(type).build()))
+            List.of(TextResourceContents.builder(uri, text).mimeType(mediaType).build()))
         .build();
   }
 
-  /** Pages by name. */
+  /**
+   * Returns the URI templates, such as {@code godmode://rule/{name}}, that lead to explanation
+   * pages.
+   */
   List<SyncResourceTemplateSpecification> templates() {
     return List.of(page("rule"), page("technology"), page("concept"));
   }
@@ -72,10 +75,10 @@ final class McpResources {
             .title("Page of a " + kind)
             .mimeType(MARKDOWN)
             .build(),
-        (exchange, request) -> read(request.uri(), MARKDOWN, text(request.uri(), prefix)));
+        (exchange, request) -> read(request.uri(), MARKDOWN, pageText(request.uri(), prefix)));
   }
 
-  private String text(String uri, String prefix) {
+  private String pageText(String uri, String prefix) {
     String name = uri.startsWith(prefix) ? uri.substring(prefix.length()) : uri;
     try {
       ExplainResponse page =
@@ -90,8 +93,9 @@ final class McpResources {
     try {
       return StandaloneDesignRecord.text(workspace.root())
           .orElse("# There is no design record yet; the tool 'answer' can write one.\n");
-    } catch (UserError several) {
-      return "# " + several.getMessage() + "\n";
+      // This happens if the repository holds several design records.
+    } catch (UserError e) {
+      return "# " + e.getMessage() + "\n";
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }

@@ -28,7 +28,7 @@ import java.util.Map;
 
 /** The operations as tools of the Model Context Protocol, over one pair of streams. */
 public final class McpService {
-  private static final Duration TIME = Duration.ofMinutes(2);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(2);
 
   private static final String INSTRUCTIONS =
       "Reviews the design of distributed systems. Use 'review' before you change Compose files,"
@@ -52,12 +52,14 @@ public final class McpService {
         McpServer.sync(new StdioServerTransportProvider(json, streams.input(), streams.output()))
             .serverInfo("godmode", version)
             .instructions(INSTRUCTIONS)
-            .requestTimeout(TIME)
+            .requestTimeout(REQUEST_TIMEOUT)
             .jsonMapper(json)
             .jsonSchemaValidator(new Trusting())
             .validateToolInputs(false)
             .immediateExecution(true) // answers of several threads at once get lost in the library
             .capabilities(
+                // The flags turn off subscriptions and change notifications, because the lists
+                // never change.
                 ServerCapabilities.builder()
                     .tools(false)
                     .resources(false, false)
@@ -72,7 +74,10 @@ public final class McpService {
     server.closeGracefully();
   }
 
-  /** Requests are checked when they are read, with better messages; responses have their type. */
+  /**
+   * Accepts everything. Requests are validated with better messages when they are parsed, and
+   * responses match their schema because both come from one type.
+   */
   private static final class Trusting implements JsonSchemaValidator {
     @Override
     public ValidationResponse validate(Map<String, Object> schema, Object value) {
@@ -80,22 +85,24 @@ public final class McpService {
     }
   }
 
-  private static SyncToolSpecification tool(Operation<?, ?> it) {
+  private static SyncToolSpecification tool(Operation<?, ?> operation) {
     Tool tool =
-        Tool.builder(it.name(), Schemas.of(it.request()))
-            .title(it.title())
-            .description(it.about())
-            .outputSchema(Schemas.of(it.response()))
+        Tool.builder(operation.name(), Schemas.of(operation.request()))
+            .title(operation.title())
+            .description(operation.about())
+            .outputSchema(Schemas.of(operation.response()))
+            // After the title: read-only, destructive, idempotent, open world, return directly.
             .annotations(
-                new ToolAnnotations(it.title(), !it.writes(), it.writes(), true, false, false))
+                new ToolAnnotations(
+                    operation.title(), !operation.writes(), operation.writes(), true, false, false))
             .build();
-    return new SyncToolSpecification(tool, (exchange, request) -> answered(it, request));
+    return new SyncToolSpecification(tool, (exchange, request) -> callTool(operation, request));
   }
 
-  private static CallToolResult answered(Operation<?, ?> it, CallToolRequest request) {
+  private static CallToolResult callTool(Operation<?, ?> operation, CallToolRequest request) {
     Map<String, Object> arguments = request.arguments();
     try {
-      return result(it.answer(arguments == null ? Map.of() : arguments), false);
+      return result(operation.answer(arguments == null ? Map.of() : arguments), false);
     } catch (Refused refused) {
       return result(new Failure(refused.problem()), true);
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError defect) {

@@ -28,9 +28,12 @@ final class McpStreams {
   private static final int PARSE_ERROR = -32700;
   private static final int INVALID_REQUEST = -32600;
   private static final int INVALID_PARAMS = -32602;
-  private static final String INITIALIZED =
+  private static final String INITIALIZED_NOTIFICATION =
       "{\"jsonrpc\":\"2.0\",\"method\":\"notifications/initialized\"}\n";
-  private static final long PATIENCE_MILLIS = TimeUnit.MINUTES.toMillis(2);
+
+  /** How long pending responses are awaited after the input has ended. */
+  private static final long RESPONSE_WAIT_MILLIS = TimeUnit.MINUTES.toMillis(2);
+
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
@@ -38,7 +41,7 @@ final class McpStreams {
   private final OutputStream out;
   private final CountDownLatch ended = new CountDownLatch(1);
   private boolean initialized;
-  private int pending;
+  private int pendingResponses;
 
   McpStreams(InputStream in, OutputStream out) {
     this.in = new BufferedInputStream(in);
@@ -61,8 +64,8 @@ final class McpStreams {
       }
 
       @Override
-      public int read(byte[] into, int from, int count) throws IOException {
-        return hasMore() ? message.read(into, from, count) : -1;
+      public int read(byte[] buffer, int offset, int count) throws IOException {
+        return hasMore() ? message.read(buffer, offset, count) : -1;
       }
 
       private boolean hasMore() throws IOException {
@@ -113,6 +116,7 @@ final class McpStreams {
   private byte[] readLine() throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     for (int b = in.read(); b >= 0; b = in.read()) {
+      // One byte beyond the limit is kept, so that the caller can tell that the line is too long.
       if (line.size() <= LINE_BYTES_MAX) {
         line.write(b);
       }
@@ -134,10 +138,10 @@ final class McpStreams {
     } catch (IOException e) {
       return reject(null, PARSE_ERROR, "the line is not valid JSON; send one message per line");
     }
-    boolean response = !message.has("method") && (message.has("result") || message.has("error"));
-    boolean notification = message.path("method").isTextual() && !message.has("id");
+    boolean isResponse = !message.has("method") && (message.has("result") || message.has("error"));
+    boolean isNotification = message.path("method").isTextual() && !message.has("id");
     // This server sends no requests, and no notification changes what it does.
-    return message.isMissingNode() || response || notification ? "" : acceptRequest(message);
+    return message.isMissingNode() || isResponse || isNotification ? "" : acceptRequest(message);
   }
 
   private String acceptRequest(JsonNode message) throws IOException {
@@ -152,22 +156,24 @@ final class McpStreams {
       return reject(id, INVALID_PARAMS, "params must be an object");
     }
     String method = message.path("method").asText();
+    // The protocol allows a ping before initialization, but the library would not answer it.
     if (method.equals("ping") && !initialized) {
       return reply(id, "result", JSON.createObjectNode());
     }
-    boolean initialize = method.equals("initialize");
-    if (initialize && !isValidInitialize(message.path("params"))) {
+    boolean isInitialize = method.equals("initialize");
+    if (isInitialize && !isValidInitialize(message.path("params"))) {
       return reject(
           id, INVALID_PARAMS, "initialize needs protocolVersion, capabilities and clientInfo");
     }
-    if (!initialize && !initialized) {
+    if (!isInitialize && !initialized) {
       return reject(id, INVALID_REQUEST, "send initialize first");
     }
     String request = ((ObjectNode) message).retain("jsonrpc", "id", "method", "params") + "\n";
-    boolean first = !initialized;
+    boolean isFirstRequest = !initialized;
     initialized = true;
     countRequest();
-    return first ? request + INITIALIZED : request;
+    // The library waits for this notification, and those of the client are filtered out.
+    return isFirstRequest ? request + INITIALIZED_NOTIFICATION : request;
   }
 
   private static boolean isValidInitialize(JsonNode params) {
@@ -192,14 +198,14 @@ final class McpStreams {
   }
 
   private synchronized void countRequest() {
-    pending++;
+    pendingResponses++;
   }
 
-  private synchronized void send(byte[] line, int answered) throws IOException {
+  private synchronized void send(byte[] line, int answeredRequests) throws IOException {
     try {
       out.write(line);
       out.flush();
-      pending -= answered;
+      pendingResponses -= answeredRequests;
     } catch (IOException clientGone) {
       ended.countDown();
       throw clientGone;
@@ -208,12 +214,12 @@ final class McpStreams {
   }
 
   private synchronized void awaitResponses() {
-    long end = System.currentTimeMillis() + PATIENCE_MILLIS;
+    long deadlineMillis = System.currentTimeMillis() + RESPONSE_WAIT_MILLIS;
     try {
-      for (long left = PATIENCE_MILLIS;
-          pending > 0 && left > 0;
-          left = end - System.currentTimeMillis()) {
-        wait(left);
+      for (long remainingMillis = RESPONSE_WAIT_MILLIS;
+          pendingResponses > 0 && remainingMillis > 0;
+          remainingMillis = deadlineMillis - System.currentTimeMillis()) {
+        wait(remainingMillis);
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();

@@ -41,6 +41,7 @@ final class OpenApi {
             object("name", "Apache 2.0", "identifier", "Apache-2.0")),
         "servers",
         List.of(Map.of("url", "http://127.0.0.1:" + ServerSettings.PORT)),
+        // The empty requirement makes the key optional, as it is on the loopback interface.
         "security",
         List.of(Map.of("key", List.of()), Map.of()),
         "paths",
@@ -55,24 +56,28 @@ final class OpenApi {
             Map.of("key", object("type", "http", "scheme", "bearer"))));
   }
 
-  private static Map<String, Object> post(Operation<?, ?> it, Schemas schemas) {
+  private static Map<String, Object> post(Operation<?, ?> operation, Schemas schemas) {
     Map<String, Object> responses = new LinkedHashMap<>();
     responses.put(
         "200",
-        object("description", "The result.", "content", json(schemas.reference(it.response()))));
+        object(
+            "description",
+            "The result.",
+            "content",
+            json(schemas.reference(operation.response()))));
     for (Status status : Status.values()) {
       responses.put(
           String.valueOf(status.code()), Map.of("$ref", COMPONENTS + "responses/" + name(status)));
     }
     return object(
         "operationId",
-        it.name(),
+        operation.name(),
         "summary",
-        it.title(),
+        operation.title(),
         "description",
-        it.about(),
+        operation.about(),
         "requestBody",
-        object("required", true, "content", json(schemas.reference(it.request()))),
+        object("required", true, "content", json(schemas.reference(operation.request()))),
         "responses",
         responses);
   }
@@ -105,10 +110,11 @@ final class OpenApi {
     return status.title().replace(" ", "");
   }
 
-  private static Map<String, Object> object(Object... pairs) {
+  /** Builds a JSON object that keeps the order of its alternating keys and values. */
+  private static Map<String, Object> object(Object... keysAndValues) {
     Map<String, Object> object = new LinkedHashMap<>();
-    for (int i = 0; i < pairs.length; i += 2) {
-      object.put((String) pairs[i], pairs[i + 1]);
+    for (int i = 0; i < keysAndValues.length; i += 2) {
+      object.put((String) keysAndValues[i], keysAndValues[i + 1]);
     }
     return object;
   }

@@ -20,11 +20,14 @@ import java.util.concurrent.TimeoutException;
 /** Runs requests within limits on their number, time and memory. */
 final class RequestExecutor implements AutoCloseable {
   /** The share of the heap that may be in use after a garbage collection. */
-  private static final double MEMORY_MOST = 0.9;
+  private static final double HEAP_SHARE_MAX = 0.9;
+
+  /** Parsers recurse on nested input, so a worker gets a stack of 16 MiB. */
+  private static final long WORKER_STACK_BYTES = 16 << 20;
 
   private final ServerSettings settings;
   private final ThreadPoolExecutor workers;
-  private final Map<String, Integer> clients = new ConcurrentHashMap<>();
+  private final Map<String, Integer> requestsByClient = new ConcurrentHashMap<>();
 
   RequestExecutor(ServerSettings settings) {
     this.settings = settings;
@@ -35,7 +38,7 @@ final class RequestExecutor implements AutoCloseable {
             1,
             TimeUnit.MINUTES,
             new ArrayBlockingQueue<>(settings.waiting()),
-            work -> new Thread(null, work, "godmode-work", 16 << 20));
+            work -> new Thread(null, work, "godmode-work", WORKER_STACK_BYTES));
   }
 
   /**
@@ -44,8 +47,8 @@ final class RequestExecutor implements AutoCloseable {
    * @throws Thrown if a limit is reached
    */
   <T> T run(String client, Callable<T> task) throws Exception {
-    if (clients.merge(client, 1, Integer::sum) > settings.perClient()) {
-      leave(client);
+    if (requestsByClient.merge(client, 1, Integer::sum) > settings.perClient()) {
+      releaseSlot(client);
       throw new Thrown(
           Status.TOO_MANY,
           "too-many-requests",
@@ -54,17 +57,17 @@ final class RequestExecutor implements AutoCloseable {
               + " requests in progress; wait for one of them");
     }
     try {
-      return within(task);
+      return runWithinLimits(task);
     } finally {
-      leave(client);
+      releaseSlot(client);
     }
   }
 
-  private void leave(String client) {
-    clients.computeIfPresent(client, (name, n) -> n > 1 ? n - 1 : null);
+  private void releaseSlot(String client) {
+    requestsByClient.computeIfPresent(client, (name, count) -> count > 1 ? count - 1 : null);
   }
 
-  private <T> T within(Callable<T> task) throws Exception {
+  private <T> T runWithinLimits(Callable<T> task) throws Exception {
     if (isMemoryShort()) {
       throw new Thrown(Status.UNAVAILABLE, "busy", "the server is low on memory; try again later");
     }
@@ -87,6 +90,7 @@ final class RequestExecutor implements AutoCloseable {
       if (failed.getCause() instanceof Exception cause) {
         throw cause;
       }
+      // Any other cause is an Error, such as an OutOfMemoryError or a StackOverflowError.
       throw new Thrown(Status.UNAVAILABLE, "memory-limit", "the request takes too much memory");
     }
   }
@@ -98,8 +102,11 @@ final class RequestExecutor implements AutoCloseable {
 
   private static boolean isMemoryShort() {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-      MemoryUsage kept = pool.getType() == MemoryType.HEAP ? pool.getCollectionUsage() : null;
-      if (kept != null && kept.getMax() > 0 && kept.getUsed() > MEMORY_MOST * kept.getMax()) {
+      MemoryUsage usageAfterGc =
+          pool.getType() == MemoryType.HEAP ? pool.getCollectionUsage() : null;
+      if (usageAfterGc != null
+          && usageAfterGc.getMax() > 0
+          && usageAfterGc.getUsed() > HEAP_SHARE_MAX * usageAfterGc.getMax()) {
         return true;
       }
     }

@@ -6,15 +6,15 @@ import java.util.Optional;
 /**
  * The address and the limits of the HTTP server.
  *
- * @param host name or address to listen on
- * @param port 0 takes a free one
- * @param key what callers must send; without one only the loopback interface is served
- * @param bytesMax the most that the body of a request may have
- * @param bodyTime in which the body must have arrived
- * @param time in which a request must be answered
- * @param running how many requests are worked on at a time
- * @param waiting how many more may wait
- * @param perClient how many of both one address may have
+ * @param host the name or address to listen on
+ * @param port the port; 0 takes a free one
+ * @param key the API key that callers must send; without one, only the loopback interface is served
+ * @param bytesMax the maximum size of a request body
+ * @param bodyTime the time within which a request body must arrive
+ * @param time the time within which a request must be answered
+ * @param running the maximum number of requests that run at once
+ * @param waiting the maximum number of queued requests
+ * @param perClient the maximum number of running and queued requests from one address
  */
 public record ServerSettings(
     String host,
@@ -26,13 +26,16 @@ public record ServerSettings(
     int running,
     int waiting,
     int perClient) {
-  /** Where it listens if nothing is said. */
+
+  /** The default host. */
   public static final String HOST = "127.0.0.1";
 
-  /** The port if nothing is said. */
+  /** The default port. */
   public static final int PORT = 8181;
 
-  /** The usual limits. */
+  /**
+   * Returns the default limits: a body of 1 MiB within 10 seconds, and an answer within a minute.
+   */
   public static ServerSettings of(String host, int port, Optional<ApiKey> key) {
     int cores = Runtime.getRuntime().availableProcessors();
     return new ServerSettings(

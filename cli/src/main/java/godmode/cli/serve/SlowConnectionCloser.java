@@ -24,10 +24,13 @@ final class SlowConnectionCloser implements Connection.Listener {
   private static final long GRACE_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final long deadlineNanos;
-  private final Map<Connection, State> open = new ConcurrentHashMap<>();
+  private final Map<Connection, State> statesByConnection = new ConcurrentHashMap<>();
 
   /**
+   * The state of an open connection.
+   *
    * @param since when the server began to wait for the client, by {@link System#nanoTime}
+   * @param working whether the client is waiting for the server instead
    */
   private record State(String address, long since, boolean working) {}
 
@@ -44,43 +47,50 @@ final class SlowConnectionCloser implements Connection.Listener {
         connection.getEndPoint().getRemoteSocketAddress() instanceof InetSocketAddress remote
             ? remote.getHostString()
             : "";
-    open.put(connection, new State(address, System.nanoTime(), false));
+    statesByConnection.put(connection, new State(address, System.nanoTime(), false));
   }
 
   @Override
   public void onClosed(Connection connection) {
-    open.remove(connection);
+    statesByConnection.remove(connection);
   }
 
   /** Restarts the deadline: it is the client's turn. */
   void awaitClient(Connection connection) {
-    open.computeIfPresent(
+    statesByConnection.computeIfPresent(
         connection, (key, old) -> new State(old.address(), System.nanoTime(), false));
   }
 
   /** Suspends the deadline while the server works on a request. */
   void working(Connection connection) {
-    open.computeIfPresent(connection, (key, old) -> new State(old.address(), old.since(), true));
+    statesByConnection.computeIfPresent(
+        connection, (key, old) -> new State(old.address(), old.since(), true));
   }
 
   /** Closes the connections that are past the deadline or over a limit, the slowest first. */
   void sweep() {
     long now = System.nanoTime();
-    List<Map.Entry<Connection, State>> all = new ArrayList<>(Map.copyOf(open).entrySet());
-    all.sort(Comparator.comparingLong(entry -> entry.getValue().since() - now));
-    Map<String, Integer> counts = new HashMap<>();
-    all.forEach(entry -> counts.merge(entry.getValue().address(), 1, Integer::sum));
-    int total = all.size();
-    for (Map.Entry<Connection, State> entry : all) {
+    List<Map.Entry<Connection, State>> connections =
+        new ArrayList<>(Map.copyOf(statesByConnection).entrySet());
+    // Values of nanoTime may wrap around, so only their differences can be compared.
+    connections.sort(Comparator.comparingLong(entry -> entry.getValue().since() - now));
+    Map<String, Integer> countsByAddress = new HashMap<>();
+    connections.forEach(
+        entry -> countsByAddress.merge(entry.getValue().address(), 1, Integer::sum));
+    int total = connections.size();
+    for (Map.Entry<Connection, State> entry : connections) {
       State state = entry.getValue();
-      boolean crowded =
+      // Closing starts below the total limit, which leaves room for the full share of a new
+      // address.
+      boolean isCrowded =
           total > CONNECTIONS_MAX - PER_ADDRESS_MAX
-              || counts.getOrDefault(state.address(), 0) > PER_ADDRESS_MAX;
+              || countsByAddress.getOrDefault(state.address(), 0) > PER_ADDRESS_MAX;
+      // The removal fails if the connection has made progress since the snapshot.
       if (!state.working()
-          && now - state.since() > (crowded ? GRACE_NANOS : deadlineNanos)
-          && open.remove(entry.getKey(), state)) {
+          && now - state.since() > (isCrowded ? GRACE_NANOS : deadlineNanos)
+          && statesByConnection.remove(entry.getKey(), state)) {
         entry.getKey().getEndPoint().close();
-        counts.merge(state.address(), -1, Integer::sum);
+        countsByAddress.merge(state.address(), -1, Integer::sum);
         total--;
       }
     }
