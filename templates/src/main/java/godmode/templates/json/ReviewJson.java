@@ -62,12 +62,12 @@ public final class ReviewJson {
 
   /** A document with only the field {@code findings}. */
   public static String ofFindings(List<Finding> findings) throws IOException {
-    return JsonWriter.document(json -> findings(json, findings, ReportRequest.WHOLE));
+    return JsonWriter.document(json -> writeFindings(json, findings, ReportRequest.WHOLE));
   }
 
   /** A document with only the field {@code recommendations}. */
-  public static String ofRecommendations(List<Recommendation> all) throws IOException {
-    return JsonWriter.document(json -> RecommendationsJson.field(json, all));
+  public static String ofRecommendations(List<Recommendation> recommendations) throws IOException {
+    return JsonWriter.document(json -> RecommendationsJson.field(json, recommendations));
   }
 
   private static void fields(JsonWriter json, Review review, ReportRequest request)
@@ -80,17 +80,18 @@ public final class ReviewJson {
         "checklist",
         () -> {
           for (ChecklistRow row : review.checklist()) {
-            json.item(() -> row(json, row));
+            json.item(() -> writeChecklistRow(json, row));
           }
         });
-    findings(json, review.findings(), request);
-    deployments(json, review);
+    writeFindings(json, review.findings(), request);
+    writeEnvironments(json, review);
     FailuresJson.failures(json, review.failures());
     SystemJson.fields(json, SystemAnalysis.of(review));
     if (request.changes().isPresent()) {
       FailuresJson.changes(json, request.changes().get().changes());
       SystemJson.changes(json, request.changes().get().system());
     }
+    // A comparison always has these fields, so that an empty list means "none found".
     if (request.changes().isPresent() || !request.transitions().isEmpty()) {
       TransitionsJson.fields(json, request.transitions());
     }
@@ -100,21 +101,21 @@ public final class ReviewJson {
         "undecided",
         () -> {
           for (UndecidedRuleResult undecided : review.undecided()) {
-            json.item(() -> undecided(json, undecided));
+            json.item(() -> writeUndecided(json, undecided));
           }
         });
     json.list(
         "open",
         () -> {
           for (OpenDecision decision : review.open()) {
-            json.item(() -> open(json, decision, request.legalValues()));
+            json.item(() -> writeOpenDecision(json, decision, request.legalValues()));
           }
         });
     json.list(
         "accepted",
         () -> {
           for (AcceptedFinding accepted : review.accepted()) {
-            json.item(() -> accepted(json, accepted));
+            json.item(() -> writeAccepted(json, accepted));
           }
         });
     RecommendationsJson.field(json, Recommendations.of(review, request.parts()));
@@ -124,13 +125,13 @@ public final class ReviewJson {
         "notChecked",
         () -> {
           for (UncheckedPart unchecked : review.unchecked()) {
-            json.item(() -> unchecked(json, unchecked));
+            json.item(() -> writeUnchecked(json, unchecked));
           }
         });
-    notices(json, review.notices());
+    writeNotices(json, review.notices());
   }
 
-  private static void findings(JsonWriter json, List<Finding> findings, ReportRequest request)
+  private static void writeFindings(JsonWriter json, List<Finding> findings, ReportRequest request)
       throws IOException {
     json.list(
         "findings",
@@ -138,37 +139,42 @@ public final class ReviewJson {
           for (Finding finding : findings) {
             json.item(
                 () -> {
-                  finding(json, finding, status(finding, request));
+                  writeFinding(json, finding, status(finding, request));
                   PatchJson.field(json, finding, request);
                 });
           }
         });
   }
 
-  private static void deployments(JsonWriter json, Review review) throws IOException {
-    Optional<MainDeployment> main = review.mainDeployment();
+  private static void writeEnvironments(JsonWriter json, Review review) throws IOException {
+    Optional<MainDeployment> mainDeployment = review.mainDeployment();
     json.list(
         "environments",
         () -> {
           for (Design design : review.designs()) {
-            Environment name = design.environment();
-            Optional<MainDeployment> chosen = main.filter(it -> it.environment().equals(name));
+            Environment environment = design.environment();
+            Optional<MainDeployment> mainIfThisEnvironment =
+                mainDeployment.filter(it -> it.environment().equals(environment));
             json.item(
                 () -> {
-                  json.text("name", name.name());
-                  json.flag("main", chosen.isPresent());
-                  if (chosen.isPresent()) {
-                    json.text("because", chosen.get().because());
+                  json.text("name", environment.name());
+                  json.flag("main", mainIfThisEnvironment.isPresent());
+                  if (mainIfThisEnvironment.isPresent()) {
+                    json.text("because", mainIfThisEnvironment.get().because());
                   }
                   json.texts(
                       "files",
-                      review.topology().deployment(name).map(Deployment::files).orElse(List.of()));
+                      review
+                          .topology()
+                          .deployment(environment)
+                          .map(Deployment::files)
+                          .orElse(List.of()));
                 });
           }
         });
   }
 
-  private static void unchecked(JsonWriter json, UncheckedPart unchecked) throws IOException {
+  private static void writeUnchecked(JsonWriter json, UncheckedPart unchecked) throws IOException {
     json.text("subject", unchecked.subject());
     json.text("what", unchecked.what());
     json.text("why", unchecked.why());
@@ -186,14 +192,15 @@ public final class ReviewJson {
     return request.isWhole() || request.parts().stream().anyMatch(ReviewSection::isDesigned);
   }
 
-  private static void row(JsonWriter json, ChecklistRow row) throws IOException {
+  private static void writeChecklistRow(JsonWriter json, ChecklistRow row) throws IOException {
     json.text("item", row.item().id());
     json.text("status", row.status().word());
     json.text("because", row.because());
     json.texts("rules", row.rules());
   }
 
-  private static void finding(JsonWriter json, Finding finding, String status) throws IOException {
+  private static void writeFinding(JsonWriter json, Finding finding, String status)
+      throws IOException {
     json.text("rule", finding.rule());
     json.text("severity", finding.severity().word());
     json.text("aspect", finding.item().aspect());
@@ -212,11 +219,11 @@ public final class ReviewJson {
     json.list(
         "locations",
         () -> {
-          for (SourceLocation at : finding.places()) {
-            json.item(() -> json.place(at));
+          for (SourceLocation location : finding.places()) {
+            json.item(() -> json.place(location));
           }
         });
-    json.list("grounds", () -> grounds(json, finding.supportingFacts()));
+    json.list("grounds", () -> writeSupportingFacts(json, finding.supportingFacts()));
     if (!finding.path().isEmpty()) {
       json.list(
           "path",
@@ -238,8 +245,8 @@ public final class ReviewJson {
             .toList());
   }
 
-  private static void accepted(JsonWriter json, AcceptedFinding accepted) throws IOException {
-    finding(json, accepted.finding(), "accepted");
+  private static void writeAccepted(JsonWriter json, AcceptedFinding accepted) throws IOException {
+    writeFinding(json, accepted.finding(), "accepted");
     Acceptance acceptance = accepted.acceptance();
     json.object(
         "acceptance",
@@ -253,8 +260,9 @@ public final class ReviewJson {
         });
   }
 
-  private static void grounds(JsonWriter json, List<SupportingFact> grounds) throws IOException {
-    for (SupportingFact fact : grounds) {
+  private static void writeSupportingFacts(JsonWriter json, List<SupportingFact> supportingFacts)
+      throws IOException {
+    for (SupportingFact fact : supportingFacts) {
       json.item(
           () -> {
             json.text("fact", fact.releasedText());
@@ -266,7 +274,8 @@ public final class ReviewJson {
     }
   }
 
-  private static void undecided(JsonWriter json, UndecidedRuleResult undecided) throws IOException {
+  private static void writeUndecided(JsonWriter json, UndecidedRuleResult undecided)
+      throws IOException {
     json.text("rule", undecided.rule());
     json.text("subject", undecided.subject());
     json.environments(undecided.environments());
@@ -285,7 +294,7 @@ public final class ReviewJson {
         });
   }
 
-  private static void open(
+  private static void writeOpenDecision(
       JsonWriter json, OpenDecision decision, AllowedDecisionValues legalValues)
       throws IOException {
     json.text("path", decision.path());
@@ -295,13 +304,13 @@ public final class ReviewJson {
     json.texts("rules", decision.rules());
     json.texts("items", decision.items().stream().map(ChecklistItem::id).toList());
     json.flag("required", decision.isGate());
-    List<String> values = legalValues.of(decision);
-    if (!values.isEmpty()) {
-      json.texts("choices", values);
+    List<String> choices = legalValues.of(decision);
+    if (!choices.isEmpty()) {
+      json.texts("choices", choices);
     }
   }
 
-  private static void notices(JsonWriter json, List<RunNotice> notices) throws IOException {
+  private static void writeNotices(JsonWriter json, List<RunNotice> notices) throws IOException {
     json.list(
         "notices",
         () -> {
