@@ -21,24 +21,24 @@ class ReportedImpactTest {
   private final ReportedImpact impact = new ReportedImpact(Json.read(REPORT), "a");
 
   @Test
-  void aRouteIsFoundByItsServiceMethodAndPath() {
+  void a_route_is_found_by_its_service_method_and_path() {
     assertThat(impact.effect("shop", "GET /items/:key", "stock")).isEqualTo("degraded");
     assertThat(impact.effect("stock", "GET /items/<key>", "stock")).isEqualTo("stops");
     assertThat(impact.effect("stock", "POST /any", "stock")).isEqualTo("stops");
   }
 
   @Test
-  void otherFaultsAndDeploymentsDoNotCount() {
+  void other_faults_and_deployments_do_not_count() {
     assertThat(impact.effect("shop", "GET /items/:key", "db")).isEqualTo("works");
   }
 
   @Test
-  void aServiceWithoutRoutesAnswersForAllOfThem() {
+  void a_service_without_routes_matches_every_route() {
     assertThat(impact.effect("mail", "POST /send", "mail")).isEqualTo("stops");
   }
 
   @Test
-  void aRouteThatBelongsToNoFunctionIsUnknown() {
+  void a_route_that_belongs_to_no_function_is_unknown() {
     assertThat(impact.effect("shop", "POST /items/:key", "db")).isEqualTo("unknown");
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DottedProjectNamesTest {
   @Test
-  void aProjectAndTheImageWithItsHyphenatedNameAreOneService(@TempDir Path folder)
+  void a_project_and_the_image_with_its_hyphenated_name_are_one_service(@TempDir Path folder)
       throws IOException {
     Shop shop =
         new Shop(folder)

@@ -33,7 +33,7 @@ class EmbeddedDatabasesTest {
 
   @ParameterizedTest
   @CsvSource({"docker, 0", "local, 1"})
-  void onlyTheProfileThatADeploymentNamesErasesData(String profile, int erasures)
+  void only_the_profile_that_a_deployment_names_erases_data(String profile, int erasures)
       throws IOException {
     Design design =
         orders()
@@ -64,7 +64,7 @@ class EmbeddedDatabasesTest {
     "spring.datasource.url=jdbc:hsqldb:hsql://db/shop, Run 2 replicas of orders",
     "spring.datasource.url=jdbc:postgresql://db/shop, Run 2 replicas of orders"
   })
-  void replicasAreAdvisedOnlyWhereTheyShareTheirDatabase(String setting, String advice)
+  void replicas_are_advised_only_where_they_share_their_database(String setting, String advice)
       throws IOException {
     Design design =
         orders()

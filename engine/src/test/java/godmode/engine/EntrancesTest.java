@@ -105,7 +105,8 @@ class EntrancesTest {
   }
 
   @Test
-  void aServiceWithoutAPortOrARouteIsNoEntranceAndIsNotProposed() throws IOException {
+  void a_service_without_a_port_or_a_route_is_not_an_entrance_and_is_not_proposed()
+      throws IOException {
     application("orders", "orders");
     application("containers", "containers");
     Design design =
@@ -121,7 +122,7 @@ class EntrancesTest {
   }
 
   @Test
-  void servicesAreBehindAGatewayWhoseRoutesAreElsewhere() throws IOException {
+  void services_are_behind_a_gateway_whose_routes_are_elsewhere() throws IOException {
     application("orders", "orders");
     application("payments", "payments");
     Design design =
@@ -137,7 +138,7 @@ class EntrancesTest {
   }
 
   @Test
-  void aRequestDoesNotNeedTheOtherTargetsOfItsGateway() throws IOException {
+  void a_request_does_not_need_the_other_targets_of_its_gateway() throws IOException {
     application("orders", "orders");
     application("payments", "payments");
     Design design =
@@ -154,7 +155,7 @@ class EntrancesTest {
   }
 
   @Test
-  void aSiteIsOnTheWayToAnApiOnlyIfUsersCannotReachItOtherwise() throws IOException {
+  void a_site_is_on_the_way_to_an_api_only_if_users_cannot_reach_it_otherwise() throws IOException {
     application("orders", "orders");
     application("payments", "payments");
     Design design =
@@ -181,7 +182,7 @@ class EntrancesTest {
   }
 
   @Test
-  void startingAfterAWorkerIsNoCall() throws IOException {
+  void starting_after_a_worker_is_not_a_call() throws IOException {
     Design design =
         compose(
             """
@@ -193,7 +194,7 @@ class EntrancesTest {
   }
 
   @Test
-  void aMailServerIsAnEntranceBesideTheWebServer() throws IOException {
+  void a_mail_server_is_an_entrance_beside_the_web_server() throws IOException {
     Design design =
         compose(
             """
@@ -206,7 +207,7 @@ class EntrancesTest {
   }
 
   @Test
-  void nginxAsksTheTargetOfItsAuthRequestAboutProtectedLocations() throws IOException {
+  void nginx_asks_the_target_of_its_auth_request_about_protected_locations() throws IOException {
     write(
         "default.conf",
         """
@@ -232,7 +233,7 @@ class EntrancesTest {
   }
 
   @Test
-  void forwardAuthenticationNeedsItsSessionStore() throws IOException {
+  void forward_authentication_needs_its_session_store() throws IOException {
     Design design =
         compose(
             """
@@ -253,7 +254,7 @@ class EntrancesTest {
   }
 
   @Test
-  void whatStandsBeforeASpringGatewayIsOnTheWayOfItsRoutes() throws IOException {
+  void a_service_in_front_of_a_spring_gateway_is_on_the_path_of_its_routes() throws IOException {
     springGateway();
     Design design =
         compose(
@@ -267,7 +268,7 @@ class EntrancesTest {
   }
 
   @Test
-  void aProxyBetweenServicesIsNoEntrance() throws IOException {
+  void a_proxy_between_services_is_not_an_entrance() throws IOException {
     write("default.conf", "server { location / { proxy_pass http://search; } }");
     Design design =
         compose(
@@ -283,7 +284,7 @@ class EntrancesTest {
   }
 
   @Test
-  void aCallInJavaThroughAGatewayReachesOnlyTheServiceOfItsPath() throws IOException {
+  void a_call_in_java_through_a_gateway_reaches_only_the_service_of_its_path() throws IOException {
     springGateway();
     springApplication("checkout", "spring-cloud-starter-openfeign");
     write(
@@ -317,7 +318,7 @@ class EntrancesTest {
   }
 
   @Test
-  void aSnippetOfAnIngressSendsSomeRequestsToAnotherService() throws IOException {
+  void a_snippet_of_an_ingress_sends_some_requests_to_another_service() throws IOException {
     String workload =
         """
         ---
@@ -348,7 +349,8 @@ class EntrancesTest {
   }
 
   @Test
-  void aFilterOfAGatewayMayAskTheAuthenticationServiceAboutAnyRequest() throws IOException {
+  void a_filter_of_a_gateway_may_ask_the_authentication_service_about_any_request()
+      throws IOException {
     springGateway();
     springApplication("auth-service", "spring-cloud-starter");
     write(
@@ -371,7 +373,7 @@ class EntrancesTest {
   }
 
   @Test
-  void aPathThatTheGatewayOpensToAllNeedsNoIssuerOfTokens() throws IOException {
+  void a_public_gateway_path_does_not_need_the_token_issuer() throws IOException {
     springGateway();
     write(
         "gateway/pom.xml",
@@ -410,7 +412,7 @@ class EntrancesTest {
   }
 
   @Test
-  void aProxyWithSharedVariablesNeedsNoDatabaseAndMayLeadToFurtherApplications()
+  void a_proxy_with_shared_variables_needs_no_database_and_may_lead_to_further_applications()
       throws IOException {
     Design design =
         compose(

@@ -51,7 +51,7 @@ class HandlerImpactTest {
   }
 
   @Test
-  void aSendThatIsTriedAgainAfterAnErrorStillNeedsItsBroker() throws IOException {
+  void a_send_that_is_tried_again_after_an_error_still_needs_its_broker() throws IOException {
     String code =
         """
         import pika
@@ -86,7 +86,7 @@ class HandlerImpactTest {
   }
 
   @Test
-  void clientsWithCallbacksAreNeededOnlyByTheRoutesThatUseThem() throws IOException {
+  void clients_with_callbacks_are_needed_only_by_the_routes_that_use_them() throws IOException {
     String code =
         """
         const app = require('express')();
@@ -115,7 +115,7 @@ class HandlerImpactTest {
   }
 
   @Test
-  void gridFsNeedsMongoDb() throws IOException {
+  void gridfs_needs_mongodb() throws IOException {
     String code =
         """
         import gridfs, pymongo
@@ -139,7 +139,7 @@ class HandlerImpactTest {
   }
 
   @Test
-  void codeThatFlaskRunsAroundRequestsMayBeNeededByEveryRoute() throws IOException {
+  void flask_request_hooks_may_be_needed_by_every_route() throws IOException {
     String code =
         """
         import pymongo, redis
@@ -169,7 +169,7 @@ class HandlerImpactTest {
   }
 
   @Test
-  void aCallIsNotOptionalIfOnlyAMissingAnswerIsCaught() throws IOException {
+  void a_call_is_not_optional_if_only_a_missing_answer_is_caught() throws IOException {
     String code =
         """
         import requests
@@ -198,7 +198,7 @@ class HandlerImpactTest {
   }
 
   @Test
-  void aFileServerNeedsNoOtherService() throws IOException {
+  void a_file_server_needs_no_other_service() throws IOException {
     String code =
         """
         package main
@@ -225,7 +225,7 @@ class HandlerImpactTest {
   }
 
   @Test
-  void aMessageDoesNotExplainADirectConnectionToItsConsumer() throws IOException {
+  void a_message_does_not_explain_a_direct_connection_to_its_consumer() throws IOException {
     String compose =
         """
         services:
@@ -256,7 +256,7 @@ class HandlerImpactTest {
   }
 
   @Test
-  void aRouteIsLateWithoutTheConsumerWhoseQueueAConfigMapNames() throws IOException {
+  void a_route_is_late_without_the_consumer_whose_queue_a_config_map_names() throws IOException {
     String workload =
         """
         apiVersion: apps/v1

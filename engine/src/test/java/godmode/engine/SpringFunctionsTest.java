@@ -62,8 +62,8 @@ class SpringFunctionsTest {
 
   @ParameterizedTest
   @CsvSource({"'', false", "bus.send(order);, true"})
-  void anAddressCountsOnlyForARouteWithACallThatWasNotFollowed(String body, boolean isUnknown)
-      throws IOException {
+  void an_address_counts_only_for_a_route_with_a_call_that_was_not_followed(
+      String body, boolean isUnknown) throws IOException {
     FunctionBehavior order = FunctionBehavior.allOf(review(body, "", "").shownDesign()).get(0);
 
     assertThat(order.need("stock")).isEmpty();
@@ -79,7 +79,7 @@ class SpringFunctionsTest {
           spring.jpa.hibernate.ddl-auto=create | spring.jpa.hibernate.ddl-auto=validate |
           ''                                   | spring.datasource.url=jdbc:h2:mem:shop | its embedded database is in memory
           """)
-  void anApplicationCanEraseItsDataWhateverItsStoresKeep(
+  void erasure_at_startup_is_reported_regardless_of_store_durability(
       String settings, String inDocker, @Nullable String because) throws IOException {
     Review review = review("", settings, inDocker);
     Design design = review.shownDesign();
@@ -101,7 +101,7 @@ class SpringFunctionsTest {
     "if (enabled) { CALL } CALL, true",
     "if (valid) { CALL } else { throw new IllegalStateException(); }, true"
   })
-  void aCallThatARouteCanSucceedWithoutOnlyMayStopIt(String body, boolean isCertain)
+  void a_call_that_a_route_can_skip_is_an_uncertain_dependency(String body, boolean isCertain)
       throws IOException {
     String call =
         "RestTemplate http = new RestTemplate(); http.postForObject(\"http://stock:8080/other\", order, String.class);";
@@ -113,7 +113,7 @@ class SpringFunctionsTest {
 
   @ParameterizedTest
   @CsvSource({"'', false", "mongo.save(order);, true"})
-  void aStoreWhoseAddressIsMissingCanBeAnyThatFits(String body, boolean isUnknown)
+  void a_store_call_without_an_address_may_use_any_matching_store(String body, boolean isUnknown)
       throws IOException {
     FunctionBehavior order = FunctionBehavior.allOf(review(body, "", "").shownDesign()).get(0);
 

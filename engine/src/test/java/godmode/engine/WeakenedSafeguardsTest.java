@@ -84,7 +84,7 @@ class WeakenedSafeguardsTest {
           REQUIRED | podTemplate: {members: {REQUIRED}} |
           affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {a: b}}} | paused: false |
           """)
-  void comparesTheResourceOfAnUnknownOperator(String before, String after, String expected)
+  void compares_the_resource_of_an_unknown_operator(String before, String after, String expected)
       throws IOException {
     String resource =
         """
@@ -116,7 +116,7 @@ class WeakenedSafeguardsTest {
           persistence: {cache: {existingClaim: cache}} | persistence: {cache: {type: emptyDir}} |
           writer: {image: a, pdb: {create: true}} | debug: false |
           """)
-  void comparesTheValuesOfAnUnknownChart(String before, String after, String expected)
+  void compares_the_values_of_an_unknown_chart(String before, String after, String expected)
       throws IOException {
     String release =
         """
@@ -131,7 +131,7 @@ class WeakenedSafeguardsTest {
   }
 
   @Test
-  void aChartThatShipsOneReplicaLosesItsSpread() throws IOException {
+  void a_chart_that_ships_one_replica_loses_its_spread() throws IOException {
     List<Change> changes =
         worse(
             chart(1, Map.of("templates/statefulset.yaml", TEMPLATE + TEMPLATE_SPREAD)),
@@ -145,7 +145,7 @@ class WeakenedSafeguardsTest {
   }
 
   @Test
-  void aBudgetThatTheDefaultsSwitchOffIsMissed() throws IOException {
+  void removing_a_budget_that_is_disabled_by_default_is_reported() throws IOException {
     assertThat(worse(chart(1, Map.of("templates/pdb.yaml", TEMPLATE_BUDGET)), chart(1, Map.of())))
         .extracting(Change::message)
         .containsExactly(
@@ -153,7 +153,7 @@ class WeakenedSafeguardsTest {
   }
 
   @Test
-  void aTemplateThatChoosesItsKindLosesItsUpdateStrategy() throws IOException {
+  void a_template_that_chooses_its_kind_loses_its_update_strategy() throws IOException {
     String either =
         TEMPLATE.replace(
             "kind: StatefulSet\n",
@@ -172,7 +172,7 @@ class WeakenedSafeguardsTest {
   }
 
   @Test
-  void aSpreadThatMovesToANamedTemplateIsKept() throws IOException {
+  void a_spread_that_moves_to_a_named_template_is_kept() throws IOException {
     Map<String, String> moved =
         Map.of(
             "templates/statefulset.yaml",
@@ -188,7 +188,7 @@ class WeakenedSafeguardsTest {
   }
 
   @Test
-  void whatTheFailureModelReportsIsNotRepeated() throws IOException {
+  void what_the_failure_model_reports_is_not_repeated() throws IOException {
     String etcd =
         TEMPLATE
             .replace("example.org/ledger:2", "quay.io/coreos/etcd:v3.5.9")
@@ -203,7 +203,7 @@ class WeakenedSafeguardsTest {
   }
 
   @Test
-  void aDeploymentWithoutDataOrPeersIsNoStore() throws IOException {
+  void a_deployment_without_data_or_peers_is_not_a_store() throws IOException {
     String web = TEMPLATE.replace("StatefulSet", "Deployment");
 
     assertThat(
@@ -214,7 +214,7 @@ class WeakenedSafeguardsTest {
   }
 
   @Test
-  void aDeploymentThatJoinsPeersLosesItsSpread() throws IOException {
+  void a_deployment_that_joins_peers_loses_its_spread() throws IOException {
     String ring =
         TEMPLATE.replace("StatefulSet", "Deployment") + "          args: [--memberlist=ring]\n";
 
@@ -227,7 +227,7 @@ class WeakenedSafeguardsTest {
   }
 
   @Test
-  void aGenericChartLosesTheSpreadOfAControllerWithData() throws IOException {
+  void a_generic_chart_loses_the_spread_of_a_controller_with_data() throws IOException {
     String release =
         """
         apiVersion: helm.toolkit.fluxcd.io/v2

@@ -17,7 +17,7 @@ final class FileIndexTest {
               .files());
 
   @Test
-  void findsFilesByWhatTheirNamesEndWith() {
+  void finds_files_by_name_suffix() {
     assertThat(files.ending("yaml", "xml"))
         .extracting(SourceFile::path)
         .containsExactly("deploy/app.yaml", "orders-api/pom.xml", "orders/pom.xml");
@@ -25,7 +25,7 @@ final class FileIndexTest {
   }
 
   @Test
-  void findsFilesBelowAFolderAndNotBesideIt() {
+  void finds_files_below_a_folder_and_not_beside_it() {
     assertThat(files.below("orders"))
         .extracting(SourceFile::path)
         .containsExactly("orders/pom.xml", "orders/src/A.java");

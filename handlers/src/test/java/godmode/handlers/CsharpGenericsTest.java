@@ -35,7 +35,7 @@ class CsharpGenericsTest {
   }
 
   @Test
-  void theNamesOfTypesAreRoutingKeys() {
+  void the_names_of_types_are_routing_keys() {
     Traced traced =
         withBus("var bus = new Bus(Open()); bus.Listen<Packed>(); bus.Emit(new Packed());");
     assertThat(traced.consumer().trigger().options().text(HandlerOption.BINDING))
@@ -44,12 +44,12 @@ class CsharpGenericsTest {
   }
 
   @Test
-  void aDeclaredBaseTypeIsNotTakenForTheTypeOfAMessage() {
+  void a_declared_base_type_is_not_mistaken_for_the_message_type() {
     assertThat(Traced.of("Bus.cs", BUS).send().options().text(HandlerOption.CHANNEL)).isEmpty();
   }
 
   @Test
-  void aGenericMethodIsFollowedThroughReflection() {
+  void a_generic_method_is_followed_through_reflection() {
     Traced traced =
         withBus(
             """
@@ -61,7 +61,7 @@ class CsharpGenericsTest {
   }
 
   @Test
-  void aSubclassOfAGenericConsumerHandlesItsOwnMessage() {
+  void a_subclass_of_a_generic_consumer_handles_its_own_message() {
     Handler consumer =
         Traced.of(
                 Map.of(
@@ -100,7 +100,7 @@ class CsharpGenericsTest {
   }
 
   @Test
-  void anExtensionMethodGetsItsReceiverAsTheFirstArgument() {
+  void an_extension_method_gets_its_receiver_as_the_first_argument() {
     Traced traced =
         Traced.of(
             "Program.cs",
@@ -115,7 +115,7 @@ class CsharpGenericsTest {
   }
 
   @Test
-  void handlersOfRebusAndNServiceBusConsumeTheTypeOfEachOverload() {
+  void rebus_and_nservicebus_handlers_consume_the_type_of_each_overload() {
     Map.of("Rebus.Handlers", "IBus", "NServiceBus", "IMessageSession")
         .forEach(
             (library, bus) -> {
@@ -139,7 +139,7 @@ class CsharpGenericsTest {
   }
 
   @Test
-  void aConsumerInASharedProjectRunsOnlyWhereItIsRegistered() {
+  void a_consumer_in_a_shared_project_runs_only_where_it_is_registered() {
     String project =
         "<Project Sdk=\"Microsoft.NET.Sdk.Web\"><ItemGroup><ProjectReference Include=\"../Shared/Shared.csproj\" /></ItemGroup></Project>";
     MemorySnapshot snapshot = new MemorySnapshot();
@@ -160,7 +160,7 @@ class CsharpGenericsTest {
   }
 
   @Test
-  void aMethodOfAnInterfaceIsInvokedOnItsImplementation() {
+  void a_method_of_an_interface_is_invoked_on_its_implementation() {
     Traced traced =
         withBus(
             """
@@ -172,7 +172,7 @@ class CsharpGenericsTest {
   }
 
   @Test
-  void whatASendAnnouncesIsUnknownIfItsCallerIsNotFound() {
+  void what_a_send_announces_is_unknown_if_its_caller_is_not_found() {
     Traced traced =
         Traced.of(
             "Relay.cs",
@@ -185,7 +185,7 @@ class CsharpGenericsTest {
   }
 
   @Test
-  void anInsertWithANewKeyIsNotIdempotent() {
+  void an_insert_with_a_new_key_is_not_idempotent() {
     Handler consumer =
         Traced.of(
                 "Reader.cs",

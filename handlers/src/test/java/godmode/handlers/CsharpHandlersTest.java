@@ -43,14 +43,14 @@ class CsharpHandlersTest {
   }
 
   @Test
-  void optionsAreFilledFromTheSettingsFile() {
+  void options_are_filled_from_the_settings_file() {
     HandlerOptions options = kafkaOptions(Map.of());
     assertThat(options.text(HandlerOption.CHANNEL)).contains("parcels");
     assertThat(options.text(HandlerOption.ACKNOWLEDGES)).contains("on-timer");
   }
 
   @Test
-  void variablesAndTheFileOfTheEnvironmentOverrideTheSettingsFile() {
+  void variables_and_the_file_of_the_environment_override_the_settings_file() {
     HandlerOptions options =
         kafkaOptions(
             Map.of("ASPNETCORE_ENVIRONMENT", "Development", "Broker__AutoCommit", "false"));
@@ -59,7 +59,7 @@ class CsharpHandlersTest {
   }
 
   @Test
-  void eachOverloadConsumesItsOwnTypeAndSendsAnother() {
+  void each_overload_consumes_its_own_type_and_sends_another() {
     Traced traced =
         Traced.of(
             "Parcels.cs",
@@ -101,20 +101,20 @@ class CsharpHandlersTest {
   }
 
   @Test
-  void aRouteNeedsWhatTheHandlerOfItsCommandNeeds() {
+  void a_route_needs_what_the_handler_of_its_command_needs() {
     assertThat(mediated("IBus").needsOf("POST /parcels"))
         .containsExactly("technology:broker waits");
   }
 
   @Test
-  void theBusOutboxCoversTheScopedEndpointButNotTheBus() {
+  void the_bus_outbox_covers_the_scoped_endpoint_but_not_the_bus() {
     assertThat(mediated("IPublishEndpoint").send().options().text(HandlerOption.OUTBOX))
         .contains("true");
     assertThat(mediated("IBus").send().options().text(HandlerOption.OUTBOX)).isEmpty();
   }
 
   @Test
-  void aQueueThatIsDeclaredWithoutArgumentsIsNotDurable() {
+  void a_queue_that_is_declared_without_arguments_is_not_durable() {
     HandlerOptions options =
         Traced.of(
                 "Program.cs",
@@ -136,7 +136,7 @@ class CsharpHandlersTest {
   }
 
   @Test
-  void easyNetQConfirmsOnlyIfItsConnectionStringSaysSo() {
+  void easynetq_confirms_only_if_its_connection_string_says_so() {
     String code =
         """
         using EasyNetQ;
@@ -159,7 +159,7 @@ class CsharpHandlersTest {
   }
 
   @Test
-  void anAttributeOfCapMakesAConsumer() {
+  void an_attribute_of_cap_makes_a_consumer() {
     String code =
         """
         using DotNetCore.CAP;

@@ -49,18 +49,18 @@ class GoHandlersTest {
   }
 
   @Test
-  void aStructIsFilledFromTheSettingsFile() {
+  void a_struct_is_filled_from_the_settings_file() {
     assertThat(reading("ReadMessage").text(HandlerOption.CHANNEL)).contains("parcels");
   }
 
   @Test
-  void readingCommitsAtOnceAndFetchingDoesNot() {
+  void read_message_commits_on_delivery_and_fetch_message_does_not() {
     assertThat(reading("ReadMessage").text(HandlerOption.ACKNOWLEDGES)).contains("on-delivery");
     assertThat(reading("FetchMessage").text(HandlerOption.ACKNOWLEDGES)).contains("manual");
   }
 
   @Test
-  void aFunctionOfAPackageThatTheProgramNeverNamesSendsNothing() {
+  void a_function_of_a_package_that_the_program_never_names_sends_nothing() {
     Map<String, String> files =
         Map.of(
             "go.mod",
@@ -83,7 +83,7 @@ class GoHandlersTest {
   }
 
   @Test
-  void anOptionReplacesTheDefaultOfItsField() {
+  void an_option_replaces_the_default_of_its_field() {
     String code =
         """
         package main
@@ -102,7 +102,7 @@ class GoHandlersTest {
   }
 
   @Test
-  void anObjectThatAFrameworkInjectsComesFromItsConstructor() {
+  void an_object_that_a_framework_injects_comes_from_its_constructor() {
     String code =
         """
         package main
@@ -118,7 +118,7 @@ class GoHandlersTest {
   }
 
   @Test
-  void aCommandSeesTheVariablesOfTheProgram() {
+  void a_command_sees_the_variables_of_the_program() {
     String code =
         """
         package main
@@ -135,7 +135,7 @@ class GoHandlersTest {
   }
 
   @Test
-  void theOutputOfWireIsFollowedInsteadOfItsInput() {
+  void generated_wire_code_is_followed_instead_of_its_stub() {
     Map<String, String> files =
         Map.of(
             "go.mod",
@@ -155,7 +155,7 @@ class GoHandlersTest {
   }
 
   @Test
-  void aRouterOfWatermillGetsAFailedMessageAgain() {
+  void a_watermill_router_redelivers_a_failed_message() {
     String code =
         """
         package main
@@ -174,7 +174,7 @@ class GoHandlersTest {
   }
 
   @Test
-  void allLibrariesOfGoAndCsharpLoadAndNameTheirSource() {
+  void all_libraries_of_go_and_csharp_load_and_name_their_source() {
     for (Language language : List.of(Language.GO, Language.CSHARP)) {
       assertThat(Libraries.of(language).all())
           .isNotEmpty()

@@ -28,7 +28,7 @@ class HeldTasksTest {
   }
 
   @Test
-  void aCountdownIsComparedWithTheTimeoutOfTheBroker() {
+  void a_countdown_is_compared_with_the_timeout_of_the_broker() {
     assertThat(facts("redis://redis", "", ", countdown=24 * 60 * 60"))
         .containsExactly("task-duration=PT24H", "visibility-timeout=PT1H");
     assertThat(facts("sqs://", "", ", countdown=60"))
@@ -37,7 +37,7 @@ class HeldTasksTest {
   }
 
   @Test
-  void aWrittenTimeoutReplacesTheDefaultEvenIfItIsUnknown() {
+  void a_written_timeout_replaces_the_default_even_if_it_is_unknown() {
     String options = "app.conf.broker_transport_options = {'visibility_timeout': %s}";
     assertThat(facts("redis://redis", options.formatted("43200"), ", countdown=60"))
         .containsExactly("task-duration=PT1M", "visibility-timeout=PT12H");
@@ -45,7 +45,7 @@ class HeldTasksTest {
   }
 
   @Test
-  void aRunningTaskCountsIfItIsAcknowledgedLate() {
+  void a_running_task_counts_if_it_is_acknowledged_late() {
     String limit = "app.conf.task_time_limit = 7200\n";
     assertThat(facts("redis://redis", limit, "")).isEmpty();
     assertThat(facts("redis://redis", limit + "app.conf.task_acks_late = True", ""))

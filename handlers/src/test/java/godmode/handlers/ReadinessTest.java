@@ -60,7 +60,7 @@ class ReadinessTest {
           try { await kv.ping(); } catch { console.warn("no cache"); } ~ ''
           // await kv.ping(); ~ ''
           """)
-  void aProbeNeedsAClientWhoseFailureItsHandlerReports(String line, String needs) {
+  void a_probe_needs_a_client_whose_failure_its_handler_reports(String line, String needs) {
     snapshot
         .with("app/package.json", "{\"name\": \"app\", \"scripts\": {\"start\": \"node main.js\"}}")
         .with(
@@ -80,7 +80,7 @@ class ReadinessTest {
   }
 
   @Test
-  void aProbeNeedsWhatItsHandlerInPythonAsks() {
+  void a_probe_needs_what_its_handler_in_python_asks() {
     snapshot
         .with("app/requirements.txt", "flask\nredis\n")
         .with(

@@ -10,7 +10,7 @@ class RequestPatternTest {
   }
 
   @Test
-  void aRequestFitsARouteBehindAPrefixOnlyByItsNames() {
+  void a_request_matches_a_prefixed_route_only_by_literal_segments() {
     RequestPattern request = of("GET /catalog/books/{}");
 
     assertThat(request.fit(of("GET /books/{id}")).orElseThrow())
@@ -20,7 +20,7 @@ class RequestPatternTest {
   }
 
   @Test
-  void aRouteWithAVariableOverlapsARuleThatDoesNotCoverIt() {
+  void a_route_with_a_variable_overlaps_a_rule_that_does_not_cover_it() {
     RequestPattern route = of("GET /books/{id}");
 
     assertThat(route.isWithin(of("/books/**"))).isTrue();

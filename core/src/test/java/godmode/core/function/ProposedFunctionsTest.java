@@ -36,7 +36,7 @@ class ProposedFunctionsTest {
   }
 
   @Test
-  void aShopGetsItsBusinessStepsWithMoneyFirst() {
+  void a_shop_gets_its_business_steps_with_money_first() {
     assertThat(
             proposed(
                 "catalog: GET /api/v1/products > db1",
@@ -61,7 +61,7 @@ class ProposedFunctionsTest {
   }
 
   @Test
-  void theNounThatMostRoutesMentionIsCreatedAndViewedFirst() {
+  void the_noun_that_most_routes_mention_is_created_and_viewed_first() {
     assertThat(
             proposedAmongOthers(
                 "web: POST /ui/v1/boards > db",
@@ -74,7 +74,7 @@ class ProposedFunctionsTest {
   }
 
   @Test
-  void anIdBelowTheRootOpensTheMainThing() {
+  void an_id_route_at_the_root_opens_the_main_resource() {
     assertThat(
             proposedAmongOthers(
                 "web: POST /pastes > db",
@@ -86,7 +86,7 @@ class ProposedFunctionsTest {
   }
 
   @Test
-  void readingAndChangingAreOneFunctionUnlessTheirNeedsDiffer() {
+  void reading_and_changing_are_one_function_unless_their_needs_differ() {
     assertThat(proposed("api: GET /tickets > db", "api: PUT /tickets/{id} > db"))
         .containsExactly("manage tickets [* /tickets*]");
     assertThat(proposed("api: GET /tickets > db", "api: PUT /tickets/{id} > db db2"))
@@ -94,7 +94,7 @@ class ProposedFunctionsTest {
   }
 
   @Test
-  void anApplicationWhoseRoutesAllNeedTheSameIsUsedAsAWhole() {
+  void an_application_whose_routes_have_equal_needs_is_one_function() {
     assertThat(
             proposed(
                 "wiki-web: GET /pages > db",
@@ -105,7 +105,7 @@ class ProposedFunctionsTest {
   }
 
   @Test
-  void routesThatOnlySignInDoNotHideTheRestOfAnApplication() {
+  void routes_that_only_sign_in_do_not_hide_the_rest_of_an_application() {
     assertThat(proposed("app: POST /login", "app: POST /logout", "app: > db"))
         .contains("use the application [app]");
     assertThat(proposed("users: POST /users/register > db"))
@@ -113,13 +113,13 @@ class ProposedFunctionsTest {
   }
 
   @Test
-  void aPlannedSystemIsNamedAfterItsServices() {
+  void a_planned_system_is_named_after_its_services() {
     assertThat(proposed("orders: > db1 stock", "stock: > db2", "reports: > db3"))
         .containsExactly("handle orders [orders]", "manage reports [reports]");
   }
 
   @Test
-  void toolsAreFunctionsOnlyIfThereIsNothingElse() {
+  void tools_are_functions_only_if_there_is_nothing_else() {
     assertThat(proposed("e2e-tests: > web", "base-image:", "admin: GET /users > db", "web: > db"))
         .containsExactly("use the website [web]");
     assertThat(proposed("admin: GET /users > db")).hasSize(1);
@@ -129,7 +129,7 @@ class ProposedFunctionsTest {
   }
 
   @Test
-  void routesForOperatorsAndOtherServicesAreNotProposed() {
+  void routes_for_operators_and_other_services_are_not_proposed() {
     assertThat(
             proposed(
                 "shop: POST /tickets > db",
@@ -139,7 +139,7 @@ class ProposedFunctionsTest {
   }
 
   @Test
-  void signingInIsProposedBesideTheBusinessSteps() {
+  void signing_in_is_proposed_beside_the_business_steps() {
     assertThat(
             proposed(
                 "orders: POST /orders > db",
@@ -150,21 +150,21 @@ class ProposedFunctionsTest {
   }
 
   @Test
-  void sitesForDifferentUsersAreDifferentFunctions() {
+  void sites_for_different_users_are_different_functions() {
     assertThat(proposed("customer-frontend: > db1", "staff-frontend: > db2"))
         .containsExactly(
             "use the customer site [customer-frontend]", "use the staff site [staff-frontend]");
   }
 
   @Test
-  void workersAreNamedAfterTheirSubjectAndNotTheirRole() {
+  void workers_are_named_after_their_subject_and_not_their_role() {
     assertThat(proposed("account-command: consume a > db1", "slack-alert: consume b > db2"))
         .containsExactlyInAnyOrder(
             "process accounts [account-command]", "send alerts [slack-alert]");
   }
 
   @Test
-  void aWorkerAnswersNoRequests() {
+  void a_worker_answers_no_requests() {
     Design design = Deployments.of(List.of("web: > db", "worker: > db", "cron: > db"), List.of());
 
     assertThat(DependencyGraph.of(design).functions())
@@ -173,7 +173,7 @@ class ProposedFunctionsTest {
   }
 
   @Test
-  void aRouteForAllOtherPathsIsAnEntryOnlyIfItNeedsSomething() {
+  void a_route_for_all_other_paths_is_an_entry_only_if_it_needs_something() {
     assertThat(covered("api", "api: /*", "api: GET /notes > db")).containsExactly("GET /notes");
     assertThat(covered("api", "api: /* > db", "api: GET /notes > db")).hasSize(2);
   }
@@ -197,7 +197,7 @@ class ProposedFunctionsTest {
     "POST /webhooks/stripe/payment, receive webhooks",
     "/things, use the api"
   })
-  void aRouteIsNamedAfterItsMethodAndPath(String route, String name) {
+  void a_route_is_named_after_its_method_and_path(String route, String name) {
     assertThat(
             proposed("api: " + route + " > db").stream().map(it -> it.replaceFirst(" \\[.*", "")))
         .contains(name);
@@ -214,7 +214,7 @@ class ProposedFunctionsTest {
     "* /orders* of shop, GET /orders;POST /orders/{id};/orders/export",
     "POST /*/{id}, POST /orders/{id}"
   })
-  void anItemCoversAServiceAnEntryOrAPattern(String item, String members) {
+  void an_item_covers_a_service_an_entry_or_a_pattern(String item, String members) {
     assertThat(
             covered(
                 item,
@@ -227,7 +227,7 @@ class ProposedFunctionsTest {
   }
 
   @Test
-  void aRecordedProposalHasTheSameMembers() {
+  void a_recorded_proposal_has_the_same_members() {
     Random random = new Random(51);
     int functions = 0;
     for (int i = 0; i < 300; i++) {

@@ -55,7 +55,7 @@ class UnexplainedTest {
   }
 
   @Test
-  void anAddressThatNoHandlerExplainsIsNeitherNeededNorRuledOut() {
+  void an_address_that_no_handler_explains_is_an_unclear_dependency() {
     FunctionBehavior behavior = behaviorOf("GET /help");
 
     assertThat(behavior.needs()).extracting(ComponentNeed::component).containsExactly("orders");
@@ -63,7 +63,7 @@ class UnexplainedTest {
   }
 
   @Test
-  void aRouteWithAnUnfollowedCallMayNeedThatAddressAndRulesOutNoStoreOfItsService() {
+  void an_unfollowed_call_may_use_the_unexplained_address_and_rules_out_no_store() {
     FunctionBehavior behavior =
         behaviorOf("GET /help", Wiring.Need.unfollowed("orders", "GET /help", "", ""));
 
@@ -73,7 +73,7 @@ class UnexplainedTest {
   }
 
   @Test
-  void aRouteThatUsesADatabaseWithoutAKnownAddressRulesOutNone() {
+  void a_database_call_without_a_known_address_rules_out_no_database() {
     Wiring.Need query =
         new Wiring.Need("orders", "GET /help", "technology:database", "", EdgeType.WAITS, "");
 

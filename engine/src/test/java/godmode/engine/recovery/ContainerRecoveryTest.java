@@ -87,14 +87,14 @@ class ContainerRecoveryTest {
   }
 
   @Test
-  void allBackupsThatAreNotFoundAreOneRiskAndCachesHaveNone() {
+  void all_backups_that_are_not_found_are_one_risk_and_caches_have_none() {
     assertThat(compose("").messages())
         .containsExactly(
             "compose.yaml:4 (uncertain) No backup of ledger and wiki was found in this repository");
   }
 
   @Test
-  void aDumpIntoALocalFolderStaysOnTheHost() {
+  void a_dump_into_a_local_folder_stays_on_the_host() {
     ReviewedFiles files =
         compose(
             """
@@ -118,7 +118,7 @@ class ContainerRecoveryTest {
   }
 
   @Test
-  void aCronJobCountsUnlessItIsSuspendedAndItsDumpGoesWithTheVolumeThatItShares() {
+  void a_cron_job_is_a_backup_unless_suspended_and_its_dump_is_lost_with_a_shared_volume() {
     assertThat(
             manifests(
                     LEDGER
@@ -135,7 +135,7 @@ class ContainerRecoveryTest {
   }
 
   @Test
-  void anUnknownBackupToolLeavesTheQuestionOpen() {
+  void an_unknown_backup_tool_leaves_the_question_open() {
     ReviewedFiles files =
         manifests(
             LEDGER
@@ -147,7 +147,7 @@ class ContainerRecoveryTest {
   }
 
   @Test
-  void aLoopThatDumpsIsABackupAndOneThatSeedsAReplicaIsNot() {
+  void a_loop_that_dumps_is_a_backup_and_one_that_seeds_a_replica_is_not() {
     String service =
         """
         copy:
@@ -166,7 +166,7 @@ class ContainerRecoveryTest {
   }
 
   @Test
-  void veleroCoversTheNamespacesAndLabelsThatItSelects() {
+  void velero_covers_the_namespaces_and_labels_that_it_selects() {
     Map<String, String> expected =
         Map.of(
             "",
@@ -185,7 +185,7 @@ class ContainerRecoveryTest {
   }
 
   @Test
-  void veleroIsNotKnownToCoverWhatIsLabelledAsExcluded() {
+  void velero_is_not_known_to_cover_what_is_labelled_as_excluded() {
     String label = "velero.io/exclude-from-backup: 'true'";
     String schedule = VELERO.formatted("");
     String claim =
@@ -206,7 +206,7 @@ class ContainerRecoveryTest {
   }
 
   @Test
-  void aDatabaseWithAnArchivedLogLosesOnlyWhatWasNotYetArchived() {
+  void a_database_with_an_archived_log_loses_only_what_was_not_yet_archived() {
     String text =
         """
         apiVersion: postgresql.cnpg.io/v1
@@ -231,7 +231,7 @@ class ContainerRecoveryTest {
   }
 
   @Test
-  void volSyncCoversTheClaimThatItNames() {
+  void volsync_covers_the_claim_that_it_names() {
     String source =
         """
         apiVersion: volsync.backube/v1alpha1
@@ -247,7 +247,7 @@ class ContainerRecoveryTest {
   }
 
   @Test
-  void anArchivedLogNeedsABaseBackup() {
+  void an_archived_log_needs_a_base_backup() {
     String cluster =
         """
         apiVersion: postgresql.cnpg.io/v1
@@ -276,7 +276,7 @@ class ContainerRecoveryTest {
   }
 
   @Test
-  void aPruneIsARiskOnlyIfTheClassIsKnownToDeleteTheVolume() {
+  void a_prune_is_a_risk_only_if_the_class_is_known_to_delete_the_volume() {
     String flux =
         """
         apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -308,7 +308,7 @@ class ContainerRecoveryTest {
   }
 
   @Test
-  void deletingAnApplicationTakesItsClaimsAlongEvenWithoutPruning() {
+  void deleting_an_application_deletes_its_claims_even_without_pruning() {
     String cluster =
         """
         apiVersion: argoproj.io/v1alpha1
@@ -330,7 +330,7 @@ class ContainerRecoveryTest {
   }
 
   @Test
-  void theDesignRecordCanNameABackupOrCallTheDataDisposable() {
+  void the_design_record_can_name_a_backup_or_call_the_data_disposable() {
     String record = "schema: 1\ndata:\n  money: {stores: [ledger], %s}\n";
     ReviewedFiles named =
         ReviewedFiles.of(

@@ -48,14 +48,14 @@ class DataRisksTest {
   }
 
   @Test
-  void aStoreWithoutAKnownBackupHasOneEntryThatRanksLow() {
+  void a_store_without_a_known_backup_has_one_entry_that_ranks_low() {
     assertThat(risks("main.tf", "resource \"aws_dynamodb_table\" \"carts\" { name = \"carts\" }"))
         .map(it -> it.id() + " " + it.damage())
         .containsExactly("deletion:amazon-dynamodb NO_BACKUP_FOUND");
   }
 
   @Test
-  void periodicBackupsRankAboveThoseThatWereNotFound() {
+  void periodic_backups_rank_above_those_that_were_not_found() {
     String bucket = "resource \"aws_s3_bucket\" \"uploads\" { bucket = \"uploads\" }";
 
     assertThat(risks("main.tf", CLOUD_SQL.formatted(false) + bucket))
@@ -67,7 +67,7 @@ class DataRisksTest {
   }
 
   @Test
-  void bucketsFollowTheDatabasesUnlessTheyAreProtectedOrServeOperations() {
+  void buckets_follow_the_databases_unless_they_are_protected_or_serve_operations() {
     String text =
         """
         resource "aws_s3_bucket" "catalog" { bucket = "catalog" }
@@ -104,7 +104,7 @@ class DataRisksTest {
   }
 
   @Test
-  void redisLosesJobsIfACommandOrAVariableShowsAQueue() {
+  void redis_loses_jobs_if_a_command_or_a_variable_shows_a_queue() {
     for (String text :
         List.of(
             WORKER.formatted("bundle exec sidekiq", "A: b"),
@@ -117,7 +117,7 @@ class DataRisksTest {
   }
 
   @Test
-  void aManagedCacheHoldsRecordsOnlyIfItMustNotEvictThem() {
+  void a_managed_cache_holds_records_only_if_it_must_not_evict_them() {
     String text =
         """
         resource "aws_elasticache_cluster" "carts" {
@@ -141,7 +141,7 @@ class DataRisksTest {
   }
 
   @Test
-  void aScriptThatDumpsADatabaseMayBeItsBackup() {
+  void a_script_that_dumps_a_database_may_be_its_backup() {
     String compose =
         """
         services:
@@ -168,7 +168,7 @@ class DataRisksTest {
   }
 
   @Test
-  void redisStaysACacheWithoutAJobLibraryOrWithAnotherBroker() {
+  void redis_stays_a_cache_without_a_job_library_or_with_another_broker() {
     assertThat(risks("compose.yaml", WORKER.formatted("serve", "A: b"))).isEmpty();
     assertThat(
             risks(

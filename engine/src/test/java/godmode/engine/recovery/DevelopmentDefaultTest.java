@@ -25,7 +25,7 @@ class DevelopmentDefaultTest {
   @TempDir Path folder;
 
   @Test
-  void aDefaultForDevelopmentLeavesTheBackupsOpenAndKeepsTheName() {
+  void a_default_for_development_leaves_the_backups_open_and_keeps_the_name() {
     ReviewedFiles files = ReviewedFiles.of(folder, Map.of("main.tf", DATABASE.formatted("dev")));
 
     assertThat(files.stores()).singleElement().asString().startsWith("orders-dev: not-found");
@@ -33,7 +33,7 @@ class DevelopmentDefaultTest {
   }
 
   @Test
-  void anyOtherDefaultDecidesTheBackups() {
+  void any_other_default_decides_the_backups() {
     assertThat(ReviewedFiles.of(folder, Map.of("main.tf", DATABASE.formatted("blue"))).risks())
         .map(Risk::id)
         .containsExactly("backups-off:amazon-rds");

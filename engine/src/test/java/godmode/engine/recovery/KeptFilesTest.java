@@ -39,7 +39,7 @@ class KeptFilesTest {
   }
 
   @Test
-  void aVolumeOfUploadsIsNamedOnceUnlessABackupServiceMountsIt() {
+  void a_volume_of_uploads_is_named_once_unless_a_backup_service_mounts_it() {
     String backup = "  backup: {image: \"example/copy:1\", volumes: [\"media:/source:ro\"]}\n";
 
     assertThat(risks("compose.prod.yaml", UPLOADS))
@@ -48,7 +48,7 @@ class KeptFilesTest {
   }
 
   @Test
-  void blobVersioningDoesNotCoverAFileShare() {
+  void blob_versioning_does_not_cover_a_file_share() {
     String vault =
         "resource \"azurerm_backup_container_storage_account\" \"main\" { storage_account_id = azurerm_storage_account.main.id }";
 
@@ -59,7 +59,7 @@ class KeptFilesTest {
   }
 
   @Test
-  void aVolumeThatIsNamedForASearchIndexCanBeMadeAgain() {
+  void a_volume_named_after_a_search_index_is_rebuildable() {
     String compose =
         """
         volumes: {%1$s: {}}
@@ -73,7 +73,7 @@ class KeptFilesTest {
   }
 
   @Test
-  void aPublicAddressIsNoUseOfTheBucketWithItsName() {
+  void a_public_url_is_not_a_use_of_the_bucket_with_the_same_name() {
     String text =
         """
         resource "aws_s3_bucket" "page" { bucket = "shop.acme-books.org" }

@@ -27,7 +27,7 @@ class ManagedRecoveryTest {
   }
 
   @Test
-  void backupsThatAreSwitchedOffAreOneRiskWithTheMissingProtection() {
+  void backups_that_are_switched_off_are_one_risk_with_the_missing_protection() {
     ReviewedFiles files =
         terraform(DATABASE.formatted("skip_final_snapshot = true", "backup_retention_period = 0"));
 
@@ -45,7 +45,7 @@ class ManagedRecoveryTest {
   }
 
   @Test
-  void aDestroyTakesTheAutomatedBackupsAlong() {
+  void a_destroy_also_deletes_the_automated_backups() {
     assertThat(
             terraform(
                     DATABASE.formatted("backup_retention_period = 3", "skip_final_snapshot = true"))
@@ -55,7 +55,7 @@ class ManagedRecoveryTest {
   }
 
   @Test
-  void anyProtectionOrRemainingCopyRemovesThatRisk() {
+  void any_protection_or_remaining_copy_removes_that_risk() {
     for (String precaution :
         List.of(
             "final_snapshot_identifier = \"last\"",
@@ -70,7 +70,7 @@ class ManagedRecoveryTest {
   }
 
   @Test
-  void anUnknownRetentionIsNoRisk() {
+  void an_unknown_retention_is_not_a_risk() {
     ReviewedFiles files =
         terraform(
             "variable \"days\" {}\n"
@@ -86,7 +86,7 @@ class ManagedRecoveryTest {
   }
 
   @Test
-  void cloudFormationHasOtherDefaultsAndOtherNames() {
+  void cloudformation_has_its_own_defaults_and_names() {
     String template =
         """
         Resources:
@@ -116,7 +116,7 @@ class ManagedRecoveryTest {
   }
 
   @Test
-  void awsBackupCoversWhatItSelectsByReferenceOrTag() {
+  void aws_backup_covers_what_it_selects_by_reference_or_tag() {
     String text =
         """
         resource "aws_dynamodb_table" "carts" { name = "carts" }
@@ -155,7 +155,7 @@ class ManagedRecoveryTest {
   }
 
   @Test
-  void eachProviderHasItsOwnDefaultsAndCachesAndUnusedBucketsAreLeftOut() {
+  void each_provider_has_its_own_defaults_and_caches_and_unused_buckets_are_left_out() {
     String text =
         """
         resource "google_sql_database_instance" "plain" {

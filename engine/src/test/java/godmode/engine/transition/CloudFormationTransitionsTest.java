@@ -38,7 +38,7 @@ class CloudFormationTransitionsTest {
   }
 
   @Test
-  void theDeletionPolicyOfTheOldTemplateDecidesARemoval() {
+  void the_deletion_policy_of_the_old_template_decides_a_removal() {
     String retained = database("Ledger", "DeletionPolicy: Retain,", "");
 
     assertThat(change(database("Ledger", "", ""), ""))
@@ -53,7 +53,7 @@ class CloudFormationTransitionsTest {
   }
 
   @Test
-  void onlyTheUpdateReplacePolicyOfTheNewTemplateCoversAReplacement() {
+  void only_the_update_replace_policy_of_the_new_template_covers_a_replacement() {
     String before = database("Ledger", "DeletionPolicy: Retain,", "");
     String encrypted = "StorageEncrypted: true";
     String replaces =
@@ -70,7 +70,7 @@ class CloudFormationTransitionsTest {
   }
 
   @Test
-  void propertiesThatAreUpdatedInPlaceGiveNothing() {
+  void properties_updated_in_place_cause_no_transition() {
     assertThat(
             change(
                 database("Ledger", "", "Port: 5432, EngineVersion: '16.2'"),
@@ -82,14 +82,14 @@ class CloudFormationTransitionsTest {
   }
 
   @Test
-  void aConditionOnAParameterIsNotTakenForARemoval() {
+  void a_condition_on_a_parameter_is_not_treated_as_a_removal() {
     assertThat(change(database("Ledger", "", ""), database("Ledger", "Condition: IsLive,", "")))
         .containsExactly(
             "not judged: the files no longer show whether it keeps the AWS::RDS::DBInstance Ledger");
   }
 
   @Test
-  void aNewKeyReplacesATable() {
+  void a_new_key_replaces_a_table() {
     String table =
         "  Carts: {Type: \"AWS::DynamoDB::Table\", Properties: {KeySchema: [{AttributeName: %s, KeyType: HASH}]}}\n";
 

@@ -32,7 +32,7 @@ class IndirectChangeTransitionsTest {
   }
 
   @Test
-  void anotherDatabaseIsNotCreatedOnAnExistingVolume() {
+  void another_database_is_not_created_on_an_existing_volume() {
     assertThat(
             effects(
                 postgres("environment: [POSTGRES_DB=shop]"),
@@ -41,19 +41,19 @@ class IndirectChangeTransitionsTest {
   }
 
   @Test
-  void aDataDirectoryThatMayHaveMovedIntoAnImportIsNotJudged() {
+  void a_data_directory_that_may_have_moved_into_an_import_is_not_judged() {
     assertThat(effects(postgres(SUBFOLDER), postgres(IMPORT))).containsExactly("not judged");
     assertThat(effects(postgres(IMPORT), postgres(SUBFOLDER))).containsExactly("not judged");
   }
 
   @Test
-  void anImportThatStaysHidesNoNewDataDirectory() {
+  void an_unchanged_import_does_not_hide_a_new_data_directory() {
     assertThat(effects(postgres(IMPORT), postgres(IMPORT + ", " + SUBFOLDER)))
         .containsExactly("starts-empty");
   }
 
   @Test
-  void aNodeNameThatMayHaveMovedIntoAnImportIsNotJudged() {
+  void a_node_name_that_may_have_moved_into_an_import_is_not_judged() {
     String path = "/var/lib/rabbitmq";
     assertThat(
             effects(
@@ -66,7 +66,7 @@ class IndirectChangeTransitionsTest {
   }
 
   @Test
-  void theFirstVariableFileMayBeASecondDeployment() {
+  void the_first_variable_file_may_be_a_second_deployment() {
     String root =
         """
         variable "owner" { default = "app" }
@@ -101,7 +101,7 @@ class IndirectChangeTransitionsTest {
   }
 
   @Test
-  void aNeighborThatUpgradesItsOwnVolumeOfTheSameNameExcusesNothing() {
+  void an_upgrade_tool_in_another_workload_does_not_make_an_upgrade_safe() {
     String neighbor = statefulSet("wiki", "pgautoupgrade/pgautoupgrade:17-bookworm");
     assertThat(
             effects(
@@ -125,7 +125,7 @@ class IndirectChangeTransitionsTest {
   }
 
   @Test
-  void aLongerListOfReferencesIsAnotherValue() {
+  void a_longer_list_of_references_counts_as_a_changed_value() {
     assertThat(effects(kafka("aws_subnet.b.id"), kafka("aws_subnet.b.id, aws_subnet.c.id")))
         .containsExactly("destroys");
     assertThat(effects(kafka("aws_subnet.b.id"), kafka("aws_subnet.c.id")))
@@ -148,13 +148,13 @@ class IndirectChangeTransitionsTest {
   }
 
   @Test
-  void helmfileDeletesTheClaimOfAReleaseThatIsNoLongerInstalled() {
+  void helmfile_deletes_the_claim_of_a_release_that_is_no_longer_installed() {
     assertThat(effects(helmfile("installed: true"), helmfile("installed: false")))
         .containsExactly("destroys");
   }
 
   @Test
-  void helmfileLeavesAReleaseAloneWhoseConditionIsOff() {
+  void helmfile_leaves_a_release_alone_whose_condition_is_off() {
     assertThat(effects(helmfile("installed: true"), helmfile("installed: false, condition: false")))
         .doesNotContain("destroys");
   }

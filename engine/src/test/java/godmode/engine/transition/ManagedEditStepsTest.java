@@ -32,7 +32,7 @@ class ManagedEditStepsTest {
       """;
 
   @Test
-  void adviceToAddAStandbySaysWhetherTheProviderReplacesTheStore(@TempDir Path folder) {
+  void advice_to_add_a_standby_says_whether_the_provider_replaces_the_store(@TempDir Path folder) {
     EditSteps steps =
         new EditSteps(
             new TwoRevisions(folder).revision(Map.of("main.tf", STORES)).designs().get(0));

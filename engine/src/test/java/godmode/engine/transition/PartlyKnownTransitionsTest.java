@@ -17,7 +17,7 @@ class PartlyKnownTransitionsTest {
   }
 
   @Test
-  void storageValuesOfARemoteChartAreNotJudged() {
+  void storage_values_of_a_remote_chart_are_not_judged() {
     String application =
         """
         apiVersion: argoproj.io/v1alpha1
@@ -52,7 +52,7 @@ class PartlyKnownTransitionsTest {
   }
 
   @Test
-  void onlyAStandaloneMinioChartCanHaveTheFilesystemFormat() {
+  void only_a_standalone_minio_chart_can_have_the_filesystem_format() {
     String application =
         """
         apiVersion: argoproj.io/v1alpha1
@@ -83,7 +83,7 @@ class PartlyKnownTransitionsTest {
   }
 
   @Test
-  void aSensitiveVariableCountsOnlyWhereItForcesAReplacement() {
+  void a_sensitive_variable_counts_only_where_it_forces_a_replacement() {
     String before =
         """
         variable "login" {
@@ -106,7 +106,7 @@ class PartlyKnownTransitionsTest {
   }
 
   @Test
-  void aChangedNoEchoParameterIsNotJudged() {
+  void a_changed_noecho_parameter_is_not_judged() {
     String before =
         """
         Parameters:
@@ -122,7 +122,7 @@ class PartlyKnownTransitionsTest {
   }
 
   @Test
-  void unknownInstancesNeedMovedBlocksBetweenCountAndForEach() {
+  void unknown_instances_need_moved_blocks_between_count_and_for_each() {
     String root =
         """
         variable "teams" {}

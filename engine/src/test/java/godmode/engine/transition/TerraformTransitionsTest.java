@@ -58,7 +58,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void anotherAddressWithoutAMovedBlockDestroysTheDatabase() {
+  void another_address_without_a_moved_block_destroys_the_database() {
     assertThat(change(database("a"), database("b")))
         .containsExactly(
             "destroys: applying this deletes aws_db_instance.a with its data, and ledger starts"
@@ -71,7 +71,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void writtenAndImpliedMovesKeepTheDatabase() {
+  void written_and_implied_moves_keep_the_database() {
     String chain =
         moved("aws_db_instance.a", "aws_db_instance.b")
             + moved("aws_db_instance.b", "module.data[\"eu\"].aws_db_instance.old");
@@ -92,7 +92,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void aMovedDatabaseIsStillComparedWithItsFormerSelf() {
+  void a_moved_database_is_still_compared_with_its_earlier_state() {
     String move = moved("aws_db_instance.a", "aws_db_instance.b");
 
     assertThat(change(database("a"), database("b", "storage_encrypted = true") + move))
@@ -103,7 +103,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void aRemovedBlockKeepsTheDatabaseUnlessItDestroys() {
+  void a_removed_block_keeps_the_database_unless_it_destroys() {
     String removed = "removed {\nfrom = aws_db_instance.a\nlifecycle {\ndestroy = %s\n}\n}\n";
 
     assertThat(change(database("a", "count = 1"), removed.formatted(false))).isEmpty();
@@ -111,7 +111,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void anImportDoesNotKeepTerraformFromDeletingTheOldAddress() {
+  void an_import_does_not_keep_terraform_from_deleting_the_old_address() {
     String imported = block("import", "to = aws_db_instance.b", "id = \"ledger\"");
 
     assertThat(change(database("a"), database("b") + imported))
@@ -120,7 +120,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void aRootIsFollowedByItsBackendOrItsFolder() {
+  void a_root_is_followed_by_its_backend_or_its_folder() {
     String backend = "terraform {\nbackend \"s3\" {\nbucket = \"states\"\nkey = \"%s\"\n}\n}\n";
     String encrypted = database("a", "storage_encrypted = true");
     Map<String, String> before = Map.of("old/main.tf", backend.formatted("one") + database("a"));
@@ -141,7 +141,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void anUnknownCountIsNoRemoval() {
+  void an_unknown_count_is_not_a_removal() {
     String variable = "variable \"n\" {}\n";
     String unknown = variable + database("a", "count = var.n");
 
@@ -158,7 +158,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void protectionCountsInTheRevisionFromWhichTerraformReadsIt() {
+  void protection_counts_in_the_revision_from_which_terraform_reads_it() {
     String prevented = "lifecycle {\nprevent_destroy = true\n}";
     String protectedOne = "deletion_protection = true";
     String encrypted = "storage_encrypted = true";
@@ -180,7 +180,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void eachProviderHasItsOwnDefaultsForADeletion() {
+  void each_provider_has_its_own_defaults_for_a_deletion() {
     String all =
         block(
                 "resource \"google_sql_database_instance\" \"a\"",
@@ -207,7 +207,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void aReplicaIsPromotedInPlaceAndADatabaseCannotBecomeOne() {
+  void a_replica_is_promoted_in_place_and_a_database_cannot_become_one() {
     String source = "replicate_source_db = \"elsewhere\"";
     String replica = database("a", source);
 
@@ -221,7 +221,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void aCacheLosesDataOnlyIfItHadSomeBeforeItsEngineChanged() {
+  void a_cache_loses_data_only_if_it_had_some_before_its_engine_changed() {
     String cache = block("resource \"aws_elasticache_cluster\" \"a\"", "engine = \"%s\"");
 
     assertThat(change(cache.formatted("redis"), cache.formatted("memcached")))
@@ -234,7 +234,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void anObjectLockIsKeptWithoutItsBlockButNotWithinIt() {
+  void removing_the_object_lock_block_is_harmless_but_emptying_it_destroys_the_bucket() {
     String bucket = block("resource \"aws_s3_bucket\" \"a\"", "force_destroy = true", "%s");
     String locked =
         bucket.formatted(block("object_lock_configuration", "object_lock_enabled = \"Enabled\""));
@@ -246,7 +246,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void aResourceWithoutARegionIsInThatOfItsProvider() {
+  void a_resource_without_a_region_is_in_that_of_its_provider() {
     String providers =
         block("variable \"region\"", "default = \"eu-west-1\"")
             + block("provider \"aws\"", "region = var.region")
@@ -270,7 +270,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void anArgumentCountsOnlyIfBothValuesAreKnownAndApplied() {
+  void an_argument_counts_only_if_both_values_are_known_and_applied() {
     String keys = "resource \"aws_kms_key\" \"x\" {}\nresource \"aws_kms_key\" \"y\" {}\n";
     String withKey = keys + database("a", "kms_key_id = aws_kms_key.x.arn");
     String ignored = "lifecycle {\nignore_changes = [db_name]\n}";
@@ -289,7 +289,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void aSortKeyReplacesATable() {
+  void a_sort_key_replaces_a_table() {
     String table = "resource \"aws_dynamodb_table\" \"a\"";
 
     assertThat(
@@ -301,7 +301,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void theServiceRefusesAnEarlierVersionAndAMajorOneThatIsNotAllowed() {
+  void the_service_refuses_an_earlier_version_and_a_major_one_that_is_not_allowed() {
     String version = "engine_version = \"%s\"";
     String old = database("a", version.formatted("15.6"));
 
@@ -320,7 +320,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void theInputsOfACataloguedModuleStandForItsArguments() {
+  void the_inputs_of_a_catalogued_module_stand_for_its_arguments() {
     assertThat(change(rdsModule("a", "db_name = \"x\""), rdsModule("a", "db_name = \"y\"")))
         .containsExactly(
             "destroys: changing db_name from x to y replaces the aws_db_instance of module.a and"
@@ -332,7 +332,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void aDatabaseThatEntersOrLeavesAnUnreadModuleIsNotJudged() {
+  void a_database_that_enters_or_leaves_an_unread_module_is_not_judged() {
     String inner = "module.m.module.db_instance.aws_db_instance.this[0]";
 
     assertThat(effects(database("a"), rdsModule("m") + moved("aws_db_instance.a", inner)))
@@ -342,7 +342,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void aTerragruntUnitIsARootWhereverItsSourceIs() {
+  void a_terragrunt_unit_is_a_root_wherever_its_source_is() {
     String unit =
         "terraform {\nsource = \"%s\"\n}\ninputs = {\nengine = \"postgres\"\ndb_name = \"%s\"\n}\n";
     String remote = "tfr:///terraform-aws-modules/rds/aws?version=6.0.0";
@@ -361,7 +361,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void aPlanGivesTheSameResultAsTwoRevisions() {
+  void a_plan_gives_the_same_result_as_two_revisions() {
     String values =
         "\"identifier\": \"ledger\", \"engine\": \"postgres\", \"skip_final_snapshot\": true";
     String plan =

@@ -46,7 +46,7 @@ class CallTargetsInNeedsTest {
           StockClient ~ get(computed()); ~ path:stock-service: unknown
           Shared ~ get(computed()); ~ *: unknown
           """)
-  void withoutAnAddressThePathAndTheNameOfTheClientShowTheTarget(
+  void without_an_address_the_path_and_the_client_name_identify_the_target(
       String client, String call, String need) {
     Traced code =
         route("", client + " client;", "client.ask();")
@@ -66,7 +66,7 @@ class CallTargetsInNeedsTest {
   }
 
   @Test
-  void anHttpInterfaceWithoutAnAnnotationOnItsTypeIsFollowed() {
+  void an_http_interface_without_an_annotation_on_its_type_is_followed() {
     Traced code =
         route("", "Shelves shelves;", "return shelves.one(1);")
             .with(
@@ -86,7 +86,7 @@ class CallTargetsInNeedsTest {
           com.example.CommandBus ~ it.dispatch(order); ~ : unknown
           com.example.OrderMapper ~ it.map(order); ~
           """)
-  void anSdkNamesItsProductAndAnUnknownClientStaysUnfollowed(
+  void an_sdk_names_its_product_and_an_unknown_client_stays_unfollowed(
       String type, String call, @Nullable String need) {
     Traced code = route("import " + type + ";", type.replaceFirst(".*\\.", "") + " it;", call);
 
@@ -94,7 +94,7 @@ class CallTargetsInNeedsTest {
   }
 
   @Test
-  void aProcedureIsARouteOfItsServer() {
+  void a_procedure_is_a_route_of_its_server() {
     Traced code =
         route("", "StockGrpc.StockBlockingStub stub;", "return stub.reserve(request);")
             .file(
@@ -112,7 +112,7 @@ class CallTargetsInNeedsTest {
   }
 
   @Test
-  void adviceOnAnAnnotationCountsOnlyWhereThatIs() {
+  void an_aspect_on_an_annotation_applies_only_to_annotated_methods() {
     Traced code =
         route("", "@Once @PutMapping(\"/b\") void change() {}", "")
             .with(
@@ -129,7 +129,7 @@ class CallTargetsInNeedsTest {
   }
 
   @Test
-  void signingInNeedsWhatLoadsTheUser() {
+  void signing_in_needs_what_loads_the_user() {
     Traced code =
         route("", "AuthenticationManager manager;", "return manager.authenticate(token);")
             .with(
@@ -145,7 +145,7 @@ class CallTargetsInNeedsTest {
   }
 
   @Test
-  void aFallbackThatLeavesTheDataUnstoredIsNoSuccess() {
+  void a_fallback_that_does_not_store_the_data_is_not_a_success() {
     Traced code =
         route("", "Desk desk;", "return desk.take();")
             .with(
@@ -162,14 +162,14 @@ class CallTargetsInNeedsTest {
   }
 
   @Test
-  void aRouteWaitsForTheFutureThatItReturns() {
+  void a_route_waits_for_the_future_that_it_returns() {
     Traced code = route("", "", "return CompletableFuture.supplyAsync(() -> orders.findAll());");
 
     assertThat(needs(code)).containsExactly("technology:database: waits");
   }
 
   @Test
-  void aGatewayNeedsWhatItsFiltersCallAndTheIssuerOfItsTokens() {
+  void a_gateway_needs_what_its_filters_call_and_the_issuer_of_its_tokens() {
     Traced code =
         route("", "", "")
             .file(

@@ -64,14 +64,14 @@ class EntryNeedsDetectorTest {
           kafka.send("a", "b").get(); ~ technology:kafka: waits
           rabbit.convertAndSend("a", "b"); ~ technology:rabbitmq: waits
           """)
-  void theHandlingOfAFailureGivesTheType(String body, String need) {
+  void the_failure_handling_determines_the_dependency_type(String body, String need) {
     assertThat(found(api("@PostMapping(\"/orders\") Object place() { " + body + " }")))
         .map(line -> line.replaceFirst(", .*", ""))
         .containsExactly("ROUTE POST /orders in path:orders", "POST /orders -> " + need);
   }
 
   @Test
-  void aFallbackCountsOnlyThroughTheProxyAndIfItDoesNotThrow() {
+  void a_fallback_counts_only_through_the_proxy_and_if_it_does_not_throw() {
     Traced code =
         api("""
             @GetMapping("/a") void a() { prices.guarded(); }
@@ -104,7 +104,7 @@ class EntryNeedsDetectorTest {
   }
 
   @Test
-  void aCallNamesTheRouteThatAnswersItAndOperationalRoutesAreNoEntries() {
+  void a_call_names_its_target_route_and_operational_routes_are_not_entries() {
     Traced code =
         api("""
             @RequestMapping(value = "/cart", method = RequestMethod.PUT) void put() { ask(); put(); }
@@ -124,7 +124,7 @@ class EntryNeedsDetectorTest {
   }
 
   @Test
-  void aReadinessProbeNeedsWhatItsRouteWaitsFor() {
+  void a_readiness_probe_needs_what_its_route_waits_for() {
     Traced code =
         api("""
             javax.sql.DataSource source;
@@ -154,7 +154,7 @@ class EntryNeedsDetectorTest {
   }
 
   @Test
-  void whatAFilterUsesMayBeNeededByAllWork() {
+  void what_a_filter_uses_may_be_needed_by_all_work() {
     Traced code =
         api("@GetMapping(\"/a\") void a() {} void unused() { ask(); }")
             .with(
@@ -173,7 +173,7 @@ class EntryNeedsDetectorTest {
   }
 
   @Test
-  void aRouteHasThePrefixOfItsServerAndTellsTwoDatabasesApart() {
+  void a_route_has_its_server_prefix_and_distinguishes_two_databases() {
     Traced code =
         api("Notes notes; @GetMapping(\"/a\") void a() { orders.findAll(); notes.findAll(); }")
             .with("Notes", "interface Notes extends MongoRepository<Note, String> {}")
@@ -198,7 +198,7 @@ class EntryNeedsDetectorTest {
   }
 
   @Test
-  void anOutboxAndAListenerOnlyGetLateWithoutTheirBroker() {
+  void an_outbox_and_a_listener_are_only_delayed_without_their_broker() {
     Traced code =
         api("""
             @PostMapping("/orders") void place() { outbox.save(new OutboxRow()); }
@@ -238,7 +238,7 @@ class EntryNeedsDetectorTest {
           Optional<String> item = find(); if (item.isPresent()) { show(item.get()); } ~ optional
           show(find()); ~ unknown
           """)
-  void theUseOfAnEmptyFallbackGivesTheType(String body, String type) {
+  void the_use_of_an_empty_fallback_determines_the_dependency_type(String body, String type) {
     String find =
         "Optional<String> find() { try { return Optional.of(ask()); }"
             + " catch (Exception e) { return Optional.empty(); } }";

@@ -36,7 +36,8 @@ class HandlerClaimsTest {
           @KafkaListener(topics = "a") ~ try { orders.delete(order); } catch (Exception e) { log.error("no", e); } ~ acknowledged=always
           @PostMapping("/orders") ~ orders.save(order); kafka.send("a", order); ~ written-type=Order, message-client=spring-kafka, outbox=false
           """)
-  void aHazardIsReportedWithItsFactsAndItsChange(String annotation, String body, String facts) {
+  void a_hazard_is_reported_with_its_facts_and_its_change(
+      String annotation, String body, String facts) {
     Traced code =
         new Traced()
             .withOrders()

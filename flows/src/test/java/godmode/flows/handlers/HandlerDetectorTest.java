@@ -121,7 +121,7 @@ class HandlerDetectorTest {
           sqs.sendMessage(SendMessageRequest.builder().queueUrl(topic).build()); ~ configured
           sqs.sendMessage(request -> request.queueUrl(PLACED).messageBody("a")); ~ placed
           """)
-  void aSendHasItsChannelAndItsHazards(String body, String end) {
+  void a_send_has_its_channel_and_its_hazards(String body, String end) {
     assertThat(ends(api("@PostMapping(\"/orders\") Object onOrder(Order order) { " + body + " }")))
         .containsExactly("to " + end);
   }
@@ -144,7 +144,7 @@ class HandlerDetectorTest {
   }
 
   @Test
-  void aSendInATransactionPrecedesItsCommit() {
+  void a_send_in_a_transaction_precedes_its_commit() {
     assertThat(
             ends(
                 api(
@@ -166,7 +166,7 @@ class HandlerDetectorTest {
           @RabbitListener(bindings = @QueueBinding(value = @Queue, exchange = @Exchange(name = "events"))) ~ events NOT_DURABLE
           @JmsListener(destination = PLACED) ~ placed
           """)
-  void aListenerHasItsChannelsAndItsHazards(String annotations, String end) {
+  void a_listener_has_its_channels_and_its_hazards(String annotations, String end) {
     assertThat(ends(api(annotations + " void onOrder(Order order) { orders.delete(order); }")))
         .containsExactly("from " + end);
   }
@@ -182,7 +182,7 @@ class HandlerDetectorTest {
           new Queue(PLACED) ~ BindingBuilder.bind(given).to(exchange()).with(Keys.next()) ~ placed
           new AnonymousQueue() ~ BindingBuilder.bind(given).to(exchange()) ~ events NOT_DURABLE
           """)
-  void beansBindAQueue(String queue, String binding, String end) {
+  void beans_bind_a_queue(String queue, String binding, String end) {
     String members =
         """
         @Bean Queue queue() { return %s; }
@@ -194,7 +194,7 @@ class HandlerDetectorTest {
   }
 
   @Test
-  void aSenderThatIsNamedAfterItsBrokerIsNoOutbox() {
+  void a_sender_named_after_its_broker_is_not_an_outbox() {
     Traced code =
         api("RabbitMQMessageSender sender; @PostMapping(\"/orders\") void onOrder(Order order) { orders.save(order); sender.send(order); }")
             .with(
@@ -207,7 +207,7 @@ class HandlerDetectorTest {
   }
 
   @Test
-  void aMethodThatOnlyAcknowledgesLeavesTheOrderUnknown() {
+  void a_method_that_only_acknowledges_leaves_the_order_unknown() {
     String members =
         """
         void read() { for (Message each : sqs.receiveMessage(topic).messages()) { onDone(each); orders.delete(parse(each)); } }
@@ -217,7 +217,7 @@ class HandlerDetectorTest {
   }
 
   @Test
-  void plainClientsNameTheirChannelsWhenTheySubscribe() {
+  void plain_clients_name_their_channels_when_they_subscribe() {
     String members =
         """
         void start() { consumer.subscribe(List.of(PLACED, topic)); }
@@ -239,7 +239,7 @@ class HandlerDetectorTest {
   }
 
   @Test
-  void bindingsOfSpringCloudStreamGiveTheDestinations() {
+  void bindings_of_spring_cloud_stream_give_the_destinations() {
     Traced code =
         api(
             """
@@ -259,7 +259,7 @@ class HandlerDetectorTest {
   }
 
   @Test
-  void anOptionOnWhichDeploymentsDisagreeIsUnknown() {
+  void an_option_on_which_deployments_disagree_is_unknown() {
     String route = "@PostMapping(\"/orders\") void onOrder() { kafka.send(PLACED, \"a\").get(); }";
     Traced unconfirmed = api(route, "spring.kafka.producer.acks=0");
     assertThat(ends(unconfirmed)).containsExactly("to placed UNCONFIRMED");

@@ -96,7 +96,7 @@ class RenderCacheTest {
           app/charts/db/values.yaml; size: 2
           app/charts/db/templates/db.yaml; size: 0{{ .Values.size }}
           """)
-  void aChartIsRenderedAgainIfAnythingThatItSeesHasChanged(String path, String text) {
+  void a_chart_is_rendered_again_if_anything_that_it_sees_has_changed(String path, String text) {
     String before = described(render(repository(), cache));
     MemorySnapshot changed = repository().with(path, text);
 
@@ -106,7 +106,7 @@ class RenderCacheTest {
   }
 
   @Test
-  void anUnchangedChartIsReusedWithItsProblems() {
+  void an_unchanged_chart_is_reused_with_its_problems() {
     HelmCharts first = render(repository(), cache);
     HelmCharts second = render(repository().with("other.yaml", "a: 1"), cache);
 
@@ -116,7 +116,7 @@ class RenderCacheTest {
   }
 
   @Test
-  void aFileIsForgottenAfterOneReviewThatDoesNotUseIt() {
+  void a_file_is_forgotten_after_one_review_that_does_not_use_it() {
     Object first = values();
     assertThat(values()).isSameAs(first);
 

@@ -41,7 +41,7 @@ class ApplicationSourcesTest {
   }
 
   @Test
-  void aViewIsNoRootOnlyBecauseItImportsOne() {
+  void a_view_is_not_a_root_just_because_it_imports_one() {
     Sources sources =
         sources(
             Language.JAVASCRIPT,
@@ -54,7 +54,7 @@ class ApplicationSourcesTest {
   }
 
   @Test
-  void rootsUseALibraryOrImportAFileThatDoesAndProgramsComeFirst() {
+  void roots_use_a_library_or_import_a_file_that_does_and_programs_come_first() {
     Sources sources =
         sources(
             Language.PYTHON,
@@ -72,7 +72,7 @@ class ApplicationSourcesTest {
   }
 
   @Test
-  void aFileThatDoesNotParseIsListedOnceAndTheOthersAreRead() {
+  void a_file_that_does_not_parse_is_listed_once_and_the_others_are_read() {
     Sources sources =
         sources(
             Language.PYTHON,
@@ -87,7 +87,7 @@ class ApplicationSourcesTest {
   }
 
   @Test
-  void pythonFindsRelativeModulesAndSharedPackagesButNoLibraryOfTheSameName() {
+  void python_finds_relative_modules_and_shared_packages_but_no_library_of_the_same_name() {
     Sources sources =
         sources(
             Language.PYTHON,
@@ -108,7 +108,7 @@ class ApplicationSourcesTest {
   }
 
   @Test
-  void javaScriptFindsCompiledNamesAliasesAndWorkspacePackages() {
+  void javascript_finds_compiled_names_aliases_and_workspace_packages() {
     Sources sources =
         sources(
             Language.JAVASCRIPT,
@@ -133,7 +133,7 @@ class ApplicationSourcesTest {
   }
 
   @Test
-  void goParsesOnlyTheFileOfAPackageThatDeclaresTheName() {
+  void go_parses_only_the_file_of_a_package_that_declares_the_name() {
     Sources sources =
         sources(
             Language.GO,
@@ -157,7 +157,7 @@ class ApplicationSourcesTest {
   }
 
   @Test
-  void csharpFindsTypesOnlyInReferencedProjects() {
+  void csharp_finds_types_only_in_referenced_projects() {
     Sources sources =
         sources(
             Language.CSHARP,

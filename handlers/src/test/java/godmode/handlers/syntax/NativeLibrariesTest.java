@@ -22,7 +22,7 @@ class NativeLibrariesTest {
   }
 
   @Test
-  void aPackageNeedsNoCache() throws IOException {
+  void a_package_needs_no_cache() throws IOException {
     Path lib = Files.createDirectories(folder.resolve("package/lib"));
     Path packaged = Files.createFile(lib.resolve("x86_64-linux-gnu-tree-sitter-go.so"));
 
@@ -31,7 +31,7 @@ class NativeLibrariesTest {
   }
 
   @Test
-  void everySupportedPlatformHasALibrary() {
+  void every_supported_platform_has_a_library() {
     assertThat(
             List.of(
                 find("Linux", "amd64"),
@@ -44,7 +44,7 @@ class NativeLibrariesTest {
   }
 
   @Test
-  void anAlteredFileInTheCacheIsReplaced() throws IOException {
+  void an_altered_file_in_the_cache_is_replaced() throws IOException {
     Path cached = find("Linux", "amd64");
     byte[] original = Files.readAllBytes(cached);
     Files.write(cached, new byte[original.length]);
@@ -53,7 +53,7 @@ class NativeLibrariesTest {
   }
 
   @Test
-  void aCacheThatCannotBeWrittenIsExplained() throws IOException {
+  void a_cache_that_cannot_be_written_is_explained() throws IOException {
     Files.createFile(folder.resolve("cache"));
 
     assertThatThrownBy(() -> find("Linux", "amd64"))
@@ -62,7 +62,7 @@ class NativeLibrariesTest {
   }
 
   @Test
-  void anotherPlatformIsToldWhichOnesWork() {
+  void an_unsupported_platform_gets_an_error_that_names_the_supported_ones() {
     Map.of("FreeBSD", "amd64", "Linux", "riscv64", "Windows 11", "aarch64")
         .forEach(
             (system, processor) ->

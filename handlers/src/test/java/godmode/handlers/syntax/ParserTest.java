@@ -31,7 +31,7 @@ class ParserTest {
   }
 
   @Test
-  void everyGrammarReadsTheNamesAfterCharactersOfSeveralBytes() {
+  void every_grammar_reads_the_names_after_characters_of_several_bytes() {
     CALLS.forEach(
         (path, text) ->
             assertThat(Parser.parse(path, "\uFEFF" + text).toString())
@@ -40,7 +40,7 @@ class ParserTest {
   }
 
   @Test
-  void bodiesThatAreTranslatedLaterAreTheSame() {
+  void lazy_and_eager_parsing_give_the_same_tree() {
     Map.of(
             "a.py",
             "class A:\n  def f(me, x):\n    def g():\n      yield me.send(x)\n    return g\n",
@@ -59,37 +59,37 @@ class ParserTest {
   }
 
   @Test
-  void aShortBodyThatIsNestedTooDeeplyIsUnknownCode() {
+  void a_short_body_that_is_nested_too_deeply_is_unknown_code() {
     FileTree file = Parser.parseLazily("a.js", "function f() { return " + "!".repeat(600) + "a; }");
 
     assertThat(file.toString()).contains("Call[callee=" + Expression.UNKNOWN);
   }
 
   @Test
-  void anEmptyFileHasNoStatements() {
+  void an_empty_file_has_no_statements() {
     CALLS.keySet().forEach(path -> assertThat(Parser.parse(path, "").statements()).isEmpty());
   }
 
   @Test
-  void aSyntaxErrorIsReportedWithItsLine() {
+  void a_syntax_error_is_reported_with_its_line() {
     assertRejected("a.py", "a = 1\nb = 2\nc = = 3\n", 3, "the parser finds a syntax error here");
     assertRejected("a.js", "a();\nif (b { c(); }\n", 2, "the parser finds a syntax error here");
   }
 
   @Test
-  void validCodeIsReadAlthoughItsGrammarMissesAHiddenToken() {
+  void valid_code_is_read_although_its_grammar_misses_a_hidden_token() {
     assertThat(Parser.parse("a.cs", "var items = Load([]);").toString()).contains("Load");
     assertThat(Parser.parse("a.go", "package a").statements()).isEmpty();
   }
 
   @Test
-  void aLargeFileIsNotParsed() {
+  void a_large_file_is_not_parsed() {
     assertRejected(
         "a.js", "a();\n".repeat(SourceLimits.BYTES_MAX / 4), 1, "it is larger than 500 kB");
   }
 
   @Test
-  void deepBracketsIndentationsAndChainsAreRejected() {
+  void deep_brackets_indentations_and_chains_are_rejected() {
     String indented =
         IntStream.range(0, 600)
             .mapToObj(depth -> " ".repeat(depth) + "if a:\n")
@@ -102,19 +102,19 @@ class ParserTest {
   }
 
   @Test
-  void textThatIsScannedAgainAndAgainIsGivenUp() {
+  void text_that_takes_too_long_to_parse_is_rejected() {
     assertRejected("a.js", "a\n/*".repeat(100_000), 1, "it takes too long to parse");
   }
 
   @Test
-  void aCharacterMayLieAcrossTheEndOfAChunk() {
+  void a_character_may_lie_across_the_end_of_a_chunk() {
     String name = "aä語".repeat(500);
 
     assertThat(Parser.parse("a.py", "ab" + name + "()").toString()).contains(name);
   }
 
   @Test
-  void threadsThatParseAtOnceGetTheSameTrees() {
+  void threads_that_parse_at_once_get_the_same_trees() {
     List<String> paths =
         Collections.nCopies(40, CALLS.keySet()).stream().flatMap(Set::stream).toList();
 

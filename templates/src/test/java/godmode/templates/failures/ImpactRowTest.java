@@ -41,7 +41,7 @@ class ImpactRowTest {
   }
 
   @Test
-  void routes_are_called_by_the_name_of_a_function_that_they_make_up_entirely() {
+  void routes_are_shown_as_their_function_if_they_cover_all_of_it() {
     List<Impact> impacts =
         List.of(
             down("GET /cart", "db", Impact.Effect.STOPS, true),

@@ -85,7 +85,7 @@ class NeedsOfLibrariesAndProbesTest {
   }
 
   @Test
-  void aRouteOfAGatewayIsAnEntryThroughIt() {
+  void a_route_of_a_gateway_is_an_entry_through_it() {
     module(LIMITED_ROUTE, "spring-cloud-starter-gateway");
 
     assertThat(wiring(new GatewayRouteDetector()))
@@ -94,7 +94,7 @@ class NeedsOfLibrariesAndProbesTest {
   }
 
   @Test
-  void theStoreOfARateLimiterIsOptionalUnlessCodeUsesItToo() {
+  void the_store_of_a_rate_limiter_is_optional_unless_code_uses_it_too() {
     module(LIMITED_ROUTE, "spring-cloud-starter-gateway");
     assertThat(needs(new LibraryNeedsDetector())).isEqualTo("redis optional");
 
@@ -104,7 +104,7 @@ class NeedsOfLibrariesAndProbesTest {
 
   @ParameterizedTest
   @CsvSource({"'', redis waits", "spring.session.store-type=none, ''"})
-  void sessionsNeedTheirStoreUnlessTheyAreTurnedOff(String setting, String needs) {
+  void sessions_need_their_store_unless_they_are_turned_off(String setting, String needs) {
     module(
         setting + "\n" + LIMITED_ROUTE,
         "spring-cloud-starter-gateway",
@@ -128,7 +128,8 @@ class NeedsOfLibrariesAndProbesTest {
           /readyz ~ management.endpoint.health.group.readiness.include=db ~ database waits
           /health ~ a=b ~ ''
           """)
-  void aProbeOfTheActuatorNeedsTheStoresOfItsIndicators(String path, String setting, String needs) {
+  void a_probe_of_the_actuator_needs_the_stores_of_its_indicators(
+      String path, String setting, String needs) {
     module(
         setting,
         "spring-boot-starter-actuator",
@@ -151,7 +152,7 @@ class NeedsOfLibrariesAndProbesTest {
           redis-cli -h redis ping; test -f /tmp/up ~ ''
           pgrep redis ~ ''
           """)
-  void aCommandNeedsTheHostsThatDecideItsResult(String command, String needs) {
+  void a_command_needs_the_hosts_that_decide_its_result(String command, String needs) {
     probe("{exec: {command: [sh, -c, '" + command + "']}}");
 
     assertThat(needs(new ProbeCommandDetector())).isEqualTo(needs);

@@ -57,7 +57,7 @@ class SpringDetectorsTest {
   }
 
   @Test
-  void reads_what_a_client_of_mongodb_waits_for() {
+  void reads_the_write_concern_of_a_mongodb_client() {
     with("a: mongodb://m1,m2/carts?replicaSet=r&w=1\nb: mongodb://m3/carts?w=majority\n");
 
     assertThat(data())
@@ -79,14 +79,14 @@ class SpringDetectorsTest {
   }
 
   @Test
-  void takes_no_embedded_database_for_a_connection() {
+  void an_embedded_database_is_not_a_connection() {
     with("spring.datasource.url: jdbc:h2:mem:x\nother.url: jdbc:h2:file:./x\n");
 
     assertThat(data()).isEmpty();
   }
 
   @Test
-  void knows_only_the_technology_at_a_loopback_or_unknown_host() {
+  void a_loopback_or_unknown_host_gives_only_the_technology() {
     with(
         """
         a: jdbc:postgresql://localhost:5432/orders
@@ -134,7 +134,7 @@ class SpringDetectorsTest {
   }
 
   @Test
-  void means_the_containers_of_its_own_sample_by_a_port() {
+  void a_port_resolves_to_containers_of_the_same_sample() {
     snapshot
         .with("a/compose.yaml", "services: {a-db: {image: 'postgres', ports: ['5432:5432']}}")
         .with("b/compose.yaml", "services: {b-db: {image: 'postgres', ports: ['5432:5432']}}");
@@ -170,7 +170,7 @@ class SpringDetectorsTest {
   }
 
   @Test
-  void says_for_a_profile_only_what_differs() {
+  void reports_only_the_differences_for_a_profile() {
     with(
         """
         spring.datasource.url: jdbc:postgresql://db/orders
@@ -246,7 +246,7 @@ class SpringDetectorsTest {
   }
 
   @Test
-  void leaves_what_a_config_server_serves_to_its_clients() {
+  void files_served_by_a_config_server_are_attributed_to_its_clients() {
     module(
             "config",
             "spring: {profiles.active: native, cloud.config.server.native.search-locations:"
@@ -264,7 +264,7 @@ class SpringDetectorsTest {
   }
 
   @Test
-  void says_the_direction_of_messages_where_settings_show_it() {
+  void reports_the_message_direction_if_settings_show_it() {
     with(
         """
         spring.kafka:
@@ -289,7 +289,7 @@ class SpringDetectorsTest {
   }
 
   @Test
-  void reads_what_a_producer_of_kafka_waits_for() {
+  void reads_the_acks_setting_of_a_kafka_producer() {
     String settings = "spring.kafka: {bootstrap-servers: k1, producer: {%s, key-serializer: a.B}}";
     assertThat(publishing(settings.formatted("acks: 1"))).endsWith("publish kafka leader");
     assertThat(publishing(settings.formatted("acks: '0'"))).endsWith("publish kafka none");
@@ -319,7 +319,7 @@ class SpringDetectorsTest {
   }
 
   @Test
-  void takes_what_spring_cloud_sends_by_itself_for_no_message_of_the_application() {
+  void spring_cloud_bus_and_metrics_traffic_are_not_application_messages() {
     with(
         "spring.rabbitmq.host: mq\n",
         "spring-cloud-starter-bus-amqp",
@@ -335,7 +335,7 @@ class SpringDetectorsTest {
   }
 
   @Test
-  void still_takes_an_own_client_beside_the_bus_for_messages() {
+  void a_separate_client_beside_the_bus_counts_as_messaging() {
     with("spring.rabbitmq.host: mq\n", "spring-cloud-starter-bus-amqp", "spring-boot-starter-amqp");
 
     assertThat(EvidenceLines.by(new MessagingDetector(), snapshot))
@@ -396,7 +396,7 @@ class SpringDetectorsTest {
   }
 
   @Test
-  void says_nothing_of_a_registry_that_is_switched_off() {
+  void ignores_a_disabled_registry() {
     with(
         """
         eureka.client: {register-with-eureka: false, fetch-registry: false}
@@ -470,7 +470,7 @@ class SpringDetectorsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"rabbit", "RABBIT", "rabbitmq"})
-  void sends_traces_over_the_broker_that_the_sender_is_for(String type) {
+  void traces_go_through_the_broker_of_the_configured_sender_type(String type) {
     with("spring.zipkin.sender.type: " + type + "\n", "spring-cloud-starter-zipkin");
 
     assertThat(EvidenceLines.by(new SupportingServiceDetector(), snapshot))
@@ -478,7 +478,7 @@ class SpringDetectorsTest {
   }
 
   @Test
-  void takes_the_machine_of_docker_machine_for_the_own_one() {
+  void treats_the_docker_machine_address_as_localhost() {
     with("bills.url: http://192.168.99.100:8090/\n").module("bills", "server.port: 8090\n");
 
     assertThat(EvidenceLines.by(new SupportingServiceDetector(), snapshot))
@@ -486,7 +486,7 @@ class SpringDetectorsTest {
   }
 
   @Test
-  void takes_the_registry_that_the_client_is_for() {
+  void uses_the_registry_that_matches_the_client_library() {
     with(
         """
         eureka.client.service-url.defaultZone: http://eureka/eureka

@@ -39,7 +39,7 @@ final class NonProductionComposeDetectorTest {
     "examples/production/compose.yaml, ''",
     "localization/compose.yaml, ''"
   })
-  void a_folder_says_whom_its_files_are_for(String path, String environment) {
+  void infers_the_environment_from_the_folder_name(String path, String environment) {
     assertThat(setup(new MemorySnapshot().with(path, DATABASE))).isEqualTo(environment);
   }
 
@@ -57,7 +57,7 @@ final class NonProductionComposeDetectorTest {
     "'# See the documentation for an example', ''",
     "'# Change the passwords before you use it in production', ''"
   })
-  void the_comment_at_the_top_does(String comment, String environment) {
+  void infers_the_environment_from_the_header_comment(String comment, String environment) {
     MemorySnapshot snapshot =
         new MemorySnapshot().with("deploy/stack.yml", comment + "\n" + DATABASE);
     assertThat(setup(snapshot)).isEqualTo(environment);
@@ -74,7 +74,7 @@ final class NonProductionComposeDetectorTest {
   }
 
   @Test
-  void so_do_the_documents_that_mention_a_file() {
+  void infers_the_environment_from_documents_that_mention_the_file() {
     String development = "# Shop\n## Development\nRun `docker compose up -d` first.\n";
     MemorySnapshot snapshot = new MemorySnapshot().with("compose.yaml", DATABASE);
     assertThat(setup(snapshot.with("README.md", development))).isEqualTo("dev");
@@ -104,7 +104,8 @@ final class NonProductionComposeDetectorTest {
     "'This project is not ready for production yet.', ''",
     "'This project is a load balancer for test and production clusters.', ''"
   })
-  void so_does_a_sentence_about_the_whole_setup(String text, String environment) {
+  void infers_the_environment_from_a_readme_sentence_about_the_setup(
+      String text, String environment) {
     MemorySnapshot snapshot =
         new MemorySnapshot().with("compose.yaml", DATABASE).with("README.md", "# Shop\n\n" + text);
     assertThat(setup(snapshot)).isEqualTo(environment);
@@ -112,7 +113,7 @@ final class NonProductionComposeDetectorTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"  app: {build: .}\n", "  app: {image: acme/app}\n"})
-  void what_starts_only_the_stores_of_an_application_is_for_those_who_work_on_it(String app) {
+  void a_file_that_starts_only_the_stores_of_an_application_is_for_development(String app) {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("Dockerfile", "FROM scratch\nCMD [\"/app\"]\n")
@@ -124,7 +125,7 @@ final class NonProductionComposeDetectorTest {
   }
 
   @Test
-  void where_mail_is_caught_or_sources_are_mounted_somebody_develops() {
+  void a_mail_catcher_or_mounted_sources_indicate_development() {
     String app = DATABASE + "  app: {build: ., volumes: ['%s']}\n";
     MemorySnapshot snapshot = new MemorySnapshot().with("main.go", "package main\n");
 
