@@ -17,6 +17,7 @@ import java.util.List;
 public final class AcceptedFindingsFile {
   private static final ValueSchema TEXT = new Text();
 
+  /** The fields of the file, which is a list; {@code #} stands for the index of an item. */
   private static final FileSchema SHAPE =
       new FileSchema(
           List.of(
@@ -51,13 +52,13 @@ public final class AcceptedFindingsFile {
 
   /** Reads a text. */
   public static ReadResult read(String file, String text) {
-    ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, true);
+    ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, /* whole= */ true);
     DeclaredValues declared = read.declarations();
     List<Acceptance> acceptances = new ArrayList<>();
     for (String index : declared.keys("")) {
-      boolean usable =
+      boolean isValid =
           read.problems().stream().noneMatch(problem -> problem.path().startsWith(index + "."));
-      if (usable) {
+      if (isValid) {
         acceptances.add(acceptance(declared, index));
       }
     }
@@ -81,6 +82,6 @@ public final class AcceptedFindingsFile {
   }
 
   private static SourceLocation place(DeclaredValues declared, String path) {
-    return declared.at(path).flatMap(given -> given.origin().place()).orElseThrow();
+    return declared.at(path).flatMap(value -> value.origin().place()).orElseThrow();
   }
 }

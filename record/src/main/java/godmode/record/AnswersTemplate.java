@@ -21,7 +21,10 @@ public final class AnswersTemplate {
 
   /** A node of the template: its child fields, or its comments. */
   private static final class Node {
+
+    /** The child fields by name, or by index in a list; empty for a value. */
     final Map<String, Node> below = new LinkedHashMap<>();
+
     final List<String> comments = new ArrayList<>();
     String value = "";
   }
@@ -42,23 +45,24 @@ public final class AnswersTemplate {
             + " with --answers. What is left out stays open.");
     out.append("schema: ").append(DesignRecordSchema.VERSION).append('\n');
     for (Question question : questions) {
-      boolean first = true;
+      boolean isFirstField = true;
       for (QuestionField field : question.fields()) {
-        add(question, field, first);
-        first = false;
+        add(question, field, isFirstField);
+        isFirstField = false;
       }
     }
     print(root, "");
     return out.toString();
   }
 
-  private void add(Question question, QuestionField field, boolean first) {
+  private void add(Question question, QuestionField field, boolean isFirstField) {
     String value = field.proposal().map(Question.Proposal::value).orElseGet(() -> example(field));
     List<String> comments = new ArrayList<>();
-    if (first) {
+    if (isFirstField) {
       comments.add(question.sentence());
     }
-    if (!first || question.fields().size() > 1) {
+    // The sentence of a question's only field would repeat the question.
+    if (!isFirstField || question.fields().size() > 1) {
       comments.add(field.sentence());
     }
     for (AnswerChoice choice : field.choices()) {
@@ -66,9 +70,11 @@ public final class AnswersTemplate {
     }
     field.proposal().ifPresent(it -> comments.add("  proposed, because " + it.because()));
     for (String path : field.paths()) {
+      // A value that the record would reject, such as a missing example, is left out.
       if (DesignRecordSchema.check(path, value).isEmpty()) {
         for (Map.Entry<String, String> leaf : DesignRecordSchema.expand(path, value).entrySet()) {
-          leaf(leaf.getKey(), word(leaf.getKey(), leaf.getValue()), comments);
+          addLeaf(leaf.getKey(), yamlValue(leaf.getKey(), leaf.getValue()), comments);
+          // The comments stand only above the first line of a field.
           comments.clear();
         }
       }
@@ -81,57 +87,58 @@ public final class AnswersTemplate {
         : field.example();
   }
 
-  private void leaf(String path, String value, List<String> comments) {
-    Node spot = root;
+  private void addLeaf(String path, String value, List<String> comments) {
+    Node node = root;
     for (String name : DesignRecordKey.split(path)) {
-      spot = spot.below.computeIfAbsent(name, unused -> new Node());
+      node = node.below.computeIfAbsent(name, unused -> new Node());
     }
-    spot.value = value;
-    spot.comments.addAll(comments);
+    node.value = value;
+    node.comments.addAll(comments);
   }
 
-  private void print(Node spot, String margin) {
-    boolean items = spot.below.keySet().stream().allMatch(name -> name.matches("\\d+"));
-    spot.below.forEach(
-        (name, below) -> {
-          below.comments.forEach(text -> comment(margin, text));
-          String key = items ? "- " : YamlScalarWriter.key(name) + ":";
-          if (below.below.isEmpty()) {
-            out.append(margin).append('#').append(key).append(items ? "" : " ");
-            out.append(below.value.isEmpty() ? "{}" : below.value).append('\n');
-          } else if (items) {
-            first(below, margin);
+  private void print(Node node, String indent) {
+    boolean isList = node.below.keySet().stream().allMatch(name -> name.matches("\\d+"));
+    node.below.forEach(
+        (name, child) -> {
+          child.comments.forEach(text -> comment(indent, text));
+          String key = isList ? "- " : YamlScalarWriter.key(name) + ":";
+          if (child.below.isEmpty()) {
+            out.append(indent).append('#').append(key).append(isList ? "" : " ");
+            out.append(child.value.isEmpty() ? "{}" : child.value).append('\n');
+          } else if (isList) {
+            printListItem(child, indent);
           } else {
-            out.append(margin).append(key).append('\n');
-            print(below, margin + "  ");
+            out.append(indent).append(key).append('\n');
+            print(child, indent + "  ");
           }
         });
   }
 
   /** A list item is commented out entirely, because an empty item is invalid. */
-  private void first(Node item, String margin) {
-    String mark = "- ";
+  private void printListItem(Node item, String indent) {
+    String prefix = "- ";
     for (Map.Entry<String, Node> field : item.below.entrySet()) {
-      out.append(margin).append('#').append(mark).append(YamlScalarWriter.key(field.getKey()));
+      out.append(indent).append('#').append(prefix).append(YamlScalarWriter.key(field.getKey()));
       out.append(": ").append(field.getValue().value).append('\n');
-      mark = "  ";
+      prefix = "  ";
     }
   }
 
   /** The value as YAML: a number without quotes where the field is one. */
-  private static String word(String path, String value) {
+  private static String yamlValue(String path, String value) {
     return DesignRecordSchema.kindAt(path)
         .map(schema -> value.isEmpty() ? value : YamlScalarWriter.value(schema, value))
         .orElseGet(() -> value.isEmpty() ? value : YamlScalarWriter.text(value));
   }
 
   private void comment(String margin, String text) {
-    String indent = text.startsWith("  ") ? "    " : "  ";
+    // An indented comment, such as a choice, stays indented when it wraps.
+    String continuationIndent = text.startsWith("  ") ? "    " : "  ";
     StringBuilder line = new StringBuilder(margin + "# ");
     for (String word : YamlScalarWriter.comment(text).split(" ", -1)) {
       if (line.length() + word.length() + 1 > COLUMNS && !line.toString().isBlank()) {
         out.append(line.toString().stripTrailing()).append('\n');
-        line = new StringBuilder(margin + "#" + indent);
+        line = new StringBuilder(margin + "#" + continuationIndent);
       }
       line.append(word).append(' ');
     }

@@ -36,19 +36,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Writes files atomically: after a kill, a file is either unchanged or complete. */
+/**
+ * Writes files atomically: after a kill, a file is either unchanged or complete. Each text is first
+ * <em>staged</em> in a temporary file in the same folder, and then moved into place.
+ */
 public final class AtomicFile {
   private AtomicFile() {}
 
-  /** The name of a staged text: that of its file, the process and the thread. */
-  private static final Pattern STAGED = Pattern.compile("\\.(.+)\\.(\\d{1,18})-\\d+\\.tmp");
+  /**
+   * Matches {@code .NAME.PID-THREAD.tmp}; group 1 is the target's name and group 2 the process ID.
+   */
+  private static final Pattern STAGED_FILE_NAME =
+      Pattern.compile("\\.(.+)\\.(\\d{1,18})-\\d+\\.tmp");
 
-  /** A text that stands beside the file it is for. */
+  /**
+   * A staged file.
+   *
+   * @param beside the temporary file with the new contents
+   * @param file the file that it will replace
+   */
   private record Staged(Path beside, Path file) {}
 
   /** How a staged text becomes the contents of its file. */
   private interface Commit {
-    void run(Path beside, Path file) throws IOException;
+    void run(Path stagedFile, Path file) throws IOException;
   }
 
   /** What has to succeed together with the writing of files. */
@@ -79,13 +90,13 @@ public final class AtomicFile {
   /**
    * Writes several files together with something else.
    *
-   * @param last runs when all texts are on the disk and no file has changed yet; if it fails,
-   *     everything stays as it was
+   * @param beforeCommit runs when all texts are on the disk and no file has changed yet; if it
+   *     fails, everything stays as it was
    */
-  public static void writeAll(Map<Path, String> texts, Step last) throws IOException {
+  public static void writeAll(Map<Path, String> texts, Step beforeCommit) throws IOException {
     Map<Path, ByteBuffer> contents = new LinkedHashMap<>();
     texts.forEach((path, text) -> contents.put(path, StandardCharsets.UTF_8.encode(text)));
-    writeBytes(contents, last, AtomicFile::move);
+    writeBytes(contents, beforeCommit, AtomicFile::move);
   }
 
   /**
@@ -93,23 +104,23 @@ public final class AtomicFile {
    * others get their old contents back. A signal that ends the program waits until all are
    * replaced.
    *
-   * @param old the contents before, by file; the other files are new
+   * @param oldContents the contents before, by file; the other files are new
    */
-  public static void replaceAll(Map<Path, ByteBuffer> contents, Map<Path, byte[]> old)
+  public static void replaceAll(Map<Path, ByteBuffer> contents, Map<Path, byte[]> oldContents)
       throws IOException {
-    requireDistinct(old.keySet());
+    requireDistinct(oldContents.keySet());
     Semaphore finished = new Semaphore(0);
-    Thread waiter = new Thread(finished::acquireUninterruptibly);
-    Runtime.getRuntime().addShutdownHook(waiter);
+    Thread shutdownDelay = new Thread(finished::acquireUninterruptibly);
+    Runtime.getRuntime().addShutdownHook(shutdownDelay);
     try {
       writeBytes(contents, () -> {}, AtomicFile::replace);
     } catch (IOException failed) {
       for (Path file : contents.keySet()) {
-        if (!old.containsKey(file)) {
+        if (!oldContents.containsKey(file)) {
           Files.deleteIfExists(file);
         }
       }
-      for (Map.Entry<Path, byte[]> file : old.entrySet()) {
+      for (Map.Entry<Path, byte[]> file : oldContents.entrySet()) {
         if (!Arrays.equals(Files.readAllBytes(file.getKey()), file.getValue())) {
           writeBytes(
               Map.of(file.getKey(), ByteBuffer.wrap(file.getValue())),
@@ -121,8 +132,8 @@ public final class AtomicFile {
     } finally {
       finished.release();
       try {
-        Runtime.getRuntime().removeShutdownHook(waiter);
-      } catch (IllegalStateException ending) {
+        Runtime.getRuntime().removeShutdownHook(shutdownDelay);
+      } catch (IllegalStateException alreadyShuttingDown) {
         // The hook is running, and ends now.
       }
     }
@@ -133,27 +144,35 @@ public final class AtomicFile {
     Map<Object, Path> byIdentity = new HashMap<>();
     for (Path file : new TreeSet<>(files)) {
       Object identity = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
-      Path other = identity == null ? null : byIdentity.put(identity, file);
-      if (other != null) {
+      // Some file systems, such as those of Windows, give no file key.
+      Path sameFile = identity == null ? null : byIdentity.put(identity, file);
+      if (sameFile != null) {
         throw new IOException(
-            "cannot write " + file + ": it is a hard link to " + other + "; name only one of them");
+            "cannot write "
+                + file
+                + ": it is a hard link to "
+                + sameFile
+                + "; name only one of them");
       }
     }
   }
 
-  /** A rename would take a file from its other names, or from an owner that we cannot set. */
-  private static void replace(Path beside, Path file) throws IOException {
+  /**
+   * Puts a staged file in place. It overwrites the file instead if a rename would break its hard
+   * links or change its owner.
+   */
+  private static void replace(Path stagedFile, Path file) throws IOException {
     if (Files.notExists(file)) {
-      FileOwnership.inheritFromFolder(beside);
-      move(beside, file);
-    } else if (FileOwnership.hasOtherNames(file) || !FileOwnership.isSame(beside, file)) {
+      FileOwnership.inheritFromFolder(stagedFile);
+      move(stagedFile, file);
+    } else if (FileOwnership.hasOtherNames(file) || !FileOwnership.isSame(stagedFile, file)) {
       try (FileChannel out =
           FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
-        overwrite(out, ByteBuffer.wrap(Files.readAllBytes(beside)));
+        overwrite(out, ByteBuffer.wrap(Files.readAllBytes(stagedFile)));
       }
-      Files.delete(beside);
+      Files.delete(stagedFile);
     } else {
-      move(beside, file);
+      move(stagedFile, file);
     }
   }
 
@@ -165,38 +184,40 @@ public final class AtomicFile {
     out.force(true);
   }
 
-  private static void writeBytes(Map<Path, ByteBuffer> contents, Step last, Commit commit)
+  private static void writeBytes(Map<Path, ByteBuffer> contents, Step beforeCommit, Commit commit)
       throws IOException {
     List<Staged> staged = new ArrayList<>();
-    List<Path> created = new ArrayList<>();
-    boolean done = false;
+    List<Path> createdFolders = new ArrayList<>();
+    boolean hasSucceeded = false;
     try {
       for (Map.Entry<Path, ByteBuffer> text : contents.entrySet()) {
-        staged.add(stage(text.getKey(), text.getValue(), created));
+        staged.add(stage(text.getKey(), text.getValue(), createdFolders));
       }
-      Map<Path, Set<String>> names = new HashMap<>();
+      Map<Path, Set<String>> fileNamesByFolder = new HashMap<>();
       for (Staged file : staged) {
-        names
+        fileNamesByFolder
             .computeIfAbsent(file.file().resolveSibling("."), it -> new HashSet<>())
             .add(String.valueOf(file.file().getFileName()));
       }
-      names.forEach((folder, own) -> removeLeftovers(folder, own::contains));
-      last.run();
+      fileNamesByFolder.forEach(
+          (folder, fileNames) -> removeLeftovers(folder, fileNames::contains));
+      beforeCommit.run();
       for (Staged file : staged) {
         commit.run(file.beside(), file.file());
       }
-      done = true;
+      hasSucceeded = true;
     } finally {
-      if (!done) {
+      if (!hasSucceeded) {
         for (Staged file : staged) {
           Files.deleteIfExists(file.beside());
         }
-        remove(created);
+        removeFolders(createdFolders);
       }
     }
   }
 
-  private static Staged stage(Path path, ByteBuffer text, List<Path> created) throws IOException {
+  private static Staged stage(Path path, ByteBuffer text, List<Path> createdFolders)
+      throws IOException {
     Path file = path.toAbsolutePath().normalize();
     Path folder = file.getParent();
     if (folder == null || Files.isDirectory(file)) {
@@ -207,8 +228,8 @@ public final class AtomicFile {
           "cannot write " + path + ": it is a symbolic link; replace it with a file");
     }
     try {
-      create(folder, created);
-      return new Staged(beside(file, folder, text), file);
+      createFolders(folder, createdFolders);
+      return new Staged(writeStagedFile(file, folder, text), file);
     } catch (FileAlreadyExistsException inTheWay) {
       throw new IOException(
           "cannot write " + path + ": " + inTheWay.getFile() + " is in the way; move it", inTheWay);
@@ -228,55 +249,57 @@ public final class AtomicFile {
   }
 
   /** Creates a folder and those above it, and notes which were not there. */
-  private static void create(Path folder, List<Path> created) throws IOException {
+  private static void createFolders(Path folder, List<Path> createdFolders) throws IOException {
     List<Path> missing = new ArrayList<>();
-    for (Path up = folder; up != null && Files.notExists(up); up = up.getParent()) {
-      missing.add(0, up);
+    for (Path ancestor = folder;
+        ancestor != null && Files.notExists(ancestor);
+        ancestor = ancestor.getParent()) {
+      missing.add(0, ancestor);
     }
     Files.createDirectories(folder);
-    created.addAll(missing);
+    createdFolders.addAll(missing);
   }
 
   /** Takes back created folders, the deepest first; one that has got a file stays. */
-  private static void remove(List<Path> created) throws IOException {
-    for (int i = created.size() - 1; i >= 0; i--) {
+  private static void removeFolders(List<Path> createdFolders) throws IOException {
+    for (int i = createdFolders.size() - 1; i >= 0; i--) {
       try {
-        Files.deleteIfExists(created.get(i));
-      } catch (DirectoryNotEmptyException used) {
+        Files.deleteIfExists(createdFolders.get(i));
+      } catch (DirectoryNotEmptyException notEmpty) {
         return;
       }
     }
   }
 
-  private static Path beside(Path file, Path folder, ByteBuffer bytes) throws IOException {
-    String unique = ProcessHandle.current().pid() + "-" + Thread.currentThread().getId();
-    Path beside = folder.resolve("." + file.getFileName() + "." + unique + ".tmp");
-    Files.deleteIfExists(beside); // left by a killed process of the same number
+  private static Path writeStagedFile(Path file, Path folder, ByteBuffer bytes) throws IOException {
+    String writerId = ProcessHandle.current().pid() + "-" + Thread.currentThread().getId();
+    Path stagedFile = folder.resolve("." + file.getFileName() + "." + writerId + ".tmp");
+    Files.deleteIfExists(stagedFile); // left by a killed process of the same number
     Optional<Set<PosixFilePermission>> permissions = permissions(file);
-    boolean done = false;
+    boolean hasSucceeded = false;
     try {
       if (permissions.isPresent()) { // a copy has the owner, the group and the access control list
-        Files.copy(file, beside, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
+        Files.copy(file, stagedFile, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
         Set<PosixFilePermission> writable = EnumSet.of(PosixFilePermission.OWNER_WRITE);
         writable.addAll(permissions.get());
-        Files.setPosixFilePermissions(beside, writable);
+        Files.setPosixFilePermissions(stagedFile, writable);
       } else {
-        Files.createFile(beside);
+        Files.createFile(stagedFile);
       }
       try (FileChannel out =
-          FileChannel.open(beside, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+          FileChannel.open(stagedFile, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
         overwrite(out, bytes);
       }
       if (permissions.isPresent()) {
-        FileOwnership.copyMode(file, beside);
+        FileOwnership.copyMode(file, stagedFile);
       }
-      done = true;
+      hasSucceeded = true;
     } finally {
-      if (!done) {
-        Files.deleteIfExists(beside);
+      if (!hasSucceeded) {
+        Files.deleteIfExists(stagedFile);
       }
     }
-    return beside;
+    return stagedFile;
   }
 
   /** The permissions of the file that is replaced, where the file system has such. */
@@ -293,12 +316,13 @@ public final class AtomicFile {
     removeLeftovers(folder, name -> Files.isRegularFile(folder.resolve(name)));
   }
 
-  private static void removeLeftovers(Path folder, Predicate<String> isFile) {
-    try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
-      for (Path path : all) {
-        Matcher name = STAGED.matcher(String.valueOf(path.getFileName()));
+  private static void removeLeftovers(Path folder, Predicate<String> isTargetName) {
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
+      for (Path path : entries) {
+        Matcher name = STAGED_FILE_NAME.matcher(String.valueOf(path.getFileName()));
+        // A staged file whose process is alive is still being written.
         if (name.matches()
-            && isFile.test(name.group(1))
+            && isTargetName.test(name.group(1))
             && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
             && ProcessHandle.of(Long.parseLong(name.group(2)))
                 .filter(ProcessHandle::isAlive)

@@ -65,9 +65,9 @@ public record Baseline(String system, int unread, List<Entry> entries) {
       return new Entry(
           finding.fingerprint(),
           finding.rule(),
-          plain(finding.component()),
-          plain(finding.subject()),
-          plain(finding.places().stream().map(place -> place.file()).findFirst().orElse("")));
+          sanitized(finding.component()),
+          sanitized(finding.subject()),
+          sanitized(finding.places().stream().map(place -> place.file()).findFirst().orElse("")));
     }
 
     /** Whether it is the same finding, even if its file has moved. */
@@ -92,7 +92,7 @@ public record Baseline(String system, int unread, List<Entry> entries) {
 
   /** Reads a text. */
   public static ReadResult read(String file, String text) {
-    ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, true);
+    ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, /* whole= */ true);
     DeclaredValues declared = read.declarations();
     List<Entry> entries = new ArrayList<>();
     for (String index : declared.keys("findings")) {
@@ -105,6 +105,7 @@ public record Baseline(String system, int unread, List<Entry> entries) {
               text(declared, path + "subject"),
               text(declared, path + "path")));
     }
+    // After a problem, the field may be missing or not a number.
     int unread = read.problems().isEmpty() ? Integer.parseInt(text(declared, "unread")) : 0;
     return new ReadResult(new Baseline(text(declared, "system"), unread, entries), read.problems());
   }
@@ -117,39 +118,40 @@ public record Baseline(String system, int unread, List<Entry> entries) {
   public String text() {
     StringBuilder out = new StringBuilder();
     out.append("{\n  \"schema\": \"" + SCHEMA + "\",\n  \"system\": ");
-    quoted(out, system);
+    appendQuoted(out, system);
     out.append(",\n  \"unread\": " + unread + ",\n  \"findings\": [");
     for (int i = 0; i < entries.size(); i++) {
       out.append(i == 0 ? "\n    " : ",\n    ");
-      line(out, entries.get(i));
+      appendEntry(out, entries.get(i));
     }
     out.append(entries.isEmpty() ? "]\n}\n" : "\n  ]\n}\n");
     return out.toString();
   }
 
-  private static void line(StringBuilder out, Entry entry) {
+  private static void appendEntry(StringBuilder out, Entry entry) {
     out.append("{\"rule\": ");
-    quoted(out, entry.rule());
-    field(out, "component", entry.component());
-    field(out, "subject", entry.subject());
-    field(out, "path", entry.path());
-    field(out, "fingerprint", entry.fingerprint());
+    appendQuoted(out, entry.rule());
+    appendField(out, "component", entry.component());
+    appendField(out, "subject", entry.subject());
+    appendField(out, "path", entry.path());
+    appendField(out, "fingerprint", entry.fingerprint());
     out.append('}');
   }
 
-  private static void field(StringBuilder out, String name, String value) {
+  private static void appendField(StringBuilder out, String name, String value) {
     if (!value.isEmpty()) {
       out.append(", \"" + name + "\": ");
-      quoted(out, value);
+      appendQuoted(out, value);
     }
   }
 
-  private static void quoted(StringBuilder out, String text) {
+  private static void appendQuoted(StringBuilder out, String text) {
     out.append('"');
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c == '"' || c == '\\') {
         out.append('\\').append(c);
+        // JSON forbids control characters, and format characters would be invisible in a review.
       } else if (c < 0x20 || Character.getType(c) == Character.FORMAT) {
         out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
       } else {
@@ -160,10 +162,12 @@ public record Baseline(String system, int unread, List<Entry> entries) {
   }
 
   /** Sanitizes a name for this file, replacing forbidden characters with {@code ?}. */
-  private static String plain(String name) {
+  private static String sanitized(String name) {
     StringBuilder out = new StringBuilder();
     name.codePoints()
+        // A code point can take two chars, and the schema limits chars.
         .limit(Text.CHARS_MAX / 2)
+        // The "x" keeps a space from being rejected as a blank text.
         .map(c -> new Text().fix("x" + Character.toString(c)).isPresent() || c == '\n' ? '?' : c)
         .forEach(out::appendCodePoint);
     return out.toString().strip();

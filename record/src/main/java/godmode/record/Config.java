@@ -88,17 +88,17 @@ public record Config(
           SEVERITIES.get(2),
           new AnswerChoice("never", "findings never change the exit code"));
 
-  private static final List<AnswerChoice> OPEN =
+  private static final List<AnswerChoice> OPEN_QUESTION_POLICIES =
       List.of(
           new AnswerChoice("allow", "open questions never change the exit code"),
           new AnswerChoice("fail", "open questions end a run with exit code 3"));
 
-  private static final List<AnswerChoice> REGRESSIONS =
+  private static final List<AnswerChoice> CHANGE_SEVERITIES =
       List.of(
           new AnswerChoice("error", "fails the check with --since"),
           new AnswerChoice("warning", "is reported, and fails only with fail-on warning or info"));
 
-  private static final List<AnswerChoice> SOURCES =
+  private static final List<AnswerChoice> OPT_IN_SOURCES =
       Stream.of(OptInSource.values())
           .map(it -> new AnswerChoice(it.word(), it.findings()))
           .toList();
@@ -116,19 +116,22 @@ public record Config(
                   new OneOf(SEVERITIES),
                   "the highest severity for findings of a rule"),
               row("fail-on", new OneOf(FAIL_ON), "the lowest severity that fails the run"),
-              row("open-questions", new OneOf(OPEN), "whether open questions fail"),
+              row(
+                  "open-questions",
+                  new OneOf(OPEN_QUESTION_POLICIES),
+                  "whether open questions fail"),
               row("baseline", new FileInside(), "a file with findings that do not fail"),
               row("production", new TextList(), "names of the environments that are production"),
               row("preview", new TextList(), "rules that are shown although they are not stable"),
               row(
                   "regressions",
-                  new OneOf(REGRESSIONS),
+                  new OneOf(CHANGE_SEVERITIES),
                   "severity of a change that loses data or the tolerance of one failure"),
               row(
                   "transitions",
-                  new OneOf(REGRESSIONS),
+                  new OneOf(CHANGE_SEVERITIES),
                   "severity of a change that is dangerous to apply; without it, none fails"),
-              row("enforce.#", new OneOf(SOURCES), "newer findings that can fail a check")));
+              row("enforce.#", new OneOf(OPT_IN_SOURCES), "newer findings that can fail a check")));
 
   public Config {
     reviewed = List.copyOf(reviewed);
@@ -156,7 +159,7 @@ public record Config(
 
   /** Reads a text. */
   public static ReadResult read(String file, String text) {
-    ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, true);
+    ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, /* whole= */ true);
     DeclaredValues declared = read.declarations();
     List<EnvironmentFiles> environments = new ArrayList<>();
     for (String index : declared.keys("environments")) {
@@ -170,7 +173,9 @@ public record Config(
     for (Map.Entry<String, DeclaredValues.Declared> entry : declared.all().entrySet()) {
       if (entry.getKey().startsWith("severities.")) {
         Severity.ofWord(entry.getValue().text())
-            .ifPresent(s -> severities.put(entry.getKey().substring("severities.".length()), s));
+            .ifPresent(
+                severity ->
+                    severities.put(entry.getKey().substring("severities.".length()), severity));
       }
     }
     List<String> enforced =
@@ -220,7 +225,7 @@ public record Config(
   /** The environment a file belongs to, where this configuration says so. */
   public Optional<Environment> environmentOf(String path) {
     return environments.stream()
-        .filter(of -> fits(of.files(), path))
+        .filter(mapping -> fits(mapping.files(), path))
         .map(EnvironmentFiles::environment)
         .findFirst();
   }

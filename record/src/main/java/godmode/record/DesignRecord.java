@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads {@code .godmode/<system>.design.yaml} and answers files: one schema for both. */
+/**
+ * Reads the design record, {@code .godmode/<system>.design.yaml}, which holds the decisions that
+ * people made about a system. It also reads answers files, which have the same schema.
+ */
 public final class DesignRecord {
   private DesignRecord() {}
 
@@ -18,7 +21,8 @@ public final class DesignRecord {
   public enum Kind {
     /** The design record; it names its schema. */
     RECORD,
-    /** A part of one, in YAML or JSON; nobody need know what is not about CAP. */
+
+    /** A part of a record, in YAML or JSON, in which an answer may be "not known". */
     ANSWERS,
     /** A part of one that the program made, or a record that has not begun. */
     PART
@@ -49,25 +53,26 @@ public final class DesignRecord {
    * @param file what problems and origins call it
    */
   public static ReadResult read(String file, String text, Kind kind) {
-    DesignRecordMigration upgrade =
+    // A record without a version is from before versions began; other texts are in today's format.
+    DesignRecordMigration migration =
         DesignRecordMigration.of(
             file, text, kind == Kind.RECORD && !text.isBlank() ? 0 : DesignRecordSchema.VERSION);
-    if (upgrade.problem().isPresent()) {
+    if (migration.problem().isPresent()) {
       return new ReadResult(
-          DeclaredValues.NONE, List.of(upgrade.problem().get()), Map.of(), upgrade.from());
+          DeclaredValues.NONE, List.of(migration.problem().get()), Map.of(), migration.from());
     }
     ValidatingReader.Read read =
         ValidatingReader.read(
             file,
-            upgrade.text(),
+            migration.text(),
             DesignRecordSchema.shape(),
-            kind == Kind.RECORD,
-            kind == Kind.ANSWERS);
+            /* whole= */ kind == Kind.RECORD,
+            /* mayNotKnow= */ kind == Kind.ANSWERS);
     List<ValidationError> problems = new ArrayList<>(read.problems());
-    decided(read.declarations(), problems);
+    checkDecidedKeys(read.declarations(), problems);
     problems.sort(Comparator.comparing(ValidationError::at));
     return new ReadResult(
-        upgrade.placed(read.declarations(), text), problems, read.notKnown(), upgrade.from());
+        migration.placed(read.declarations(), text), problems, read.notKnown(), migration.from());
   }
 
   /** The text of a record in today's format; comments and order stay. A blank one stays blank. */
@@ -75,8 +80,12 @@ public final class DesignRecord {
     return text.isBlank() ? text : DesignRecordMigration.of(file, text, 0).text();
   }
 
-  /** What was decided has to be a field; {@code orders.partition} is one of a class of data. */
-  private static void decided(DeclaredValues declarations, List<ValidationError> problems) {
+  /**
+   * Reports keys under {@code decided} that name no field. A key may omit the prefix {@code data.},
+   * as in {@code orders.partition}.
+   */
+  private static void checkDecidedKeys(
+      DeclaredValues declarations, List<ValidationError> problems) {
     for (String field : declarations.keys("decided")) {
       if (DesignRecordSchema.kindAt(field).isEmpty()
           && DesignRecordSchema.kindAt("data." + field).isEmpty()) {
@@ -85,16 +94,19 @@ public final class DesignRecord {
             .filter(entry -> entry.getKey().startsWith(path))
             .flatMap(entry -> entry.getValue().origin().place().stream())
             .findFirst()
-            .ifPresent(at -> problems.add(new ValidationError(at, path, unknown(field))));
+            .ifPresent(
+                at -> problems.add(new ValidationError(at, path, unknownFieldMessage(field))));
       }
     }
   }
 
-  private static String unknown(String field) {
+  private static String unknownFieldMessage(String field) {
     return "decided names "
         + ValidationMessages.quote(field)
         + ", which is no field"
-        + nearest(field).map(near -> "; did you mean " + near + "?").orElse("; take it out");
+        + nearest(field)
+            .map(suggestion -> "; did you mean " + suggestion + "?")
+            .orElse("; take it out");
   }
 
   private static Optional<String> nearest(String field) {
@@ -104,6 +116,6 @@ public final class DesignRecord {
             () ->
                 DesignRecordSchema.shape()
                     .nearest("data." + field)
-                    .map(near -> near.substring("data.".length())));
+                    .map(suggestion -> suggestion.substring("data.".length())));
   }
 }

@@ -23,27 +23,33 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  * @param problem why it cannot be read: the version is newer than this program
  */
 record DesignRecordMigration(int from, String text, Optional<ValidationError> problem) {
-  /** Each leads from the version that is its index to the next one. */
-  static final List<UnaryOperator<String>> STEPS = List.of(DesignRecordMigration::numbered);
+
+  /** The migrations; the one at index n upgrades version n to n + 1. */
+  static final List<UnaryOperator<String>> STEPS =
+      List.of(DesignRecordMigration::upgradeToVersion1);
 
   /**
    * Looks at the version of a text.
    *
    * @param file what problems call it
-   * @param unnumbered the version of a text that says none
+   * @param defaultVersion the version of a text that says none
    */
-  static DesignRecordMigration of(String file, String text, int unnumbered) {
-    return of(file, text, unnumbered, STEPS);
+  static DesignRecordMigration of(String file, String text, int defaultVersion) {
+    return of(file, text, defaultVersion, STEPS);
   }
 
   static DesignRecordMigration of(
-      String file, String text, int unnumbered, List<UnaryOperator<String>> steps) {
-    int current = steps.size();
+      String file, String text, int defaultVersion, List<UnaryOperator<String>> steps) {
+    int currentVersion = steps.size();
     Optional<Node> root = LocatedYamlParser.read(file, text).root();
     Optional<Node> schema = root.flatMap(node -> YamlEditor.child(node, "schema"));
-    boolean readable = root.filter(MappingNode.class::isInstance).isPresent();
-    int from = schema.map(node -> number(node, current)).orElse(readable ? unnumbered : current);
-    if (from > current) {
+    boolean isMapping = root.filter(MappingNode.class::isInstance).isPresent();
+    // A malformed text is not migrated, so that validation can report it as it is.
+    int from =
+        schema
+            .map(node -> parseVersion(node, currentVersion))
+            .orElse(isMapping ? defaultVersion : currentVersion);
+    if (from > currentVersion) {
       SourceLocation at =
           schema.map(node -> LocatedYamlParser.place(file, node.getStartMark())).orElseThrow();
       return new DesignRecordMigration(
@@ -56,42 +62,43 @@ record DesignRecordMigration(int from, String text, Optional<ValidationError> pr
                   "schema is "
                       + from
                       + ", and this godmode knows versions up to "
-                      + current
+                      + currentVersion
                       + "; update godmode. The file stays as it is")));
     }
-    String now = text;
-    for (int version = from; version < current; version++) {
-      now = steps.get(version).apply(now);
+    String upgraded = text;
+    for (int version = from; version < currentVersion; version++) {
+      upgraded = steps.get(version).apply(upgraded);
     }
-    return new DesignRecordMigration(from, now, Optional.empty());
+    return new DesignRecordMigration(from, upgraded, Optional.empty());
   }
 
-  private static int number(Node node, int current) {
+  /** Reads a version. An invalid one counts as current, and is left for validation to report. */
+  private static int parseVersion(Node node, int currentVersion) {
     return node instanceof ScalarNode scalar && scalar.getValue().matches("\\d{1,6}")
         ? Integer.parseInt(scalar.getValue())
-        : current;
+        : currentVersion;
   }
 
   /** The first records had no version, and {@code decided} left out the section {@code data}. */
-  private static String numbered(String text) {
-    String now = text;
-    for (String name : decided(text)) {
-      boolean shortened =
+  private static String upgradeToVersion1(String text) {
+    String upgraded = text;
+    for (String name : decidedKeys(text)) {
+      boolean lacksDataPrefix =
           DesignRecordSchema.kindAt(name).isEmpty()
               && DesignRecordSchema.kindAt("data." + name).isPresent();
-      if (shortened) {
-        now =
+      if (lacksDataPrefix) {
+        upgraded =
             DesignRecordSchema.shape()
-                .editor(now)
+                .editor(upgraded)
                 .renamed(List.of("decided", name), "data." + name);
       }
     }
     return DesignRecordSchema.shape()
-        .editor(now)
+        .editor(upgraded)
         .set(List.of("schema"), new YamlEditor.Value("1", List.of()));
   }
 
-  private static List<String> decided(String text) {
+  private static List<String> decidedKeys(String text) {
     List<String> names = new ArrayList<>();
     DesignRecordSchema.shape()
         .editor(text)
@@ -110,47 +117,55 @@ record DesignRecordMigration(int from, String text, Optional<ValidationError> pr
   }
 
   /** Declarations of the new text with the places that they have in the old one. */
-  DeclaredValues placed(DeclaredValues read, String original) {
+  DeclaredValues placed(DeclaredValues declarations, String original) {
     if (original.equals(text)) {
-      return read;
+      return declarations;
     }
-    int[] lines = lines(original.lines().toList(), text.lines().toList());
+    int[] originalLineNumbers =
+        mapToOriginalLines(original.lines().toList(), text.lines().toList());
     Map<String, DeclaredValues.Declared> placed = new LinkedHashMap<>();
-    read.all()
+    declarations
+        .all()
         .forEach(
-            (path, given) ->
+            (path, value) ->
                 placed.put(
                     path,
-                    given
+                    value
                         .origin()
                         .place()
                         .map(
                             at ->
                                 new DeclaredValues.Declared(
-                                    given.text(),
+                                    value.text(),
                                     new FactOrigin.Declared(
                                         new SourceLocation(
-                                            at.file(), lines[at.line() - 1], at.column()))))
-                        .orElse(given)));
+                                            at.file(),
+                                            originalLineNumbers[at.line() - 1],
+                                            at.column()))))
+                        .orElse(value)));
     return DeclaredValues.of(placed);
   }
 
-  /** For each new line the old one that it stands for; a line that was put in has the next one. */
-  private static int[] lines(List<String> before, List<String> after) {
-    int[] lines = new int[after.size() + 1];
-    int old = 0;
+  /**
+   * Returns the 1-based old line number for each 0-based new line. An inserted line gets the number
+   * of the next old one, and an extra last element stands for the end of the text.
+   */
+  private static int[] mapToOriginalLines(List<String> before, List<String> after) {
+    int[] lineNumbers = new int[after.size() + 1];
+    int oldIndex = 0;
     for (int i = 0; i < after.size(); i++) {
-      boolean ended = old >= before.size();
-      lines[i] = Math.min(old, Math.max(0, before.size() - 1)) + 1;
-      boolean putIn =
-          !ended
-              && !before.get(old).equals(after.get(i))
-              && after.subList(i + 1, after.size()).contains(before.get(old));
-      if (!ended && !putIn) {
-        old++;
+      boolean isPastOldEnd = oldIndex >= before.size();
+      lineNumbers[i] = Math.min(oldIndex, Math.max(0, before.size() - 1)) + 1;
+      // A differing line was inserted if the old one still follows, and otherwise was changed.
+      boolean isInserted =
+          !isPastOldEnd
+              && !before.get(oldIndex).equals(after.get(i))
+              && after.subList(i + 1, after.size()).contains(before.get(oldIndex));
+      if (!isPastOldEnd && !isInserted) {
+        oldIndex++;
       }
     }
-    lines[after.size()] = Math.max(1, before.size());
-    return lines;
+    lineNumbers[after.size()] = Math.max(1, before.size());
+    return lineNumbers;
   }
 }

@@ -31,8 +31,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Every field of the design record, in the order in which it is written. An answers file is a part
- * of one, {@code --set} and the terminal give single fields.
+ * Defines every field of the design record, in the order in which it is written. In a path, {@code
+ * *} stands for any name and {@code #} for the index of a list item. An answers file holds a part
+ * of a record, and {@code --set} and the interview give single fields.
  */
 public final class DesignRecordSchema {
   /** The version of the format. */
@@ -58,7 +59,8 @@ public final class DesignRecordSchema {
       new Quantity("reads to writes", Pattern.compile("\\d{1,9} ?: ?\\d{1,9}"), "100:1");
 
   /**
-   * {@code reserve-stock}, or {@code reserve-stock on orders} with the class of data it touches.
+   * Matches {@code reserve-stock} or {@code reserve-stock on orders}; group 1 is the operation, and
+   * group 2 the class of data that it touches.
    */
   private static final Pattern OPERATION =
       Pattern.compile(
@@ -410,24 +412,25 @@ public final class DesignRecordSchema {
    * orders} saying which class of data one touches; {@code experiments} takes names.
    */
   public static Optional<String> check(String path, String text) {
-    Optional<ValueSchema> kind = kindAt(path);
-    if (kind.isEmpty()) {
-      return Optional.of(unknown(path));
+    Optional<ValueSchema> valueSchema = kindAt(path);
+    if (valueSchema.isEmpty()) {
+      return Optional.of(unknownFieldMessage(path));
     }
     if (DesignRecordKey.split(path).stream().anyMatch(name -> TEXT.fix(name).isPresent())) {
       return Optional.of("a name between the dots is empty or not printable; write a name");
     }
-    return kind.get()
+    return valueSchema
+        .get()
         .fix(text.strip())
         .map(fix -> path + " is " + ValidationMessages.quote(text) + "; " + fix);
   }
 
-  /** Whether something can be said at a path. */
+  /** Whether a path names a field that takes a value. */
   public static boolean isField(String path) {
     return kindAt(path).isPresent();
   }
 
-  /** Whether names are said at a path, each of which becomes an entry. */
+  /** Whether the field at a path takes a list of names, each of which becomes an entry. */
   static boolean isEntries(String path) {
     return kindAt(path).filter(Entries.class::isInstance).isPresent();
   }
@@ -489,7 +492,7 @@ public final class DesignRecordSchema {
     return SHAPE.at(path).flatMap(FileSchema.Spot::kind);
   }
 
-  private static String unknown(String path) {
+  private static String unknownFieldMessage(String path) {
     if (SHAPE.at(path).isPresent()) {
       return ValidationMessages.quote(path) + " is a group of fields; name one of them";
     }

@@ -22,12 +22,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Puts values into the text of a design record. Comments, order, blank lines and the way the rest
- * is written stay as they are; what is already there changes no byte.
+ * Writes values into the text of a design record, and keeps its comments, order, blank lines and
+ * layout. Writing a value that is already there changes nothing. The section {@code decided}
+ * records who made each decision, and how.
  */
 public final class DesignRecordWriter {
 
-  /** The path of the first item in a list of what a service or a function needs. */
+  /**
+   * Matches the first item of a list of needs, such as {@code needs.api.waits.0}; group 1 is the
+   * path of the list.
+   */
   private static final Pattern FIRST_NEED =
       Pattern.compile("((?:needs\\..+|functions\\..+\\.without)\\.[a-z-]+)\\.0");
 
@@ -42,7 +46,7 @@ public final class DesignRecordWriter {
 
   private final Optional<Author> author;
   private final Map<String, Note> notes;
-  private YamlEditor edit;
+  private YamlEditor editor;
 
   /**
    * Who answered.
@@ -65,7 +69,7 @@ public final class DesignRecordWriter {
   }
 
   private DesignRecordWriter(String text, Optional<Author> author, Map<String, Note> notes) {
-    this.edit = DesignRecordSchema.shape().editor(text);
+    this.editor = DesignRecordSchema.shape().editor(text);
     this.author = author;
     this.notes = notes;
   }
@@ -101,9 +105,9 @@ public final class DesignRecordWriter {
     reasons.forEach(
         (path, reason) ->
             writer.write(
-                List.of("decided", writer.key(path), "stale"),
+                List.of("decided", writer.decidedKey(path), "stale"),
                 new YamlEditor.Value(YamlScalarWriter.text(reason), List.of())));
-    return writer.edit.text();
+    return writer.editor.text();
   }
 
   /**
@@ -123,16 +127,17 @@ public final class DesignRecordWriter {
             .forEach(path -> writer.remove(List.of("decided", path)));
       }
     }
-    for (String first : declared.all().keySet()) {
-      Matcher list = FIRST_NEED.matcher(first);
-      if (list.matches() && declared.list(list.group(1)).equals(List.of(DeclaredValues.NO_NEEDS))) {
-        writer.remove(DesignRecordKey.split(list.group(1)));
-        if (declared.keys("decided").contains(list.group(1))) {
-          writer.remove(List.of("decided", list.group(1)));
+    for (String itemPath : declared.all().keySet()) {
+      Matcher firstNeed = FIRST_NEED.matcher(itemPath);
+      if (firstNeed.matches()
+          && declared.list(firstNeed.group(1)).equals(List.of(DeclaredValues.NO_NEEDS))) {
+        writer.remove(DesignRecordKey.split(firstNeed.group(1)));
+        if (declared.keys("decided").contains(firstNeed.group(1))) {
+          writer.remove(List.of("decided", firstNeed.group(1)));
         }
       }
     }
-    return writer.edit.text();
+    return writer.editor.text();
   }
 
   /** Removes an entry, and the entries around it that have no other. */
@@ -140,11 +145,14 @@ public final class DesignRecordWriter {
     List<String> parent = names.subList(0, names.size() - 1);
     String path = parent.stream().map(DesignRecordKey::key).collect(Collectors.joining("."));
     if (!parent.isEmpty()
-        && DesignRecord.read("the record", edit.text(), Kind.PART).declarations().keys(path).size()
+        && DesignRecord.read("the record", editor.text(), Kind.PART)
+                .declarations()
+                .keys(path)
+                .size()
             == 1) {
       remove(parent);
     } else {
-      edit = DesignRecordSchema.shape().editor(edit.removed(names));
+      editor = DesignRecordSchema.shape().editor(editor.removed(names));
     }
   }
 
@@ -159,67 +167,71 @@ public final class DesignRecordWriter {
     declarations
         .all()
         .forEach(
-            (path, given) -> {
+            (path, value) -> {
               String parent = path.substring(0, Math.max(0, path.lastIndexOf('.')));
+              // A path is a field, an entry with only a name, or an item of a list.
               if (DesignRecordSchema.kindAt(path).isPresent()) {
-                values.put(path, given.text());
-              } else if (given.text().isEmpty()) {
+                values.put(path, value.text());
+              } else if (value.text().isEmpty()) {
                 if (DesignRecordSchema.isEntries(parent)) {
                   String entry = DesignRecordKey.split(path).get(1);
-                  values.merge(parent, entry, (before, now) -> before + ", " + now);
+                  values.merge(parent, entry, (earlier, added) -> earlier + ", " + added);
                 }
               } else {
-                values.merge(parent, given.text(), (before, now) -> before + ", " + now);
+                values.merge(parent, value.text(), (earlier, added) -> earlier + ", " + added);
               }
             });
     return values;
   }
 
   private String apply(Map<String, String> values) {
-    String original = edit.text();
-    Map<String, String> expected = texts(original);
+    String original = editor.text();
+    // Tracks what the record should say, so that the edited text can be checked against it below.
+    Map<String, String> expected = valuesByPath(original);
     String version = Integer.toString(DesignRecordSchema.VERSION);
     if (original.isBlank()) {
-      edit = DesignRecordSchema.shape().editor(HEAD);
+      editor = DesignRecordSchema.shape().editor(HEAD);
     } else if (!expected.containsKey("schema")) {
       write(List.of("schema"), new YamlEditor.Value(version, List.of()));
     }
     expected.put("schema", version);
-    final String begun = edit.text();
+    final String textWithHeader = editor.text();
     for (Map.Entry<String, String> entry : values.entrySet()) {
       String path = entry.getKey();
       Optional<String> problem = DesignRecordSchema.check(path, entry.getValue());
       if (problem.isPresent()) {
         throw new IllegalArgumentException(problem.get());
       }
-      Optional<String> before = before(path, expected);
+      Optional<String> oldValue = valueAt(path, expected);
       boolean changed = set(path, entry.getValue().strip(), expected);
+      // Confirming a stale decision renews its note, even if the value stays the same.
       if ((changed || isStale(path)) && (notes.containsKey(path) || isDecision(path))) {
-        author.ifPresent(who -> decided(path, who, before));
+        author.ifPresent(who -> writeDecidedNote(path, who, oldValue));
       }
     }
-    String text = edit.text();
-    if (text.equals(begun)) {
+    String text = editor.text();
+    // A header alone is no reason to change the file.
+    if (text.equals(textWithHeader)) {
       return original;
     }
-    Map<String, String> written = texts(text);
-    if (!plain(written).equals(plain(expected))) {
+    Map<String, String> actual = valuesByPath(text);
+    if (!comparableValues(actual).equals(comparableValues(expected))) {
       throw new IllegalStateException(
           "the record would not say what was answered: "
-              + plain(written)
+              + comparableValues(actual)
               + " for "
-              + plain(expected));
+              + comparableValues(expected));
     }
     return text;
   }
 
   /** What a record says at a path, as one text. */
-  private static Optional<String> before(String path, Map<String, String> declared) {
+  private static Optional<String> valueAt(String path, Map<String, String> declared) {
     if (DesignRecordSchema.kindAt(path).filter(TextList.class::isInstance).isPresent()) {
       List<String> items = new ArrayList<>();
       declared.forEach(
-          (known, item) -> {
-            if (known.matches(Pattern.quote(path + ".") + "\\d+")) {
+          (itemPath, item) -> {
+            if (itemPath.matches(Pattern.quote(path + ".") + "\\d+")) {
               items.add(item);
             }
           });
@@ -228,21 +240,25 @@ public final class DesignRecordWriter {
     return Optional.ofNullable(declared.get(path));
   }
 
-  /** Whether anything had to be changed. */
+  /** Writes one value, and returns whether that changed anything. */
   private boolean set(String path, String value, Map<String, String> expected) {
     ValueSchema schema = DesignRecordSchema.kindAt(path).orElseThrow();
     if (schema instanceof Entries) {
       return add(path, value, expected);
     }
-    String normal = schema instanceof TextList ? String.join(", ", TextList.split(value)) : value;
-    if (before(path, expected).filter(normal::equals).isPresent()) {
+    String normalized =
+        schema instanceof TextList ? String.join(", ", TextList.split(value)) : value;
+    if (valueAt(path, expected).filter(normalized::equals).isPresent()) {
       return false;
     }
     List<String> items = schema instanceof TextList ? YamlScalarWriter.items(value) : List.of();
     write(
         DesignRecordKey.split(path),
         new YamlEditor.Value(YamlScalarWriter.value(schema, value), items));
-    expected.keySet().removeIf(known -> schema instanceof TextList && known.startsWith(path + "."));
+    expected
+        .keySet()
+        .removeIf(
+            existingPath -> schema instanceof TextList && existingPath.startsWith(path + "."));
     expected.putAll(DesignRecordSchema.expand(path, value));
     return true;
   }
@@ -253,12 +269,13 @@ public final class DesignRecordWriter {
     for (String item : TextList.split(value)) {
       for (Map.Entry<String, String> entry : DesignRecordSchema.expand(path, item).entrySet()) {
         if (path.equals("experiments")) {
-          if (experiment(item, expected)) {
+          if (addExperiment(item, expected)) {
             changed = true;
           }
         } else if (!entry.getValue().isEmpty()) {
           changed |= set(entry.getKey(), entry.getValue(), expected);
-        } else if (expected.keySet().stream().noneMatch(known -> isAt(entry.getKey(), known))) {
+        } else if (expected.keySet().stream()
+            .noneMatch(existingPath -> isAtOrBelow(entry.getKey(), existingPath))) {
           write(DesignRecordKey.split(entry.getKey()), new YamlEditor.Value("{}", List.of()));
           expected.put(entry.getKey(), "");
           changed = true;
@@ -268,7 +285,7 @@ public final class DesignRecordWriter {
     return changed;
   }
 
-  private boolean experiment(String name, Map<String, String> expected) {
+  private boolean addExperiment(String name, Map<String, String> expected) {
     int count = 0;
     while (expected.containsKey("experiments." + count + ".name")) {
       if (name.equals(expected.get("experiments." + count + ".name"))) {
@@ -279,43 +296,46 @@ public final class DesignRecordWriter {
     return set("experiments." + count + ".name", name, expected);
   }
 
-  private static boolean isAt(String path, String known) {
-    return known.equals(path) || known.startsWith(path + ".");
+  private static boolean isAtOrBelow(String path, String candidate) {
+    return candidate.equals(path) || candidate.startsWith(path + ".");
   }
 
   private void write(List<String> names, YamlEditor.Value value) {
-    edit = DesignRecordSchema.shape().editor(edit.set(names, value));
+    editor = DesignRecordSchema.shape().editor(editor.set(names, value));
   }
 
-  private void decided(String path, Author who, Optional<String> before) {
-    Note known = notes.getOrDefault(path, Note.ANSWERED);
+  private void writeDecidedNote(String path, Author who, Optional<String> oldValue) {
+    Note provenance = notes.getOrDefault(path, Note.ANSWERED);
     String by = who.by().isBlank() ? "unknown" : who.by(); // Some containers have no user name.
     StringBuilder note = new StringBuilder("{by: ").append(YamlScalarWriter.text(by));
-    note.append(", on: ").append(who.on()).append(", from: ").append(known.from());
-    also(note, "evidence", known.evidence());
-    also(note, "instead-of", known.insteadOf());
-    also(note, "because", known.because());
-    also(note, "replaces", before.orElse(""));
+    note.append(", on: ").append(who.on()).append(", from: ").append(provenance.from());
+    appendField(note, "evidence", provenance.evidence());
+    appendField(note, "instead-of", provenance.insteadOf());
+    appendField(note, "because", provenance.because());
+    appendField(note, "replaces", oldValue.orElse(""));
     write(
-        List.of("decided", key(path)),
+        List.of("decided", decidedKey(path)),
         new YamlEditor.Value(note.append('}').toString(), List.of()));
   }
 
-  private static void also(StringBuilder note, String field, String value) {
+  private static void appendField(StringBuilder note, String field, String value) {
     if (!value.isBlank()) {
       note.append(", ").append(field).append(": ").append(YamlScalarWriter.text(value));
     }
   }
 
-  /** What the record calls a decision: with or without the section of the data. */
-  private String key(String path) {
+  /**
+   * Returns the key of a decision under {@code decided}. It omits the prefix {@code data.} if the
+   * record does so already.
+   */
+  private String decidedKey(String path) {
     String shorter = path.startsWith("data.") ? path.substring("data.".length()) : path;
-    boolean known = edit.at(List.of("decided", shorter)).isPresent();
-    return known ? shorter : path;
+    boolean usesShortKey = editor.at(List.of("decided", shorter)).isPresent();
+    return usesShortKey ? shorter : path;
   }
 
   private boolean isStale(String path) {
-    return edit.at(List.of("decided", key(path), "stale")).isPresent();
+    return editor.at(List.of("decided", decidedKey(path), "stale")).isPresent();
   }
 
   /** Whether a path holds what only a person can give. */
@@ -330,22 +350,23 @@ public final class DesignRecordWriter {
   }
 
   private static boolean fits(List<String> pattern, List<String> names) {
-    boolean fits = pattern.size() == names.size();
-    for (int i = 0; fits && i < names.size(); i++) {
+    boolean isMatch = pattern.size() == names.size();
+    for (int i = 0; isMatch && i < names.size(); i++) {
       String name = names.get(i);
-      fits =
+      isMatch =
           switch (pattern.get(i)) {
             case "*" -> true;
+            // "guard" stands for any section about mutual exclusion, such as locks or leaders.
             case "guard" ->
                 List.of(MutualExclusionKind.values()).stream()
-                    .anyMatch(k -> k.section().equals(name));
+                    .anyMatch(kind -> kind.section().equals(name));
             default -> pattern.get(i).equals(name);
           };
     }
-    return fits;
+    return isMatch;
   }
 
-  private static Map<String, String> texts(String text) {
+  private static Map<String, String> valuesByPath(String text) {
     DesignRecord.ReadResult reading = DesignRecord.read("the record", text, Kind.PART);
     if (!reading.problems().isEmpty()) {
       throw new IllegalArgumentException(reading.problems().get(0).toString());
@@ -358,10 +379,15 @@ public final class DesignRecordWriter {
     return texts;
   }
 
-  /** What is compared: an entry with fields needs no name of its own, notes are not answers. */
-  private static Map<String, String> plain(Map<String, String> texts) {
-    Map<String, String> plain = new TreeMap<>(texts);
-    plain.entrySet().removeIf(e -> e.getValue().isEmpty() || e.getKey().startsWith("decided."));
-    return plain;
+  /**
+   * Returns the values to compare. It leaves out entries that are only a name, which vanish once
+   * they get fields, and the notes under {@code decided}.
+   */
+  private static Map<String, String> comparableValues(Map<String, String> texts) {
+    Map<String, String> comparable = new TreeMap<>(texts);
+    comparable
+        .entrySet()
+        .removeIf(e -> e.getValue().isEmpty() || e.getKey().startsWith("decided."));
+    return comparable;
   }
 }

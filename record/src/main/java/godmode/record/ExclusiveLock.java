@@ -20,20 +20,22 @@ import org.jspecify.annotations.Nullable;
  * process, so a killed program leaves none behind.
  */
 public final class ExclusiveLock implements AutoCloseable {
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(20);
 
   /** File locks are per process, so this excludes the other threads of this one. */
-  private static final ConcurrentHashMap<Path, Semaphore> HERE = new ConcurrentHashMap<>();
+  private static final ConcurrentHashMap<Path, Semaphore> PERMITS_BY_FILE =
+      new ConcurrentHashMap<>();
 
   private final Semaphore permits;
   private final Path file;
-  private final Optional<Path> created;
+  private final Optional<Path> createdFolder;
   private final FileChannel channel;
 
-  private ExclusiveLock(Semaphore permits, Path file, Optional<Path> created, FileChannel channel) {
+  private ExclusiveLock(
+      Semaphore permits, Path file, Optional<Path> createdFolder, FileChannel channel) {
     this.permits = permits;
     this.file = file;
-    this.created = created;
+    this.createdFolder = createdFolder;
     this.channel = channel;
   }
 
@@ -47,10 +49,11 @@ public final class ExclusiveLock implements AutoCloseable {
   public static Optional<ExclusiveLock> acquire(Path file, Duration patience) throws IOException {
     long deadline = System.nanoTime() + patience.toNanos();
     Semaphore permits =
-        HERE.computeIfAbsent(file.toAbsolutePath().normalize(), unused -> new Semaphore(1));
-    Optional<Path> folder = Optional.ofNullable(file.getParent()).filter(Files::notExists);
-    if (folder.isPresent()) {
-      Files.createDirectories(folder.get());
+        PERMITS_BY_FILE.computeIfAbsent(
+            file.toAbsolutePath().normalize(), unused -> new Semaphore(1));
+    Optional<Path> missingFolder = Optional.ofNullable(file.getParent()).filter(Files::notExists);
+    if (missingFolder.isPresent()) {
+      Files.createDirectories(missingFolder.get());
     }
     FileChannel channel = null;
     try {
@@ -58,7 +61,7 @@ public final class ExclusiveLock implements AutoCloseable {
         return Optional.empty();
       }
       try {
-        channel = locked(file, deadline);
+        channel = lockFile(file, deadline);
       } finally {
         if (channel == null) {
           permits.release();
@@ -67,31 +70,36 @@ public final class ExclusiveLock implements AutoCloseable {
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }
-    return Optional.ofNullable(channel).map(held -> new ExclusiveLock(permits, file, folder, held));
+    return Optional.ofNullable(channel)
+        .map(lockedChannel -> new ExclusiveLock(permits, file, missingFolder, lockedChannel));
   }
 
-  private static @Nullable FileChannel locked(Path file, long deadline)
+  private static @Nullable FileChannel lockFile(Path file, long deadline)
       throws IOException, InterruptedException {
     while (true) {
       FileChannel channel =
           FileChannel.open(
               file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-      boolean held = false;
+      boolean isLocked = false;
       try {
-        Optional<Object> opened = identity(file);
-        held = channel.tryLock() != null && opened.equals(identity(file)); // else it was removed
-        if (held) {
+        // The previous holder removes an empty file when it ends, and a lock on that excludes
+        // nobody.
+        Optional<Object> openedIdentity = identity(file);
+        isLocked =
+            channel.tryLock() != null
+                && openedIdentity.equals(identity(file)); // else it was removed
+        if (isLocked) {
           return channel;
         }
       } finally {
-        if (!held) {
+        if (!isLocked) {
           channel.close();
         }
       }
       if (System.nanoTime() >= deadline) {
         return null;
       }
-      Thread.sleep(PAUSE.toMillis());
+      Thread.sleep(RETRY_INTERVAL.toMillis());
     }
   }
 
@@ -117,11 +125,11 @@ public final class ExclusiveLock implements AutoCloseable {
     try (channel) {
       if (channel.size() == 0) {
         Files.deleteIfExists(file);
-        if (created.isPresent()) {
-          Files.deleteIfExists(created.get());
+        if (createdFolder.isPresent()) {
+          Files.deleteIfExists(createdFolder.get());
         }
       }
-    } catch (DirectoryNotEmptyException used) {
+    } catch (DirectoryNotEmptyException notEmpty) {
       return; // others have written there meanwhile
     } finally {
       permits.release();

@@ -10,7 +10,9 @@ import java.util.List;
 
 /** Owners, modes and hard links of files, on systems that have them. */
 public final class FileOwnership {
-  private static final List<String> OWNERS = List.of("unix:gid", "unix:uid");
+  private static final List<String> OWNER_ATTRIBUTES = List.of("unix:gid", "unix:uid");
+
+  /** The permission, setuid, setgid and sticky bits of a mode, without the file type. */
   private static final int MODE_BITS = 07777;
 
   private FileOwnership() {}
@@ -35,7 +37,7 @@ public final class FileOwnership {
 
   /** Gives a new file the owner and the group of its folder, as far as this user may. */
   static void inheritFromFolder(Path file) throws IOException {
-    for (String owner : isUnix(file) ? OWNERS : List.<String>of()) {
+    for (String owner : isUnix(file) ? OWNER_ATTRIBUTES : List.<String>of()) {
       try {
         Files.setAttribute(
             file, owner, Files.getAttribute(file.resolveSibling("."), owner), NOFOLLOW_LINKS);

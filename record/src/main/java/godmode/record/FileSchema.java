@@ -32,7 +32,9 @@ final class FileSchema {
 
   /** An editor that keeps the fields of a text in the order of this schema. */
   YamlEditor editor(String text) {
-    YamlStyle style = new YamlStyle(2, true, false, YamlScalarWriter::key);
+    YamlStyle style =
+        new YamlStyle(
+            /* indent= */ 2, /* indentsLists= */ true, /* json= */ false, YamlScalarWriter::key);
     return new YamlEditor(text, LocatedYamlParser.read("", text).root(), new Shape(root), style);
   }
 
@@ -53,11 +55,14 @@ final class FileSchema {
     }
   }
 
-  /** One place in the tree. */
+  /**
+   * A node of the tree: a mapping with fixed keys, a mapping with any names, a list, or a value.
+   */
   static final class Spot {
     private final Map<String, Spot> keys = new LinkedHashMap<>();
-    private final List<Spot> any = new ArrayList<>(1);
-    private final List<Spot> items = new ArrayList<>(1);
+    // Each of these three lists holds at most one element, and serves as a mutable Optional.
+    private final List<Spot> anyNameChild = new ArrayList<>(1);
+    private final List<Spot> itemChild = new ArrayList<>(1);
     private final List<Row> row = new ArrayList<>(1);
 
     /** The fields with fixed names, in the order in which they are written. */
@@ -67,12 +72,12 @@ final class FileSchema {
 
     /** What every entry looks like where names are free. */
     Optional<Spot> any() {
-      return any.stream().findFirst();
+      return anyNameChild.stream().findFirst();
     }
 
     /** What every item of the list looks like. */
     Optional<Spot> items() {
-      return items.stream().findFirst();
+      return itemChild.stream().findFirst();
     }
 
     /** What a value here must be. */
@@ -97,17 +102,20 @@ final class FileSchema {
       if (fixed != null) {
         return Optional.of(fixed);
       }
+      // A name of digits is an index if this node is a list.
       return items().isPresent() && name.matches("\\d{1,6}") ? items() : any();
     }
 
-    private Spot grow(String name) {
+    private Spot childOrCreate(String name) {
       if (name.equals("*")) {
-        return only(any);
+        return elementOrCreate(anyNameChild);
       }
-      return name.equals("#") ? only(items) : keys.computeIfAbsent(name, unused -> new Spot());
+      return name.equals("#")
+          ? elementOrCreate(itemChild)
+          : keys.computeIfAbsent(name, unused -> new Spot());
     }
 
-    private static Spot only(List<Spot> holder) {
+    private static Spot elementOrCreate(List<Spot> holder) {
       if (holder.isEmpty()) {
         holder.add(new Spot());
       }
@@ -120,7 +128,7 @@ final class FileSchema {
     for (Row row : rows) {
       Spot spot = root;
       for (String name : row.names()) {
-        spot = spot.grow(name);
+        spot = spot.childOrCreate(name);
       }
       spot.row.add(row);
     }
@@ -146,7 +154,7 @@ final class FileSchema {
   Optional<Spot> at(String path) {
     Optional<Spot> spot = Optional.of(root);
     for (String name : DesignRecordKey.split(path)) {
-      spot = spot.flatMap(here -> here.below(name));
+      spot = spot.flatMap(parent -> parent.below(name));
     }
     return spot;
   }
@@ -160,10 +168,10 @@ final class FileSchema {
       if (pattern.size() == names.size()) {
         String candidate = "";
         for (int i = 0; i < names.size(); i++) {
-          boolean free = pattern.get(i).equals("*") || pattern.get(i).equals("#");
+          boolean isWildcard = pattern.get(i).equals("*") || pattern.get(i).equals("#");
           candidate =
               DesignRecordKey.below(
-                  candidate, free ? DesignRecordKey.key(names.get(i)) : pattern.get(i));
+                  candidate, isWildcard ? DesignRecordKey.key(names.get(i)) : pattern.get(i));
         }
         candidates.add(candidate);
       }
