@@ -8,51 +8,69 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@link QuorumRegister} in one long where it fits, else in two. From the low bits on: two bits of
- * what each node stores, a bit for each node that took a version, for each version; 2 of the newest
- * version begun and 2 of the newest acknowledged. Then, or in the second long, for each reader: a
- * bit for each node that answered, one for each where it stored back, if it does; 2 of the best
- * answer, 3 of its floor and 3 of what it showed, both plus one.
+ * The model {@link QuorumRegister} with its state packed into one long where it fits, else two, so
+ * that a search is faster and smaller.
+ *
+ * <p>From the low bits on, the first long holds: 2 bits for each node with the version that it
+ * stores; for each version, 1 bit for each node that took it; 2 bits for the newest version begun;
+ * and 2 for the newest acknowledged.
+ *
+ * <p>The readers follow there, or in the second long. Each has: 1 bit for each node that answered;
+ * with write-back, 1 bit for each node on which it stored its result; 2 bits for the best answer; 3
+ * for its <em>floor</em>, the newest version that it must not miss; and 3 for the version that it
+ * has <em>shown</em> (returned). The last two are stored plus one, so that 0 means "not yet". The
+ * masks 3 and 7 select fields of 2 and 3 bits.
+ *
+ * <p>A <em>column</em> is all bits about one node, in 16 bits. Sorting the columns gives one form
+ * to states that differ only in the numbering of the nodes.
  */
 public final class PackedQuorumRegister implements PackedModel<State> {
+
+  /** The most nodes; their columns fill two longs, four in each. */
   private static final int COLUMNS = 8;
 
   private final QuorumRegister model;
-  private final boolean folds;
+  private final boolean usesSymmetry;
   private final int nodes;
-  private final long everyNode;
-  private final int took;
-  private final int begun;
-  private final int acknowledged;
+  private final long allNodesMask;
+  private final int tookShift;
+  private final int begunShift;
+  private final int acknowledgedShift;
+
+  /** The index of the long that holds the readers. */
   private final int readerWord;
-  private final int readerStart;
-  private final int readerBits;
-  private final int back;
-  private final long everyBack;
-  private final int best;
-  private final int floor;
-  private final int shown;
+
+  private final int firstReaderShift;
+  private final int bitsPerReader;
+
+  /** This shift and the following ones count from the start of a reader's bits. */
+  private final int storedBackShift;
+
+  private final long storedBackMask;
+  private final int bestShift;
+  private final int floorShift;
+  private final int shownShift;
 
   /**
-   * @param folds whether states that differ only in which node is which are one
+   * @param usesSymmetry whether states that differ only in which node is which are one
    */
-  public PackedQuorumRegister(QuorumRegister model, boolean folds) {
+  public PackedQuorumRegister(QuorumRegister model, boolean usesSymmetry) {
     this.model = model;
-    this.folds = folds;
+    this.usesSymmetry = usesSymmetry;
     nodes = model.nodes();
-    everyNode = (1L << nodes) - 1;
-    took = 2 * nodes;
-    begun = took + nodes * model.writes();
-    acknowledged = begun + 2;
-    back = nodes;
-    everyBack = model.writeBack() ? everyNode : 0;
-    best = model.writeBack() ? 2 * nodes : nodes;
-    floor = best + 2;
-    shown = floor + 3;
-    readerBits = shown + 3;
-    boolean fits = acknowledged + 2 + readerBits * model.readers() <= Long.SIZE;
-    readerWord = fits ? 0 : 1;
-    readerStart = fits ? acknowledged + 2 : 0;
+    allNodesMask = (1L << nodes) - 1;
+    tookShift = 2 * nodes;
+    begunShift = tookShift + nodes * model.writes();
+    acknowledgedShift = begunShift + 2;
+    storedBackShift = nodes;
+    storedBackMask = model.writeBack() ? allNodesMask : 0;
+    bestShift = model.writeBack() ? 2 * nodes : nodes;
+    floorShift = bestShift + 2;
+    shownShift = floorShift + 3;
+    bitsPerReader = shownShift + 3;
+    boolean fitsInOneLong = acknowledgedShift + 2 + bitsPerReader * model.readers() <= Long.SIZE;
+    readerWord = fitsInOneLong ? 0 : 1;
+    firstReaderShift = fitsInOneLong ? acknowledgedShift + 2 : 0;
   }
 
   /** The same mechanism on records. */
@@ -70,20 +88,21 @@ public final class PackedQuorumRegister implements PackedModel<State> {
     to[readerWord] = 0;
     to[0] =
         state.stored()
-            | (long) state.begun() << begun
-            | (long) state.acknowledged() << acknowledged;
+            | (long) state.begun() << begunShift
+            | (long) state.acknowledged() << acknowledgedShift;
+    // The unpacked state has 8 bits for each version, whatever the number of nodes.
     for (int version = 0; version < model.writes(); version++) {
-      to[0] |= (state.took() >> (8 * version) & everyNode) << (took + nodes * version);
+      to[0] |= (state.took() >> (8 * version) & allNodesMask) << (tookShift + nodes * version);
     }
     for (int i = 0; i < model.readers(); i++) {
       Reader reader = state.readers().get(i);
       long bits =
           reader.answered()
-              | (long) reader.storedBack() << back
-              | (long) reader.best() << best
-              | (long) (reader.floor() + 1) << floor
-              | (long) (reader.shown() + 1) << shown;
-      to[readerWord] |= bits << reader(i);
+              | (long) reader.storedBack() << storedBackShift
+              | (long) reader.best() << bestShift
+              | (long) (reader.floor() + 1) << floorShift
+              | (long) (reader.shown() + 1) << shownShift;
+      to[readerWord] |= bits << readerShift(i);
     }
   }
 
@@ -91,38 +110,38 @@ public final class PackedQuorumRegister implements PackedModel<State> {
   public State unpack(long[] from) {
     int takers = 0;
     for (int version = 0; version < model.writes(); version++) {
-      takers |= (int) (from[0] >> (took + nodes * version) & everyNode) << (8 * version);
+      takers |= (int) (from[0] >> (tookShift + nodes * version) & allNodesMask) << (8 * version);
     }
     List<Reader> readers = new ArrayList<>();
     for (int i = 0; i < model.readers(); i++) {
-      long bits = from[readerWord] >> reader(i);
+      long bits = from[readerWord] >> readerShift(i);
       readers.add(
           new Reader(
-              (int) (bits >> floor & 7) - 1,
-              (int) (bits & everyNode),
-              (int) (bits >> best & 3),
-              (int) (bits >> back & everyBack),
-              (int) (bits >> shown & 7) - 1));
+              (int) (bits >> floorShift & 7) - 1,
+              (int) (bits & allNodesMask),
+              (int) (bits >> bestShift & 3),
+              (int) (bits >> storedBackShift & storedBackMask),
+              (int) (bits >> shownShift & 7) - 1));
     }
     return new State(
-        (int) (from[0] & (1L << took) - 1),
+        (int) (from[0] & (1L << tookShift) - 1),
         takers,
-        (int) (from[0] >> begun & 3),
-        (int) (from[0] >> acknowledged & 3),
+        (int) (from[0] >> begunShift & 3),
+        (int) (from[0] >> acknowledgedShift & 3),
         List.copyOf(readers));
   }
 
   /** Where the bits of a reader begin. */
-  private int reader(int i) {
-    return readerStart + readerBits * i;
+  private int readerShift(int i) {
+    return firstReaderShift + bitsPerReader * i;
   }
 
   @Override
   public boolean holds(long[] state) {
     for (int i = 0; i < model.readers(); i++) {
-      long bits = state[readerWord] >> reader(i);
-      long seen = bits >> shown & 7;
-      if (seen != 0 && seen < (bits >> floor & 7)) {
+      long bits = state[readerWord] >> readerShift(i);
+      long shownPlusOne = bits >> shownShift & 7;
+      if (shownPlusOne != 0 && shownPlusOne < (bits >> floorShift & 7)) {
         return false;
       }
     }
@@ -136,73 +155,99 @@ public final class PackedQuorumRegister implements PackedModel<State> {
 
   @Override
   public void moves(long[] state, PackedSuccessors out) {
-    long write = state[0];
-    int newest = (int) (write >> begun & 3);
-    int safe = (int) (write >> acknowledged & 3);
-    if (newest == safe && newest < model.writes()) {
-      out.next()[0] += 1L << begun;
+    long writerBits = state[0];
+    int begunVersion = (int) (writerBits >> begunShift & 3);
+    int acknowledgedVersion = (int) (writerBits >> acknowledgedShift & 3);
+    // The writer begins the next version only after the last one was acknowledged.
+    if (begunVersion == acknowledgedVersion && begunVersion < model.writes()) {
+      out.next()[0] += 1L << begunShift;
       out.step();
     }
-    for (int version = 1; version <= newest; version++) {
-      long missing = ~(write >> (took + nodes * (version - 1))) & everyNode;
-      for (; missing != 0; missing &= missing - 1) {
-        store(write, version, Long.numberOfTrailingZeros(missing), safe, out);
+    for (int version = 1; version <= begunVersion; version++) {
+      long nodesWithoutVersion =
+          ~(writerBits >> (tookShift + nodes * (version - 1))) & allNodesMask;
+      // Each round clears the lowest set bit, and so visits one node.
+      for (; nodesWithoutVersion != 0; nodesWithoutVersion &= nodesWithoutVersion - 1) {
+        store(
+            writerBits,
+            version,
+            Long.numberOfTrailingZeros(nodesWithoutVersion),
+            acknowledgedVersion,
+            out);
       }
     }
     for (int i = 0; i < model.readers(); i++) {
-      reader(write, state[readerWord], i, out);
+      readerMoves(writerBits, state[readerWord], i, out);
     }
   }
 
-  private void store(long w, int version, int node, int safe, PackedSuccessors out) {
-    int takers = took + nodes * (version - 1);
-    long next = newer(w, node, version) | 1L << (takers + node);
-    if (version > safe && Long.bitCount(next >> takers & everyNode) >= model.write()) {
-      next += (long) (version - safe) << acknowledged;
+  private void store(
+      long writerBits, int version, int node, int acknowledgedVersion, PackedSuccessors out) {
+    int takersShift = tookShift + nodes * (version - 1);
+    long next = withVersionIfNewer(writerBits, node, version) | 1L << (takersShift + node);
+    if (version > acknowledgedVersion
+        && Long.bitCount(next >> takersShift & allNodesMask) >= model.write()) {
+      next += (long) (version - acknowledgedVersion) << acknowledgedShift;
     }
     out.next()[0] = next;
     out.step();
   }
 
-  private static long newer(long w, int node, int version) {
+  private static long withVersionIfNewer(long writerBits, int node, int version) {
     int shift = 2 * node;
-    long present = w >> shift & 3;
-    return present >= version ? w : w + ((version - present) << shift);
+    long storedVersion = writerBits >> shift & 3;
+    return storedVersion >= version
+        ? writerBits
+        : writerBits + ((version - storedVersion) << shift);
   }
 
-  private void reader(long write, long readers, int i, PackedSuccessors out) {
-    int shift = reader(i);
-    long bits = readers >> shift;
-    if ((bits >> floor & 7) == 0) {
-      long least = (write >> acknowledged & 3) + 1;
+  private void readerMoves(long writerBits, long readerBits, int i, PackedSuccessors out) {
+    int shift = readerShift(i);
+    long bits = readerBits >> shift;
+    // The read begins. Its floor is the acknowledged version, or what an earlier read returned.
+    if ((bits >> floorShift & 7) == 0) {
+      long floorPlusOne = (writerBits >> acknowledgedShift & 3) + 1;
       for (int other = 0; model.together() && other < model.readers(); other++) {
-        least = Math.max(least, readers >> (reader(other) + shown) & 7);
+        floorPlusOne = Math.max(floorPlusOne, readerBits >> (readerShift(other) + shownShift) & 7);
       }
-      out.next()[readerWord] += least << (shift + floor);
+      out.next()[readerWord] += floorPlusOne << (shift + floorShift);
       out.step();
       return;
     }
-    if ((bits >> shown & 7) != 0) {
+    // The read has returned already.
+    if ((bits >> shownShift & 7) != 0) {
       return;
     }
-    long newest = bits >> best & 3;
-    int answers = Long.bitCount(bits & everyNode);
+    long bestVersion = bits >> bestShift & 3;
+    int answers = Long.bitCount(bits & allNodesMask);
     if (answers < model.read()) {
-      boolean shows = answers + 1 == model.read() && !model.writeBack();
-      for (long left = ~bits & everyNode; left != 0; left &= left - 1) {
-        long version = Math.max(newest, write >> (2 * Long.numberOfTrailingZeros(left)) & 3);
-        long change = (left & -left) | (version - newest) << best;
-        out.next()[readerWord] += (shows ? change | (version + 1) << shown : change) << shift;
+      boolean isLastAnswer = answers + 1 == model.read() && !model.writeBack();
+      for (long remainingNodes = ~bits & allNodesMask;
+          remainingNodes != 0;
+          remainingNodes &= remainingNodes - 1) {
+        long version =
+            Math.max(
+                bestVersion, writerBits >> (2 * Long.numberOfTrailingZeros(remainingNodes)) & 3);
+        // x & -x is the lowest set bit of x, which is the node that answers.
+        long change = (remainingNodes & -remainingNodes) | (version - bestVersion) << bestShift;
+        out.next()[readerWord] +=
+            (isLastAnswer ? change | (version + 1) << shownShift : change) << shift;
         out.step();
       }
       return;
     }
-    boolean shows = Long.bitCount(bits >> back & everyBack) + 1 == model.write();
-    for (long left = ~(bits >> back) & everyBack; left != 0; left &= left - 1) {
-      int node = Long.numberOfTrailingZeros(left);
-      out.next()[0] = newer(write, node, (int) newest);
+    // The read quorum is complete, so the reader stores its result on a write quorum.
+    boolean isLastStore =
+        Long.bitCount(bits >> storedBackShift & storedBackMask) + 1 == model.write();
+    for (long remainingNodes = ~(bits >> storedBackShift) & storedBackMask;
+        remainingNodes != 0;
+        remainingNodes &= remainingNodes - 1) {
+      int node = Long.numberOfTrailingZeros(remainingNodes);
+      out.next()[0] = withVersionIfNewer(writerBits, node, (int) bestVersion);
       out.next()[readerWord] +=
-          ((left & -left) << back | (shows ? newest + 1 : 0) << shown) << shift;
+          ((remainingNodes & -remainingNodes) << storedBackShift
+                  | (isLastStore ? bestVersion + 1 : 0) << shownShift)
+              << shift;
       out.step();
     }
   }
@@ -213,104 +258,121 @@ public final class PackedQuorumRegister implements PackedModel<State> {
    */
   @Override
   public void canonical(long[] state) {
-    if (!folds) {
+    if (!usesSymmetry) {
       return;
     }
-    boolean tie = false;
+    boolean areReadersTied = false;
     if (model.readers() == 2) {
-      long one = (1L << readerBits) - 1;
-      long first = state[readerWord] >> reader(0) & one;
-      long second = state[readerWord] >> reader(1) & one;
-      if (first >> best > second >> best) {
-        state[readerWord] ^= (first ^ second) << reader(0) | (first ^ second) << reader(1);
+      long readerMask = (1L << bitsPerReader) - 1;
+      long first = state[readerWord] >> readerShift(0) & readerMask;
+      long second = state[readerWord] >> readerShift(1) & readerMask;
+      // Orders the readers by the bits that do not depend on the nodes; the XOR swaps them.
+      if (first >> bestShift > second >> bestShift) {
+        state[readerWord] ^=
+            (first ^ second) << readerShift(0) | (first ^ second) << readerShift(1);
       }
-      tie = first >> best == second >> best;
+      areReadersTied = first >> bestShift == second >> bestShift;
     }
-    long low = 0;
-    long high = 0;
-    int last = -1;
-    boolean sorted = true;
+    long lowColumns = 0;
+    long highColumns = 0;
+    int previousColumn = -1;
+    boolean isSorted = true;
     for (int node = 0; node < nodes; node++) {
       int column = column(state, node);
-      sorted = sorted && last <= column;
-      last = column;
+      isSorted = isSorted && previousColumn <= column;
+      previousColumn = column;
       if (node < COLUMNS / 2) {
-        low |= (long) column << (16 * node);
+        lowColumns |= (long) column << (16 * node);
       } else {
-        high |= (long) column << (16 * (node - COLUMNS / 2));
+        highColumns |= (long) column << (16 * (node - COLUMNS / 2));
       }
     }
-    if (tie) {
-      write(state, smaller(sorted(low, high), sorted(exchanged(low), exchanged(high))));
-    } else if (!sorted) {
-      write(state, sorted(low, high));
+    // Either order of tied readers is valid, so the one with the smaller columns is taken.
+    if (areReadersTied) {
+      writeColumns(
+          state,
+          smaller(
+              sortedColumns(lowColumns, highColumns),
+              sortedColumns(withReadersSwapped(lowColumns), withReadersSwapped(highColumns))));
+    } else if (!isSorted) {
+      writeColumns(state, sortedColumns(lowColumns, highColumns));
     }
   }
 
-  /** The same columns with what they say of both readers exchanged. */
-  private static long exchanged(long columns) {
+  /**
+   * Swaps the two readers in four columns. A column's lowest 2 bits belong to one reader, and the
+   * next 2 to the other.
+   */
+  private static long withReadersSwapped(long columns) {
     long first = columns & 0x0003_0003_0003_0003L;
     long second = columns & 0x000c_000c_000c_000cL;
     return (columns & ~0x000f_000f_000f_000fL) | (first << 2) | (second >> 2);
   }
 
-  private long[] smaller(long[] one, long[] other) {
+  private long[] smaller(long[] first, long[] second) {
     for (int node = 0; node < nodes; node++) {
-      long difference = at(one, node) - at(other, node);
+      long difference = columnAt(first, node) - columnAt(second, node);
       if (difference != 0) {
-        return difference < 0 ? one : other;
+        return difference < 0 ? first : second;
       }
     }
-    return one;
+    return first;
   }
 
   private int column(long[] state, int node) {
     int column = (int) (state[0] >> (2 * node) & 3);
     for (int version = 0; version < model.writes(); version++) {
-      column = column << 1 | (int) (state[0] >> (took + nodes * version + node) & 1);
+      column = column << 1 | (int) (state[0] >> (tookShift + nodes * version + node) & 1);
     }
     for (int i = 0; i < model.readers(); i++) {
-      long bits = state[readerWord] >> reader(i) >> node;
-      column = column << 2 | (int) (bits & 1) << 1 | (int) (bits >> back & everyBack & 1);
+      long bits = state[readerWord] >> readerShift(i) >> node;
+      column =
+          column << 2
+              | (int) (bits & 1) << 1
+              | (int) (bits >> storedBackShift & storedBackMask & 1);
     }
     return column;
   }
 
-  private long[] sorted(long low, long high) {
+  private long[] sortedColumns(long low, long high) {
     long[] halves = {low, high};
     for (int i = 1; i < nodes; i++) {
-      for (int j = i; j > 0 && at(halves, j - 1) > at(halves, j); j--) {
+      for (int j = i; j > 0 && columnAt(halves, j - 1) > columnAt(halves, j); j--) {
         swap(halves, j);
       }
     }
     return halves;
   }
 
-  private static long at(long[] halves, int i) {
+  /** Returns column {@code i}; each of the two longs holds four columns of 16 bits. */
+  private static long columnAt(long[] halves, int i) {
     return halves[i >> 2] >> (16 * (i & 3)) & 0xffff;
   }
 
+  /** Swaps the columns {@code j - 1} and {@code j}. */
   private static void swap(long[] halves, int j) {
-    long before = at(halves, j - 1);
-    long after = at(halves, j);
+    long before = columnAt(halves, j - 1);
+    long after = columnAt(halves, j);
     halves[(j - 1) >> 2] += (after - before) << (16 * ((j - 1) & 3));
     halves[j >> 2] += (before - after) << (16 * (j & 3));
   }
 
-  private void write(long[] state, long[] columns) {
-    state[0] &= -1L << begun;
+  /** Replaces all bits about nodes with those of the columns. */
+  private void writeColumns(long[] state, long[] columns) {
+    state[0] &= -1L << begunShift;
     for (int i = 0; i < model.readers(); i++) {
-      state[readerWord] &= ~((everyNode | everyBack << back) << reader(i));
+      state[readerWord] &= ~((allNodesMask | storedBackMask << storedBackShift) << readerShift(i));
     }
     for (int node = 0; node < nodes; node++) {
-      long column = at(columns, node);
+      long column = columnAt(columns, node);
       for (int i = model.readers() - 1; i >= 0; i--) {
-        state[readerWord] |= (column & everyBack & 1) << (reader(i) + back + node);
-        state[readerWord] |= (column >> 1 & 1) << (reader(i) + node);
+        state[readerWord] |=
+            (column & storedBackMask & 1) << (readerShift(i) + storedBackShift + node);
+        state[readerWord] |= (column >> 1 & 1) << (readerShift(i) + node);
         column >>= 2;
       }
       for (int version = model.writes() - 1; version >= 0; version--) {
-        state[0] |= (column & 1) << (took + nodes * version + node);
+        state[0] |= (column & 1) << (tookShift + nodes * version + node);
         column >>= 1;
       }
       state[0] |= column << (2 * node);

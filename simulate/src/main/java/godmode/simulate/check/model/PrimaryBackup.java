@@ -52,8 +52,10 @@ public record PrimaryBackup(
   public record Action(ActionKind act, int node) {}
 
   /**
-   * Who has the write, as bits.
+   * The state.
    *
+   * @param has the nodes that have the write, as bits; bit 0 is the first primary
+   * @param primary the health of the first primary
    * @param leads the replica that was promoted; 0 for none
    * @param sent whether the client has sent the write
    * @param acknowledged whether the write was acknowledged
@@ -103,9 +105,9 @@ public record PrimaryBackup(
           new Action(ActionKind.SEND, 0),
           new State(state.has, state.primary, state.leads, true, false));
     }
-    boolean serves = state.primary == Primary.WELL || state.primary == Primary.CUT_OFF;
-    if (serves && state.sent && !state.acknowledged) {
-      first(state, out);
+    boolean acceptsWrites = state.primary == Primary.WELL || state.primary == Primary.CUT_OFF;
+    if (acceptsWrites && state.sent && !state.acknowledged) {
+      firstPrimaryMoves(state, out);
     }
     if (state.primary == Primary.WELL) {
       out.fault(
@@ -116,6 +118,7 @@ public record PrimaryBackup(
           new State(state.has, Primary.CUT_OFF, state.leads, state.sent, state.acknowledged));
       return;
     }
+    // A primary that needs only its own vote never notices that it is cut off.
     if (state.primary == Primary.CUT_OFF && votes > 1) {
       out.step(
           new Action(ActionKind.STEP_DOWN, 0),
@@ -124,27 +127,28 @@ public record PrimaryBackup(
     if (state.leads == NOBODY) {
       promote(state, out);
     } else if (state.sent && !state.acknowledged) {
-      second(state, out);
+      newPrimaryMoves(state, out);
     }
   }
 
   /** The first primary serves the write. */
-  private void first(State state, Successors<State, Action> out) {
-    boolean stored = (state.has & 1) != 0;
-    if (!stored) {
+  private void firstPrimaryMoves(State state, Successors<State, Action> out) {
+    boolean isStored = (state.has & 1) != 0;
+    if (!isStored) {
       out.step(
           new Action(ActionKind.STORE, 0),
           new State(state.has | 1, state.primary, state.leads, true, state.acknowledged));
     }
     for (int replica = 1; replica <= replicas; replica++) {
       int bit = 1 << replica;
-      if (stored && state.primary == Primary.WELL && (state.has & bit) == 0) {
+      if (isStored && state.primary == Primary.WELL && (state.has & bit) == 0) {
         out.step(
             new Action(ActionKind.SHIP, replica),
             new State(state.has | bit, state.primary, state.leads, true, state.acknowledged));
       }
     }
-    if (stored && Integer.bitCount(state.has & ~1) >= waits) {
+    // Clearing bit 0 leaves the replicas.
+    if (isStored && Integer.bitCount(state.has & ~1) >= waits) {
       out.step(
           new Action(ActionKind.ACKNOWLEDGE, 0),
           new State(state.has, state.primary, state.leads, true, true));
@@ -152,12 +156,13 @@ public record PrimaryBackup(
   }
 
   private void promote(State state, Successors<State, Action> out) {
+    // Without the old primary, only the replicas and the arbiters can vote.
     if (!failover || replicas + arbiters < votes) {
       return;
     }
     for (int replica = 1; replica <= replicas; replica++) {
-      boolean behind = (state.has & ~1) != 0 && (state.has & 1 << replica) == 0;
-      if (!(freshest && behind)) {
+      boolean isBehindAnotherReplica = (state.has & ~1) != 0 && (state.has & 1 << replica) == 0;
+      if (!(freshest && isBehindAnotherReplica)) {
         out.step(
             new Action(ActionKind.PROMOTE, replica),
             new State(state.has, state.primary, replica, state.sent, state.acknowledged));
@@ -165,8 +170,8 @@ public record PrimaryBackup(
     }
   }
 
-  /** The client finds the new primary, which waits for no one that is gone. */
-  private void second(State state, Successors<State, Action> out) {
+  /** The client retries on the new primary, which acknowledges without waiting for other nodes. */
+  private void newPrimaryMoves(State state, Successors<State, Action> out) {
     int bit = 1 << state.leads;
     if ((state.has & bit) == 0) {
       out.step(

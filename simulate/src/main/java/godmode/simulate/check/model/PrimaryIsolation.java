@@ -29,7 +29,10 @@ public record PrimaryIsolation(int members, int copies, int votes, boolean yield
     NEW_ACCEPTS
   }
 
-  /** Who has the write. */
+  /**
+   * What became of the write. {@code BESIDE_THE_NEW_PRIMARY} means that the old primary
+   * acknowledged it after a new one was promoted.
+   */
   public enum Write {
     NOT_SENT,
     SENT,
@@ -37,17 +40,23 @@ public record PrimaryIsolation(int members, int copies, int votes, boolean yield
     BESIDE_THE_NEW_PRIMARY
   }
 
-  /** The state. */
+  /**
+   * The state.
+   *
+   * @param cut whether the old primary is isolated
+   * @param yielded whether the old primary rejects writes
+   * @param promoted whether another member has become primary
+   */
   public record State(boolean cut, boolean yielded, boolean promoted, Write write) {}
 
   /** No member acknowledges a write while another one is primary. */
   public static final Invariant<State> ALONE =
-      Invariant.always(w -> w.write != Write.BESIDE_THE_NEW_PRIMARY);
+      Invariant.always(state -> state.write != Write.BESIDE_THE_NEW_PRIMARY);
 
   /** Writes are taken, and the primary is cut off. */
   public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
-          new ReachabilityGoal<>("a write was acknowledged", w -> w.write == Write.SAFE),
+          new ReachabilityGoal<>("a write was acknowledged", state -> state.write == Write.SAFE),
           new ReachabilityGoal<>("a member was promoted", State::promoted));
 
   public PrimaryIsolation {
@@ -63,26 +72,27 @@ public record PrimaryIsolation(int members, int copies, int votes, boolean yield
   }
 
   @Override
-  public void moves(State w, Successors<State, ActionKind> out) {
-    if (w.write == Write.NOT_SENT) {
-      out.step(ActionKind.SEND, new State(w.cut, w.yielded, w.promoted, Write.SENT));
+  public void moves(State state, Successors<State, ActionKind> out) {
+    if (state.write == Write.NOT_SENT) {
+      out.step(ActionKind.SEND, new State(state.cut, state.yielded, state.promoted, Write.SENT));
     }
-    if (!w.cut) {
-      out.fault(ActionKind.CUT, new State(true, false, false, w.write));
-    } else if (yields && !w.yielded) {
-      out.step(ActionKind.YIELD, new State(true, true, w.promoted, w.write));
+    if (!state.cut) {
+      out.fault(ActionKind.CUT, new State(true, false, false, state.write));
+    } else if (yields && !state.yielded) {
+      out.step(ActionKind.YIELD, new State(true, true, state.promoted, state.write));
     }
-    boolean elects = w.cut && failover && !w.promoted && members - 1 >= votes;
-    if (elects && (!yields || w.yielded)) {
-      out.step(ActionKind.PROMOTE, new State(true, w.yielded, true, w.write));
+    boolean canElect = state.cut && failover && !state.promoted && members - 1 >= votes;
+    if (canElect && (!yields || state.yielded)) {
+      out.step(ActionKind.PROMOTE, new State(true, state.yielded, true, state.write));
     }
-    if (w.write == Write.SENT) {
-      if (!w.yielded && (!w.cut || copies == 0)) {
-        Write taken = w.promoted ? Write.BESIDE_THE_NEW_PRIMARY : Write.SAFE;
-        out.step(ActionKind.OLD_ACCEPTS, new State(w.cut, false, w.promoted, taken));
+    if (state.write == Write.SENT) {
+      // An isolated primary can acknowledge only if it waits for no other member.
+      if (!state.yielded && (!state.cut || copies == 0)) {
+        Write outcome = state.promoted ? Write.BESIDE_THE_NEW_PRIMARY : Write.SAFE;
+        out.step(ActionKind.OLD_ACCEPTS, new State(state.cut, false, state.promoted, outcome));
       }
-      if (w.promoted) {
-        out.step(ActionKind.NEW_ACCEPTS, new State(true, w.yielded, true, Write.SAFE));
+      if (state.promoted) {
+        out.step(ActionKind.NEW_ACCEPTS, new State(true, state.yielded, true, Write.SAFE));
       }
     }
   }

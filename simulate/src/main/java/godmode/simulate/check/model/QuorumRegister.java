@@ -26,8 +26,8 @@ public record QuorumRegister(
     int nodes, int read, int write, int writes, int readers, boolean writeBack, boolean together)
     implements Model<QuorumRegister.State, QuorumRegister.Action> {
   private static final int VERSION_BITS = 2;
-  private static final int VERSION = (1 << VERSION_BITS) - 1;
-  private static final int NODES = 8;
+  private static final int VERSION_MASK = (1 << VERSION_BITS) - 1;
+  private static final int NODES_MAX = 8;
 
   /** The kinds of action. */
   public enum ActionKind {
@@ -49,9 +49,11 @@ public record QuorumRegister(
   /**
    * A reader; node sets are bit masks.
    *
-   * @param floor the newest version it must not miss; -1 before it begins
+   * @param floor the newest version that it must not miss; -1 before it begins
+   * @param answered the nodes that have answered it
    * @param best the newest version among the answers
-   * @param shown what it returned; -1 before
+   * @param storedBack the nodes on which it has stored that version
+   * @param shown the version that it returned; -1 before it returns
    */
   public record Reader(int floor, int answered, int best, int storedBack, int shown) {}
 
@@ -66,22 +68,26 @@ public record QuorumRegister(
   public record State(int stored, int took, int begun, int acknowledged, List<Reader> readers) {
     /** The version on a node. */
     public int version(int node) {
-      return stored >> (VERSION_BITS * node) & VERSION;
+      return stored >> (VERSION_BITS * node) & VERSION_MASK;
     }
   }
 
   /** No reader returns less than its floor. */
   public static final Invariant<State> FRESH =
       Invariant.always(
-          world -> world.readers.stream().allMatch(r -> r.shown < 0 || r.shown >= r.floor));
+          state ->
+              state.readers.stream()
+                  .allMatch(reader -> reader.shown < 0 || reader.shown >= reader.floor));
 
   /** A write is acknowledged, and a read returns. */
   public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
-          new ReachabilityGoal<>("a write was acknowledged", world -> world.acknowledged > 0),
+          new ReachabilityGoal<>("a write was acknowledged", state -> state.acknowledged > 0),
           new ReachabilityGoal<>(
               "a read that began after it returned",
-              world -> world.readers.stream().anyMatch(r -> r.shown >= 0 && r.floor > 0)));
+              state ->
+                  state.readers.stream()
+                      .anyMatch(reader -> reader.shown >= 0 && reader.floor > 0)));
 
   /** A register of which readers must agree with each other, too. */
   public QuorumRegister(
@@ -90,7 +96,7 @@ public record QuorumRegister(
   }
 
   public QuorumRegister {
-    if (nodes < 1 || nodes > NODES || read < 1 || write < 1 || read > nodes || write > nodes) {
+    if (nodes < 1 || nodes > NODES_MAX || read < 1 || write < 1 || read > nodes || write > nodes) {
       throw new IllegalArgumentException(
           "of "
               + nodes
@@ -99,10 +105,11 @@ public record QuorumRegister(
               + " answer reads and "
               + write
               + " take writes; both are 1 to all, and the model has 1 to "
-              + NODES
+              + NODES_MAX
               + " nodes");
     }
-    if (writes < 1 || writes > VERSION || readers < 1 || readers > 2) {
+    // The mask is also the highest version that fits in its bits.
+    if (writes < 1 || writes > VERSION_MASK || readers < 1 || readers > 2) {
       throw new IllegalArgumentException(
           writes + " writes and " + readers + " readers; the model has 1 to 3 and 1 or 2");
     }
@@ -110,15 +117,16 @@ public record QuorumRegister(
 
   @Override
   public State start() {
-    List<Reader> idle = new ArrayList<>();
+    List<Reader> idleReaders = new ArrayList<>();
     for (int i = 0; i < readers; i++) {
-      idle.add(new Reader(-1, 0, 0, 0, -1));
+      idleReaders.add(new Reader(-1, 0, 0, 0, -1));
     }
-    return new State(0, 0, 0, 0, List.copyOf(idle));
+    return new State(0, 0, 0, 0, List.copyOf(idleReaders));
   }
 
   @Override
   public void moves(State state, Successors<State, Action> out) {
+    // The writer begins the next version only after the last one was acknowledged.
     if (state.begun == state.acknowledged && state.begun < writes) {
       out.step(
           new Action(ActionKind.BEGIN_WRITE, state.begun + 1, -1),
@@ -130,31 +138,37 @@ public record QuorumRegister(
       }
     }
     for (int i = 0; i < readers; i++) {
-      reader(state, i, out);
+      readerMoves(state, i, out);
     }
   }
 
   private void store(State state, int version, int node, Successors<State, Action> out) {
-    int bit = 1 << (NODES * (version - 1) + node);
+    int bit = 1 << (NODES_MAX * (version - 1) + node);
     if ((state.took & bit) != 0) {
       return;
     }
     int took = state.took | bit;
-    int count = Integer.bitCount(took >> (NODES * (version - 1)) & 0xff);
-    int acknowledged = count >= write ? Math.max(state.acknowledged, version) : state.acknowledged;
+    int takerCount = Integer.bitCount(took >> (NODES_MAX * (version - 1)) & 0xff);
+    int acknowledged =
+        takerCount >= write ? Math.max(state.acknowledged, version) : state.acknowledged;
     out.step(
         new Action(ActionKind.STORE, version, node),
-        new State(newer(state, node, version), took, state.begun, acknowledged, state.readers));
+        new State(
+            storedIfNewer(state, node, version), took, state.begun, acknowledged, state.readers));
   }
 
-  private static int newer(State state, int node, int version) {
+  /**
+   * Returns the versions of all nodes after one node has received a version, which it keeps only if
+   * that is newer.
+   */
+  private static int storedIfNewer(State state, int node, int version) {
     int shift = VERSION_BITS * node;
     return state.version(node) >= version
         ? state.stored
-        : (state.stored & ~(VERSION << shift)) | (version << shift);
+        : (state.stored & ~(VERSION_MASK << shift)) | (version << shift);
   }
 
-  private void reader(State state, int i, Successors<State, Action> out) {
+  private void readerMoves(State state, int i, Successors<State, Action> out) {
     Reader reader = state.readers.get(i);
     if (reader.floor < 0) {
       int floor = state.acknowledged;
@@ -163,42 +177,43 @@ public record QuorumRegister(
       }
       out.step(
           new Action(ActionKind.BEGIN_READ, i, -1),
-          with(state, state.stored, i, new Reader(floor, 0, 0, 0, -1)));
+          withReader(state, state.stored, i, new Reader(floor, 0, 0, 0, -1)));
       return;
     }
     if (reader.shown >= 0) {
       return;
     }
-    boolean answered = Integer.bitCount(reader.answered) == read;
+    boolean hasReadQuorum = Integer.bitCount(reader.answered) == read;
     for (int node = 0; node < nodes; node++) {
       int bit = 1 << node;
-      if (!answered && (reader.answered & bit) == 0) {
+      if (!hasReadQuorum && (reader.answered & bit) == 0) {
         int best = Math.max(reader.best, state.version(node));
-        int count = Integer.bitCount(reader.answered | bit);
-        int shown = count == read && !writeBack ? best : -1;
+        int answerCount = Integer.bitCount(reader.answered | bit);
+        int shown = answerCount == read && !writeBack ? best : -1;
         out.step(
             new Action(ActionKind.ANSWER, i, node),
-            with(
+            withReader(
                 state,
                 state.stored,
                 i,
                 new Reader(reader.floor, reader.answered | bit, best, 0, shown)));
       }
-      if (answered && (reader.storedBack & bit) == 0) {
+      // Only a reader with write-back gets here; others have returned with their last answer.
+      if (hasReadQuorum && (reader.storedBack & bit) == 0) {
         int storedBack = reader.storedBack | bit;
         int shown = Integer.bitCount(storedBack) == write ? reader.best : -1;
         out.step(
             new Action(ActionKind.STORE_BACK, i, node),
-            with(
+            withReader(
                 state,
-                newer(state, node, reader.best),
+                storedIfNewer(state, node, reader.best),
                 i,
                 new Reader(reader.floor, reader.answered, reader.best, storedBack, shown)));
       }
     }
   }
 
-  private static State with(State state, int stored, int i, Reader reader) {
+  private static State withReader(State state, int stored, int i, Reader reader) {
     List<Reader> next = new ArrayList<>(state.readers);
     next.set(i, reader);
     return new State(stored, state.took, state.begun, state.acknowledged, List.copyOf(next));
@@ -207,20 +222,22 @@ public record QuorumRegister(
   /** Nodes and readers are symmetric, so this sorts the readers and then the nodes. */
   @Override
   public State canonical(State state) {
-    int order = readers == 2 ? order(state.readers.get(0), state.readers.get(1)) : -1;
-    State one = order > 0 ? swapped(state) : state;
-    int[] columns = columns(one);
-    if (order == 0) {
-      State two = swapped(state);
-      int[] other = columns(two);
-      if (Arrays.compare(other, columns) < 0) {
-        return fromColumns(two, other);
+    int readerOrder =
+        readers == 2 ? compareReaders(state.readers.get(0), state.readers.get(1)) : -1;
+    State ordered = readerOrder > 0 ? swapped(state) : state;
+    int[] columns = columns(ordered);
+    // Either order of tied readers is valid, so the one with the smaller columns is taken.
+    if (readerOrder == 0) {
+      State reversed = swapped(state);
+      int[] reversedColumns = columns(reversed);
+      if (Arrays.compare(reversedColumns, columns) < 0) {
+        return fromColumns(reversed, reversedColumns);
       }
     }
-    return fromColumns(one, columns);
+    return fromColumns(ordered, columns);
   }
 
-  private static int order(Reader first, Reader second) {
+  private static int compareReaders(Reader first, Reader second) {
     if (first.shown != second.shown) {
       return Integer.compare(first.shown, second.shown);
     }
@@ -238,13 +255,16 @@ public record QuorumRegister(
         List.of(state.readers.get(1), state.readers.get(0)));
   }
 
-  /** What is known of each node, sorted. */
+  /**
+   * Returns one number for each node with all bits about it, sorted. From the high bits on, it
+   * holds the node's version, the versions that it took, and two bits for each reader.
+   */
   private int[] columns(State state) {
     int[] columns = new int[nodes];
     for (int node = 0; node < nodes; node++) {
       int column = state.version(node);
       for (int version = 0; version < writes; version++) {
-        column = column << 1 | (state.took >> (NODES * version + node) & 1);
+        column = column << 1 | (state.took >> (NODES_MAX * version + node) & 1);
       }
       for (Reader reader : state.readers) {
         column = column << 2 | (reader.answered >> node & 1) << 1 | (reader.storedBack >> node & 1);
@@ -268,7 +288,7 @@ public record QuorumRegister(
         column >>= 2;
       }
       for (int version = writes - 1; version >= 0; version--) {
-        took |= (column & 1) << (NODES * version + node);
+        took |= (column & 1) << (NODES_MAX * version + node);
         column >>= 1;
       }
       stored |= column << (VERSION_BITS * node);

@@ -36,7 +36,9 @@ public record ReadThenWrite(int clients, boolean fromReplica, boolean compares)
   /**
    * The state.
    *
-   * @param read what each client has read; -1 before, -2 when it is done
+   * @param primary the counter on the primary
+   * @param replica the counter on the replica
+   * @param read the value that each client has read; -1 before it reads, and -2 when it is done
    */
   public record State(int primary, int replica, List<Integer> read) {
     int done() {
@@ -72,22 +74,22 @@ public record ReadThenWrite(int clients, boolean fromReplica, boolean compares)
   @Override
   public void moves(State state, Successors<State, Action> out) {
     for (int client = 0; client < clients; client++) {
-      int read = state.read.get(client);
-      if (read == IDLE) {
+      int readValue = state.read.get(client);
+      if (readValue == IDLE) {
         out.step(
             new Action(ActionKind.READ, client),
             new State(
                 state.primary,
                 state.replica,
-                with(state, client, fromReplica ? state.replica : state.primary)));
-      } else if (read >= 0) {
-        boolean refused = compares && read != state.primary;
+                withReadValue(state, client, fromReplica ? state.replica : state.primary)));
+      } else if (readValue >= 0) {
+        boolean isRefused = compares && readValue != state.primary;
         out.step(
-            new Action(refused ? ActionKind.REFUSE : ActionKind.WRITE, client),
+            new Action(isRefused ? ActionKind.REFUSE : ActionKind.WRITE, client),
             new State(
-                refused ? state.primary : read + 1,
+                isRefused ? state.primary : readValue + 1,
                 state.replica,
-                with(state, client, refused ? IDLE : DONE)));
+                withReadValue(state, client, isRefused ? IDLE : DONE)));
       }
     }
     if (state.replica != state.primary) {
@@ -96,7 +98,7 @@ public record ReadThenWrite(int clients, boolean fromReplica, boolean compares)
     }
   }
 
-  private static List<Integer> with(State state, int client, int value) {
+  private static List<Integer> withReadValue(State state, int client, int value) {
     List<Integer> next = new ArrayList<>(state.read);
     next.set(client, value);
     return List.copyOf(next);

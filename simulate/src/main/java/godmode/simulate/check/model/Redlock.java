@@ -35,22 +35,25 @@ public record Redlock(int nodes, int needed, int restarts, boolean remembers, in
   public record Action(ActionKind act, int client, int node) {}
 
   /**
-   * Who has what, as bits of nodes.
+   * The state; sets of nodes and of clients are bit masks.
    *
-   * @param first nodes whose key belongs to the first client
-   * @param second nodes whose key belongs to the second client
-   * @param told nodes that have granted the first client, in the low bits, and the second
-   * @param holders clients that believe that they hold the lock
+   * @param first the nodes whose key belongs to the first client
+   * @param second the nodes whose key belongs to the second client
+   * @param told the nodes that have granted the lock: 7 bits for the first client, then 7 for the
+   *     second
+   * @param holders the clients that believe that they hold the lock
+   * @param restarted how many nodes have restarted
+   * @param jumped how many clocks have jumped
    */
   public record State(int first, int second, int told, int holders, int restarted, int jumped) {}
 
   /** One client at most believes that it holds the lock, before its time has run out. */
   public static final Invariant<State> EXCLUSIVE =
-      Invariant.always(w -> Integer.bitCount(w.holders) < CLIENTS);
+      Invariant.always(state -> Integer.bitCount(state.holders) < CLIENTS);
 
-  /** It is held. */
+  /** The goal is that some client holds the lock. */
   public static final List<ReachabilityGoal<State>> GOALS =
-      List.of(new ReachabilityGoal<>("the lock was held", w -> w.holders != 0));
+      List.of(new ReachabilityGoal<>("the lock was held", state -> state.holders != 0));
 
   public Redlock {
     if (nodes < 1 || nodes > NODES_MAX || needed < 1 || needed > nodes) {
@@ -68,51 +71,69 @@ public record Redlock(int nodes, int needed, int restarts, boolean remembers, in
   }
 
   @Override
-  public void moves(State w, Successors<State, Action> out) {
+  public void moves(State state, Successors<State, Action> out) {
     for (int client = 0; client < CLIENTS; client++) {
-      ask(w, client, out);
+      clientMoves(state, client, out);
     }
     for (int node = 0; node < nodes; node++) {
       int bit = 1 << node;
-      boolean taken = ((w.first | w.second) & bit) != 0;
-      if (taken && !remembers && w.restarted < restarts) {
+      boolean hasKey = ((state.first | state.second) & bit) != 0;
+      // Both faults erase the key, while its client still counts that node's grant.
+      if (hasKey && !remembers && state.restarted < restarts) {
         out.fault(
             new Action(ActionKind.RESTART, -1, node),
             new State(
-                w.first & ~bit, w.second & ~bit, w.told, w.holders, w.restarted + 1, w.jumped));
+                state.first & ~bit,
+                state.second & ~bit,
+                state.told,
+                state.holders,
+                state.restarted + 1,
+                state.jumped));
       }
-      if (taken && w.jumped < jumps) {
+      if (hasKey && state.jumped < jumps) {
         out.fault(
             new Action(ActionKind.JUMP, -1, node),
             new State(
-                w.first & ~bit, w.second & ~bit, w.told, w.holders, w.restarted, w.jumped + 1));
+                state.first & ~bit,
+                state.second & ~bit,
+                state.told,
+                state.holders,
+                state.restarted,
+                state.jumped + 1));
       }
     }
   }
 
-  private void ask(State w, int client, Successors<State, Action> out) {
-    int mine = w.told >> (NODES_MAX * client) & (1 << NODES_MAX) - 1;
-    if ((w.holders & 1 << client) != 0) {
+  private void clientMoves(State state, int client, Successors<State, Action> out) {
+    int grantingNodes = state.told >> (NODES_MAX * client) & (1 << NODES_MAX) - 1;
+    if ((state.holders & 1 << client) != 0) {
       return;
     }
-    if (Integer.bitCount(mine) >= needed) {
+    if (Integer.bitCount(grantingNodes) >= needed) {
       out.step(
           new Action(ActionKind.HOLD, client, -1),
-          new State(w.first, w.second, w.told, w.holders | 1 << client, w.restarted, w.jumped));
+          new State(
+              state.first,
+              state.second,
+              state.told,
+              state.holders | 1 << client,
+              state.restarted,
+              state.jumped));
       return;
     }
     for (int node = 0; node < nodes; node++) {
       int bit = 1 << node;
-      if (((w.first | w.second | mine) & bit) == 0) {
+      // A node grants the lock only if it has no key, and each client asks it once.
+      if (((state.first | state.second | grantingNodes) & bit) == 0) {
         out.step(
             new Action(ActionKind.GRANT, client, node),
             new State(
-                client == 0 ? w.first | bit : w.first,
-                client == 1 ? w.second | bit : w.second,
-                w.told | bit << (NODES_MAX * client),
-                w.holders,
-                w.restarted,
-                w.jumped));
+                client == 0 ? state.first | bit : state.first,
+                client == 1 ? state.second | bit : state.second,
+                state.told | bit << (NODES_MAX * client),
+                state.holders,
+                state.restarted,
+                state.jumped));
       }
     }
   }

@@ -24,6 +24,8 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
   private static final int REPLICAS_MAX = 3;
   private static final int NOWHERE = -1;
   private static final Operation READ = new Operation(false, 0);
+
+  /** The operations of each client, in order; see the class comment. */
   private static final List<List<Operation>> PROGRAMS =
       List.of(
           List.of(new Operation(true, 0), READ, READ),
@@ -36,7 +38,8 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
     ANY,
     /** On one replica, always the same. */
     STICKY,
-    /** On any that has as much of the log as the client has seen the end of. */
+
+    /** On any replica that has at least as much of the log as the client has seen. */
     TOKEN,
     /** On the primary. */
     PRIMARY
@@ -69,7 +72,8 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
       List<Integer> done,
       List<Integer> seen,
       List<Integer> home) {
-    /** The value of an item on a copy. */
+
+    /** The value of an item on a copy, which is the number of writes to it that the copy has. */
     public int value(int copy, int item) {
       return (int) log.subList(0, has.get(copy)).stream().filter(i -> i == item).count();
     }
@@ -82,10 +86,10 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
             "every client finished",
             state ->
                 IntStream.range(0, PROGRAMS.size())
-                    .allMatch(client -> state.done.get(client) == length(client))));
+                    .allMatch(client -> state.done.get(client) == programLength(client))));
   }
 
-  private int length(int client) {
+  private int programLength(int client) {
     return client == 0 && !readsBack ? 1 : PROGRAMS.get(client).size();
   }
 
@@ -98,21 +102,23 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
 
   @Override
   public State start() {
-    return new State(List.of(), all(replicas + 1, 0), all(3, 0), all(3, 0), all(3, NOWHERE));
+    // 3 is the number of clients.
+    return new State(
+        List.of(), filled(replicas + 1, 0), filled(3, 0), filled(3, 0), filled(3, NOWHERE));
   }
 
-  private static List<Integer> all(int size, int value) {
+  private static List<Integer> filled(int size, int value) {
     return List.copyOf(Collections.nCopies(size, value));
   }
 
   @Override
   public void moves(State state, Successors<State, Action> out) {
     for (int client = 0; client < PROGRAMS.size(); client++) {
-      int done = state.done.get(client);
-      if (done < length(client)) {
-        Operation next = PROGRAMS.get(client).get(done);
-        if (next.writes) {
-          write(state, client, next.item, out);
+      int doneCount = state.done.get(client);
+      if (doneCount < programLength(client)) {
+        Operation operation = PROGRAMS.get(client).get(doneCount);
+        if (operation.writes) {
+          write(state, client, operation.item, out);
         } else {
           read(state, client, out);
         }
@@ -120,7 +126,7 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
     }
     for (int copy = 1; copy <= replicas; copy++) {
       if (state.has.get(copy) < state.log.size()) {
-        List<Integer> has = with(state.has, copy, state.has.get(copy) + 1);
+        List<Integer> has = withElement(state.has, copy, state.has.get(copy) + 1);
         out.step(
             new Action(ActionKind.FOLLOW, -1, copy),
             new State(state.log, has, state.done, state.seen, state.home));
@@ -135,15 +141,15 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
         new Action(ActionKind.WRITE, client, 0),
         new State(
             List.copyOf(log),
-            with(state.has, 0, log.size()),
-            with(state.done, client, state.done.get(client) + 1),
-            with(state.seen, client, log.size()),
+            withElement(state.has, 0, log.size()),
+            withElement(state.done, client, state.done.get(client) + 1),
+            withElement(state.seen, client, log.size()),
             state.home));
   }
 
   private void read(State state, int client, Successors<State, Action> out) {
     for (int copy = 0; copy <= replicas; copy++) {
-      boolean serves =
+      boolean mayServe =
           switch (reads) {
             case ANY -> copy > 0;
             case STICKY ->
@@ -151,22 +157,23 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
             case TOKEN -> copy > 0 && state.has.get(copy) >= state.seen.get(client);
             case PRIMARY -> copy == 0;
           };
-      if (serves) {
+      if (mayServe) {
         out.step(
             new Action(ActionKind.READ, client, copy),
             new State(
                 state.log,
                 state.has,
-                with(state.done, client, state.done.get(client) + 1),
-                with(state.seen, client, Math.max(state.seen.get(client), state.has.get(copy))),
-                reads == Reads.STICKY ? with(state.home, client, copy) : state.home));
+                withElement(state.done, client, state.done.get(client) + 1),
+                withElement(
+                    state.seen, client, Math.max(state.seen.get(client), state.has.get(copy))),
+                reads == Reads.STICKY ? withElement(state.home, client, copy) : state.home));
       }
     }
   }
 
-  private static List<Integer> with(List<Integer> all, int at, int value) {
-    List<Integer> next = new ArrayList<>(all);
-    next.set(at, value);
+  private static List<Integer> withElement(List<Integer> values, int index, int value) {
+    List<Integer> next = new ArrayList<>(values);
+    next.set(index, value);
     return List.copyOf(next);
   }
 
@@ -182,9 +189,9 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
     }
     int item = item(before, action.client);
     int value = after.value(action.copy, item);
-    boolean writes = action.act == ActionKind.WRITE;
+    boolean isWrite = action.act == ActionKind.WRITE;
     return List.of(
-        new HistoryEvent(action.client, writes ? Edge.BEGIN_WRITE : Edge.BEGIN_READ, item, value),
-        new HistoryEvent(action.client, writes ? Edge.END_WRITE : Edge.END_READ, item, value));
+        new HistoryEvent(action.client, isWrite ? Edge.BEGIN_WRITE : Edge.BEGIN_READ, item, value),
+        new HistoryEvent(action.client, isWrite ? Edge.END_WRITE : Edge.END_READ, item, value));
   }
 }

@@ -34,15 +34,17 @@ public record ReplicatedItem(int members, int copies, int away)
   public record State(int down, boolean asked, boolean answered) {}
 
   /** The request is answered. */
-  public static final Invariant<State> ANSWERED = Invariant.neverStuck(w -> w.asked && !w.answered);
+  public static final Invariant<State> ANSWERED =
+      Invariant.neverStuck(state -> state.asked && !state.answered);
 
   /** It is answered, also while a member is away. */
   public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>("the request was answered", State::answered),
-          new ReachabilityGoal<>("a member was away", w -> w.down != 0));
+          new ReachabilityGoal<>("a member was away", state -> state.down != 0));
 
   public ReplicatedItem {
+    // The limit keeps the set of members well within the bits of an int.
     if (members < 1 || members > 16 || copies < 1 || copies > members) {
       throw new IllegalArgumentException(copies + " copies on " + members + " members");
     }
@@ -54,19 +56,21 @@ public record ReplicatedItem(int members, int copies, int away)
   }
 
   @Override
-  public void moves(State w, Successors<State, Action> out) {
-    if (!w.asked) {
-      out.step(new Action(ActionKind.ASK, -1), new State(w.down, true, false));
+  public void moves(State state, Successors<State, Action> out) {
+    if (!state.asked) {
+      out.step(new Action(ActionKind.ASK, -1), new State(state.down, true, false));
     }
     for (int member = 0; member < members; member++) {
       int bit = 1 << member;
-      boolean runs = (w.down & bit) == 0;
-      if (w.asked && !w.answered && runs && member < copies) {
-        out.step(new Action(ActionKind.ANSWER, member), new State(w.down, true, true));
+      boolean isUp = (state.down & bit) == 0;
+      // The first members are the ones that keep the item.
+      if (state.asked && !state.answered && isUp && member < copies) {
+        out.step(new Action(ActionKind.ANSWER, member), new State(state.down, true, true));
       }
-      if (runs && Integer.bitCount(w.down) < away) {
+      if (isUp && Integer.bitCount(state.down) < away) {
         out.fault(
-            new Action(ActionKind.STOP, member), new State(w.down | bit, w.asked, w.answered));
+            new Action(ActionKind.STOP, member),
+            new State(state.down | bit, state.asked, state.answered));
       }
     }
   }

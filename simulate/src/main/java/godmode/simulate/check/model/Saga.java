@@ -18,8 +18,8 @@ import java.util.List;
 public record Saga(int steps, boolean compensates, boolean idempotent, int losses)
     implements Model<Saga.State, Saga.Action> {
   private static final int STEPS_MAX = 4;
-  private static final int BITS = 2;
-  private static final int COUNT = (1 << BITS) - 1;
+  private static final int BITS_PER_SERVICE = 2;
+  private static final int EFFECT_COUNT_MASK = (1 << BITS_PER_SERVICE) - 1;
 
   /** The kinds of action. */
   public enum ActionKind {
@@ -43,15 +43,15 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
   /**
    * The state.
    *
-   * @param at the service that is being told
-   * @param carriedOut whether it has done so, and the reply is on its way
+   * @param at the service that has the current command
+   * @param carriedOut whether that service has carried it out, and its reply is on the way
    * @param effects two bits for each service: how often its step is in effect
-   * @param lost replies lost so far
+   * @param lost the number of replies lost so far
    */
   public record State(Phase phase, int at, boolean carriedOut, int effects, int lost) {
     /** How often the step of a service is in effect. */
     public int effect(int service) {
-      return effects >> (BITS * service) & COUNT;
+      return effects >> (BITS_PER_SERVICE * service) & EFFECT_COUNT_MASK;
     }
   }
 
@@ -59,15 +59,15 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
   public Invariant<State> allOrNothing() {
     return Invariant.always(
         state -> {
-          int once = 0;
+          int eachOnce = 0;
           for (int service = 0; service < steps; service++) {
-            once |= 1 << (BITS * service);
+            eachOnce |= 1 << (BITS_PER_SERVICE * service);
           }
-          return state.phase != Phase.ENDED || state.effects == 0 || state.effects == once;
+          return state.phase != Phase.ENDED || state.effects == 0 || state.effects == eachOnce;
         });
   }
 
-  /** It ends, one way and the other. */
+  /** The goals are that the saga completes, and that a step is refused. */
   public List<ReachabilityGoal<State>> goals() {
     return List.of(
         new ReachabilityGoal<>(
@@ -77,6 +77,7 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
   }
 
   public Saga {
+    // With two lost replies a step can take effect three times, which is all that two bits hold.
     if (steps < 1 || steps > STEPS_MAX || losses < 0 || losses > 2) {
       throw new IllegalArgumentException(
           steps + " steps and " + losses + " lost replies; the model has 1 to 4 and 0 to 2");
@@ -118,17 +119,21 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
           out);
       return;
     }
-    boolean again = state.effect(state.at) > 0;
-    int effects = again && idempotent ? state.effects : state.effects + (1 << (BITS * state.at));
+    boolean isRepeated = state.effect(state.at) > 0;
+    int effects =
+        isRepeated && idempotent
+            ? state.effects
+            : state.effects + (1 << (BITS_PER_SERVICE * state.at));
     out.step(
         new Action(ActionKind.DO, state.at),
         new State(state.phase, state.at, true, effects, state.lost));
-    if (!again) {
-      State refused =
+    // A service does not refuse a command that it has carried out before.
+    if (!isRepeated) {
+      State afterRefusal =
           compensates && state.at > 0
               ? new State(Phase.BACKWARD, state.at - 1, false, state.effects, state.lost)
               : end(state, state.at);
-      out.step(new Action(ActionKind.REFUSE, state.at), refused);
+      out.step(new Action(ActionKind.REFUSE, state.at), afterRefusal);
     }
   }
 
@@ -137,7 +142,9 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
    */
   private void undo(State state, Successors<State, Action> out) {
     int effects =
-        state.effect(state.at) == 0 ? state.effects : state.effects - (1 << (BITS * state.at));
+        state.effect(state.at) == 0
+            ? state.effects
+            : state.effects - (1 << (BITS_PER_SERVICE * state.at));
     out.step(
         new Action(ActionKind.UNDO, state.at),
         new State(state.phase, state.at, true, effects, state.lost));

@@ -68,13 +68,14 @@ public record SentinelFailover(int sentinels, int quorum)
       boolean promoted,
       boolean demoted,
       Write write) {
-    State with(Write changed) {
-      return new State(hostDown, cut, suspects, leads, authorised, promoted, demoted, changed);
+    State with(Write newWrite) {
+      return new State(hostDown, cut, suspects, leads, authorised, promoted, demoted, newWrite);
     }
   }
 
   /** No acknowledged write is lost, and no client blocks indefinitely. */
   public static final Invariant<State> SERVES =
+      // The first condition must always hold; the second must not hold when nothing can happen.
       new Invariant<>(state -> state.write != Write.LOST, state -> state.write == Write.WAITS);
 
   /** Writes get through, also after a failover. */
@@ -96,12 +97,14 @@ public record SentinelFailover(int sentinels, int quorum)
 
   @Override
   public void moves(State state, Successors<State, Action> out) {
-    client(state, out);
-    for (int s = 0; s < sentinels; s++) {
-      sentinel(state, s, 1 << s, out);
+    clientMoves(state, out);
+    for (int sentinel = 0; sentinel < sentinels; sentinel++) {
+      sentinelMoves(state, sentinel, 1 << sentinel, out);
     }
-    int needed = Math.max(Majority.of(sentinels), quorum);
-    if (state.leads != NOBODY && !state.promoted && Integer.bitCount(state.authorised) >= needed) {
+    int votesNeeded = Math.max(Majority.of(sentinels), quorum);
+    if (state.leads != NOBODY
+        && !state.promoted
+        && Integer.bitCount(state.authorised) >= votesNeeded) {
       out.step(
           new Action(ActionKind.PROMOTE, state.leads),
           new State(
@@ -115,6 +118,7 @@ public record SentinelFailover(int sentinels, int quorum)
               state.write));
     }
     if (state.promoted && !state.hostDown && !state.demoted) {
+      // A demoted primary copies the data of the new one, and discards its own writes.
       Write write = state.write == Write.ON_OLD_PRIMARY ? Write.LOST : state.write;
       out.step(
           new Action(ActionKind.DEMOTE, state.leads),
@@ -128,6 +132,7 @@ public record SentinelFailover(int sentinels, int quorum)
               true,
               write));
     }
+    // An execution has at most one fault: the host fails, or one Sentinel is cut off.
     if (!state.hostDown && state.cut == 0) {
       out.fault(
           new Action(ActionKind.HOST_FAILS, 0),
@@ -143,7 +148,7 @@ public record SentinelFailover(int sentinels, int quorum)
     }
   }
 
-  private static void client(State state, Successors<State, Action> out) {
+  private static void clientMoves(State state, Successors<State, Action> out) {
     if (state.write == Write.NONE) {
       out.step(new Action(ActionKind.SEND, -1), state.with(Write.WAITS));
     }
@@ -153,6 +158,7 @@ public record SentinelFailover(int sentinels, int quorum)
     if (!state.promoted && !state.hostDown) {
       out.step(new Action(ActionKind.STORE_ON_BOTH, -1), state.with(Write.SAFE));
     }
+    // The old primary accepts writes until it is demoted.
     if (state.promoted && !state.hostDown && !state.demoted) {
       out.step(new Action(ActionKind.STORE_ON_OLD, -1), state.with(Write.ON_OLD_PRIMARY));
     }
@@ -161,10 +167,10 @@ public record SentinelFailover(int sentinels, int quorum)
     }
   }
 
-  private void sentinel(State state, int s, int bit, Successors<State, Action> out) {
+  private void sentinelMoves(State state, int sentinel, int bit, Successors<State, Action> out) {
     if (!state.hostDown && state.cut == 0) {
       out.fault(
-          new Action(ActionKind.CUT, s),
+          new Action(ActionKind.CUT, sentinel),
           new State(
               false,
               bit,
@@ -175,12 +181,13 @@ public record SentinelFailover(int sentinels, int quorum)
               state.demoted,
               state.write));
     }
-    if (state.hostDown && s == 0) {
+    // The first Sentinel runs on the primary's host.
+    if (state.hostDown && sentinel == 0) {
       return;
     }
     if ((state.suspects & bit) == 0 && (state.hostDown || (state.cut & bit) != 0)) {
       out.step(
-          new Action(ActionKind.SUSPECT, s),
+          new Action(ActionKind.SUSPECT, sentinel),
           new State(
               state.hostDown,
               state.cut,
@@ -195,12 +202,12 @@ public record SentinelFailover(int sentinels, int quorum)
         && (state.suspects & bit) != 0
         && Integer.bitCount(state.suspects) >= quorum) {
       out.step(
-          new Action(ActionKind.BEGIN, s),
+          new Action(ActionKind.BEGIN, sentinel),
           new State(
               state.hostDown,
               state.cut,
               state.suspects,
-              s,
+              sentinel,
               bit,
               state.promoted,
               state.demoted,
@@ -208,7 +215,7 @@ public record SentinelFailover(int sentinels, int quorum)
     }
     if (state.leads != NOBODY && !state.promoted && (state.authorised & bit) == 0) {
       out.step(
-          new Action(ActionKind.AUTHORISE, s),
+          new Action(ActionKind.AUTHORISE, sentinel),
           new State(
               state.hostDown,
               state.cut,

@@ -87,20 +87,21 @@ public record SloppyQuorum(int homes, int read, int write, int cuts, boolean han
 
   @Override
   public void moves(State state, Successors<State, Action> out) {
-    boolean acknowledged = Integer.bitCount(state.counted) >= write;
-    if (acknowledged && !state.reading) {
+    boolean isAcknowledged = Integer.bitCount(state.counted) >= write;
+    if (isAcknowledged && !state.reading) {
       out.step(
           new Action(ActionKind.BEGIN_READ, -1),
           new State(state.cut, state.has, state.hinted, state.counted, true, 0, false));
     }
     for (int home = 0; home < homes; home++) {
-      home(state, home, 1 << home, out);
+      homeMoves(state, home, 1 << home, out);
     }
   }
 
-  private void home(State state, int home, int bit, Successors<State, Action> out) {
-    boolean reached = (state.cut & bit) == 0;
-    if (reached && state.counted == 0 && Integer.bitCount(state.cut) < cuts) {
+  private void homeMoves(State state, int home, int bit, Successors<State, Action> out) {
+    boolean isReachable = (state.cut & bit) == 0;
+    // A partition begins only before the first node has stored the write.
+    if (isReachable && state.counted == 0 && Integer.bitCount(state.cut) < cuts) {
       out.fault(
           new Action(ActionKind.CUT, home),
           new State(
@@ -112,7 +113,7 @@ public record SloppyQuorum(int homes, int read, int write, int cuts, boolean han
               state.answered,
               state.seen));
     }
-    if (reached && (state.has & bit) == 0) {
+    if (isReachable && (state.has & bit) == 0) {
       out.step(
           new Action(ActionKind.STORE, home),
           new State(
@@ -124,7 +125,7 @@ public record SloppyQuorum(int homes, int read, int write, int cuts, boolean han
               state.answered,
               state.seen));
     }
-    if (!reached && hands && (state.counted & bit) == 0) {
+    if (!isReachable && hands && (state.counted & bit) == 0) {
       out.step(
           new Action(ActionKind.STORE_ELSEWHERE, home),
           new State(
@@ -165,20 +166,21 @@ public record SloppyQuorum(int homes, int read, int write, int cuts, boolean han
   /** Home nodes are symmetric, so this sorts their states. */
   @Override
   public State canonical(State state) {
-    int[] columns = new int[homes];
+    int[] bitsByHome = new int[homes];
     for (int home = 0; home < homes; home++) {
-      columns[home] =
+      bitsByHome[home] =
           (state.cut >> home & 1) << 4
               | (state.has >> home & 1) << 3
               | (state.hinted >> home & 1) << 2
               | (state.counted >> home & 1) << 1
               | (state.answered >> home & 1);
     }
-    java.util.Arrays.sort(columns);
+    java.util.Arrays.sort(bitsByHome);
+    // Splits the five bits of each home into the sets cut, has, hinted, counted and answered.
     int[] sets = new int[5];
     for (int home = 0; home < homes; home++) {
       for (int set = 0; set < sets.length; set++) {
-        sets[set] |= (columns[home] >> (4 - set) & 1) << home;
+        sets[set] |= (bitsByHome[home] >> (4 - set) & 1) << home;
       }
     }
     return new State(sets[0], sets[1], sets[2], sets[3], state.reading, sets[4], state.seen);

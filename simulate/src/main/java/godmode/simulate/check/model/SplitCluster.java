@@ -38,14 +38,15 @@ public record SplitCluster(int members, boolean pauses, boolean begins)
    */
   public record State(int other, int paused, int begun, int changed) {}
 
-  /** At most one side acknowledges a change. */
-  public static final Invariant<State> ONE_SIDE = Invariant.always(w -> w.changed != 3);
+  /** At most one side acknowledges a change; 3 has the bits of both sides. */
+  public static final Invariant<State> ONE_SIDE = Invariant.always(state -> state.changed != 3);
 
   /** Changes are made after a split. */
   public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>(
-              "a change was made after the split", w -> w.other != 0 && w.changed != 0));
+              "a change was made after the split",
+              state -> state.other != 0 && state.changed != 0));
 
   public SplitCluster {
     if (members < 2 || members > MEMBERS_MAX) {
@@ -59,33 +60,35 @@ public record SplitCluster(int members, boolean pauses, boolean begins)
   }
 
   @Override
-  public void moves(State w, Successors<State, Action> out) {
-    if (w.other == 0) {
-      for (int other = 2; other < 1 << members; other += 2) {
-        out.fault(new Action(ActionKind.SPLIT, 1), new State(other, 0, 0, 0));
+  public void moves(State state, Successors<State, Action> out) {
+    if (state.other == 0) {
+      // Even masks leave the first member on side 0, so that each split occurs once.
+      for (int otherSide = 2; otherSide < 1 << members; otherSide += 2) {
+        out.fault(new Action(ActionKind.SPLIT, 1), new State(otherSide, 0, 0, 0));
       }
       return;
     }
     for (int side = 0; side < 2; side++) {
-      int there = Integer.bitCount(w.other);
-      int size = side == 1 ? there : members - there;
+      int otherSideSize = Integer.bitCount(state.other);
+      int sideSize = side == 1 ? otherSideSize : members - otherSideSize;
       int bit = 1 << side;
-      boolean stops = pauses && 2 * size <= members && (w.begun & bit) == 0;
-      boolean paused = (w.paused & bit) != 0;
-      if (stops && !paused) {
+      // A side that has bootstrapped its own cluster is a majority of that cluster.
+      boolean mustStop = pauses && 2 * sideSize <= members && (state.begun & bit) == 0;
+      boolean isPaused = (state.paused & bit) != 0;
+      if (mustStop && !isPaused) {
         out.step(
             new Action(ActionKind.PAUSE, side),
-            new State(w.other, w.paused | bit, w.begun, w.changed));
+            new State(state.other, state.paused | bit, state.begun, state.changed));
       }
-      if (stops && paused && begins) {
+      if (mustStop && isPaused && begins) {
         out.fault(
             new Action(ActionKind.RESTART, side),
-            new State(w.other, w.paused & ~bit, w.begun | bit, w.changed));
+            new State(state.other, state.paused & ~bit, state.begun | bit, state.changed));
       }
-      if (!stops && (w.changed & bit) == 0) {
+      if (!mustStop && (state.changed & bit) == 0) {
         out.step(
             new Action(ActionKind.CHANGE, side),
-            new State(w.other, w.paused, w.begun, w.changed | bit));
+            new State(state.other, state.paused, state.begun, state.changed | bit));
       }
     }
   }

@@ -41,10 +41,12 @@ public record TwoPhaseCommit(int managers, int crashes)
   public record Action(ActionKind act, int manager) {}
 
   /**
-   * Who is where; the sets are bit masks of managers. One that is in none is still working.
+   * The state; the sets are bit masks of managers. A manager that is not prepared, committed or
+   * aborted is still working.
    *
-   * @param sent has told the coordinator that it is prepared
-   * @param heard the coordinator knows that it is prepared
+   * @param sent the managers that have told the coordinator that they are prepared
+   * @param heard the managers whose message the coordinator has received
+   * @param crashed whether the coordinator has stopped
    */
   public record State(
       int prepared,
@@ -57,17 +59,20 @@ public record TwoPhaseCommit(int managers, int crashes)
 
   /** No manager commits while another aborts. */
   public static final Invariant<State> ATOMIC =
-      Invariant.always(world -> world.committed == 0 || world.aborted == 0);
+      Invariant.always(state -> state.committed == 0 || state.aborted == 0);
 
   /** No prepared manager blocks indefinitely. */
   public static final Invariant<State> NEVER_BLOCKED =
-      Invariant.neverStuck(world -> world.prepared != 0);
+      Invariant.neverStuck(state -> state.prepared != 0);
 
-  /** All commit, and all abort. */
-  public static List<ReachabilityGoal<State>> goals(int all) {
+  /**
+   * The goals are that all managers commit, and that all abort; {@code allManagers} has a bit for
+   * each.
+   */
+  public static List<ReachabilityGoal<State>> goals(int allManagers) {
     return List.of(
-        new ReachabilityGoal<>("all committed", world -> world.committed == all),
-        new ReachabilityGoal<>("all aborted", world -> world.aborted == all));
+        new ReachabilityGoal<>("all committed", state -> state.committed == allManagers),
+        new ReachabilityGoal<>("all aborted", state -> state.aborted == allManagers));
   }
 
   public TwoPhaseCommit {
@@ -83,75 +88,112 @@ public record TwoPhaseCommit(int managers, int crashes)
   }
 
   @Override
-  public void moves(State w, Successors<State, Action> out) {
-    int all = (1 << managers) - 1;
-    if (w.decision == Decision.NONE && !w.crashed) {
-      if (w.heard == all) {
+  public void moves(State state, Successors<State, Action> out) {
+    int allManagers = (1 << managers) - 1;
+    if (state.decision == Decision.NONE && !state.crashed) {
+      if (state.heard == allManagers) {
         out.step(
             new Action(ActionKind.DECIDE_COMMIT, -1),
-            new State(w.prepared, w.committed, w.aborted, w.sent, w.heard, Decision.COMMIT, false));
+            new State(
+                state.prepared,
+                state.committed,
+                state.aborted,
+                state.sent,
+                state.heard,
+                Decision.COMMIT,
+                false));
       }
       out.step(
           new Action(ActionKind.DECIDE_ABORT, -1),
-          new State(w.prepared, w.committed, w.aborted, w.sent, w.heard, Decision.ABORT, false));
+          new State(
+              state.prepared,
+              state.committed,
+              state.aborted,
+              state.sent,
+              state.heard,
+              Decision.ABORT,
+              false));
       if (crashes > 0) {
         out.fault(
             new Action(ActionKind.CRASH, -1),
-            new State(w.prepared, w.committed, w.aborted, w.sent, w.heard, w.decision, true));
+            new State(
+                state.prepared,
+                state.committed,
+                state.aborted,
+                state.sent,
+                state.heard,
+                state.decision,
+                true));
       }
     }
-    for (int m = 0; m < managers; m++) {
-      manager(w, m, 1 << m, out);
+    for (int manager = 0; manager < managers; manager++) {
+      managerMoves(state, manager, 1 << manager, out);
     }
   }
 
-  private static void manager(State w, int m, int bit, Successors<State, Action> out) {
-    int rest = ~bit;
-    if ((w.sent & ~w.heard & bit) != 0 && w.decision == Decision.NONE && !w.crashed) {
+  private static void managerMoves(
+      State state, int manager, int bit, Successors<State, Action> out) {
+    int otherManagers = ~bit;
+    if ((state.sent & ~state.heard & bit) != 0
+        && state.decision == Decision.NONE
+        && !state.crashed) {
       out.step(
-          new Action(ActionKind.HEAR_PREPARED, m),
+          new Action(ActionKind.HEAR_PREPARED, manager),
           new State(
-              w.prepared, w.committed, w.aborted, w.sent, w.heard | bit, w.decision, w.crashed));
+              state.prepared,
+              state.committed,
+              state.aborted,
+              state.sent,
+              state.heard | bit,
+              state.decision,
+              state.crashed));
     }
-    if (((w.prepared | w.committed | w.aborted) & bit) == 0) {
+    // A manager that is still working may prepare, or abort on its own.
+    if (((state.prepared | state.committed | state.aborted) & bit) == 0) {
       out.step(
-          new Action(ActionKind.PREPARE, m),
+          new Action(ActionKind.PREPARE, manager),
           new State(
-              w.prepared | bit,
-              w.committed,
-              w.aborted,
-              w.sent | bit,
-              w.heard,
-              w.decision,
-              w.crashed));
+              state.prepared | bit,
+              state.committed,
+              state.aborted,
+              state.sent | bit,
+              state.heard,
+              state.decision,
+              state.crashed));
       out.step(
-          new Action(ActionKind.ABORT_ALONE, m),
+          new Action(ActionKind.ABORT_ALONE, manager),
           new State(
-              w.prepared, w.committed, w.aborted | bit, w.sent, w.heard, w.decision, w.crashed));
+              state.prepared,
+              state.committed,
+              state.aborted | bit,
+              state.sent,
+              state.heard,
+              state.decision,
+              state.crashed));
     }
-    if (w.decision == Decision.COMMIT && (w.committed & bit) == 0) {
+    if (state.decision == Decision.COMMIT && (state.committed & bit) == 0) {
       out.step(
-          new Action(ActionKind.COMMIT, m),
+          new Action(ActionKind.COMMIT, manager),
           new State(
-              w.prepared & rest,
-              w.committed | bit,
-              w.aborted & rest,
-              w.sent,
-              w.heard,
-              w.decision,
-              w.crashed));
+              state.prepared & otherManagers,
+              state.committed | bit,
+              state.aborted & otherManagers,
+              state.sent,
+              state.heard,
+              state.decision,
+              state.crashed));
     }
-    if (w.decision == Decision.ABORT && (w.aborted & bit) == 0) {
+    if (state.decision == Decision.ABORT && (state.aborted & bit) == 0) {
       out.step(
-          new Action(ActionKind.ABORT, m),
+          new Action(ActionKind.ABORT, manager),
           new State(
-              w.prepared & rest,
-              w.committed & rest,
-              w.aborted | bit,
-              w.sent,
-              w.heard,
-              w.decision,
-              w.crashed));
+              state.prepared & otherManagers,
+              state.committed & otherManagers,
+              state.aborted | bit,
+              state.sent,
+              state.heard,
+              state.decision,
+              state.crashed));
     }
   }
 }

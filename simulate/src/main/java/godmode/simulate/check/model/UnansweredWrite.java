@@ -40,7 +40,7 @@ public record UnansweredWrite(boolean waits)
 
   /** A write that the client considers complete is stored, or will be. */
   public static final Invariant<State> KEPT =
-      Invariant.always(w -> !(w.done && w.write == Write.LOST));
+      Invariant.always(state -> !(state.done && state.write == Write.LOST));
 
   /** The client goes on, also after the connection broke. */
   public static final List<ReachabilityGoal<State>> GOALS =
@@ -54,20 +54,21 @@ public record UnansweredWrite(boolean waits)
   }
 
   @Override
-  public void moves(State w, Successors<State, ActionKind> out) {
-    boolean again = waits && w.write == Write.LOST;
-    if (w.write == Write.NOT_SENT || again) {
-      out.step(ActionKind.SEND, new State(Write.UNDER_WAY, w.done, w.broken));
+  public void moves(State state, Successors<State, ActionKind> out) {
+    boolean mustResend = waits && state.write == Write.LOST;
+    if (state.write == Write.NOT_SENT || mustResend) {
+      out.step(ActionKind.SEND, new State(Write.UNDER_WAY, state.done, state.broken));
     }
-    if (w.write == Write.UNDER_WAY) {
-      out.step(ActionKind.STORE, new State(Write.STORED, w.done, w.broken));
-      if (!w.broken) {
-        out.fault(ActionKind.BREAK, new State(Write.LOST, w.done, true));
+    if (state.write == Write.UNDER_WAY) {
+      out.step(ActionKind.STORE, new State(Write.STORED, state.done, state.broken));
+      if (!state.broken) {
+        out.fault(ActionKind.BREAK, new State(Write.LOST, state.done, true));
       }
     }
-    boolean answered = waits ? w.write == Write.STORED : w.write != Write.NOT_SENT;
-    if (answered && !w.done) {
-      out.step(ActionKind.TAKE_FOR_DONE, new State(w.write, true, w.broken));
+    // A client that does not wait considers the write done as soon as it is sent.
+    boolean considersDone = waits ? state.write == Write.STORED : state.write != Write.NOT_SENT;
+    if (considersDone && !state.done) {
+      out.step(ActionKind.TAKE_FOR_DONE, new State(state.write, true, state.broken));
     }
   }
 }

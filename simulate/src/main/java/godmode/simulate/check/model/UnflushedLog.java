@@ -34,18 +34,24 @@ public record UnflushedLog(boolean flushesFirst)
     GONE
   }
 
-  /** The state. */
+  /**
+   * The state.
+   *
+   * @param down whether the power is off
+   * @param crashed whether the power has failed at some time, which happens at most once
+   */
   public record State(Write write, boolean acknowledged, boolean down, boolean crashed) {}
 
   /** An acknowledged write is not lost. */
   public static final Invariant<State> DURABLE =
-      Invariant.always(w -> !(w.acknowledged && w.write == Write.GONE));
+      Invariant.always(state -> !(state.acknowledged && state.write == Write.GONE));
 
   /** It is acknowledged, and the power fails. */
   public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>("a write was acknowledged", State::acknowledged),
-          new ReachabilityGoal<>("the power failed after that", w -> w.acknowledged && w.crashed));
+          new ReachabilityGoal<>(
+              "the power failed after that", state -> state.acknowledged && state.crashed));
 
   @Override
   public State start() {
@@ -53,27 +59,31 @@ public record UnflushedLog(boolean flushesFirst)
   }
 
   @Override
-  public void moves(State w, Successors<State, ActionKind> out) {
-    if (w.down) {
-      out.step(ActionKind.START, new State(w.write, w.acknowledged, false, true));
+  public void moves(State state, Successors<State, ActionKind> out) {
+    if (state.down) {
+      out.step(ActionKind.START, new State(state.write, state.acknowledged, false, true));
       return;
     }
-    switch (w.write) {
-      case NOT_SENT -> out.step(ActionKind.SEND, new State(Write.SENT, false, false, w.crashed));
-      case SENT -> out.step(ActionKind.WRITE, new State(Write.IN_MEMORY, false, false, w.crashed));
+    switch (state.write) {
+      case NOT_SENT ->
+          out.step(ActionKind.SEND, new State(Write.SENT, false, false, state.crashed));
+      case SENT ->
+          out.step(ActionKind.WRITE, new State(Write.IN_MEMORY, false, false, state.crashed));
       case IN_MEMORY ->
-          out.step(ActionKind.FLUSH, new State(Write.ON_DISK, w.acknowledged, false, w.crashed));
+          out.step(
+              ActionKind.FLUSH, new State(Write.ON_DISK, state.acknowledged, false, state.crashed));
       case ON_DISK, GONE -> {}
     }
-    boolean answers = w.write == Write.ON_DISK || (w.write == Write.IN_MEMORY && !flushesFirst);
-    if (answers && !w.acknowledged) {
-      out.step(ActionKind.ACKNOWLEDGE, new State(w.write, true, false, w.crashed));
+    boolean mayAcknowledge =
+        state.write == Write.ON_DISK || (state.write == Write.IN_MEMORY && !flushesFirst);
+    if (mayAcknowledge && !state.acknowledged) {
+      out.step(ActionKind.ACKNOWLEDGE, new State(state.write, true, false, state.crashed));
     }
-    if (!w.crashed) {
-      boolean lost = w.write == Write.IN_MEMORY || w.write == Write.SENT;
+    if (!state.crashed) {
+      boolean isLost = state.write == Write.IN_MEMORY || state.write == Write.SENT;
       out.fault(
           ActionKind.LOSE_POWER,
-          new State(lost ? Write.GONE : w.write, w.acknowledged, true, true));
+          new State(isLost ? Write.GONE : state.write, state.acknowledged, true, true));
     }
   }
 }

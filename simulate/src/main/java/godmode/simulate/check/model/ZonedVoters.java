@@ -30,31 +30,33 @@ public record ZonedVoters(List<Integer> places, int needed, int losses)
   public record Action(ActionKind act, int place) {}
 
   /**
-   * The state, as bits of places.
+   * The state; a place is a failure domain, and sets of places are bit masks.
    *
-   * @param votes from whom the candidate has votes
+   * @param lost the places that are lost
+   * @param votes the places whose voters have voted for the candidate
    * @param leads the place of the leader; -1 for none
    */
   public record State(int lost, int votes, int leads) {}
 
   /** A leader is eventually elected while the fault lasts. */
-  public static final Invariant<State> SOME_LEADER = Invariant.neverStuck(w -> w.leads == NOBODY);
+  public static final Invariant<State> SOME_LEADER =
+      Invariant.neverStuck(state -> state.leads == NOBODY);
 
-  /** There is one, also after a loss. */
+  /** The goal is that a leader is elected. */
   public static final List<ReachabilityGoal<State>> GOALS =
-      List.of(new ReachabilityGoal<>("a leader was elected", w -> w.leads != NOBODY));
+      List.of(new ReachabilityGoal<>("a leader was elected", state -> state.leads != NOBODY));
 
   public ZonedVoters {
     places = List.copyOf(places);
     if (places.isEmpty() || places.size() > PLACES_MAX || places.stream().anyMatch(n -> n < 1)) {
       throw new IllegalArgumentException("voters in places: " + places);
     }
-    int all = places.stream().mapToInt(Integer::intValue).sum();
-    if (needed < 1 || needed > all || losses < 0 || losses > places.size()) {
+    int voterCount = places.stream().mapToInt(Integer::intValue).sum();
+    if (needed < 1 || needed > voterCount || losses < 0 || losses > places.size()) {
       throw new IllegalArgumentException(
           needed
               + " votes of "
-              + all
+              + voterCount
               + ", and "
               + losses
               + " of "
@@ -76,29 +78,33 @@ public record ZonedVoters(List<Integer> places, int needed, int losses)
   }
 
   /** How many voters stand in a set of places. */
-  public int voters(int set) {
+  public int voters(int placeMask) {
     int sum = 0;
     for (int place = 0; place < places.size(); place++) {
-      sum += (set >> place & 1) * places.get(place);
+      sum += (placeMask >> place & 1) * places.get(place);
     }
     return sum;
   }
 
   @Override
-  public void moves(State w, Successors<State, Action> out) {
+  public void moves(State state, Successors<State, Action> out) {
     for (int place = 0; place < places.size(); place++) {
       int bit = 1 << place;
-      if ((w.lost & bit) == 0 && w.leads == NOBODY) {
-        if ((w.votes & bit) == 0) {
-          out.step(new Action(ActionKind.VOTE, place), new State(w.lost, w.votes | bit, w.leads));
-        } else if (voters(w.votes) >= needed) {
-          out.step(new Action(ActionKind.LEAD, place), new State(w.lost, w.votes, place));
+      if ((state.lost & bit) == 0 && state.leads == NOBODY) {
+        if ((state.votes & bit) == 0) {
+          out.step(
+              new Action(ActionKind.VOTE, place),
+              new State(state.lost, state.votes | bit, state.leads));
+          // The leader is in a place that has voted for it.
+        } else if (voters(state.votes) >= needed) {
+          out.step(new Action(ActionKind.LEAD, place), new State(state.lost, state.votes, place));
         }
       }
-      if ((w.lost & bit) == 0 && Integer.bitCount(w.lost) < losses) {
+      if ((state.lost & bit) == 0 && Integer.bitCount(state.lost) < losses) {
         out.fault(
             new Action(ActionKind.LOSE, place),
-            new State(w.lost | bit, w.votes & ~bit, w.leads == place ? NOBODY : w.leads));
+            new State(
+                state.lost | bit, state.votes & ~bit, state.leads == place ? NOBODY : state.leads));
       }
     }
   }

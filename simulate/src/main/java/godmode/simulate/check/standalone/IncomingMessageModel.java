@@ -7,7 +7,10 @@ import godmode.simulate.check.explore.ScenarioText.StepText;
 import godmode.simulate.check.model.MessageConsumption;
 import java.util.List;
 
-/** A consumer of messages that come at least once, with and without an inbox. */
+/**
+ * The model {@code incoming-message}: a consumer of messages that arrive at least once. It runs
+ * with or without an inbox, a table of the message IDs that were processed.
+ */
 @AutoService(NamedModel.class)
 public final class IncomingMessageModel implements NamedModel {
   @Override

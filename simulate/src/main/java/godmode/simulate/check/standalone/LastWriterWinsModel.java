@@ -54,6 +54,8 @@ public final class LastWriterWinsModel implements NamedModel {
       case READ_AND_WRITE_SECOND ->
           StepText.to(
               "user 2",
+              // The value 2 stands for the second write, which replica 2 keeps if its timestamp
+              // wins.
               after.secondIs() == 2
                   ? "reads it and writes; replica 2 sets the timestamp " + after.second()
                   : "reads it and writes; replica 2 sets a lower timestamp than "

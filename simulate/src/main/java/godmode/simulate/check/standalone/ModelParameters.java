@@ -9,50 +9,50 @@ import java.util.TreeSet;
 public final class ModelParameters {
   private static final int DIGITS_MAX = 6;
 
-  private final Map<String, String> given;
-  private final Map<String, String> used = new LinkedHashMap<>();
+  private final Map<String, String> givenValues;
+  private final Map<String, String> usedValues = new LinkedHashMap<>();
 
   /**
-   * @param given by name, as written
+   * @param givenValues by name, as written
    */
-  public ModelParameters(Map<String, String> given) {
-    this.given = new LinkedHashMap<>(given);
+  public ModelParameters(Map<String, String> givenValues) {
+    this.givenValues = new LinkedHashMap<>(givenValues);
   }
 
   /** A whole number. */
-  public int number(String name, int otherwise) {
-    String text = given.getOrDefault(name, Integer.toString(otherwise));
+  public int number(String name, int defaultValue) {
+    String text = givenValues.getOrDefault(name, Integer.toString(defaultValue));
     if (!text.matches("\\d{1," + DIGITS_MAX + "}")) {
       throw new IllegalArgumentException(
           name + "=" + text + ": use a whole number of at most " + DIGITS_MAX + " digits");
     }
-    used.put(name, text);
+    usedValues.put(name, text);
     return Integer.parseInt(text);
   }
 
   /** Yes or no. */
-  public boolean flag(String name, boolean otherwise) {
-    String text = given.getOrDefault(name, Boolean.toString(otherwise));
+  public boolean flag(String name, boolean defaultValue) {
+    String text = givenValues.getOrDefault(name, Boolean.toString(defaultValue));
     if (!text.equals("true") && !text.equals("false")) {
       throw new IllegalArgumentException(name + "=" + text + ": use true or false");
     }
-    used.put(name, text);
+    usedValues.put(name, text);
     return text.equals("true");
   }
 
-  /** One of several words. */
+  /** Returns one of several words; the first is the default. */
   public String word(String name, List<String> words) {
-    String text = given.getOrDefault(name, words.get(0));
+    String text = givenValues.getOrDefault(name, words.get(0));
     if (!words.contains(text)) {
       throw new IllegalArgumentException(name + "=" + text + ": use " + String.join(", ", words));
     }
-    used.put(name, text);
+    usedValues.put(name, text);
     return text;
   }
 
-  /** Every number that was asked for, with its value. */
+  /** Returns every parameter that the model has read, with its value. */
   public Map<String, String> used() {
-    return new LinkedHashMap<>(used);
+    return new LinkedHashMap<>(usedValues);
   }
 
   /**
@@ -61,11 +61,11 @@ public final class ModelParameters {
    * @throws IllegalArgumentException with the valid names
    */
   public void settled() {
-    TreeSet<String> unknown = new TreeSet<>(given.keySet());
-    unknown.removeAll(used.keySet());
+    TreeSet<String> unknown = new TreeSet<>(givenValues.keySet());
+    unknown.removeAll(usedValues.keySet());
     if (!unknown.isEmpty()) {
       throw new IllegalArgumentException(
-          "it has no " + unknown.first() + "; it has " + String.join(", ", used.keySet()));
+          "it has no " + unknown.first() + "; it has " + String.join(", ", usedValues.keySet()));
     }
   }
 }

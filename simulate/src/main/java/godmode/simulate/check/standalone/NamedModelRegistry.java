@@ -34,18 +34,18 @@ public final class NamedModelRegistry {
    * @throws IllegalArgumentException with a message for users if the parameters are invalid
    */
   public static CounterexampleSearchResult search(
-      NamedModel model, Map<String, String> given, Budget budget) {
-    return ExplorationReports.search(scenario(model, given), budget);
+      NamedModel model, Map<String, String> parameterValues, Budget budget) {
+    return ExplorationReports.search(scenario(model, parameterValues), budget);
   }
 
   /** Replays one execution; empty if the token does not match this model. */
   public static Optional<Counterexample> replay(
-      NamedModel model, Map<String, String> given, String token) {
-    return ExplorationReports.replay(scenario(model, given), token);
+      NamedModel model, Map<String, String> parameterValues, String token) {
+    return ExplorationReports.replay(scenario(model, parameterValues), token);
   }
 
-  private static Scenario<?, ?> scenario(NamedModel model, Map<String, String> given) {
-    ModelParameters parameters = new ModelParameters(given);
+  private static Scenario<?, ?> scenario(NamedModel model, Map<String, String> parameterValues) {
+    ModelParameters parameters = new ModelParameters(parameterValues);
     Scenario<?, ?> scenario = model.scenario(parameters);
     parameters.settled();
     return scenario;

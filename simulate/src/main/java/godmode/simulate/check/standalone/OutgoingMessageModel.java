@@ -8,7 +8,10 @@ import godmode.simulate.check.model.DualWrite;
 import godmode.simulate.check.model.DualWrite.Strategy;
 import java.util.List;
 
-/** A database write and its message, with and without an outbox. */
+/**
+ * The model {@code outgoing-message}: a service that writes to its database and sends a message. It
+ * runs with or without an outbox, a table that stores the message in the same transaction.
+ */
 @AutoService(NamedModel.class)
 public final class OutgoingMessageModel implements NamedModel {
   @Override
@@ -23,10 +26,11 @@ public final class OutgoingMessageModel implements NamedModel {
 
   @Override
   public Scenario<?, ?> scenario(ModelParameters parameters) {
-    boolean outbox = parameters.flag("outbox", false);
+    boolean usesOutbox = parameters.flag("outbox", false);
     boolean brokerFirst = parameters.flag("broker-first", false);
-    Strategy other = brokerFirst ? Strategy.BROKER_THEN_DATABASE : Strategy.DATABASE_THEN_BROKER;
-    DualWrite model = new DualWrite(outbox ? Strategy.OUTBOX : other);
+    Strategy withoutOutbox =
+        brokerFirst ? Strategy.BROKER_THEN_DATABASE : Strategy.DATABASE_THEN_BROKER;
+    DualWrite model = new DualWrite(usesOutbox ? Strategy.OUTBOX : withoutOutbox);
     return new Scenario<>(
         model,
         DualWrite.BOTH_OR_NEITHER,
@@ -34,7 +38,7 @@ public final class OutgoingMessageModel implements NamedModel {
         new ScenarioText<>(
             "Eventually, the change is in the database and the message at the broker, or neither"
                 + " is.",
-            List.of("outbox=" + outbox, "broker-first=" + brokerFirst, "1 request", "1 crash"),
+            List.of("outbox=" + usesOutbox, "broker-first=" + brokerFirst, "1 request", "1 crash"),
             (before, act, after) -> describe(act),
             (last, stuck) ->
                 last.changed()
