@@ -9,7 +9,11 @@ import godmode.simulate.check.model.PrimaryBackup;
 import godmode.simulate.check.model.PrimaryBackup.Action;
 import java.util.List;
 
-/** A failover: asynchronous or not, with two nodes or more, with an arbiter or without. */
+/**
+ * The model {@code primary-backup}, which users run by name: a failover from a primary to a
+ * replica. Its parameters choose synchronous or asynchronous replication, the number of nodes and
+ * arbiters, and whether the client may wait forever.
+ */
 @AutoService(NamedModel.class)
 public final class PrimaryBackupModel implements NamedModel {
   @Override

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads and writes of several copies. With two readers it shows why R + W > N is not linearizable:
- * one reader sees the new value while the write is under way, the next one the old value again.
+ * The model {@code quorum-register}: reads and writes of several replicas. With two readers it
+ * shows why {@code R + W > N} is not linearizable: one reader sees the new value while the write is
+ * under way, and the next one sees the old value again.
  */
 @AutoService(NamedModel.class)
 public final class QuorumRegisterModel implements NamedModel {
@@ -57,7 +58,7 @@ public final class QuorumRegisterModel implements NamedModel {
                 "no node fails"),
             (before, action, after) -> describe(model, action, before, after),
             (last, stuck) -> ending(last)),
-        Optional.of(new PackedQuorumRegister(model, true)));
+        Optional.of(new PackedQuorumRegister(model, /* usesSymmetry= */ true)));
   }
 
   private static StepText describe(QuorumRegister model, Action action, State before, State after) {
@@ -78,20 +79,24 @@ public final class QuorumRegisterModel implements NamedModel {
       case BEGIN_READ -> StepText.of(reader, "starts reading");
       case ANSWER ->
           StepText.to(
-              node, "answers v" + before.version(action.node()) + shown(after, action), reader);
+              node,
+              "answers v" + before.version(action.node()) + returnedSuffix(after, action),
+              reader);
       case STORE_BACK ->
-          StepText.to(reader, "stores what it read on " + node + shown(after, action), node);
+          StepText.to(
+              reader, "stores what it read on " + node + returnedSuffix(after, action), node);
     };
   }
 
-  private static String shown(State after, Action action) {
-    int shown = after.readers().get(action.by()).shown();
-    return shown < 0 ? "" : "; the reader returns v" + shown;
+  private static String returnedSuffix(State after, Action action) {
+    int returnedVersion = after.readers().get(action.by()).shown();
+    return returnedVersion < 0 ? "" : "; the reader returns v" + returnedVersion;
   }
 
   private static String ending(State last) {
     for (int i = 0; i < last.readers().size(); i++) {
       QuorumRegister.Reader reader = last.readers().get(i);
+      // A reader's floor is the newest version that it must not miss, and "shown" what it returned.
       if (reader.shown() >= 0 && reader.shown() < reader.floor()) {
         return "Reader "
             + (i + 1)

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
-/** What clients of asynchronous replicas may see, by where they read. */
+/**
+ * The model {@code replica-reads}: it checks a guarantee for clients of asynchronous replicas,
+ * depending on where they read. Item 0 is a question, and item 1 its answer.
+ */
 @AutoService(NamedModel.class)
 public final class ReplicaReadsModel implements NamedModel {
   @Override
@@ -46,8 +49,10 @@ public final class ReplicaReadsModel implements NamedModel {
                 .replace('-', '_'));
     // Missing one's own write also violates causality, but a reply without its question is the
     // clearer example.
-    boolean other = guarantee == ClientGuarantee.CAUSAL && reads == Reads.ANY;
-    ReplicaReads model = new ReplicaReads(replicas, reads, parameters.flag("reads-back", !other));
+    boolean showsAnswerWithoutQuestion = guarantee == ClientGuarantee.CAUSAL && reads == Reads.ANY;
+    ReplicaReads model =
+        new ReplicaReads(
+            replicas, reads, parameters.flag("reads-back", !showsAnswerWithoutQuestion));
     RecordingModel<State, Action> recorded =
         new RecordingModel<>(model, model::events, UnaryOperator.identity());
     return new Scenario<>(
@@ -57,7 +62,7 @@ public final class ReplicaReadsModel implements NamedModel {
             .map(
                 goal ->
                     new ReachabilityGoal<RecordingModel.State<State>>(
-                        goal.name(), w -> goal.reached().test(w.now())))
+                        goal.name(), state -> goal.reached().test(state.now())))
             .toList(),
         new ScenarioText<>(
             claim(guarantee),
@@ -100,25 +105,25 @@ public final class ReplicaReadsModel implements NamedModel {
       case WRITE ->
           StepText.to(
               client,
-              "writes " + what(model, action, before) + ", and gets an acknowledgment",
+              "writes " + itemName(model, action, before) + ", and gets an acknowledgment",
               copy);
       case READ -> {
         int item = model.item(before, action.client());
-        boolean there = after.value(action.copy(), item) > 0;
+        boolean isVisible = after.value(action.copy(), item) > 0;
         yield StepText.to(
             client,
             "reads "
-                + what(model, action, before)
+                + itemName(model, action, before)
                 + " on "
                 + copy
-                + (there ? ", and sees it" : ": it is not there"),
+                + (isVisible ? ", and sees it" : ": it is not there"),
             copy);
       }
       case FOLLOW -> StepText.to(copy, "applies the next entry of the log", "the primary");
     };
   }
 
-  private static String what(ReplicaReads model, Action action, State before) {
+  private static String itemName(ReplicaReads model, Action action, State before) {
     return model.item(before, action.client()) == 0 ? "the question" : "the answer";
   }
 }

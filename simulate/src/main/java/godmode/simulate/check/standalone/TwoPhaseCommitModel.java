@@ -30,13 +30,14 @@ public final class TwoPhaseCommitModel implements NamedModel {
     TwoPhaseCommit model =
         new TwoPhaseCommit(parameters.number("managers", 2), parameters.number("crashes", 1));
     boolean mayBlock = parameters.flag("may-block", false);
-    int all = (1 << model.managers()) - 1;
+    // A bit mask with one bit for each manager.
+    int allManagers = (1 << model.managers()) - 1;
     return new Scenario<>(
         model,
         mayBlock
             ? TwoPhaseCommit.ATOMIC
             : new Invariant<>(TwoPhaseCommit.ATOMIC.holds(), TwoPhaseCommit.NEVER_BLOCKED.waits()),
-        TwoPhaseCommit.goals(all),
+        TwoPhaseCommit.goals(allManagers),
         new ScenarioText<>(
             "No database commits what another aborts"
                 + (mayBlock ? "." : ", and no prepared database waits indefinitely."),

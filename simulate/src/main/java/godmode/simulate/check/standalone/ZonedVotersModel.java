@@ -49,7 +49,7 @@ public final class ZonedVotersModel implements NamedModel {
             (before, action, after) -> describe(model, action),
             (last, stuck) ->
                 "No quorum: "
-                    + left(voters - model.voters(last.lost()))
+                    + remainingVoters(voters - model.voters(last.lost()))
                     + ", and "
                     + needed
                     + " votes are needed."));
@@ -59,7 +59,7 @@ public final class ZonedVotersModel implements NamedModel {
     return model.places().stream().map(Object::toString).collect(Collectors.joining(", "));
   }
 
-  private static String left(int voters) {
+  private static String remainingVoters(int voters) {
     return voters == 1 ? "1 voter is left" : voters + " voters are left";
   }
 

@@ -17,7 +17,10 @@ import java.util.stream.Collectors;
 final class ActorNames {
   private ActorNames() {}
 
-  /** The nodes of a cluster: those it is deployed as, or counted ones. */
+  /**
+   * Returns the names of a cluster's nodes: the deployed ones if there are enough, and otherwise
+   * numbered ones.
+   */
   static List<String> nodes(Cluster cluster, int count) {
     return cluster.members().size() >= count
         ? List.copyOf(cluster.members().subList(0, count))
@@ -33,7 +36,7 @@ final class ActorNames {
     return List.copyOf(names);
   }
 
-  /** Those who use a cluster, services first; one where the design names none. */
+  /** Returns the clients of a cluster, services first, or "a client" if the design names none. */
   static List<String> clients(Design design, Cluster cluster) {
     List<String> names =
         design.linksTo(cluster.id()).stream()
@@ -45,32 +48,38 @@ final class ActorNames {
     return names.isEmpty() ? List.of("a client") : names;
   }
 
+  /** Sorts services before other clients, and among each of these the writers first. */
   private static int rank(Design design, DependencyLink link) {
-    boolean service = design.service(link.source()).isPresent();
-    boolean writes = link.kind() == ConnectionKind.PUBLISH || link.kind() == ConnectionKind.DATA;
-    return (service ? 0 : 2) + (writes ? 0 : 1);
+    boolean isService = design.service(link.source()).isPresent();
+    boolean isWriter = link.kind() == ConnectionKind.PUBLISH || link.kind() == ConnectionKind.DATA;
+    return (isService ? 0 : 2) + (isWriter ? 0 : 1);
   }
 
   /** The names of a set of nodes, given as a bit mask. */
   static String set(List<String> nodes, int mask) {
-    List<String> in = new ArrayList<>();
+    List<String> selectedNames = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
       if ((mask & 1 << i) != 0) {
-        in.add(nodes.get(i));
+        selectedNames.add(nodes.get(i));
       }
     }
-    return in.isEmpty() ? "none" : in.stream().collect(Collectors.joining(", "));
+    return selectedNames.isEmpty()
+        ? "none"
+        : selectedNames.stream().collect(Collectors.joining(", "));
   }
 
-  /** On how many nodes a store keeps an item. */
+  /**
+   * Returns on how many nodes a store keeps an item: the replication factor, or else the number of
+   * members.
+   */
   static Optional<Integer> copies(Cluster store) {
     return store
         .fact(Attributes.REPLICATION_FACTOR)
         .value()
-        .or(() -> unlessDisputed(store.fact(Attributes.REPLICATION_FACTOR), store));
+        .or(() -> membersUnlessDisputed(store.fact(Attributes.REPLICATION_FACTOR), store));
   }
 
-  private static Optional<Integer> unlessDisputed(Fact<Integer> factor, Cluster store) {
+  private static Optional<Integer> membersUnlessDisputed(Fact<Integer> factor, Cluster store) {
     return factor instanceof Fact.Disputed
         ? Optional.empty()
         : store.fact(Attributes.MEMBERS).value();
@@ -89,7 +98,7 @@ final class ActorNames {
   }
 
   /** {@code 1 copy}, {@code 3 copies}. */
-  static String count(int n, String one, String several) {
-    return n + " " + (n == 1 ? one : several);
+  static String count(int n, String singular, String plural) {
+    return n + " " + (n == 1 ? singular : plural);
   }
 }

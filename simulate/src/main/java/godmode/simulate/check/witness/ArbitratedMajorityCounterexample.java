@@ -17,7 +17,9 @@ import java.util.Optional;
  */
 @AutoService(CounterexampleScenario.class)
 public final class ArbitratedMajorityCounterexample implements CounterexampleScenario {
-  private static final int DATA_MAX = 5;
+
+  /** The model has a primary and at most 4 replicas. */
+  private static final int DATA_MEMBERS_MAX = 5;
 
   @Override
   public String rule() {
@@ -31,19 +33,27 @@ public final class ArbitratedMajorityCounterexample implements CounterexampleSce
     }
     Optional<Integer> arbiters = store.fact(Attributes.ARBITERS).value().filter(n -> n > 0);
     Optional<Integer> voters = FailureModel.of(design, store).replication().voters().value();
-    return arbiters.flatMap(a -> voters.flatMap(n -> scenario(store, design, a, n)));
+    return arbiters.flatMap(
+        arbiterCount ->
+            voters.flatMap(voterCount -> scenario(store, design, arbiterCount, voterCount)));
   }
 
   private static Optional<Scenario<?, ?>> scenario(
       Cluster store, Design design, int arbiters, int voters) {
-    int data = voters - arbiters;
-    if (data < 2 || data > DATA_MAX) {
+    int dataMembers = voters - arbiters;
+    if (dataMembers < 2 || dataMembers > DATA_MEMBERS_MAX) {
       return Optional.empty();
     }
-    int copies = waitedFor(voters, data);
+    int awaitedReplicas = waitedFor(voters, dataMembers);
     return Optional.of(
         ReplicatedWriteScenario.scenario(
-            new PrimaryBackup(data - 1, copies, Majority.of(voters), arbiters, true, true),
+            new PrimaryBackup(
+                dataMembers - 1,
+                awaitedReplicas,
+                Majority.of(voters),
+                arbiters,
+                /* freshest= */ true,
+                /* failover= */ true),
             store,
             design,
             ", the default of MongoDB for such a replica set"));
@@ -53,8 +63,9 @@ public final class ArbitratedMajorityCounterexample implements CounterexampleSce
    * Copies besides the primary that the implicit write concern waits for
    * (https://www.mongodb.com/docs/manual/reference/mongodb-defaults/).
    */
-  private static int waitedFor(int voters, int data) {
+  private static int waitedFor(int voters, int dataMembers) {
     int majority = Majority.of(voters);
-    return data <= majority ? 0 : majority - 1;
+    // MongoDB defaults to w:1 if a majority would need every data-bearing member.
+    return dataMembers <= majority ? 0 : majority - 1;
   }
 }

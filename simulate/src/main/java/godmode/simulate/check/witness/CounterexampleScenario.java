@@ -6,8 +6,8 @@ import godmode.simulate.check.explore.Scenario;
 import java.util.Optional;
 
 /**
- * Builds the scenario that would expose a rule's hazard, using the subject's parameters and the
- * system's names. The explorer, not the witness, determines whether the property is violated.
+ * Builds the scenario that would expose a rule's hazard, with the subject's parameters and the
+ * system's names. The model checker, not this builder, determines whether the property is violated.
  */
 public interface CounterexampleScenario {
   /** The name of the rule. */

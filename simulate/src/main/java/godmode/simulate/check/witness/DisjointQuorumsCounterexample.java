@@ -15,9 +15,14 @@ import godmode.simulate.check.model.QuorumRegister.State;
 import java.util.List;
 import java.util.Optional;
 
-/** A read that begins after a write was acknowledged, and shows what was there before. */
+/**
+ * The scenario for the rule {@code disjoint-quorums}: a read begins after a write was acknowledged,
+ * and still returns the old value.
+ */
 @AutoService(CounterexampleScenario.class)
 public final class DisjointQuorumsCounterexample implements CounterexampleScenario {
+
+  /** The most nodes that the model supports. */
   private static final int NODES_MAX = 8;
 
   @Override
@@ -27,27 +32,46 @@ public final class DisjointQuorumsCounterexample implements CounterexampleScenar
 
   @Override
   public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
-    if (!(subject instanceof Cluster store) || mayBeOld(store)) {
+    if (!(subject instanceof Cluster store) || allowsStaleReads(store)) {
       return Optional.empty();
     }
-    Optional<Integer> n = ActorNames.copies(store);
-    Optional<Integer> r = store.fact(Attributes.READ_QUORUM).value();
-    Optional<Integer> w = store.fact(Attributes.WRITE_QUORUM).value();
-    if (n.isEmpty() || r.isEmpty() || w.isEmpty() || !fit(n.get(), r.get(), w.get())) {
+    Optional<Integer> replicas = ActorNames.copies(store);
+    Optional<Integer> readQuorum = store.fact(Attributes.READ_QUORUM).value();
+    Optional<Integer> writeQuorum = store.fact(Attributes.WRITE_QUORUM).value();
+    if (replicas.isEmpty()
+        || readQuorum.isEmpty()
+        || writeQuorum.isEmpty()
+        || !fitsModel(replicas.get(), readQuorum.get(), writeQuorum.get())) {
       return Optional.empty();
     }
-    QuorumRegister model = new QuorumRegister(n.get(), r.get(), w.get(), 1, 1, false);
+    QuorumRegister model =
+        new QuorumRegister(
+            replicas.get(),
+            readQuorum.get(),
+            writeQuorum.get(),
+            /* writes= */ 1,
+            /* readers= */ 1,
+            /* writeBack= */ false);
     return Optional.of(
         new Scenario<>(
             model, QuorumRegister.FRESH, QuorumRegister.GOALS, new Story(model, store, design)));
   }
 
-  private static boolean mayBeOld(Cluster store) {
-    return store.fact(Attributes.READS).value().filter(w -> !w.equals("latest")).isPresent();
+  private static boolean allowsStaleReads(Cluster store) {
+    return store
+        .fact(Attributes.READS)
+        .value()
+        .filter(reads -> !reads.equals("latest"))
+        .isPresent();
   }
 
-  private static boolean fit(int n, int r, int w) {
-    return n >= 1 && n <= NODES_MAX && r >= 1 && w >= 1 && r <= n && w <= n;
+  private static boolean fitsModel(int replicas, int readQuorum, int writeQuorum) {
+    return replicas >= 1
+        && replicas <= NODES_MAX
+        && readQuorum >= 1
+        && writeQuorum >= 1
+        && readQuorum <= replicas
+        && writeQuorum <= replicas;
   }
 
   private record Story(QuorumRegister model, Cluster store, Design design)
@@ -81,10 +105,12 @@ public final class DisjointQuorumsCounterexample implements CounterexampleScenar
     }
 
     @Override
-    public Counterexample.Step describe(State before, Action a, State after, boolean fault) {
+    public Counterexample.Step describe(State before, Action action, State after, boolean fault) {
       String node =
-          a.node() < 0 ? store.id() : ActorNames.nodes(store, model.nodes()).get(a.node());
-      return switch (a.act()) {
+          action.node() < 0
+              ? store.id()
+              : ActorNames.nodes(store, model.nodes()).get(action.node());
+      return switch (action.act()) {
         case BEGIN_WRITE ->
             new Counterexample.Step(
                 writer(),
@@ -106,19 +132,19 @@ public final class DisjointQuorumsCounterexample implements CounterexampleScenar
                 node + " = v1",
                 fault);
         case BEGIN_READ -> new Counterexample.Step(reader(), "reads the item", "", "", fault);
-        case ANSWER, STORE_BACK -> answer(node, a, before, after, fault);
+        case ANSWER, STORE_BACK -> answer(node, action, before, after, fault);
       };
     }
 
     private Counterexample.Step answer(
-        String node, Action a, State before, State after, boolean fault) {
-      Reader reader = after.readers().get(a.by());
-      String said = "answers v" + before.version(a.node());
+        String node, Action action, State before, State after, boolean fault) {
+      Reader reader = after.readers().get(action.by());
+      String answerText = "answers v" + before.version(action.node());
       return new Counterexample.Step(
           node,
           reader.shown() < 0
-              ? said
-              : said
+              ? answerText
+              : answerText
                   + "; "
                   + reader()
                   + " has its "

@@ -28,13 +28,13 @@ public final class DisruptionBelowQuorumCounterexample implements Counterexample
       return Optional.empty();
     }
     StoreAnalysis store = FailureModel.of(design, cluster);
-    Optional<Integer> allowed = store.voterGroup().drainTakes().value();
+    Optional<Integer> allowedEvictions = store.voterGroup().drainTakes().value();
     return FailureDomains.voters(store)
-        .flatMap(n -> allowed.map(evicted -> scenario(cluster, n, evicted)));
+        .flatMap(n -> allowedEvictions.map(evicted -> scenario(cluster, n, evicted)));
   }
 
-  private static Scenario<?, ?> scenario(Cluster cluster, int voters, int allowed) {
-    NodeDrain model = new NodeDrain(voters, Majority.of(voters), allowed);
+  private static Scenario<?, ?> scenario(Cluster cluster, int voters, int allowedEvictions) {
+    NodeDrain model = new NodeDrain(voters, Majority.of(voters), allowedEvictions);
     List<String> names = ActorNames.nodes(cluster, voters);
     return new Scenario<>(
         model,
@@ -47,7 +47,7 @@ public final class DisruptionBelowQuorumCounterexample implements Counterexample
             List.of(
                 ActorNames.count(voters, "voter", "voters"),
                 model.needed() + " of them are the quorum",
-                "the PodDisruptionBudget allows " + allowed + " evicted at a time",
+                "the PodDisruptionBudget allows " + allowedEvictions + " evicted at a time",
                 "each node is drained once",
                 "no node fails"),
             (before, action, after) -> describe(action, after, model, names),
@@ -66,13 +66,13 @@ public final class DisruptionBelowQuorumCounterexample implements Counterexample
   private static StepText describe(
       NodeDrain.Action action, NodeDrain.State after, NodeDrain model, List<String> names) {
     String voter = names.get(action.voter());
-    String left = model.voters() - Integer.bitCount(after.away()) + " voters are running";
+    String runningVoters = model.voters() - Integer.bitCount(after.away()) + " voters are running";
     return switch (action.act()) {
       case ASK -> StepText.of("the upgrade", "starts draining the node of " + voter);
       case EVICT ->
           StepText.of("the upgrade", "evicts " + voter + ", which the PodDisruptionBudget allows")
-              .with(left);
-      case RETURN -> StepText.of(voter, "is running again on another node").with(left);
+              .with(runningVoters);
+      case RETURN -> StepText.of(voter, "is running again on another node").with(runningVoters);
     };
   }
 }

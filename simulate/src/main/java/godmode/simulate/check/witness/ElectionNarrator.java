@@ -38,38 +38,41 @@ record ElectionNarrator(
   }
 
   @Override
-  public Step describe(State before, Action a, State after, boolean fault) {
-    int all = (1 << model.voters()) - 1;
-    if (a.act() == MajorityVoters.ActionKind.SPLIT) {
+  public Step describe(State before, Action action, State after, boolean fault) {
+    int allVoters = (1 << model.voters()) - 1;
+    if (action.act() == MajorityVoters.ActionKind.SPLIT) {
       return new Step(
           "the network",
           "splits " + cluster.id() + " in two",
           "",
-          ActorNames.set(nodes(), all & ~after.other())
+          ActorNames.set(nodes(), allVoters & ~after.other())
               + " | "
               + ActorNames.set(nodes(), after.other()),
           fault);
     }
-    String who = nodes().get(a.who());
-    int side = (after.other() & 1 << a.who()) == 0 ? all & ~after.other() : after.other();
-    String candidate = nodes().get(Integer.numberOfTrailingZeros(side & ~after.down()));
+    String voter = nodes().get(action.who());
+    // Sets of voters are bit masks; other() holds those on the far side of the partition.
+    int voterSide =
+        (after.other() & 1 << action.who()) == 0 ? allVoters & ~after.other() : after.other();
+    // The first running voter of a side is its candidate.
+    String candidate = nodes().get(Integer.numberOfTrailingZeros(voterSide & ~after.down()));
     String votes =
-        Integer.bitCount(after.voted() & side)
+        Integer.bitCount(after.voted() & voterSide)
             + " of "
             + ActorNames.count(model.needed(), "vote", "votes");
-    return switch (a.act()) {
-      case FAIL -> new Step(who, "stops", "", "", fault);
+    return switch (action.act()) {
+      case FAIL -> new Step(voter, "stops", "", "", fault);
       case STAND ->
           new Step(
-              who,
+              voter,
               "is a candidate for " + office + " and votes for itself",
               "",
-              who + ": " + votes,
+              voter + ": " + votes,
               fault);
       case VOTE ->
-          new Step(who, "votes for " + candidate, candidate, candidate + ": " + votes, fault);
+          new Step(voter, "votes for " + candidate, candidate, candidate + ": " + votes, fault);
       case LEAD ->
-          new Step(who, office.equals("leader") ? "leads" : "becomes " + office, "", "", fault);
+          new Step(voter, office.equals("leader") ? "leads" : "becomes " + office, "", "", fault);
       case SPLIT -> throw new IllegalStateException("told above");
     };
   }

@@ -14,6 +14,8 @@ import java.util.Optional;
 /** A split into two halves that are both too small to elect a leader. */
 @AutoService(CounterexampleScenario.class)
 public final class EvenMembershipCounterexample implements CounterexampleScenario {
+
+  /** The most voters that the model supports. */
   private static final int VOTERS_MAX = 9;
 
   @Override
@@ -32,8 +34,10 @@ public final class EvenMembershipCounterexample implements CounterexampleScenari
         .value()
         .filter(n -> n > 1 && n <= VOTERS_MAX)
         .map(
-            n -> {
-              MajorityVoters model = new MajorityVoters(n, Majority.of(n), 1, 0);
+            voters -> {
+              MajorityVoters model =
+                  new MajorityVoters(
+                      voters, Majority.of(voters), /* splits= */ 1, /* failures= */ 0);
               return new Scenario<>(
                   model,
                   MajorityVoters.SOME_LEADER,
@@ -50,11 +54,11 @@ public final class EvenMembershipCounterexample implements CounterexampleScenari
   }
 
   private static String ending(MajorityVoters model, State last) {
-    int other = Integer.bitCount(last.other());
+    int otherSideSize = Integer.bitCount(last.other());
     return "Neither side can elect a leader during the partition: "
-        + (model.voters() - other)
+        + (model.voters() - otherSideSize)
         + " and "
-        + other
+        + otherSideSize
         + " voters can reach each other, but "
         + model.needed()
         + " votes are needed.";

@@ -15,10 +15,10 @@ final class FailoverScenario {
   /**
    * The scenario.
    *
-   * @param decides who promotes another member, as a clause
+   * @param promotionRule who promotes another member, as a clause
    */
   static Scenario<?, ?> scenario(
-      PrimaryIsolation model, Cluster cluster, Design design, String decides) {
+      PrimaryIsolation model, Cluster cluster, Design design, String promotionRule) {
     List<String> nodes = ActorNames.nodes(cluster, model.members());
     String client = ActorNames.clients(design, cluster).get(0);
     return new Scenario<>(
@@ -29,7 +29,7 @@ final class FailoverScenario {
             "No member of " + cluster.id() + " acknowledges a write while another one is primary.",
             List.of(
                 ActorNames.count(model.members(), "member", "members"),
-                decides,
+                promotionRule,
                 model.copies() == 0
                     ? "a write waits for no replica"
                     : "a write waits for "
@@ -48,15 +48,16 @@ final class FailoverScenario {
   }
 
   private static StepText describe(
-      PrimaryIsolation.ActionKind act, String old, String other, String client) {
+      PrimaryIsolation.ActionKind act, String oldPrimary, String newPrimary, String client) {
     return switch (act) {
       case SEND -> StepText.of(client, "sends a write");
       case CUT ->
-          StepText.of("the network", "cuts " + old + ", the primary, off from the other members");
-      case YIELD -> StepText.of(old, "rejects writes, because it is isolated");
-      case PROMOTE -> StepText.of(other, "becomes primary");
-      case OLD_ACCEPTS -> StepText.to(old, "accepts and acknowledges the write", client);
-      case NEW_ACCEPTS -> StepText.to(other, "accepts and acknowledges the write", client);
+          StepText.of(
+              "the network", "cuts " + oldPrimary + ", the primary, off from the other members");
+      case YIELD -> StepText.of(oldPrimary, "rejects writes, because it is isolated");
+      case PROMOTE -> StepText.of(newPrimary, "becomes primary");
+      case OLD_ACCEPTS -> StepText.to(oldPrimary, "accepts and acknowledges the write", client);
+      case NEW_ACCEPTS -> StepText.to(newPrimary, "accepts and acknowledges the write", client);
     };
   }
 }

@@ -12,26 +12,34 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Voters that share nodes or zones, and the loss of one of these. */
+/**
+ * Builds the scenario in which voters share failure domains, which are nodes or zones, and one
+ * domain is lost.
+ */
 final class FailureDomains {
   private static final int VOTERS_MAX = 9;
 
   private FailureDomains() {}
 
-  /** The number of voters, if it tolerates a failure and the model can search it. */
+  /**
+   * Returns the number of voters if it is at least 3, which tolerates a failure, and small enough
+   * for the model.
+   */
   static Optional<Integer> voters(StoreAnalysis store) {
     return store.replication().voters().value().filter(n -> n > 2 && n <= VOTERS_MAX);
   }
 
   /** The worst placement: as many voters in each node or zone as the files allow. */
-  static Optional<List<Integer>> places(StoreAnalysis store, DerivedValue<Integer> most) {
-    return voters(store).flatMap(n -> most.value().map(each -> fill(n, Math.max(1, each))));
+  static Optional<List<Integer>> places(
+      StoreAnalysis store, DerivedValue<Integer> votersPerDomainMax) {
+    return voters(store)
+        .flatMap(n -> votersPerDomainMax.value().map(perDomain -> fill(n, Math.max(1, perDomain))));
   }
 
-  private static List<Integer> fill(int voters, int each) {
+  private static List<Integer> fill(int voters, int votersPerDomain) {
     List<Integer> places = new ArrayList<>();
-    for (int left = voters; left > 0; left -= each) {
-      places.add(Math.min(left, each));
+    for (int remaining = voters; remaining > 0; remaining -= votersPerDomain) {
+      places.add(Math.min(remaining, votersPerDomain));
     }
     return places;
   }
@@ -44,7 +52,7 @@ final class FailureDomains {
    */
   static Scenario<?, ?> scenario(Cluster cluster, String kind, List<Integer> places) {
     int voters = places.stream().mapToInt(Integer::intValue).sum();
-    ZonedVoters model = new ZonedVoters(places, Majority.of(voters), 1);
+    ZonedVoters model = new ZonedVoters(places, Majority.of(voters), /* losses= */ 1);
     return new Scenario<>(
         model,
         ZonedVoters.SOME_LEADER,

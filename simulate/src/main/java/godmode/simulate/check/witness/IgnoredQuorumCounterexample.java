@@ -14,13 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Both sides of a partition keep operating. */
+/** The scenario for the rule {@code ignored-quorum}: both sides of a partition keep operating. */
 @AutoService(CounterexampleScenario.class)
 public final class IgnoredQuorumCounterexample implements CounterexampleScenario {
   private static final int MEMBERS_MAX = 9;
 
-  /** Settings with which a side that is no majority never stops. */
-  private static final Set<String> GO_ON = Set.of("pc.ignore_sb", "pc.ignore_quorum");
+  /** Galera's settings with which a side that is not a majority never stops. */
+  private static final Set<String> NEVER_PAUSING_SETTINGS =
+      Set.of("pc.ignore_sb", "pc.ignore_quorum");
 
   @Override
   public String rule() {
@@ -42,6 +43,7 @@ public final class IgnoredQuorumCounterexample implements CounterexampleScenario
                   .value()
                   .map(setting -> overridden(cluster, n, setting)));
     }
+    // The rest is about RabbitMQ, where the setting has no effect from version 4.3 on.
     if (cluster
         .fact(Attributes.VERSION)
         .value()
@@ -60,19 +62,25 @@ public final class IgnoredQuorumCounterexample implements CounterexampleScenario
                 word ->
                     split(
                         cluster,
-                        new SplitCluster(n, word.equals("pause_minority"), false),
+                        new SplitCluster(n, word.equals("pause_minority"), /* begins= */ false),
                         "cluster_partition_handling=" + word)));
   }
 
-  /** A switch for one start by hand; or one with which both sides go on at once. */
-  private static Scenario<?, ?> overridden(Cluster cluster, int n, String setting) {
-    return split(cluster, new SplitCluster(n, !GO_ON.contains(setting), true), setting + " is set");
+  /**
+   * Returns the scenario for a setting that overrides the quorum. Either both sides continue at
+   * once, or a stopped member forms its own cluster when it restarts.
+   */
+  private static Scenario<?, ?> overridden(Cluster cluster, int members, String setting) {
+    return split(
+        cluster,
+        new SplitCluster(members, !NEVER_PAUSING_SETTINGS.contains(setting), /* begins= */ true),
+        setting + " is set");
   }
 
   private static Scenario<?, ?> split(Cluster cluster, SplitCluster model, String setting) {
     List<String> nodes = ActorNames.nodes(cluster, model.members());
-    int all = (1 << model.members()) - 1;
-    String what = cluster.runs("rabbitmq") ? "a queue" : "an item";
+    int allMembers = (1 << model.members()) - 1;
+    String changedThing = cluster.runs("rabbitmq") ? "a queue" : "an item";
     return new Scenario<>(
         model,
         SplitCluster.ONE_SIDE,
@@ -84,7 +92,7 @@ public final class IgnoredQuorumCounterexample implements CounterexampleScenario
                 setting,
                 "every partition into two sides",
                 "1 change on each side"),
-            (before, action, after) -> describe(action, after, nodes, all, what),
+            (before, action, after) -> describe(action, after, nodes, allMembers, changedThing),
             (last, stuck) ->
                 "Both sides acknowledged a change and do not reconcile automatically: one of the"
                     + " changes is lost."));
@@ -94,30 +102,32 @@ public final class IgnoredQuorumCounterexample implements CounterexampleScenario
       SplitCluster.Action action,
       SplitCluster.State after,
       List<String> nodes,
-      int all,
-      String what) {
-    int members = action.side() == 1 ? after.other() : all & ~after.other();
-    String side = ActorNames.set(nodes, members);
+      int allMembers,
+      String changedThing) {
+    int sideMembers = action.side() == 1 ? after.other() : allMembers & ~after.other();
+    String side = ActorNames.set(nodes, sideMembers);
     return switch (action.act()) {
       case SPLIT ->
           StepText.of("the network", "splits the members in two")
               .with(
-                  ActorNames.set(nodes, all & ~after.other())
+                  ActorNames.set(nodes, allMembers & ~after.other())
                       + " | "
                       + ActorNames.set(nodes, after.other()));
       case PAUSE ->
           StepText.of(
               side,
-              Integer.bitCount(members) == 1
+              Integer.bitCount(sideMembers) == 1
                   ? "stops: it is not a majority"
                   : "stop: they are not a majority");
       case RESTART ->
           StepText.of(
-              ActorNames.set(nodes, Integer.lowestOneBit(members)),
+              ActorNames.set(nodes, Integer.lowestOneBit(sideMembers)),
               "restarts and forms its own cluster with the data it has");
       case CHANGE ->
           StepText.to(
-              "a client of " + side, "changes " + what + ", and gets an acknowledgment", side);
+              "a client of " + side,
+              "changes " + changedThing + ", and gets an acknowledgment",
+              side);
     };
   }
 }

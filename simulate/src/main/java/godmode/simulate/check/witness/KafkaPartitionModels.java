@@ -12,17 +12,21 @@ import godmode.simulate.check.model.KafkaPartition;
 import java.util.List;
 import java.util.Optional;
 
-/** The partitions behind a broker's defaults or a topic's own numbers. */
+/**
+ * Builds the models of a Kafka partition, from a broker's defaults or from a topic's own settings.
+ */
 final class KafkaPartitionModels {
   private static final int COPIES_MAX = 7;
 
   private KafkaPartitionModels() {}
 
   /**
-   * A partition of a broker.
+   * A partition to model.
    *
-   * @param name as in {@code a partition of …}
-   * @param broker the cluster
+   * @param name its owner, as in {@code a partition of …}
+   * @param broker the Kafka cluster
+   * @param copies the replication factor
+   * @param min the value of {@code min.insync.replicas}
    */
   record Partition(String name, Cluster broker, int copies, int min) {
     /** The scenario with these failures. */
@@ -36,6 +40,7 @@ final class KafkaPartitionModels {
           new Scenario<>(
               model,
               property,
+              // If more in-sync replicas are required than exist, no record is ever acknowledged.
               min > copies ? List.of() : KafkaPartition.GOALS,
               new PartitionNarrator(
                   model,
@@ -47,7 +52,7 @@ final class KafkaPartitionModels {
     }
   }
 
-  /** Of a broker whose files give both numbers. */
+  /** Returns a partition with the broker's defaults, if its files set the replication factor. */
   static Optional<Partition> ofBroker(RuleSubject subject) {
     if (!(subject instanceof Cluster broker) || !broker.runs("kafka")) {
       return Optional.empty();
@@ -58,14 +63,17 @@ final class KafkaPartitionModels {
         : Optional.empty();
   }
 
-  /** Of a topic that sets at least one of both numbers itself. */
+  /**
+   * Returns a partition of a topic that sets its replication factor or its minimum of in-sync
+   * replicas. The broker supplies the other number.
+   */
   static Optional<Partition> ofTopic(RuleSubject subject) {
     if (!(subject instanceof MessageChannel topic) || !topic.broker().runs("kafka")) {
       return Optional.empty();
     }
     Fact<Integer> copies = topic.fact(Attributes.REPLICATION_FACTOR);
-    Fact<Integer> min = topic.fact(Attributes.MIN_INSYNC_REPLICAS);
-    if (!ActorNames.isWritten(copies) && !ActorNames.isWritten(min)) {
+    Fact<Integer> minInSync = topic.fact(Attributes.MIN_INSYNC_REPLICAS);
+    if (!ActorNames.isWritten(copies) && !ActorNames.isWritten(minInSync)) {
       return Optional.empty();
     }
     return of(
@@ -74,26 +82,39 @@ final class KafkaPartitionModels {
         copies instanceof Fact.Unknown
             ? topic.broker().fact(Attributes.REPLICATION_FACTOR)
             : copies,
-        min instanceof Fact.Unknown ? topic.broker().fact(Attributes.MIN_INSYNC_REPLICAS) : min);
+        minInSync instanceof Fact.Unknown
+            ? topic.broker().fact(Attributes.MIN_INSYNC_REPLICAS)
+            : minInSync);
   }
 
   private static Optional<Partition> of(
-      String name, Cluster broker, Fact<Integer> copies, Fact<Integer> min) {
+      String name, Cluster broker, Fact<Integer> copies, Fact<Integer> minInSync) {
     return copies
         .value()
         .filter(n -> n >= 1 && n <= COPIES_MAX)
-        .flatMap(n -> min.value().filter(m -> m >= 1).map(m -> new Partition(name, broker, n, m)));
+        .flatMap(
+            n -> minInSync.value().filter(m -> m >= 1).map(m -> new Partition(name, broker, n, m)));
   }
 
   /** The scenario in which one broker is down and a producer may block. */
-  static Optional<Scenario<?, ?>> withOneAway(Partition p, Design design) {
-    return p.scenario(
+  static Optional<Scenario<?, ?>> withOneAway(Partition partition, Design design) {
+    return partition.scenario(
         design,
         "A record sent with acks=all to "
-            + p.name()
-            + (p.copies() == 1 ? " is answered." : " is answered while one broker is down."),
+            + partition.name()
+            + (partition.copies() == 1
+                ? " is answered."
+                : " is answered while one broker is down."),
         KafkaPartition.ANSWERED,
-        new KafkaPartition(p.copies(), p.min(), true, false, 1, false, p.copies() == 1 ? 0 : 1, 0),
+        new KafkaPartition(
+            partition.copies(),
+            partition.min(),
+            /* acksAll= */ true,
+            /* unclean= */ false,
+            /* records= */ 1,
+            /* lags= */ false,
+            /* stops= */ partition.copies() == 1 ? 0 : 1,
+            /* disks= */ 0),
         List.of());
   }
 }

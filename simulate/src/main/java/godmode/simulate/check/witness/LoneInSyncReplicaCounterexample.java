@@ -19,16 +19,25 @@ public final class LoneInSyncReplicaCounterexample implements CounterexampleScen
   @Override
   public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
     return KafkaPartitionModels.ofBroker(subject)
-        .filter(p -> p.copies() > 1 && p.min() <= p.copies())
+        // Other rules cover a single replica, and a minimum that can never be met.
+        .filter(partition -> partition.copies() > 1 && partition.min() <= partition.copies())
         .flatMap(
-            p ->
-                p.scenario(
+            partition ->
+                partition.scenario(
                     design,
                     "A record of "
-                        + p.name()
+                        + partition.name()
                         + " that was acknowledged with acks=all survives the loss of one disk.",
                     KafkaPartition.ON_SOME_DISK,
-                    new KafkaPartition(p.copies(), p.min(), true, false, 1, true, 0, 1),
+                    new KafkaPartition(
+                        partition.copies(),
+                        partition.min(),
+                        /* acksAll= */ true,
+                        /* unclean= */ false,
+                        /* records= */ 1,
+                        /* lags= */ true,
+                        /* stops= */ 0,
+                        /* disks= */ 1),
                     List.of()));
   }
 }

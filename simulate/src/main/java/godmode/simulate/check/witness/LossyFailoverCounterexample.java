@@ -34,34 +34,57 @@ public final class LossyFailoverCounterexample implements CounterexampleScenario
       return sentinels
           .value()
           .filter(n -> quorum.filter(wanted -> wanted > n).isEmpty()) // else none is promoted
-          .map(n -> watched(store, design, n));
+          .map(n -> sentinelScenario(store, design, n));
     }
-    boolean mayLose = store.fact(Attributes.RPO).value().filter(Duration::isZero).isEmpty();
+    boolean mayLoseData = store.fact(Attributes.RPO).value().filter(Duration::isZero).isEmpty();
     return store
         .fact(Attributes.REPLICATION_MODE)
         .value()
-        .filter(mode -> mode == ReplicationMode.SYNCHRONOUS || !mayLose)
-        .map(mode -> shipped(store, design, mode == ReplicationMode.SYNCHRONOUS ? 1 : 0));
+        // Asynchronous replication loses data by design, which matters only if the RPO is zero.
+        .filter(mode -> mode == ReplicationMode.SYNCHRONOUS || !mayLoseData)
+        .map(
+            mode ->
+                replicatedWriteScenario(
+                    store, design, mode == ReplicationMode.SYNCHRONOUS ? 1 : 0));
   }
 
-  private static Scenario<?, ?> watched(Cluster store, Design design, int sentinels) {
-    boolean yields =
+  private static Scenario<?, ?> sentinelScenario(Cluster store, Design design, int sentinels) {
+    // With min-replicas-to-write, a Redis primary that reaches no replica rejects writes.
+    boolean stopsWhenIsolated =
         store.fact(Attributes.MIN_REPLICAS_TO_WRITE).value().filter(n -> n > 0).isPresent();
-    if (yields && store.fact(Attributes.RPO).value().filter(Duration::isZero).isPresent()) {
-      return shipped(store, design, 0); // no server of Redis waits for a copy before it answers
+    if (stopsWhenIsolated
+        && store.fact(Attributes.RPO).value().filter(Duration::isZero).isPresent()) {
+      return replicatedWriteScenario(
+          store, design, 0); // no server of Redis waits for a copy before it answers
     }
     return FailoverScenario.scenario(
-        new PrimaryIsolation(2, 0, 1, yields, true),
+        new PrimaryIsolation(
+            /* members= */ 2,
+            /* copies= */ 0,
+            /* votes= */ 1,
+            stopsWhenIsolated,
+            /* failover= */ true),
         store,
         design,
         ActorNames.count(sentinels, "Sentinel promotes", "Sentinels promote")
             + " another when they cannot reach it");
   }
 
-  private static Scenario<?, ?> shipped(Cluster store, Design design, int waits) {
+  private static Scenario<?, ?> replicatedWriteScenario(
+      Cluster store, Design design, int awaitedReplicas) {
+    // A failover needs at least one replica, so 2 members are assumed if the number is unknown.
     int members = store.fact(Attributes.MEMBERS).value().orElse(2);
     int replicas = Math.max(1, Math.min(members - 1, REPLICAS_MAX));
     return ReplicatedWriteScenario.scenario(
-        new PrimaryBackup(replicas, waits, 1, 0, true, true), store, design, "");
+        new PrimaryBackup(
+            replicas,
+            awaitedReplicas,
+            /* votes= */ 1,
+            /* arbiters= */ 0,
+            /* freshest= */ true,
+            /* failover= */ true),
+        store,
+        design,
+        "");
   }
 }

@@ -17,6 +17,6 @@ public final class MinIsrWithoutSpareCounterexample implements CounterexampleSce
   @Override
   public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
     return KafkaPartitionModels.ofBroker(subject)
-        .flatMap(p -> KafkaPartitionModels.withOneAway(p, design));
+        .flatMap(partition -> KafkaPartitionModels.withOneAway(partition, design));
   }
 }

@@ -16,7 +16,10 @@ import java.util.Optional;
 public final class MinorityElectionCounterexample implements CounterexampleScenario {
   private static final int NODES_MAX = 9;
 
-  /** Versions that elect with as many votes as discovery.zen.minimum_master_nodes says. */
+  /**
+   * Matches the versions before 7, such as {@code 6.8.23}, which elect with as many votes as {@code
+   * discovery.zen.minimum_master_nodes} says.
+   */
   private static final String COUNTED_BY_SETTING = "[0-6](\\D.*)?";
 
   @Override
@@ -43,7 +46,11 @@ public final class MinorityElectionCounterexample implements CounterexampleScena
                 .fact(Attributes.ELECTION_QUORUM)
                 .value()
                 .filter(needed -> needed >= 1 && needed <= n)
-                .map(needed -> scenario(cluster, new MajorityVoters(n, needed, 1, 0))));
+                .map(
+                    needed ->
+                        scenario(
+                            cluster,
+                            new MajorityVoters(n, needed, /* splits= */ 1, /* failures= */ 0))));
   }
 
   private static Scenario<?, ?> scenario(Cluster cluster, MajorityVoters model) {
@@ -61,11 +68,13 @@ public final class MinorityElectionCounterexample implements CounterexampleScena
   }
 
   private static String ending(List<String> nodes, State last) {
-    String one = nodes.get(Integer.numberOfTrailingZeros(last.leads()));
-    String other = nodes.get(Integer.numberOfTrailingZeros(Integer.highestOneBit(last.leads())));
-    return one
+    // The masters are the lowest and the highest bit of the mask.
+    String firstMaster = nodes.get(Integer.numberOfTrailingZeros(last.leads()));
+    String secondMaster =
+        nodes.get(Integer.numberOfTrailingZeros(Integer.highestOneBit(last.leads())));
+    return firstMaster
         + " and "
-        + other
+        + secondMaster
         + " are both master: both sides index documents, and the documents of one side are lost"
         + " when the partition heals.";
   }

@@ -51,29 +51,30 @@ record PartitionNarrator(
   }
 
   @Override
-  public Counterexample.Step describe(State before, Action a, State after, boolean fault) {
-    String broker = brokers.get(a.broker());
+  public Counterexample.Step describe(State before, Action action, State after, boolean fault) {
+    String broker = brokers.get(action.broker());
+    // While the partition has no leader, the acting broker stands in for it in the text.
     String leader = after.leader() < 0 ? broker : brokers.get(after.leader());
-    return switch (a.act()) {
+    return switch (action.act()) {
       case SEND ->
           step(producer, "sends a record to a partition of " + partition, leader, "", fault);
-      case APPEND -> step(broker, "appends it as leader", "", log(after, a.broker()), fault);
+      case APPEND -> step(broker, "appends it as leader", "", log(after, action.broker()), fault);
       case FETCH ->
-          step(broker, "fetches it from the leader", leader, log(after, a.broker()), fault);
+          step(broker, "fetches it from the leader", leader, log(after, action.broker()), fault);
       case TRUNCATE ->
           step(
               broker,
               "truncates its log to match the leader's",
               leader,
-              log(after, a.broker()),
+              log(after, action.broker()),
               fault);
       case SHRINK -> {
-        boolean alive = (after.alive() & 1 << a.broker()) != 0;
+        boolean isAlive = (after.alive() & 1 << action.broker()) != 0;
         yield step(
             leader,
             "takes "
                 + broker
-                + (alive ? ", which lags," : ", which is down,")
+                + (isAlive ? ", which lags," : ", which is down,")
                 + " out of the in-sync replicas",
             "",
             inSync(after),
@@ -103,7 +104,7 @@ record PartitionNarrator(
               broker,
               "becomes leader, although it is out of sync",
               "",
-              log(after, a.broker()),
+              log(after, action.broker()),
               fault);
       case STOP -> step(broker, "stops", "", "", fault);
       case RETURN -> step(broker, "restarts", "", "", fault);

@@ -14,16 +14,19 @@ final class ReplicatedWriteScenario {
   private ReplicatedWriteScenario() {}
 
   /**
-   * The scenario.
+   * Returns the scenario for the store's first client.
    *
-   * @param why the model waits for this many copies, as a clause; empty where a file says it
+   * @param waitReason a clause that says why a write waits for this many replicas; empty if a file
+   *     sets that
    */
-  static Scenario<?, ?> scenario(PrimaryBackup model, Cluster store, Design design, String why) {
-    return scenario(model, store, ActorNames.clients(design, store).get(0), why);
+  static Scenario<?, ?> scenario(
+      PrimaryBackup model, Cluster store, Design design, String waitReason) {
+    return scenario(model, store, ActorNames.clients(design, store).get(0), waitReason);
   }
 
   /** The same for one of several clients. */
-  static Scenario<?, ?> scenario(PrimaryBackup model, Cluster store, String client, String why) {
+  static Scenario<?, ?> scenario(
+      PrimaryBackup model, Cluster store, String client, String waitReason) {
     List<String> nodes = ActorNames.nodes(store, model.replicas() + 1);
     return new Scenario<>(
         model,
@@ -31,7 +34,7 @@ final class ReplicatedWriteScenario {
         PrimaryBackup.GOALS,
         new ScenarioText<>(
             "What " + store.id() + " acknowledged still exists after a failover.",
-            bounds(model, nodes.get(0), why),
+            bounds(model, nodes.get(0), waitReason),
             (before, action, after) -> describe(action, nodes, client),
             (last, stuck) ->
                 "The acknowledged write of "
@@ -41,7 +44,7 @@ final class ReplicatedWriteScenario {
                     + ", the new primary."));
   }
 
-  private static List<String> bounds(PrimaryBackup model, String primary, String why) {
+  private static List<String> bounds(PrimaryBackup model, String primary, String waitReason) {
     List<String> bounds = new ArrayList<>();
     bounds.add(ActorNames.count(model.replicas(), "replica", "replicas") + " besides the primary");
     if (model.arbiters() > 0) {
@@ -52,7 +55,7 @@ final class ReplicatedWriteScenario {
             + (model.waits() == 0
                 ? "no replica"
                 : ActorNames.count(model.waits(), "replica", "replicas"))
-            + why);
+            + waitReason);
     bounds.add("the most recent replica is promoted");
     bounds.add("1 write");
     bounds.add(primary + " fails or is isolated");

@@ -12,15 +12,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
-/** Explores the scenarios of witnesses. */
+/**
+ * Finds counterexamples by model-checking the scenario that each rule's {@link
+ * CounterexampleScenario} builds.
+ */
 public final class ScenarioCounterexampleFinder implements CounterexampleFinder {
-  private final List<CounterexampleScenario> witnesses;
+  private final List<CounterexampleScenario> scenarioBuilders;
 
-  ScenarioCounterexampleFinder(List<CounterexampleScenario> witnesses) {
-    this.witnesses = List.copyOf(witnesses);
+  ScenarioCounterexampleFinder(List<CounterexampleScenario> scenarioBuilders) {
+    this.scenarioBuilders = List.copyOf(scenarioBuilders);
   }
 
-  /** With every witness on the class path. */
+  /** Returns a finder with every scenario builder on the class path. */
   public static ScenarioCounterexampleFinder onClassPath() {
     return new ScenarioCounterexampleFinder(
         ServiceLoader.load(CounterexampleScenario.class).stream()
@@ -31,7 +34,7 @@ public final class ScenarioCounterexampleFinder implements CounterexampleFinder 
 
   @Override
   public List<String> rules() {
-    return witnesses.stream().map(CounterexampleScenario::rule).toList();
+    return scenarioBuilders.stream().map(CounterexampleScenario::rule).toList();
   }
 
   @Override
@@ -59,9 +62,9 @@ public final class ScenarioCounterexampleFinder implements CounterexampleFinder 
   }
 
   private Optional<Scenario<?, ?>> scenario(String rule, RuleSubject subject, Design design) {
-    return witnesses.stream()
-        .filter(witness -> witness.rule().equals(rule))
+    return scenarioBuilders.stream()
+        .filter(builder -> builder.rule().equals(rule))
         .findFirst()
-        .flatMap(witness -> witness.scenario(subject, design));
+        .flatMap(builder -> builder.scenario(subject, design));
   }
 }

@@ -31,7 +31,7 @@ public final class SingleCopyCounterexample implements CounterexampleScenario {
       return Optional.empty();
     }
     Fact<Integer> factor = store.fact(Attributes.REPLICATION_FACTOR);
-    boolean oneCopy =
+    boolean hasOneReplica =
         ActorNames.isWritten(factor) && factor.value().filter(n -> n == 1).isPresent();
     return store
         .fact(Attributes.MEMBERS)
@@ -42,7 +42,8 @@ public final class SingleCopyCounterexample implements CounterexampleScenario {
                     item(store) + " of " + store.id(),
                     store,
                     members,
-                    oneCopy ? 1 : members,
+                    // Without a written factor of 1, every member is taken to have the item.
+                    hasOneReplica ? 1 : members,
                     design));
   }
 
@@ -52,7 +53,7 @@ public final class SingleCopyCounterexample implements CounterexampleScenario {
 
   /** Whether it is a copy of another store, or a copy of it takes its place. */
   private static boolean isReplaced(Cluster store, Design design) {
-    boolean promoted =
+    boolean canPromoteReplica =
         store.fact(Attributes.SENTINELS).value().filter(n -> n > 0).isPresent()
             || store
                 .fact(Attributes.FAILOVER)
@@ -60,26 +61,29 @@ public final class SingleCopyCounterexample implements CounterexampleScenario {
                 .filter(FailoverMode.MANUAL::equals)
                 .isPresent();
     return PrimaryReplicaPairs.primaryOf(store, design).isPresent()
-        || (promoted && PrimaryReplicaPairs.copyOf(store, design).isPresent());
+        || (canPromoteReplica && PrimaryReplicaPairs.copyOf(store, design).isPresent());
   }
 
-  /** The vendor keeps the copies, the design says that one is enough, or it can be filled again. */
+  /**
+   * Whether one replica is acceptable: the vendor replicates the data, the design record accepts
+   * it, or the store is a cache that can be refilled.
+   */
   private static boolean isAccepted(Cluster store) {
-    boolean managed =
+    boolean isManaged =
         store
             .technology()
-            .flatMap(known -> known.consensus())
+            .flatMap(technology -> technology.consensus())
             .filter(consensus -> consensus.protocol() == ConsensusProtocol.MANAGED)
             .isPresent();
-    boolean declared =
+    boolean isDeclaredSingleCopy =
         store
             .fact(Attributes.PARTITION)
             .value()
             .filter(PartitionChoice.SINGLE_COPY::equals)
             .isPresent();
-    boolean refilled =
+    boolean canBeRefilled =
         store.type() == ComponentType.CACHE
             && store.fact(Attributes.READS).value().filter(r -> !r.equals("latest")).isPresent();
-    return managed || declared || refilled;
+    return isManaged || isDeclaredSingleCopy || canBeRefilled;
   }
 }

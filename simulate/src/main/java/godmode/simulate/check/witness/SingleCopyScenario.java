@@ -27,7 +27,7 @@ final class SingleCopyScenario {
     if (members < 1 || members > MEMBERS_MAX || copies < 1 || copies > members) {
       return Optional.empty();
     }
-    ReplicatedItem model = new ReplicatedItem(members, copies, 1);
+    ReplicatedItem model = new ReplicatedItem(members, copies, /* away= */ 1);
     return Optional.of(
         new Scenario<>(
             model,
@@ -57,13 +57,14 @@ final class SingleCopyScenario {
     }
 
     @Override
-    public Counterexample.Step describe(State before, Action a, State after, boolean fault) {
-      return switch (a.act()) {
+    public Counterexample.Step describe(State before, Action action, State after, boolean fault) {
+      return switch (action.act()) {
         case ASK -> new Counterexample.Step(client, "requests " + item, nodes.get(0), "", fault);
-        case ANSWER -> new Counterexample.Step(nodes.get(a.member()), "answers", client, "", fault);
+        case ANSWER ->
+            new Counterexample.Step(nodes.get(action.member()), "answers", client, "", fault);
         case STOP ->
             new Counterexample.Step(
-                nodes.get(a.member()), "restarts or is repaired", "", "", fault);
+                nodes.get(action.member()), "restarts or is repaired", "", "", fault);
       };
     }
 

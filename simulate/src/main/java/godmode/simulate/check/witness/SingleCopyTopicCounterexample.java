@@ -25,14 +25,17 @@ public final class SingleCopyTopicCounterexample implements CounterexampleScenar
     }
     Fact<Integer> copies = topic.fact(Attributes.REPLICATION_FACTOR);
     Optional<Integer> brokers = topic.broker().fact(Attributes.MEMBERS).value();
-    boolean accepted =
+    boolean isDeclaredSingleCopy =
         topic
             .broker()
             .fact(Attributes.PARTITION)
             .value()
             .filter(PartitionChoice.SINGLE_COPY::equals)
             .isPresent();
-    if (!ActorNames.isWritten(copies) || accepted || brokers.filter(n -> n > 1).isEmpty()) {
+    // With only one broker, the finding is about the cluster and not about the topic.
+    if (!ActorNames.isWritten(copies)
+        || isDeclaredSingleCopy
+        || brokers.filter(n -> n > 1).isEmpty()) {
       return Optional.empty();
     }
     return SingleCopyScenario.scenario(

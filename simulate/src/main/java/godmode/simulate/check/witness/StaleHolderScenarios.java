@@ -28,21 +28,25 @@ final class StaleHolderScenarios {
   /**
    * The scenario of a guard.
    *
-   * @param what {@code lock} or {@code leadership}
+   * @param leaseKind {@code lock} or {@code leadership}
    * @param slowClocks how many holders may have a slow clock
    */
   static Optional<Scenario<?, ?>> scenario(
-      MutualExclusionGuard guard, String what, int slowClocks) {
+      MutualExclusionGuard guard, String leaseKind, int slowClocks) {
     return fence(guard)
         .map(
             fence -> {
-              Lease model = new Lease(HOLDERS, fence.tokens, fence.checked, 1, slowClocks);
+              Lease model =
+                  new Lease(HOLDERS, fence.tokens, fence.checked, /* pauses= */ 1, slowClocks);
               return new Scenario<>(
-                  model, Lease.EXCLUSIVE, Lease.GOALS, new Story(model, guard, what));
+                  model, Lease.EXCLUSIVE, Lease.GOALS, new Story(model, guard, leaseKind));
             });
   }
 
-  /** Empty where the design does not say. */
+  /**
+   * Returns how a guard is fenced; empty if the design does not say. A placeholder answer such as
+   * "none" means that there is no token or no check.
+   */
   private static Optional<Fence> fence(MutualExclusionGuard guard) {
     Optional<String> token = guard.fact(Attributes.FENCING_TOKEN).value();
     Optional<String> checkedBy = guard.fact(Attributes.FENCING_CHECKED_BY).value();
@@ -53,7 +57,7 @@ final class StaleHolderScenarios {
       return Optional.of(new Fence(true, false));
     }
     if (guard.fact(Attributes.FENCING_TOKEN) instanceof Fact.Unknown
-        && guard.technology().filter(StaleHolderScenarios::givesNone).isPresent()) {
+        && guard.technology().filter(StaleHolderScenarios::providesNoTokens).isPresent()) {
       return Optional.of(new Fence(false, false));
     }
     return token.isPresent() && checkedBy.isPresent()
@@ -61,13 +65,13 @@ final class StaleHolderScenarios {
         : Optional.empty();
   }
 
-  private static boolean givesNone(Technology mechanism) {
+  private static boolean providesNoTokens(Technology mechanism) {
     return mechanism
         .fencing()
         .filter(
-            known ->
-                known.token().startsWith("none")
-                    || known.usableByResource() == FencingTokenUsability.NO)
+            fencing ->
+                fencing.token().startsWith("none")
+                    || fencing.usableByResource() == FencingTokenUsability.NO)
         .isPresent();
   }
 
@@ -86,7 +90,7 @@ final class StaleHolderScenarios {
       return guard
           .fact(Attributes.FENCING_CHECKED_BY)
           .value()
-          .filter(given -> !PlaceholderAnswers.isPlaceholder(given))
+          .filter(name -> !PlaceholderAnswers.isPlaceholder(name))
           .orElse("the protected store");
     }
 
@@ -110,34 +114,45 @@ final class StaleHolderScenarios {
     }
 
     @Override
-    public Counterexample.Step describe(State before, Action a, State after, boolean fault) {
-      String who = holders().get(a.who());
-      int grant = after.all().get(a.who()).grant();
-      boolean awake = before.all().get(a.who()).phase() == Lease.Phase.PAUSED;
+    public Counterexample.Step describe(State before, Action action, State after, boolean fault) {
+      String holder = holders().get(action.who());
+      int grant = after.all().get(action.who()).grant();
+      boolean wasPaused = before.all().get(action.who()).phase() == Lease.Phase.PAUSED;
       String token = model.tokens() ? " with token " + grant : "";
-      return switch (a.act()) {
+      return switch (action.act()) {
         case GRANT ->
             step(
                 service(),
-                "grants the " + what + " " + guard.id() + " to " + who,
-                who,
-                "grant " + grant + ": " + who,
+                "grants the " + what + " " + guard.id() + " to " + holder,
+                holder,
+                "grant " + grant + ": " + holder,
                 fault);
         case CHECK ->
-            step(who, "checks its clock, still holds the lease and starts a write", "", "", fault);
-        case PAUSE -> step(who, "is paused, for example by garbage collection", "", "", fault);
-        case SLOW_CLOCK -> step(who, "has a clock that runs too slowly", "", "", fault);
+            step(
+                holder,
+                "checks its clock, still holds the lease and starts a write",
+                "",
+                "",
+                fault);
+        case PAUSE -> step(holder, "is paused, for example by garbage collection", "", "", fault);
+        case SLOW_CLOCK -> step(holder, "has a clock that runs too slowly", "", "", fault);
         case EXPIRE ->
-            step(service(), "lets the lease of " + who + " expire", "", "nobody holds it", fault);
+            step(
+                service(), "lets the lease of " + holder + " expire", "", "nobody holds it", fault);
         case WRITE ->
             step(
-                who,
-                (awake ? "wakes up and writes" : "writes") + token + "; " + store() + " accepts it",
+                holder,
+                (wasPaused ? "wakes up and writes" : "writes")
+                    + token
+                    + "; "
+                    + store()
+                    + " accepts it",
                 store(),
                 "last write: grant " + grant,
                 fault);
-        case REFUSE -> step(who, "writes" + token + "; the store rejects it", store(), "", fault);
-        case RELEASE -> step(who, "releases it", service(), "nobody holds it", fault);
+        case REFUSE ->
+            step(holder, "writes" + token + "; the store rejects it", store(), "", fault);
+        case RELEASE -> step(holder, "releases it", service(), "nobody holds it", fault);
       };
     }
 

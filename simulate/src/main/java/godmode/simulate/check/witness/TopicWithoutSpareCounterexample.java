@@ -17,6 +17,6 @@ public final class TopicWithoutSpareCounterexample implements CounterexampleScen
   @Override
   public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
     return KafkaPartitionModels.ofTopic(subject)
-        .flatMap(p -> KafkaPartitionModels.withOneAway(p, design));
+        .flatMap(partition -> KafkaPartitionModels.withOneAway(partition, design));
   }
 }

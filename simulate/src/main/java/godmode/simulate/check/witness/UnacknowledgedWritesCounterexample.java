@@ -21,7 +21,10 @@ import java.util.Optional;
 /** A client considers a write complete before it is replicated, and a member fails. */
 @AutoService(CounterexampleScenario.class)
 public final class UnacknowledgedWritesCounterexample implements CounterexampleScenario {
+
+  /** The most replicas that are searched. */
   private static final int COPIES_MAX = 5;
+
   private static final int COPIES_ASSUMED = 3;
 
   @Override
@@ -34,17 +37,17 @@ public final class UnacknowledgedWritesCounterexample implements CounterexampleS
     if (!(subject instanceof DependencyLink link)) {
       return Optional.empty();
     }
-    Optional<WriteAcknowledgment> by = link.fact(Attributes.ACKNOWLEDGED_BY).value();
+    Optional<WriteAcknowledgment> acknowledgedBy = link.fact(Attributes.ACKNOWLEDGED_BY).value();
     return design
         .cluster(link.target())
         .flatMap(
             target ->
-                by.flatMap(
-                    who ->
+                acknowledgedBy.flatMap(
+                    acknowledgment ->
                         target
                             .fact(Attributes.MEMBERS)
                             .value()
-                            .flatMap(members -> scenario(link, target, who, members))));
+                            .flatMap(members -> scenario(link, target, acknowledgment, members))));
   }
 
   private static Optional<Scenario<?, ?>> scenario(
@@ -52,28 +55,40 @@ public final class UnacknowledgedWritesCounterexample implements CounterexampleS
     if (acknowledgment == WriteAcknowledgment.NONE) {
       return Optional.of(unanswered(link.source(), target.id()));
     }
-    boolean leaderAlone = acknowledgment == WriteAcknowledgment.LEADER;
+    boolean waitsForLeaderOnly = acknowledgment == WriteAcknowledgment.LEADER;
     if (target.runs("kafka")) {
-      return partition(link, target, members, leaderAlone);
+      return kafkaScenario(link, target, members, waitsForLeaderOnly);
     }
     return target.runs("mongodb")
-        ? replicaSet(link, target, members, leaderAlone)
+        ? replicaSet(link, target, members, waitsForLeaderOnly)
         : Optional.empty();
   }
 
-  /** A producer, a leader and its copies; topics may have copies of their own, unseen. */
-  private static Optional<Scenario<?, ?>> partition(
-      DependencyLink link, Cluster target, int members, boolean leaderAlone) {
+  /**
+   * Returns the scenario for a Kafka producer. If the brokers set no replication factor, one is
+   * assumed, because topics may set their own.
+   */
+  private static Optional<Scenario<?, ?>> kafkaScenario(
+      DependencyLink link, Cluster target, int members, boolean waitsForLeaderOnly) {
     Fact<Integer> factor = target.fact(Attributes.REPLICATION_FACTOR);
-    boolean written = ActorNames.isWritten(factor);
-    int copies = written ? factor.value().orElse(0) : Math.min(members, COPIES_ASSUMED);
+    boolean isFactorWritten = ActorNames.isWritten(factor);
+    int copies = isFactorWritten ? factor.value().orElse(0) : Math.min(members, COPIES_ASSUMED);
     // A record with one replica has no broker to fail over to.
     if (copies < 1 || copies > Math.min(members, COPIES_MAX) || (copies == 1 && members > 1)) {
       return Optional.empty();
     }
-    int min =
+    int minInSync =
         target.fact(Attributes.MIN_INSYNC_REPLICAS).value().filter(n -> n <= copies).orElse(1);
-    KafkaPartition model = new KafkaPartition(copies, min, !leaderAlone, false, 1, true, 1, 0);
+    KafkaPartition model =
+        new KafkaPartition(
+            copies,
+            minInSync,
+            !waitsForLeaderOnly,
+            /* unclean= */ false,
+            /* records= */ 1,
+            /* lags= */ true,
+            /* stops= */ 1,
+            /* disks= */ 0);
     return Optional.of(
         new Scenario<>(
             model,
@@ -89,25 +104,33 @@ public final class UnacknowledgedWritesCounterexample implements CounterexampleS
                 target.id(),
                 link.source(),
                 ActorNames.nodes(target, copies),
-                written
+                isFactorWritten
                     ? List.of()
                     : List.of("the replication factor is assumed, not configured"))));
   }
 
   /** A primary, its copies, and an election among a majority. */
   private static Optional<Scenario<?, ?>> replicaSet(
-      DependencyLink link, Cluster target, int members, boolean primaryAlone) {
+      DependencyLink link, Cluster target, int members, boolean waitsForPrimaryOnly) {
     int arbiters = target.fact(Attributes.ARBITERS).value().orElse(0);
-    int data = members - arbiters;
+    int dataMembers = members - arbiters;
     int majority = Majority.of(members);
     // Without a majority besides the primary, there is no failover.
-    if (data < 2 || data > COPIES_MAX || members - 1 < majority || data < majority) {
+    if (dataMembers < 2
+        || dataMembers > COPIES_MAX
+        || members - 1 < majority
+        || dataMembers < majority) {
       return Optional.empty();
     }
     return Optional.of(
         ReplicatedWriteScenario.scenario(
             new PrimaryBackup(
-                data - 1, primaryAlone ? 0 : majority - 1, majority, arbiters, true, true),
+                dataMembers - 1,
+                waitsForPrimaryOnly ? 0 : majority - 1,
+                majority,
+                arbiters,
+                /* freshest= */ true,
+                /* failover= */ true),
             target,
             link.source(),
             ""));
@@ -115,7 +138,7 @@ public final class UnacknowledgedWritesCounterexample implements CounterexampleS
 
   private static Scenario<?, ?> unanswered(String client, String store) {
     return new Scenario<>(
-        new UnansweredWrite(false),
+        new UnansweredWrite(/* waits= */ false),
         UnansweredWrite.KEPT,
         UnansweredWrite.GOALS,
         new ScenarioText<>(

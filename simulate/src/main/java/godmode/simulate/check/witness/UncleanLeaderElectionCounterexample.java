@@ -30,31 +30,41 @@ public final class UncleanLeaderElectionCounterexample implements Counterexample
     if (unclean.isEmpty()) {
       return Optional.empty();
     }
-    List<String> assumed = new ArrayList<>();
+    List<String> assumptions = new ArrayList<>();
     int copies =
         ActorNames.copies(broker)
             .orElseGet(
-                () -> assumed(assumed, 3, "the replication factor is assumed, not configured"));
-    int min =
+                () -> assume(assumptions, 3, "the replication factor is assumed, not configured"));
+    int minInSync =
         broker
             .fact(Attributes.MIN_INSYNC_REPLICAS)
             .value()
-            .orElseGet(() -> assumed(assumed, 1, "min.insync.replicas is assumed, not configured"));
-    if (copies > COPIES_MAX || min < 1 || min >= copies) {
+            .orElseGet(
+                () -> assume(assumptions, 1, "min.insync.replicas is assumed, not configured"));
+    if (copies > COPIES_MAX || minInSync < 1 || minInSync >= copies) {
       return Optional
           .empty(); // what acks=all acknowledges is on every copy, and no election loses it
     }
-    return new KafkaPartitionModels.Partition(broker.id(), broker, copies, min)
+    return new KafkaPartitionModels.Partition(broker.id(), broker, copies, minInSync)
         .scenario(
             design,
             "Every leader of a partition of " + broker.id() + " has every acknowledged record.",
             KafkaPartition.LEADER_HAS_ALL,
-            new KafkaPartition(copies, min, true, unclean.get(), 1, true, copies - 1, 0),
-            assumed);
+            new KafkaPartition(
+                copies,
+                minInSync,
+                /* acksAll= */ true,
+                unclean.get(),
+                /* records= */ 1,
+                /* lags= */ true,
+                /* stops= */ copies - 1,
+                /* disks= */ 0),
+            assumptions);
   }
 
-  private static int assumed(List<String> assumed, int value, String given) {
-    assumed.add(given);
+  /** Records an assumption for the counterexample's bounds, and returns the assumed value. */
+  private static int assume(List<String> assumed, int value, String assumption) {
+    assumed.add(assumption);
     return value;
   }
 }

@@ -28,6 +28,6 @@ public final class UnfencedLeaderCounterexample implements CounterexampleScenari
         leader.fact(Attributes.PURPOSE).value().filter(LockPurpose.EFFICIENCY::equals).isPresent();
     return wastesOnlyWork
         ? Optional.empty()
-        : StaleHolderScenarios.scenario(leader, "leadership", 1);
+        : StaleHolderScenarios.scenario(leader, "leadership", /* slowClocks= */ 1);
   }
 }

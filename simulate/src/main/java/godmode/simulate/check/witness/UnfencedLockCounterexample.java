@@ -27,6 +27,6 @@ public final class UnfencedLockCounterexample implements CounterexampleScenario 
     return lock.fact(Attributes.PURPOSE)
         .value()
         .filter(purpose -> purpose != LockPurpose.EFFICIENCY)
-        .flatMap(purpose -> StaleHolderScenarios.scenario(lock, "lock", 0));
+        .flatMap(purpose -> StaleHolderScenarios.scenario(lock, "lock", /* slowClocks= */ 0));
   }
 }
