@@ -14,26 +14,30 @@ public final class ExplorationReports {
   /** Runs a search and describes its result. */
   public static <W extends Record, A> CounterexampleSearchResult search(
       Scenario<W, A> scenario, Budget budget) {
-    ScenarioNarrator<W, A> telling = scenario.narrator();
-    ExplorationResult<W, A> end =
+    ScenarioNarrator<W, A> narrator = scenario.narrator();
+    ExplorationResult<W, A> result =
         scenario
             .packed()
             .map(packed -> PackedExplorer.explore(scenario, packed, budget))
             .orElseGet(() -> Explorer.explore(scenario, budget));
-    if (end instanceof ExplorationResult.Counterexample<W, A> found) {
+    if (result instanceof ExplorationResult.Counterexample<W, A> execution) {
       return new CounterexampleSearchResult.Found(
-          told(found, telling, /* endsInViolation= */ true));
+          narrate(execution, narrator, /* endsInViolation= */ true));
     }
-    if (end instanceof ExplorationResult.Exhausted<W, A> all) {
-      List<String> reached =
+    if (result instanceof ExplorationResult.Exhausted<W, A> exhausted) {
+      List<String> reachedGoals =
           new ArrayList<>(scenario.goals().stream().map(ReachabilityGoal::name).toList());
-      reached.removeAll(all.missed());
+      reachedGoals.removeAll(exhausted.missed());
       return new CounterexampleSearchResult.Exhausted(
-          telling.claim(), telling.bounds(), all.states(), reached);
+          narrator.claim(), narrator.bounds(), exhausted.states(), reachedGoals);
     }
-    ExplorationResult.BudgetSpent<W, A> spent = (ExplorationResult.BudgetSpent<W, A>) end;
+    ExplorationResult.BudgetSpent<W, A> budgetSpent = (ExplorationResult.BudgetSpent<W, A>) result;
     return new CounterexampleSearchResult.BudgetSpent(
-        telling.claim(), telling.bounds(), spent.states(), spent.depth(), spent.limit());
+        narrator.claim(),
+        narrator.bounds(),
+        budgetSpent.states(),
+        budgetSpent.depth(),
+        budgetSpent.limit());
   }
 
   /**
@@ -45,27 +49,34 @@ public final class ExplorationReports {
       Scenario<W, A> scenario, String token) {
     return Explorer.replay(scenario, token)
         .map(
-            found -> {
-              boolean wrong = found.stuck() || !scenario.property().holds().test(found.last());
-              return told(found, scenario.narrator(), wrong);
+            execution -> {
+              boolean endsInViolation =
+                  execution.stuck() || !scenario.property().holds().test(execution.last());
+              return narrate(execution, scenario.narrator(), endsInViolation);
             });
   }
 
-  private static <W extends Record, A> Counterexample told(
-      ExplorationResult.Counterexample<W, A> found,
-      ScenarioNarrator<W, A> telling,
+  private static <W extends Record, A> Counterexample narrate(
+      ExplorationResult.Counterexample<W, A> execution,
+      ScenarioNarrator<W, A> narrator,
       boolean endsInViolation) {
     return new Counterexample(
-        telling.claim(),
-        found.schedule().stream()
-            .map(t -> telling.describe(t.before(), t.action(), t.after(), t.fault()))
+        narrator.claim(),
+        execution.schedule().stream()
+            .map(
+                transition ->
+                    narrator.describe(
+                        transition.before(),
+                        transition.action(),
+                        transition.after(),
+                        transition.fault()))
             .toList(),
         endsInViolation
-            ? telling.ending(found.last(), found.stuck())
+            ? narrator.ending(execution.last(), execution.stuck())
             : "Nothing is wrong after these steps.",
-        telling.bounds(),
-        found.states(),
-        found.token(),
+        narrator.bounds(),
+        execution.states(),
+        execution.token(),
         endsInViolation);
   }
 }

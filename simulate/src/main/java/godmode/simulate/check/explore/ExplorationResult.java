@@ -30,7 +30,7 @@ public sealed interface ExplorationResult<W, A> {
     /** The choices, as {@code 0.2.1}. */
     public String token() {
       return schedule.stream()
-          .map(taken -> Integer.toString(taken.choice()))
+          .map(transition -> Integer.toString(transition.choice()))
           .collect(Collectors.joining("."));
     }
 

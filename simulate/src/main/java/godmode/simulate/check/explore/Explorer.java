@@ -12,17 +12,19 @@ import java.util.Optional;
  * is a shortest one and the same on every run.
  */
 public final class Explorer<W extends Record, A> {
+
+  /** How many states are expanded between two checks whether the user has stopped the search. */
   private static final int STOP_CHECK_STATES = 1 << 10;
 
   private final Scenario<W, A> scenario;
   private final VisitedStates<W> visited = new VisitedStates<>();
-  private final Offered<W, A> offered = new Offered<>();
-  private final boolean[] reached;
-  private long transitions;
+  private final Offered<W, A> successors = new Offered<>();
+  private final boolean[] isGoalReached;
+  private long transitionCount;
 
   private Explorer(Scenario<W, A> scenario) {
     this.scenario = scenario;
-    this.reached = new boolean[scenario.goals().size()];
+    this.isGoalReached = new boolean[scenario.goals().size()];
   }
 
   /** Explores a scenario. */
@@ -39,25 +41,26 @@ public final class Explorer<W extends Record, A> {
    */
   public static <W extends Record, A> Optional<ExplorationResult.Counterexample<W, A>> replay(
       Scenario<W, A> scenario, String token) {
+    // A token is a list of choices such as 0.2.1; six digits each cannot overflow.
     if (!token.matches("\\d{1,6}(\\.\\d{1,6})*")) {
       return Optional.empty();
     }
-    Offered<W, A> offered = new Offered<>();
+    Offered<W, A> successors = new Offered<>();
     List<ExplorationResult.Transition<W, A>> schedule = new ArrayList<>();
     W state = scenario.model().start();
     for (String digits : token.split("\\.", -1)) {
       int choice = Integer.parseInt(digits);
-      offered.fill(scenario.model(), state);
-      if (choice >= offered.size()) {
+      successors.fill(scenario.model(), state);
+      if (choice >= successors.size()) {
         return Optional.empty();
       }
-      schedule.add(offered.taken(state, choice));
-      state = offered.next(choice);
+      schedule.add(successors.taken(state, choice));
+      state = successors.next(choice);
     }
-    offered.fill(scenario.model(), state);
-    boolean stuck = !offered.moves && scenario.property().waits().test(state);
+    successors.fill(scenario.model(), state);
+    boolean isDeadlock = !successors.hasStep && scenario.property().waits().test(state);
     return Optional.of(
-        new ExplorationResult.Counterexample<>(schedule, stuck, schedule.size() + 1));
+        new ExplorationResult.Counterexample<>(schedule, isDeadlock, schedule.size() + 1));
   }
 
   private ExplorationResult<W, A> run(Budget budget) {
@@ -66,48 +69,51 @@ public final class Explorer<W extends Record, A> {
       throw new IllegalStateException("the property does not hold at the start: " + start);
     }
     add(start, 0);
+    // States are numbered in the order of discovery, so each depth is one range that ends at
+    // levelEnd.
     int levelEnd = 1;
     int depth = 0;
-    for (int at = 0; at < visited.size(); at++) {
-      if (at == levelEnd) {
+    for (int stateIndex = 0; stateIndex < visited.size(); stateIndex++) {
+      if (stateIndex == levelEnd) {
         depth++;
         levelEnd = visited.size();
       }
-      Optional<Limit> spent = spent(budget, at, depth);
-      if (spent.isPresent()) {
-        return new ExplorationResult.BudgetSpent<>(visited.size(), depth, spent.get());
+      Optional<Limit> reachedLimit = reachedLimit(budget, stateIndex, depth);
+      if (reachedLimit.isPresent()) {
+        return new ExplorationResult.BudgetSpent<>(visited.size(), depth, reachedLimit.get());
       }
-      if (isStuck(at)) {
-        return counterexample(at, true);
+      if (isStuck(stateIndex)) {
+        return counterexample(stateIndex, true);
       }
-      int broken = expand(at);
-      if (broken >= 0) {
-        return earlierStuck(at, levelEnd).orElseGet(() -> counterexample(broken, false));
+      int violatingIndex = expand(stateIndex);
+      if (violatingIndex >= 0) {
+        return earlierStuck(stateIndex, levelEnd)
+            .orElseGet(() -> counterexample(violatingIndex, false));
       }
     }
-    return new ExplorationResult.Exhausted<>(visited.size(), transitions, depth, missed());
+    return new ExplorationResult.Exhausted<>(visited.size(), transitionCount, depth, missedGoals());
   }
 
-  private Optional<Limit> spent(Budget budget, int at, int depth) {
-    if (at % STOP_CHECK_STATES == 0 && budget.watch().stops(visited.size(), depth)) {
+  private Optional<Limit> reachedLimit(Budget budget, int stateIndex, int depth) {
+    if (stateIndex % STOP_CHECK_STATES == 0 && budget.watch().stops(visited.size(), depth)) {
       return Optional.of(Limit.WATCH);
     }
     return budget.spent(visited.size(), visited.bytes());
   }
 
   /** Collects the transitions of a state, and returns whether it is a deadlock. */
-  private boolean isStuck(int at) {
-    W state = visited.get(at);
-    offered.fill(scenario.model(), state);
-    return !offered.moves && scenario.property().waits().test(state);
+  private boolean isStuck(int stateIndex) {
+    W state = visited.get(stateIndex);
+    successors.fill(scenario.model(), state);
+    return !successors.hasStep && scenario.property().waits().test(state);
   }
 
   /** Adds the successors of the current state, and returns the index of a violating one, or -1. */
-  private int expand(int at) {
-    transitions += offered.size();
-    for (int i = 0; i < offered.size(); i++) {
-      W next = scenario.model().canonical(offered.next(i));
-      if (add(next, at) && !scenario.property().holds().test(next)) {
+  private int expand(int stateIndex) {
+    transitionCount += successors.size();
+    for (int i = 0; i < successors.size(); i++) {
+      W next = scenario.model().canonical(successors.next(i));
+      if (add(next, stateIndex) && !scenario.property().holds().test(next)) {
         return visited.size() - 1;
       }
     }
@@ -118,17 +124,17 @@ public final class Explorer<W extends Record, A> {
     if (!visited.add(state, parent)) {
       return false;
     }
-    for (int i = 0; i < reached.length; i++) {
-      reached[i] = reached[i] || scenario.goals().get(i).reached().test(state);
+    for (int i = 0; i < isGoalReached.length; i++) {
+      isGoalReached[i] = isGoalReached[i] || scenario.goals().get(i).reached().test(state);
     }
     return true;
   }
 
   /** A deadlock on the parent's level is one step closer than a violating child. */
   private Optional<ExplorationResult<W, A>> earlierStuck(int parent, int levelEnd) {
-    for (int at = parent + 1; at < levelEnd; at++) {
-      if (isStuck(at)) {
-        return Optional.of(counterexample(at, true));
+    for (int stateIndex = parent + 1; stateIndex < levelEnd; stateIndex++) {
+      if (isStuck(stateIndex)) {
+        return Optional.of(counterexample(stateIndex, true));
       }
     }
     return Optional.empty();
@@ -137,52 +143,55 @@ public final class Explorer<W extends Record, A> {
   /** Reconstructs the path to a state, or to a symmetric equivalent if only one was kept. */
   private ExplorationResult<W, A> counterexample(int end, boolean stuck) {
     List<W> path = new ArrayList<>();
-    for (int at = end; at != 0; at = visited.parent(at)) {
-      path.add(visited.get(at));
+    // The state with index 0 is the initial one.
+    for (int stateIndex = end; stateIndex != 0; stateIndex = visited.parent(stateIndex)) {
+      path.add(visited.get(stateIndex));
     }
     Collections.reverse(path);
     List<ExplorationResult.Transition<W, A>> schedule = new ArrayList<>();
     W state = scenario.model().start();
-    for (W wanted : path) {
-      offered.fill(scenario.model(), state);
+    for (W target : path) {
+      successors.fill(scenario.model(), state);
       int choice = 0;
-      while (!scenario.model().canonical(offered.next(choice)).equals(wanted)) {
+      while (!scenario.model().canonical(successors.next(choice)).equals(target)) {
         choice++;
       }
-      schedule.add(offered.taken(state, choice));
-      state = offered.next(choice);
+      schedule.add(successors.taken(state, choice));
+      state = successors.next(choice);
     }
     return new ExplorationResult.Counterexample<>(schedule, stuck, visited.size());
   }
 
-  private List<String> missed() {
-    List<String> missed = new ArrayList<>();
-    for (int i = 0; i < reached.length; i++) {
-      if (!reached[i]) {
-        missed.add(scenario.goals().get(i).name());
+  private List<String> missedGoals() {
+    List<String> names = new ArrayList<>();
+    for (int i = 0; i < isGoalReached.length; i++) {
+      if (!isGoalReached[i]) {
+        names.add(scenario.goals().get(i).name());
       }
     }
-    return missed;
+    return names;
   }
 
   /** The transitions of one state. The buffer is reused for each state. */
   private static final class Offered<W extends Record, A> implements Successors<W, A> {
     private final List<A> actions = new ArrayList<>();
-    private final List<W> worlds = new ArrayList<>();
+    private final List<W> nextStates = new ArrayList<>();
     private final List<Boolean> faults = new ArrayList<>();
-    private boolean moves;
+
+    /** Whether any transition is a step of the system, as opposed to a fault. */
+    private boolean hasStep;
 
     void fill(Model<W, A> model, W state) {
       actions.clear();
-      worlds.clear();
+      nextStates.clear();
       faults.clear();
-      moves = false;
+      hasStep = false;
       model.moves(state, this);
     }
 
     @Override
     public void step(A action, W next) {
-      moves = true;
+      hasStep = true;
       add(action, next, false);
     }
 
@@ -193,21 +202,21 @@ public final class Explorer<W extends Record, A> {
 
     private void add(A action, W next, boolean fault) {
       actions.add(action);
-      worlds.add(next);
+      nextStates.add(next);
       faults.add(fault);
     }
 
     int size() {
-      return worlds.size();
+      return nextStates.size();
     }
 
     W next(int choice) {
-      return worlds.get(choice);
+      return nextStates.get(choice);
     }
 
     ExplorationResult.Transition<W, A> taken(W before, int choice) {
       return new ExplorationResult.Transition<>(
-          before, actions.get(choice), worlds.get(choice), faults.get(choice), choice);
+          before, actions.get(choice), nextStates.get(choice), faults.get(choice), choice);
     }
   }
 }

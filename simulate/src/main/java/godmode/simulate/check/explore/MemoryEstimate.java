@@ -6,10 +6,10 @@ import java.util.Collection;
 
 /** Estimates the memory used by a value made of records, numbers and lists. */
 final class MemoryEstimate {
-  private static final int HEADER = 12;
-  private static final int REFERENCE = 4;
-  private static final int ALIGNED = 8;
-  private static final int LIST = 40;
+  private static final int OBJECT_HEADER_BYTES = 12;
+  private static final int REFERENCE_BYTES = 4;
+  private static final int ALIGNMENT_BYTES = 8;
+  private static final int EMPTY_LIST_BYTES = 40;
 
   private MemoryEstimate() {}
 
@@ -18,10 +18,10 @@ final class MemoryEstimate {
    * constants and boxed numbers are assumed to be shared.
    */
   static long of(Object value) {
-    if (value instanceof Collection<?> all) {
-      long bytes = LIST + (long) REFERENCE * all.size();
-      for (Object each : all) {
-        bytes += of(each);
+    if (value instanceof Collection<?> collection) {
+      long bytes = EMPTY_LIST_BYTES + (long) REFERENCE_BYTES * collection.size();
+      for (Object element : collection) {
+        bytes += of(element);
       }
       return bytes;
     }
@@ -29,27 +29,29 @@ final class MemoryEstimate {
   }
 
   private static long ofRecord(Record state) {
-    long bytes = HEADER;
-    for (RecordComponent part : state.getClass().getRecordComponents()) {
-      Class<?> type = part.getType();
+    long bytes = OBJECT_HEADER_BYTES;
+    for (RecordComponent component : state.getClass().getRecordComponents()) {
+      Class<?> type = component.getType();
       if (type == long.class || type == double.class) {
         bytes += Long.BYTES;
       } else if (type == boolean.class || type == byte.class) {
         bytes += 1;
       } else {
-        bytes += type.isPrimitive() ? Integer.BYTES : REFERENCE + of(read(part, state));
+        bytes += type.isPrimitive() ? Integer.BYTES : REFERENCE_BYTES + of(read(component, state));
       }
     }
-    return (bytes + ALIGNED - 1) / ALIGNED * ALIGNED;
+    // The JVM rounds each object up to the alignment.
+    return (bytes + ALIGNMENT_BYTES - 1) / ALIGNMENT_BYTES * ALIGNMENT_BYTES;
   }
 
-  private static Object read(RecordComponent part, Record state) {
+  private static Object read(RecordComponent component, Record state) {
     try {
-      part.getAccessor().setAccessible(true);
-      Object value = part.getAccessor().invoke(state);
+      component.getAccessor().setAccessible(true);
+      Object value = component.getAccessor().invoke(state);
+      // A string counts as 0 bytes, as null should.
       return value == null ? "" : value;
     } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new IllegalStateException(part + " cannot be read", e);
+      throw new IllegalStateException(component + " cannot be read", e);
     }
   }
 }

@@ -14,26 +14,28 @@ import java.util.stream.Collectors;
  * stored consecutively in chunks of longs, found by open addressing, and compared in full.
  */
 public final class PackedExplorer<W extends Record, A> {
+
+  /** How many states are expanded between two checks whether the user has stopped the search. */
   private static final int STOP_CHECK_STATES = 1 << 12;
 
   private final Scenario<W, A> scenario;
   private final PackedModel<W> model;
-  private final int longs;
-  private final PackedStateSet worlds;
-  private final boolean[] reached;
-  private final long[] state;
+  private final int longsPerState;
+  private final PackedStateSet visited;
+  private final boolean[] isGoalReached;
+  private final long[] currentState;
   private final Expansion expansion;
-  private long transitions;
-  private int missing;
+  private long transitionCount;
+  private int unreachedGoalCount;
 
   private PackedExplorer(Scenario<W, A> scenario, PackedModel<W> model) {
     this.scenario = scenario;
     this.model = model;
-    this.longs = model.longs();
-    this.worlds = new PackedStateSet(longs);
-    this.state = new long[longs];
-    this.reached = new boolean[scenario.goals().size()];
-    this.missing = reached.length;
+    this.longsPerState = model.longs();
+    this.visited = new PackedStateSet(longsPerState);
+    this.currentState = new long[longsPerState];
+    this.isGoalReached = new boolean[scenario.goals().size()];
+    this.unreachedGoalCount = isGoalReached.length;
     this.expansion = new Expansion();
   }
 
@@ -44,59 +46,61 @@ public final class PackedExplorer<W extends Record, A> {
   }
 
   private ExplorationResult<W, A> run(Budget budget) {
-    long[] start = new long[longs];
+    long[] start = new long[longsPerState];
     model.pack(scenario.model().start(), start);
     if (!model.holds(start)) {
       throw new IllegalStateException("the property does not hold at the start");
     }
-    worlds.add(start, 0, PackedStateSet.hash(start, 0, longs), 0);
-    reach(start);
+    visited.add(start, 0, PackedStateSet.hash(start, 0, longsPerState), 0);
+    markReachedGoals(start);
+    // States are numbered in the order of discovery, so each depth is one range that ends at
+    // levelEnd.
     int levelEnd = 1;
     int depth = 0;
-    for (int at = 0; at < worlds.size(); at++) {
-      if (at == levelEnd) {
+    for (int stateIndex = 0; stateIndex < visited.size(); stateIndex++) {
+      if (stateIndex == levelEnd) {
         depth++;
-        levelEnd = worlds.size();
+        levelEnd = visited.size();
       }
-      Optional<Limit> spent = spent(budget, at, depth);
-      if (spent.isPresent()) {
-        return new ExplorationResult.BudgetSpent<>(worlds.size(), depth, spent.get());
+      Optional<Limit> reachedLimit = reachedLimit(budget, stateIndex, depth);
+      if (reachedLimit.isPresent()) {
+        return new ExplorationResult.BudgetSpent<>(visited.size(), depth, reachedLimit.get());
       }
-      if (expansion.isStuck(at)) {
-        return counterexample(at, true);
+      if (expansion.isStuck(stateIndex)) {
+        return counterexample(stateIndex, true);
       }
-      int broken = expansion.expand(at);
-      if (broken >= 0) {
-        int end = earlierStuck(at, levelEnd, broken);
-        return counterexample(end, end != broken);
+      int violatingIndex = expansion.expand(stateIndex);
+      if (violatingIndex >= 0) {
+        int end = earlierStuck(stateIndex, levelEnd, violatingIndex);
+        return counterexample(end, end != violatingIndex);
       }
     }
-    return new ExplorationResult.Exhausted<>(worlds.size(), transitions, depth, missed());
+    return new ExplorationResult.Exhausted<>(visited.size(), transitionCount, depth, missedGoals());
   }
 
-  private Optional<Limit> spent(Budget budget, int at, int depth) {
-    if (at % STOP_CHECK_STATES == 0 && budget.watch().stops(worlds.size(), depth)) {
+  private Optional<Limit> reachedLimit(Budget budget, int stateIndex, int depth) {
+    if (stateIndex % STOP_CHECK_STATES == 0 && budget.watch().stops(visited.size(), depth)) {
       return Optional.of(Limit.WATCH);
     }
-    return budget.spent(worlds.size(), worlds.bytes());
+    return budget.spent(visited.size(), visited.bytes());
   }
 
   /** A deadlock on the parent's level is one step closer than a violating child. */
-  private int earlierStuck(int parent, int levelEnd, int broken) {
-    for (int at = parent + 1; at < levelEnd; at++) {
-      if (expansion.isStuck(at)) {
-        return at;
+  private int earlierStuck(int parent, int levelEnd, int violatingIndex) {
+    for (int stateIndex = parent + 1; stateIndex < levelEnd; stateIndex++) {
+      if (expansion.isStuck(stateIndex)) {
+        return stateIndex;
       }
     }
-    return broken;
+    return violatingIndex;
   }
 
-  private void reach(long[] next) {
-    W seen = model.unpack(next);
-    for (int i = 0; i < reached.length; i++) {
-      if (!reached[i] && scenario.goals().get(i).reached().test(seen)) {
-        reached[i] = true;
-        missing--;
+  private void markReachedGoals(long[] next) {
+    W unpacked = model.unpack(next);
+    for (int i = 0; i < isGoalReached.length; i++) {
+      if (!isGoalReached[i] && scenario.goals().get(i).reached().test(unpacked)) {
+        isGoalReached[i] = true;
+        unreachedGoalCount--;
       }
     }
   }
@@ -104,38 +108,39 @@ public final class PackedExplorer<W extends Record, A> {
   /** Finds the choices that lead to a state; the scenario replays and describes them. */
   private ExplorationResult<W, A> counterexample(int end, boolean stuck) {
     List<Integer> path = new ArrayList<>();
-    for (int at = end; at != 0; at = worlds.parent(at)) {
-      path.add(at);
+    // The state with index 0 is the initial one.
+    for (int stateIndex = end; stateIndex != 0; stateIndex = visited.parent(stateIndex)) {
+      path.add(stateIndex);
     }
     Collections.reverse(path);
-    long[] present = new long[longs];
-    model.pack(scenario.model().start(), present);
+    long[] current = new long[longsPerState];
+    model.pack(scenario.model().start(), current);
     List<Integer> choices = new ArrayList<>();
-    for (int wanted : path) {
-      Towards towards = new Towards(present, wanted);
-      model.moves(present, towards);
+    for (int targetIndex : path) {
+      Towards towards = new Towards(current, targetIndex);
+      model.moves(current, towards);
       choices.add(towards.choice);
-      System.arraycopy(towards.found, 0, present, 0, longs);
+      System.arraycopy(towards.matchingState, 0, current, 0, longsPerState);
     }
     if (choices.isEmpty()) {
-      return new ExplorationResult.Counterexample<>(List.of(), stuck, worlds.size());
+      return new ExplorationResult.Counterexample<>(List.of(), stuck, visited.size());
     }
     String token = choices.stream().map(Object::toString).collect(Collectors.joining("."));
-    ExplorationResult.Counterexample<W, A> describe =
+    ExplorationResult.Counterexample<W, A> replayed =
         Explorer.replay(scenario, token)
             .orElseThrow(
                 () -> new IllegalStateException("packed and plain model differ: " + token));
-    return new ExplorationResult.Counterexample<>(describe.schedule(), stuck, worlds.size());
+    return new ExplorationResult.Counterexample<>(replayed.schedule(), stuck, visited.size());
   }
 
-  private List<String> missed() {
-    List<String> missed = new ArrayList<>();
-    for (int i = 0; i < reached.length; i++) {
-      if (!reached[i]) {
-        missed.add(scenario.goals().get(i).name());
+  private List<String> missedGoals() {
+    List<String> names = new ArrayList<>();
+    for (int i = 0; i < isGoalReached.length; i++) {
+      if (!isGoalReached[i]) {
+        names.add(scenario.goals().get(i).name());
       }
     }
-    return missed;
+    return names;
   }
 
   /**
@@ -143,24 +148,27 @@ public final class PackedExplorer<W extends Record, A> {
    * prefetched together.
    */
   private final class Expansion implements PackedSuccessors {
-    private final long[] next = new long[longs];
-    private long[] found = new long[longs << 6];
+    private final long[] next = new long[longsPerState];
+
+    /** The successors, one after the other. It starts with room for 64 and grows. */
+    private long[] collectedStates = new long[longsPerState << 6];
+
     private long[] hashes = new long[1 << 6];
     private int count;
-    private boolean moves;
-    private boolean adding;
+    private boolean hasStep;
+    private boolean isCollecting;
 
     /** The index of a violating successor, or -1. Later successors are skipped. */
-    int expand(int at) {
-      begin(at, true);
-      transitions += count;
-      worlds.fetch(hashes, count);
+    int expand(int stateIndex) {
+      begin(stateIndex, true);
+      transitionCount += count;
+      visited.fetch(hashes, count);
       for (int i = 0; i < count; i++) {
-        int index = worlds.add(found, i * longs, hashes[i], at);
+        int index = visited.add(collectedStates, i * longsPerState, hashes[i], stateIndex);
         if (index != PackedStateSet.KNOWN) {
-          System.arraycopy(found, i * longs, next, 0, longs);
-          if (missing > 0) {
-            reach(next);
+          System.arraycopy(collectedStates, i * longsPerState, next, 0, longsPerState);
+          if (unreachedGoalCount > 0) {
+            markReachedGoals(next);
           }
           if (!model.holds(next)) {
             return index;
@@ -171,22 +179,22 @@ public final class PackedExplorer<W extends Record, A> {
     }
 
     /** Whether an actor is waiting and only faults are enabled. */
-    boolean isStuck(int at) {
-      worlds.load(at, state);
-      if (!model.waits(state)) {
+    boolean isStuck(int stateIndex) {
+      visited.load(stateIndex, currentState);
+      if (!model.waits(currentState)) {
         return false;
       }
-      begin(at, false);
-      return !moves;
+      begin(stateIndex, false);
+      return !hasStep;
     }
 
-    private void begin(int at, boolean adds) {
-      worlds.load(at, state);
+    private void begin(int stateIndex, boolean collects) {
+      visited.load(stateIndex, currentState);
       count = 0;
-      moves = false;
-      adding = adds;
-      System.arraycopy(state, 0, next, 0, longs);
-      model.moves(state, this);
+      hasStep = false;
+      isCollecting = collects;
+      System.arraycopy(currentState, 0, next, 0, longsPerState);
+      model.moves(currentState, this);
     }
 
     @Override
@@ -196,7 +204,7 @@ public final class PackedExplorer<W extends Record, A> {
 
     @Override
     public void step() {
-      moves = true;
+      hasStep = true;
       take();
     }
 
@@ -206,38 +214,42 @@ public final class PackedExplorer<W extends Record, A> {
     }
 
     private void take() {
-      if (adding) {
+      if (isCollecting) {
         model.canonical(next);
         if (count == hashes.length) {
           hashes = Arrays.copyOf(hashes, 2 * count);
-          found = Arrays.copyOf(found, 2 * found.length);
+          collectedStates = Arrays.copyOf(collectedStates, 2 * collectedStates.length);
         }
-        hashes[count] = PackedStateSet.hash(next, 0, longs);
-        for (int i = 0; i < longs; i++) {
-          found[count * longs + i] = next[i];
+        hashes[count] = PackedStateSet.hash(next, 0, longsPerState);
+        for (int i = 0; i < longsPerState; i++) {
+          collectedStates[count * longsPerState + i] = next[i];
         }
         count++;
       }
-      for (int i = 0; i < longs; i++) {
-        next[i] = state[i];
+      // The model expects the buffer to hold the current state again for its next transition.
+      for (int i = 0; i < longsPerState; i++) {
+        next[i] = currentState[i];
       }
     }
   }
 
   /** Finds the transition to a known state or a symmetric equivalent. */
   private final class Towards implements PackedSuccessors {
-    private final long[] next = new long[longs];
-    private final long[] found = new long[longs];
-    private final long[] folded = new long[longs];
+    private final long[] next = new long[longsPerState];
+    private final long[] matchingState = new long[longsPerState];
+    private final long[] canonicalState = new long[longsPerState];
     private final long[] from;
-    private final int wanted;
-    private int choice = -1;
-    private int seen;
+    private final int targetIndex;
 
-    Towards(long[] from, int wanted) {
+    /** The index of the matching transition; -1 until it is found. */
+    private int choice = -1;
+
+    private int transitionsSeen;
+
+    Towards(long[] from, int targetIndex) {
       this.from = from.clone();
-      this.wanted = wanted;
-      System.arraycopy(from, 0, next, 0, longs);
+      this.targetIndex = targetIndex;
+      System.arraycopy(from, 0, next, 0, longsPerState);
     }
 
     @Override
@@ -257,15 +269,15 @@ public final class PackedExplorer<W extends Record, A> {
 
     private void take() {
       if (choice < 0) {
-        System.arraycopy(next, 0, folded, 0, longs);
-        model.canonical(folded);
-        if (worlds.isAt(wanted, folded)) {
-          choice = seen;
-          System.arraycopy(next, 0, found, 0, longs);
+        System.arraycopy(next, 0, canonicalState, 0, longsPerState);
+        model.canonical(canonicalState);
+        if (visited.isAt(targetIndex, canonicalState)) {
+          choice = transitionsSeen;
+          System.arraycopy(next, 0, matchingState, 0, longsPerState);
         }
       }
-      seen++;
-      System.arraycopy(from, 0, next, 0, longs);
+      transitionsSeen++;
+      System.arraycopy(from, 0, next, 0, longsPerState);
     }
   }
 }

@@ -12,24 +12,25 @@ final class PackedStateSet {
   static final int KNOWN = -1;
 
   private static final int CHUNK_BITS = 14;
-  private static final int CHUNK = 1 << CHUNK_BITS;
+  private static final int STATES_PER_CHUNK = 1 << CHUNK_BITS;
   private static final int CELL_BITS_MIN = 12;
 
-  private final int longs;
+  private final int longsPerState;
   private long[][] chunks = new long[16][];
-  private int[] parents = new int[CHUNK];
+  private int[] parents = new int[STATES_PER_CHUNK];
   private long[] cells;
-  private int shift = Long.SIZE - CELL_BITS_MIN;
-  private boolean zero;
-  private int size;
-  private long fetched;
 
-  /**
-   * @param longs how many a state takes
-   */
-  PackedStateSet(int longs) {
-    this.longs = longs;
-    this.cells = new long[longs << CELL_BITS_MIN];
+  /** How far a hash is shifted right to leave the number of its cell. */
+  private int shift = Long.SIZE - CELL_BITS_MIN;
+
+  private boolean hasZeroState;
+  private int size;
+  private long prefetchChecksum;
+
+  /** Creates an empty set for states of this many longs. */
+  PackedStateSet(int longsPerState) {
+    this.longsPerState = longsPerState;
+    this.cells = new long[longsPerState << CELL_BITS_MIN];
   }
 
   int size() {
@@ -43,30 +44,31 @@ final class PackedStateSet {
 
   /** The memory that is held, in bytes. */
   long bytes() {
-    long full = (long) ((size + CHUNK - 1) >> CHUNK_BITS) * CHUNK * longs;
-    return Long.BYTES * (full + cells.length) + (long) Integer.BYTES * parents.length;
+    long longsInChunks =
+        (long) ((size + STATES_PER_CHUNK - 1) >> CHUNK_BITS) * STATES_PER_CHUNK * longsPerState;
+    return Long.BYTES * (longsInChunks + cells.length) + (long) Integer.BYTES * parents.length;
   }
 
   /**
    * The MurmurHash3 finalizer over all longs of a state. Its high bits select the cell, so that
    * cells keep their order when the table doubles.
    */
-  static long hash(long[] states, int from, int longs) {
-    long h = 0;
-    for (int i = from; i < from + longs; i++) {
-      h = (h ^ states[i]) * 0xff51afd7ed558ccdL;
-      h = (h ^ (h >>> 33)) * 0xc4ceb9fe1a85ec53L;
+  static long hash(long[] states, int from, int longsPerState) {
+    long hash = 0;
+    for (int i = from; i < from + longsPerState; i++) {
+      hash = (hash ^ states[i]) * 0xff51afd7ed558ccdL;
+      hash = (hash ^ (hash >>> 33)) * 0xc4ceb9fe1a85ec53L;
     }
-    return h;
+    return hash;
   }
 
   /** Prefetches the cells for these hashes. */
   void fetch(long[] hashes, int count) {
     long touched = 0;
     for (int i = 0; i < count; i++) {
-      touched ^= cells[(int) (hashes[i] >>> shift) * longs];
+      touched ^= cells[(int) (hashes[i] >>> shift) * longsPerState];
     }
-    fetched ^= touched;
+    prefetchChecksum ^= touched;
   }
 
   /**
@@ -76,52 +78,58 @@ final class PackedStateSet {
    * @param hash of the state
    * @param parent the state it was reached from
    */
-  int add(long[] next, int from, long hash, int parent) {
-    int cell = (int) (hash >>> shift) * longs;
+  int add(long[] source, int from, long hash, int parent) {
+    int cell = (int) (hash >>> shift) * longsPerState;
     while (!isFree(cells, cell)) {
-      if (isSame(cells, cell, next, from)) {
+      if (isSame(cells, cell, source, from)) {
         return KNOWN;
       }
-      cell = after(cell);
+      cell = nextCell(cell);
     }
-    if (isFree(next, from)) {
-      if (zero) {
+    if (isFree(source, from)) {
+      if (hasZeroState) {
         return KNOWN;
       }
-      zero = true;
+      hasZeroState = true;
     }
-    System.arraycopy(next, from, cells, cell, longs);
-    int index = append(next, from, parent);
-    if (5L * longs * size > 3L * cells.length) {
+    System.arraycopy(source, from, cells, cell, longsPerState);
+    int index = append(source, from, parent);
+    // The table grows when more than 3/5 of its cells are used.
+    if (5L * longsPerState * size > 3L * cells.length) {
       grow();
     }
     return index;
   }
 
-  private int append(long[] next, int from, int parent) {
+  private int append(long[] source, int from, int parent) {
     int index = size++;
     int chunk = index >> CHUNK_BITS;
-    if ((index & (CHUNK - 1)) == 0) {
+    if ((index & (STATES_PER_CHUNK - 1)) == 0) {
       if (chunk == chunks.length) {
         chunks = Arrays.copyOf(chunks, 2 * chunk);
       }
-      chunks[chunk] = new long[CHUNK * longs];
+      chunks[chunk] = new long[STATES_PER_CHUNK * longsPerState];
     }
     if (index == parents.length) {
       parents = Arrays.copyOf(parents, 2 * index);
     }
-    System.arraycopy(next, from, chunks[chunk], (index & (CHUNK - 1)) * longs, longs);
+    System.arraycopy(
+        source,
+        from,
+        chunks[chunk],
+        (index & (STATES_PER_CHUNK - 1)) * longsPerState,
+        longsPerState);
     parents[index] = parent;
     return index;
   }
 
-  private int after(int cell) {
-    int next = cell + longs;
+  private int nextCell(int cell) {
+    int next = cell + longsPerState;
     return next == cells.length ? 0 : next;
   }
 
   private boolean isFree(long[] states, int from) {
-    for (int i = from; i < from + longs; i++) {
+    for (int i = from; i < from + longsPerState; i++) {
       if (states[i] != 0) {
         return false;
       }
@@ -129,9 +137,9 @@ final class PackedStateSet {
     return true;
   }
 
-  private boolean isSame(long[] states, int at, long[] next, int from) {
-    for (int i = 0; i < longs; i++) {
-      if (states[at + i] != next[from + i]) {
+  private boolean isSame(long[] states, int offset, long[] otherStates, int otherOffset) {
+    for (int i = 0; i < longsPerState; i++) {
+      if (states[offset + i] != otherStates[otherOffset + i]) {
         return false;
       }
     }
@@ -139,32 +147,38 @@ final class PackedStateSet {
   }
 
   /** Whether the state is the one at this index. */
-  boolean isAt(int index, long[] next) {
-    return isSame(chunks[index >> CHUNK_BITS], (index & (CHUNK - 1)) * longs, next, 0);
+  boolean isAt(int index, long[] state) {
+    return isSame(
+        chunks[index >> CHUNK_BITS], (index & (STATES_PER_CHUNK - 1)) * longsPerState, state, 0);
   }
 
   /** Writes the state at an index. */
   void load(int index, long[] to) {
-    System.arraycopy(chunks[index >> CHUNK_BITS], (index & (CHUNK - 1)) * longs, to, 0, longs);
+    System.arraycopy(
+        chunks[index >> CHUNK_BITS],
+        (index & (STATES_PER_CHUNK - 1)) * longsPerState,
+        to,
+        0,
+        longsPerState);
   }
 
   private void grow() {
-    long[] old = cells;
-    cells = new long[2 * old.length];
+    long[] oldCells = cells;
+    cells = new long[2 * oldCells.length];
     shift--;
-    for (int at = 0; at < old.length; at += longs) {
-      if (!isFree(old, at)) {
-        int cell = (int) (hash(old, at, longs) >>> shift) * longs;
+    for (int offset = 0; offset < oldCells.length; offset += longsPerState) {
+      if (!isFree(oldCells, offset)) {
+        int cell = (int) (hash(oldCells, offset, longsPerState) >>> shift) * longsPerState;
         while (!isFree(cells, cell)) {
-          cell = after(cell);
+          cell = nextCell(cell);
         }
-        System.arraycopy(old, at, cells, cell, longs);
+        System.arraycopy(oldCells, offset, cells, cell, longsPerState);
       }
     }
   }
 
   /** The prefetched value, read so that the compiler cannot eliminate the prefetch. */
   long fetched() {
-    return fetched;
+    return prefetchChecksum;
   }
 }

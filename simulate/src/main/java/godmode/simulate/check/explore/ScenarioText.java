@@ -35,15 +35,15 @@ public record ScenarioText<W, A>(
     }
 
     /** A copy with a state change. */
-    public StepText with(String given) {
-      return new StepText(actor, action, target, given);
+    public StepText with(String newChange) {
+      return new StepText(actor, action, target, newChange);
     }
   }
 
   @Override
   public Step describe(W before, A action, W after, boolean fault) {
-    StepText told = words.tell(before, action, after);
-    return new Step(told.actor(), told.action(), told.target(), told.change(), fault);
+    StepText text = words.tell(before, action, after);
+    return new Step(text.actor(), text.action(), text.target(), text.change(), fault);
   }
 
   @Override

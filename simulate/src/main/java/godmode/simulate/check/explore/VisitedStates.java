@@ -11,32 +11,34 @@ import java.util.List;
 final class VisitedStates<W> {
   private static final int FREE = -1;
   private static final int SLOTS_MIN = 1 << 10;
-  private static final int WEIGHED_EACH = 1 << 8;
 
-  private final List<W> worlds = new ArrayList<>();
+  /** The size of one in so many states is measured, because that needs reflection. */
+  private static final int SAMPLE_INTERVAL = 1 << 8;
+
+  private final List<W> states = new ArrayList<>();
   private int[] hashes = new int[SLOTS_MIN];
   private int[] parents = new int[SLOTS_MIN];
   private int[] slots = new int[SLOTS_MIN];
-  private long weighed;
-  private int samples;
+  private long sampledBytes;
+  private int sampleCount;
 
   VisitedStates() {
     Arrays.fill(slots, FREE);
   }
 
   int size() {
-    return worlds.size();
+    return states.size();
   }
 
   /** The approximate memory of the states and tables in bytes, estimated by sampling. */
   long bytes() {
-    long each = samples == 0 ? 0 : weighed / samples;
-    return worlds.size() * (each + Integer.BYTES)
+    long bytesPerState = sampleCount == 0 ? 0 : sampledBytes / sampleCount;
+    return states.size() * (bytesPerState + Integer.BYTES)
         + (long) Integer.BYTES * (hashes.length + parents.length + slots.length);
   }
 
   W get(int index) {
-    return worlds.get(index);
+    return states.get(index);
   }
 
   /** The state from which it was first reached; of the first one, itself. */
@@ -49,26 +51,27 @@ final class VisitedStates<W> {
     int hash = spread(state.hashCode());
     int slot = hash & (slots.length - 1);
     while (slots[slot] != FREE) {
-      int other = slots[slot];
-      if (hashes[other] == hash && worlds.get(other).equals(state)) {
+      int occupantIndex = slots[slot];
+      if (hashes[occupantIndex] == hash && states.get(occupantIndex).equals(state)) {
         return false;
       }
       slot = (slot + 1) & (slots.length - 1);
     }
-    int index = worlds.size();
+    int index = states.size();
     if (index == hashes.length) {
       hashes = Arrays.copyOf(hashes, 2 * index);
       parents = Arrays.copyOf(parents, 2 * index);
     }
-    worlds.add(state);
-    if (index % WEIGHED_EACH == 0) {
-      weighed += MemoryEstimate.of(state);
-      samples++;
+    states.add(state);
+    if (index % SAMPLE_INTERVAL == 0) {
+      sampledBytes += MemoryEstimate.of(state);
+      sampleCount++;
     }
     hashes[index] = hash;
     parents[index] = parent;
     slots[slot] = index;
-    if (2 * worlds.size() > slots.length) {
+    // Linear probing stays fast while at most half of the slots are used.
+    if (2 * states.size() > slots.length) {
       grow();
     }
     return true;
@@ -77,7 +80,7 @@ final class VisitedStates<W> {
   private void grow() {
     slots = new int[4 * slots.length];
     Arrays.fill(slots, FREE);
-    for (int i = 0; i < worlds.size(); i++) {
+    for (int i = 0; i < states.size(); i++) {
       int slot = hashes[i] & (slots.length - 1);
       while (slots[slot] != FREE) {
         slot = (slot + 1) & (slots.length - 1);

@@ -25,6 +25,7 @@ public enum ClientGuarantee {
   /** A client reads no older value of an item than it has read (Terry et al., PDIS 1994). */
   MONOTONIC_READS;
 
+  /** The search keeps a set of operations in the bits of an int. */
   private static final int OPERATIONS_MAX = 30;
 
   /** Whether a history is consistent with it. */
@@ -32,22 +33,26 @@ public enum ClientGuarantee {
     return switch (this) {
       case LINEARIZABLE -> isLinearizable(history);
       case CAUSAL -> isCausal(history);
-      case READ_YOUR_WRITES -> inOrder(history, true);
-      case MONOTONIC_READS -> inOrder(history, false);
+      case READ_YOUR_WRITES -> readsNoOlderValue(history, true);
+      case MONOTONIC_READS -> readsNoOlderValue(history, false);
     };
   }
 
-  private static boolean inOrder(History history, boolean afterWrites) {
-    List<ClientOperation> all = history.operations();
-    for (ClientOperation read : all) {
-      for (ClientOperation earlier : all) {
-        boolean older =
+  /**
+   * Whether no client reads a value older than one that it has written or, without {@code
+   * afterWrites}, read. Values are numbered in the order of their writes.
+   */
+  private static boolean readsNoOlderValue(History history, boolean afterWrites) {
+    List<ClientOperation> operations = history.operations();
+    for (ClientOperation read : operations) {
+      for (ClientOperation earlier : operations) {
+        boolean readsOlderValue =
             earlier.client() == read.client()
                 && earlier.item() == read.item()
                 && earlier.writes() == afterWrites
                 && earlier.precedes(read)
                 && read.value() < earlier.value();
-        if (!read.writes() && !read.isOpen() && older) {
+        if (!read.writes() && !read.isOpen() && readsOlderValue) {
           return false;
         }
       }
@@ -56,50 +61,56 @@ public enum ClientGuarantee {
   }
 
   private static boolean isLinearizable(History history) {
-    List<ClientOperation> all = history.operations();
-    return all.stream()
+    List<ClientOperation> operations = history.operations();
+    return operations.stream()
         .map(ClientOperation::item)
         .distinct()
         .allMatch(
             item -> {
-              List<ClientOperation> of =
-                  all.stream()
+              // A pending read has returned nothing, so it constrains nothing.
+              List<ClientOperation> itemOperations =
+                  operations.stream()
                       .filter(op -> op.item() == item && (op.writes() || !op.isOpen()))
                       .toList();
-              if (of.size() > OPERATIONS_MAX) {
-                throw new IllegalStateException(of.size() + " operations are too many to order");
+              if (itemOperations.size() > OPERATIONS_MAX) {
+                throw new IllegalStateException(
+                    itemOperations.size() + " operations are too many to order");
               }
-              return order(of, 0, 0, new HashSet<>());
+              return canLinearize(itemOperations, 0, 0, new HashSet<>());
             });
   }
 
   /**
    * Whether the remaining operations can be linearized.
    *
-   * @param done the operations already placed, as bits
+   * @param placed the operations already placed, as bits
    * @param value of the item after them
-   * @param failed the known dead ends
+   * @param deadEnds the known dead ends
    */
-  private static boolean order(List<ClientOperation> all, int done, int value, Set<Long> failed) {
-    if (!failed.add((long) done << Integer.SIZE | value)) {
+  private static boolean canLinearize(
+      List<ClientOperation> operations, int placed, int value, Set<Long> deadEnds) {
+    if (!deadEnds.add((long) placed << Integer.SIZE | value)) {
       return false;
     }
-    int firstEnd = ClientOperation.OPEN;
-    boolean complete = true;
-    for (int i = 0; i < all.size(); i++) {
-      if ((done & 1 << i) == 0) {
-        firstEnd = Math.min(firstEnd, all.get(i).end());
-        complete = complete && all.get(i).isOpen(); // a pending write may never take effect
+    int earliestEnd = ClientOperation.OPEN;
+    boolean isComplete = true;
+    for (int i = 0; i < operations.size(); i++) {
+      if ((placed & 1 << i) == 0) {
+        earliestEnd = Math.min(earliestEnd, operations.get(i).end());
+        isComplete =
+            isComplete && operations.get(i).isOpen(); // a pending write may never take effect
       }
     }
-    if (complete) {
+    if (isComplete) {
       return true;
     }
-    for (int i = 0; i < all.size(); i++) {
-      ClientOperation next = all.get(i);
-      boolean may = (done & 1 << i) == 0 && next.begin() < firstEnd;
-      if (may && (next.writes() || next.value() == value)) {
-        if (order(all, done | 1 << i, next.writes() ? next.value() : value, failed)) {
+    for (int i = 0; i < operations.size(); i++) {
+      ClientOperation next = operations.get(i);
+      // An operation can come next only if no unplaced one ended before it began.
+      boolean canBeNext = (placed & 1 << i) == 0 && next.begin() < earliestEnd;
+      if (canBeNext && (next.writes() || next.value() == value)) {
+        if (canLinearize(
+            operations, placed | 1 << i, next.writes() ? next.value() : value, deadEnds)) {
           return true;
         }
       }
@@ -108,14 +119,15 @@ public enum ClientGuarantee {
   }
 
   private static boolean isCausal(History history) {
-    List<ClientOperation> all = new ArrayList<>(history.operations());
-    all.removeIf(op -> !op.writes() && op.isOpen());
-    boolean[][] before = causes(all);
-    for (int read = 0; read < all.size(); read++) {
-      if (before[read][read]) {
+    List<ClientOperation> operations = new ArrayList<>(history.operations());
+    operations.removeIf(op -> !op.writes() && op.isOpen());
+    boolean[][] happensBefore = causalOrder(operations);
+    for (int read = 0; read < operations.size(); read++) {
+      // An operation that precedes itself lies on a cycle.
+      if (happensBefore[read][read]) {
         return false;
       }
-      if (!all.get(read).writes() && isOverwritten(all, before, read)) {
+      if (!operations.get(read).writes() && isOverwritten(operations, happensBefore, read)) {
         return false;
       }
     }
@@ -123,44 +135,54 @@ public enum ClientGuarantee {
   }
 
   /** The causal order: program order and reads-from, transitively closed. */
-  private static boolean[][] causes(List<ClientOperation> all) {
-    int n = all.size();
-    boolean[][] before = new boolean[n][n];
+  private static boolean[][] causalOrder(List<ClientOperation> operations) {
+    int n = operations.size();
+    boolean[][] happensBefore = new boolean[n][n];
     for (int i = 0; i < n; i++) {
       for (int j = 0; j < n; j++) {
-        ClientOperation one = all.get(i);
-        ClientOperation other = all.get(j);
-        boolean sees = one.writes() && !other.writes() && isSame(one, other);
-        before[i][j] = sees || (one.client() == other.client() && one.precedes(other));
+        ClientOperation first = operations.get(i);
+        ClientOperation second = operations.get(j);
+        boolean isReadFrom = first.writes() && !second.writes() && isSame(first, second);
+        happensBefore[i][j] =
+            isReadFrom || (first.client() == second.client() && first.precedes(second));
       }
     }
+    // Warshall's algorithm computes the transitive closure.
     for (int k = 0; k < n; k++) {
       for (int i = 0; i < n; i++) {
-        for (int j = 0; before[i][k] && j < n; j++) {
-          before[i][j] |= before[k][j];
+        for (int j = 0; happensBefore[i][k] && j < n; j++) {
+          happensBefore[i][j] |= happensBefore[k][j];
         }
       }
     }
-    return before;
+    return happensBefore;
   }
 
-  private static boolean isSame(ClientOperation one, ClientOperation other) {
-    return one.item() == other.item() && one.value() == other.value();
+  private static boolean isSame(ClientOperation first, ClientOperation second) {
+    return first.item() == second.item() && first.value() == second.value();
   }
 
   /** Whether a read returns an unwritten value, or one overwritten by a write that it must see. */
-  private static boolean isOverwritten(List<ClientOperation> all, boolean[][] before, int read) {
-    ClientOperation reads = all.get(read);
-    int source = -1;
-    for (int i = 0; i < all.size(); i++) {
-      source = all.get(i).writes() && isSame(all.get(i), reads) ? i : source;
+  private static boolean isOverwritten(
+      List<ClientOperation> operations, boolean[][] happensBefore, int read) {
+    ClientOperation readOperation = operations.get(read);
+    int sourceWrite = -1;
+    for (int i = 0; i < operations.size(); i++) {
+      sourceWrite =
+          operations.get(i).writes() && isSame(operations.get(i), readOperation) ? i : sourceWrite;
     }
-    if (source < 0 && reads.value() != 0) {
+    // The initial value 0 needs no write.
+    if (sourceWrite < 0 && readOperation.value() != 0) {
       return true;
     }
-    for (int i = 0; i < all.size(); i++) {
-      boolean hides = all.get(i).writes() && all.get(i).item() == reads.item() && i != source;
-      if (hides && before[i][read] && (source < 0 || before[source][i])) {
+    for (int i = 0; i < operations.size(); i++) {
+      boolean isOtherWrite =
+          operations.get(i).writes()
+              && operations.get(i).item() == readOperation.item()
+              && i != sourceWrite;
+      if (isOtherWrite
+          && happensBefore[i][read]
+          && (sourceWrite < 0 || happensBefore[sourceWrite][i])) {
         return true;
       }
     }

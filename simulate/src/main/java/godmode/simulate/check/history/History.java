@@ -14,51 +14,58 @@ public record History(List<HistoryEvent> events) {
   }
 
   /** A copy with these events appended. */
-  public History and(List<HistoryEvent> more) {
-    if (more.isEmpty()) {
+  public History and(List<HistoryEvent> newEvents) {
+    if (newEvents.isEmpty()) {
       return this;
     }
-    List<HistoryEvent> all = new ArrayList<>(events);
-    all.addAll(more);
-    return new History(all);
+    List<HistoryEvent> allEvents = new ArrayList<>(events);
+    allEvents.addAll(newEvents);
+    return new History(allEvents);
   }
 
   /** Every operation, in the order in which they began. */
   List<ClientOperation> operations() {
-    List<ClientOperation> all = new ArrayList<>();
-    for (int at = 0; at < events.size(); at++) {
-      HistoryEvent event = events.get(at);
+    List<ClientOperation> operations = new ArrayList<>();
+    for (int eventIndex = 0; eventIndex < events.size(); eventIndex++) {
+      HistoryEvent event = events.get(eventIndex);
       if (event.begins()) {
-        all.add(
+        operations.add(
             new ClientOperation(
                 event.client(),
                 event.edge() == Edge.BEGIN_WRITE,
                 event.item(),
                 event.value(),
-                at,
+                eventIndex,
                 ClientOperation.OPEN));
       } else {
-        end(all, event, at);
+        completeOperation(operations, event, eventIndex);
       }
     }
-    return all;
+    return operations;
   }
 
-  private static void end(List<ClientOperation> all, HistoryEvent event, int at) {
-    for (int i = all.size() - 1; i >= 0; i--) {
-      ClientOperation open = all.get(i);
-      if (open.client() == event.client()) {
+  private static void completeOperation(
+      List<ClientOperation> operations, HistoryEvent event, int eventIndex) {
+    // A client runs one operation at a time, so the event must end its latest one.
+    for (int i = operations.size() - 1; i >= 0; i--) {
+      ClientOperation latest = operations.get(i);
+      if (latest.client() == event.client()) {
         boolean matches =
-            open.isOpen()
-                && open.item() == event.item()
-                && open.writes() == (event.edge() == Edge.END_WRITE);
+            latest.isOpen()
+                && latest.item() == event.item()
+                && latest.writes() == (event.edge() == Edge.END_WRITE);
         if (!matches) {
           throw new IllegalStateException(event + " ends what did not begin");
         }
-        all.set(
+        operations.set(
             i,
             new ClientOperation(
-                open.client(), open.writes(), open.item(), event.value(), open.begin(), at));
+                latest.client(),
+                latest.writes(),
+                latest.item(),
+                event.value(),
+                latest.begin(),
+                eventIndex));
         return;
       }
     }

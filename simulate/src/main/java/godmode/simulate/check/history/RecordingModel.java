@@ -30,7 +30,7 @@ public record RecordingModel<W extends Record, A>(
 
   /** Every history is consistent with a guarantee. */
   public static <W extends Record> Invariant<State<W>> keeps(ClientGuarantee guarantee) {
-    return Invariant.always(world -> guarantee.holdsFor(world.history));
+    return Invariant.always(state -> guarantee.holdsFor(state.history));
   }
 
   @Override
@@ -39,28 +39,28 @@ public record RecordingModel<W extends Record, A>(
   }
 
   @Override
-  public void moves(State<W> world, Successors<State<W>, A> out) {
+  public void moves(State<W> state, Successors<State<W>, A> out) {
     model.moves(
-        world.now,
+        state.now,
         new Successors<>() {
           @Override
           public void step(A action, W next) {
-            out.step(action, after(world, action, next));
+            out.step(action, after(state, action, next));
           }
 
           @Override
           public void fault(A action, W next) {
-            out.fault(action, after(world, action, next));
+            out.fault(action, after(state, action, next));
           }
         });
   }
 
-  private State<W> after(State<W> world, A action, W next) {
-    return new State<>(next, world.history.and(listener.events(world.now, action, next)));
+  private State<W> after(State<W> state, A action, W next) {
+    return new State<>(next, state.history.and(listener.events(state.now, action, next)));
   }
 
   @Override
-  public State<W> canonical(State<W> world) {
-    return new State<>(folding.apply(world.now), world.history);
+  public State<W> canonical(State<W> state) {
+    return new State<>(folding.apply(state.now), state.history);
   }
 }

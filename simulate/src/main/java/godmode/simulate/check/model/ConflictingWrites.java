@@ -47,8 +47,11 @@ public record ConflictingWrites(Resolution resolution, int sides)
   }
 
   /**
-   * The copies; a value is the set of changes in it, as bits: 1 of the first side, 2 of the other.
+   * The two replicas. A value is the set of changes in it, as bits: 1 for that of the first side, 2
+   * for that of the second.
    *
+   * @param first the value of the first replica
+   * @param second the value of the second replica
    * @param said the acknowledged changes
    */
   public record State(Network network, int first, int second, int said) {}
@@ -59,21 +62,23 @@ public record ConflictingWrites(Resolution resolution, int sides)
    */
   public Invariant<State> settles() {
     return Invariant.always(
-        w ->
-            w.network != Network.SETTLED
-                || (w.first == w.second
-                    && (resolution == Resolution.LATER_WINS || (w.said & ~w.first) == 0)));
+        state ->
+            state.network != Network.SETTLED
+                || (state.first == state.second
+                    && (resolution == Resolution.LATER_WINS || (state.said & ~state.first) == 0)));
   }
 
   /** No change is given up, whatever the design says. */
   public static final Invariant<State> NOTHING_LOST =
-      Invariant.always(w -> w.network != Network.SETTLED || (w.said & ~w.first) == 0);
+      Invariant.always(
+          state -> state.network != Network.SETTLED || (state.said & ~state.first) == 0);
 
   /** Changes are made, and the sides meet. */
   public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>(
-              "the sides met after a change", w -> w.network == Network.SETTLED && w.said != 0));
+              "the sides met after a change",
+              state -> state.network == Network.SETTLED && state.said != 0));
 
   @Override
   public State start() {
@@ -81,43 +86,54 @@ public record ConflictingWrites(Resolution resolution, int sides)
   }
 
   @Override
-  public void moves(State w, Successors<State, Action> out) {
-    switch (w.network) {
+  public void moves(State state, Successors<State, Action> out) {
+    switch (state.network) {
       case WHOLE ->
           out.fault(new Action(ActionKind.PARTITION, 0), new State(Network.PARTITIONED, 0, 0, 0));
       case PARTITIONED -> {
-        if ((w.said & 1) == 0) {
-          out.step(new Action(ActionKind.WRITE, 0), new State(w.network, 1, w.second, w.said | 1));
+        if ((state.said & 1) == 0) {
+          out.step(
+              new Action(ActionKind.WRITE, 0),
+              new State(state.network, 1, state.second, state.said | 1));
         }
-        if (sides == 2 && (w.said & 2) == 0) {
-          out.step(new Action(ActionKind.WRITE, 1), new State(w.network, w.first, 2, w.said | 2));
+        if (sides == 2 && (state.said & 2) == 0) {
+          out.step(
+              new Action(ActionKind.WRITE, 1),
+              new State(state.network, state.first, 2, state.said | 2));
         }
         out.step(
-            new Action(ActionKind.HEAL, 0), new State(Network.HEALED, w.first, w.second, w.said));
+            new Action(ActionKind.HEAL, 0),
+            new State(Network.HEALED, state.first, state.second, state.said));
       }
-      case HEALED -> settle(w, out);
+      case HEALED -> settle(state, out);
       case SETTLED -> {}
     }
   }
 
-  private void settle(State w, Successors<State, Action> out) {
-    int both = w.first | w.second;
-    if (w.first == 0 || w.second == 0) {
-      int from = w.first == 0 ? 1 : 0;
-      out.step(new Action(ActionKind.TAKE, from), new State(Network.SETTLED, both, both, w.said));
+  private void settle(State state, Successors<State, Action> out) {
+    int mergedChanges = state.first | state.second;
+    // If at most one side has changed, there is no conflict, and the other side takes its value.
+    if (state.first == 0 || state.second == 0) {
+      int sourceSide = state.first == 0 ? 1 : 0;
+      out.step(
+          new Action(ActionKind.TAKE, sourceSide),
+          new State(Network.SETTLED, mergedChanges, mergedChanges, state.said));
       return;
     }
     switch (resolution) {
       case MERGE ->
-          out.step(new Action(ActionKind.MERGE, 0), new State(Network.SETTLED, both, both, w.said));
+          out.step(
+              new Action(ActionKind.MERGE, 0),
+              new State(Network.SETTLED, mergedChanges, mergedChanges, state.said));
       case UNSAID, LATER_WINS -> {
         if (resolution == Resolution.UNSAID) {
           out.step(
               new Action(ActionKind.KEEP_BOTH_APART, 0),
-              new State(Network.SETTLED, w.first, w.second, w.said));
+              new State(Network.SETTLED, state.first, state.second, state.said));
         }
-        out.step(new Action(ActionKind.TAKE, 0), new State(Network.SETTLED, 1, 1, w.said));
-        out.step(new Action(ActionKind.TAKE, 1), new State(Network.SETTLED, 2, 2, w.said));
+        // The model has no clocks, so either side may be the later one.
+        out.step(new Action(ActionKind.TAKE, 0), new State(Network.SETTLED, 1, 1, state.said));
+        out.step(new Action(ActionKind.TAKE, 1), new State(Network.SETTLED, 2, 2, state.said));
       }
     }
   }

@@ -40,8 +40,10 @@ public record DualWrite(Strategy way) implements Model<DualWrite.State, DualWrit
    * The state.
    *
    * @param asked whether the request is in the memory of the service
+   * @param changed whether the database has the change
    * @param noted whether the outbox has a message that is not marked as sent
    * @param published how often the broker got the message, up to 2
+   * @param down whether the service has crashed and not restarted
    * @param crashes so far, at most 1
    */
   public record State(
@@ -49,13 +51,13 @@ public record DualWrite(Strategy way) implements Model<DualWrite.State, DualWrit
 
   /** The system never comes to rest with only one of the two done. */
   public static final Invariant<State> BOTH_OR_NEITHER =
-      new Invariant<>(w -> true, w -> w.changed != (w.published > 0));
+      new Invariant<>(state -> true, state -> state.changed != (state.published > 0));
 
   /** Both happen, also after a crash. */
   public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
-          new ReachabilityGoal<>("both happened", w -> w.changed && w.published > 0),
-          new ReachabilityGoal<>("the service crashed", w -> w.crashes > 0));
+          new ReachabilityGoal<>("both happened", state -> state.changed && state.published > 0),
+          new ReachabilityGoal<>("the service crashed", state -> state.crashes > 0));
 
   @Override
   public State start() {
@@ -63,56 +65,61 @@ public record DualWrite(Strategy way) implements Model<DualWrite.State, DualWrit
   }
 
   @Override
-  public void moves(State w, Successors<State, ActionKind> out) {
-    if (w.down) {
+  public void moves(State state, Successors<State, ActionKind> out) {
+    if (state.down) {
       out.step(
-          ActionKind.RESTART, new State(false, w.changed, w.noted, w.published, false, w.crashes));
+          ActionKind.RESTART,
+          new State(false, state.changed, state.noted, state.published, false, state.crashes));
       return;
     }
-    if (!w.asked && !w.changed && w.published == 0 && w.crashes == 0) {
+    // There is one request, and the client does not repeat it after a crash.
+    if (!state.asked && !state.changed && state.published == 0 && state.crashes == 0) {
       out.step(ActionKind.ASK, new State(true, false, false, 0, false, 0));
     }
-    if (w.asked) {
-      serve(w, out);
+    if (state.asked) {
+      serve(state, out);
     }
-    if (w.noted) {
-      if (w.published < 2) {
+    if (state.noted) {
+      // The relay may publish again until it marks the message; one duplicate is enough to show
+      // that.
+      if (state.published < 2) {
         out.step(
             ActionKind.RELAY,
-            new State(w.asked, w.changed, true, w.published + 1, false, w.crashes));
+            new State(state.asked, state.changed, true, state.published + 1, false, state.crashes));
       }
-      if (w.published > 0) {
+      if (state.published > 0) {
         out.step(
             ActionKind.MARK_SENT,
-            new State(w.asked, w.changed, false, w.published, false, w.crashes));
+            new State(state.asked, state.changed, false, state.published, false, state.crashes));
       }
     }
-    if (w.crashes == 0) {
-      out.fault(ActionKind.CRASH, new State(false, w.changed, w.noted, w.published, true, 1));
+    if (state.crashes == 0) {
+      out.fault(
+          ActionKind.CRASH, new State(false, state.changed, state.noted, state.published, true, 1));
     }
   }
 
-  private void serve(State w, Successors<State, ActionKind> out) {
+  private void serve(State state, Successors<State, ActionKind> out) {
     switch (way) {
       case OUTBOX -> {
-        if (!w.changed) {
+        if (!state.changed) {
           out.step(
               ActionKind.CHANGE_AND_NOTE,
-              new State(true, true, true, w.published, false, w.crashes));
+              new State(true, true, true, state.published, false, state.crashes));
         }
       }
       case DATABASE_THEN_BROKER -> {
-        if (!w.changed) {
-          out.step(ActionKind.CHANGE, new State(true, true, false, 0, false, w.crashes));
-        } else if (w.published == 0) {
-          out.step(ActionKind.PUBLISH, new State(true, true, false, 1, false, w.crashes));
+        if (!state.changed) {
+          out.step(ActionKind.CHANGE, new State(true, true, false, 0, false, state.crashes));
+        } else if (state.published == 0) {
+          out.step(ActionKind.PUBLISH, new State(true, true, false, 1, false, state.crashes));
         }
       }
       case BROKER_THEN_DATABASE -> {
-        if (w.published == 0) {
-          out.step(ActionKind.PUBLISH, new State(true, false, false, 1, false, w.crashes));
-        } else if (!w.changed) {
-          out.step(ActionKind.CHANGE, new State(true, true, false, 1, false, w.crashes));
+        if (state.published == 0) {
+          out.step(ActionKind.PUBLISH, new State(true, false, false, 1, false, state.crashes));
+        } else if (!state.changed) {
+          out.step(ActionKind.CHANGE, new State(true, true, false, 1, false, state.crashes));
         }
       }
     }

@@ -31,9 +31,9 @@ public record KafkaPartition(
     int stops,
     int disks)
     implements Model<KafkaPartition.State, KafkaPartition.Action> {
-  private static final int COPIES = 7;
+  private static final int MAX_REPLICAS = 7;
   private static final int LOG_BITS = 4;
-  private static final int LOG = (1 << LOG_BITS) - 1;
+  private static final int LOG_MASK = (1 << LOG_BITS) - 1;
 
   /** No broker leads. */
   public static final int NOBODY = -1;
@@ -84,13 +84,17 @@ public record KafkaPartition(
       return log == 0 ? List.of() : log < 4 ? List.of(log) : List.of(log & 3, log >> 2);
     }
 
+    /**
+     * A broker's log in four bits: two for each record's number, the older in the low bits. So 0 is
+     * empty, and a code below 4 has one record.
+     */
     int code(int broker) {
-      return logs >> (LOG_BITS * broker) & LOG;
+      return logs >> (LOG_BITS * broker) & LOG_MASK;
     }
 
     State withLog(int broker, int code) {
       int shift = LOG_BITS * broker;
-      int next = (logs & ~(LOG << shift)) | (code << shift);
+      int next = (logs & ~(LOG_MASK << shift)) | (code << shift);
       return new State(leader, isr, alive, next, sent, pending, acknowledged, stopped, lost);
     }
 
@@ -108,17 +112,19 @@ public record KafkaPartition(
   /** Every leader has every acknowledged record. */
   public static final Invariant<State> LEADER_HAS_ALL =
       Invariant.always(
-          state -> state.leader < 0 || (state.acknowledged & ~held(state.code(state.leader))) == 0);
+          state ->
+              state.leader < 0
+                  || (state.acknowledged & ~recordBits(state.code(state.leader))) == 0);
 
   /** Every acknowledged record is on a surviving disk. */
   public static final Invariant<State> ON_SOME_DISK =
       Invariant.always(
           state -> {
-            int held = 0;
-            for (int broker = 0; broker < COPIES; broker++) {
-              held |= held(state.code(broker));
+            int recordsOnAnyDisk = 0;
+            for (int broker = 0; broker < MAX_REPLICAS; broker++) {
+              recordsOnAnyDisk |= recordBits(state.code(broker));
             }
-            return (state.acknowledged & ~held) == 0;
+            return (state.acknowledged & ~recordsOnAnyDisk) == 0;
           });
 
   /** The producer does not block indefinitely. */
@@ -130,14 +136,14 @@ public record KafkaPartition(
           new ReachabilityGoal<>("a record was acknowledged", state -> state.acknowledged != 0));
 
   public KafkaPartition {
-    if (copies < 1 || copies > COPIES || min < 1 || records < 1 || records > 2) {
+    if (copies < 1 || copies > MAX_REPLICAS || min < 1 || records < 1 || records > 2) {
       throw new IllegalArgumentException(
           copies + " copies, " + min + " in sync, " + records + " records");
     }
   }
 
   /** The records of a log, as bits. */
-  private static int held(int code) {
+  private static int recordBits(int code) {
     return (code == 0 ? 0 : 1 << (code & 3)) | (code < 4 ? 0 : 1 << (code >> 2));
   }
 
@@ -151,8 +157,8 @@ public record KafkaPartition(
 
   @Override
   public State start() {
-    int all = (1 << copies) - 1;
-    return new State(0, all, all, 0, 0, 0, 0, 0, 0);
+    int allBrokers = (1 << copies) - 1;
+    return new State(0, allBrokers, allBrokers, 0, 0, 0, 0, 0, 0);
   }
 
   @Override
@@ -175,21 +181,21 @@ public record KafkaPartition(
   /** Brokers are symmetric, so this sorts their states, the leader first. */
   @Override
   public State canonical(State state) {
-    int[] columns = new int[copies];
+    int[] brokerKeys = new int[copies];
     for (int broker = 0; broker < copies; broker++) {
-      columns[broker] = column(state, broker);
+      brokerKeys[broker] = sortKey(state, broker);
     }
-    Arrays.sort(columns);
+    Arrays.sort(brokerKeys);
     int isr = 0;
     int alive = 0;
     int logs = 0;
     int lost = 0;
     for (int broker = 0; broker < copies; broker++) {
-      int column = columns[copies - 1 - broker];
-      logs |= (column & LOG) << (LOG_BITS * broker);
-      isr |= (column >> LOG_BITS & 1) << broker;
-      alive |= (column >> (LOG_BITS + 1) & 1) << broker;
-      lost |= (column >> (LOG_BITS + 2) & 1) << broker;
+      int brokerKey = brokerKeys[copies - 1 - broker];
+      logs |= (brokerKey & LOG_MASK) << (LOG_BITS * broker);
+      isr |= (brokerKey >> LOG_BITS & 1) << broker;
+      alive |= (brokerKey >> (LOG_BITS + 1) & 1) << broker;
+      lost |= (brokerKey >> (LOG_BITS + 2) & 1) << broker;
     }
     int leader = state.leader == NOBODY ? NOBODY : 0;
     return new State(
@@ -205,12 +211,12 @@ public record KafkaPartition(
   }
 
   /** What is known of a broker. From the low bits on: log, in sync, alive, lost, leader. */
-  private static int column(State state, int broker) {
-    int column = broker == state.leader ? 1 : 0;
-    column = column << 1 | (state.lost >> broker & 1);
-    column = column << 1 | (state.alive >> broker & 1);
-    column = column << 1 | (state.isr >> broker & 1);
-    return column << LOG_BITS | state.code(broker);
+  private static int sortKey(State state, int broker) {
+    int key = broker == state.leader ? 1 : 0;
+    key = key << 1 | (state.lost >> broker & 1);
+    key = key << 1 | (state.alive >> broker & 1);
+    key = key << 1 | (state.isr >> broker & 1);
+    return key << LOG_BITS | state.code(broker);
   }
 
   private void produce(State state, Successors<State, Action> out) {
@@ -224,13 +230,15 @@ public record KafkaPartition(
       }
       return;
     }
-    boolean enough = !acksAll || Integer.bitCount(state.isr) >= min;
-    boolean has = (held(log) & 1 << state.pending) != 0;
-    if (!has && enough && length(log) < 2) {
+    boolean hasEnoughInSync = !acksAll || Integer.bitCount(state.isr) >= min;
+    boolean leaderHasRecord = (recordBits(log) & 1 << state.pending) != 0;
+    if (!leaderHasRecord && hasEnoughInSync && length(log) < 2) {
       int appended = log == 0 ? state.pending : log | state.pending << 2;
       out.step(new Action(ActionKind.APPEND, state.leader), state.withLog(state.leader, appended));
     }
-    if (has && enough && (!acksAll || isOnAll(state, state.isr, state.pending))) {
+    if (leaderHasRecord
+        && hasEnoughInSync
+        && (!acksAll || isOnAll(state, state.isr, state.pending))) {
       out.step(
           new Action(ActionKind.ACKNOWLEDGE, state.leader),
           state.with(
@@ -240,7 +248,7 @@ public record KafkaPartition(
 
   private boolean isOnAll(State state, int brokers, int record) {
     for (int broker = 0; broker < copies; broker++) {
-      if ((brokers & 1 << broker) != 0 && (held(state.code(broker)) & 1 << record) == 0) {
+      if ((brokers & 1 << broker) != 0 && (recordBits(state.code(broker)) & 1 << record) == 0) {
         return false;
       }
     }
@@ -249,24 +257,28 @@ public record KafkaPartition(
 
   private void follow(State state, int broker, Successors<State, Action> out) {
     int bit = 1 << broker;
-    int mine = state.code(broker);
-    int leaders = state.code(state.leader);
-    boolean alive = (state.alive & bit) != 0;
-    if (alive && mine != leaders) {
-      if (isPrefix(mine, leaders)) {
-        int fetched = length(mine) + 1 == length(leaders) ? leaders : leaders & 3;
-        out.step(new Action(ActionKind.FETCH, broker), state.withLog(broker, fetched));
+    int followerLog = state.code(broker);
+    int leaderLog = state.code(state.leader);
+    boolean isAlive = (state.alive & bit) != 0;
+    if (isAlive && followerLog != leaderLog) {
+      if (isPrefix(followerLog, leaderLog)) {
+        // A fetch copies one record at a time.
+        int logAfterFetch =
+            length(followerLog) + 1 == length(leaderLog) ? leaderLog : leaderLog & 3;
+        out.step(new Action(ActionKind.FETCH, broker), state.withLog(broker, logAfterFetch));
       } else {
-        int common = length(mine) == 2 && (mine & 3) == (leaders & 3) ? mine & 3 : 0;
-        out.step(new Action(ActionKind.TRUNCATE, broker), state.withLog(broker, common));
+        // A follower whose log diverged drops everything after the common prefix.
+        int commonPrefix =
+            length(followerLog) == 2 && (followerLog & 3) == (leaderLog & 3) ? followerLog & 3 : 0;
+        out.step(new Action(ActionKind.TRUNCATE, broker), state.withLog(broker, commonPrefix));
       }
     }
-    if ((state.isr & bit) != 0 && (!alive || (lags && mine != leaders))) {
+    if ((state.isr & bit) != 0 && (!isAlive || (lags && followerLog != leaderLog))) {
       out.step(
           new Action(ActionKind.SHRINK, broker),
           state.with(state.leader, state.isr & ~bit, state.alive));
     }
-    if ((state.isr & bit) == 0 && alive && mine == leaders) {
+    if ((state.isr & bit) == 0 && isAlive && followerLog == leaderLog) {
       out.step(
           new Action(ActionKind.EXPAND, broker),
           state.with(state.leader, state.isr | bit, state.alive));
@@ -282,6 +294,7 @@ public record KafkaPartition(
       out.step(
           new Action(ActionKind.ELECT, broker),
           state.with(broker, state.isr & state.alive, state.alive));
+      // An unclean election takes place only if no in-sync replica is alive.
     } else if (unclean && (state.isr & state.alive) == 0) {
       out.step(new Action(ActionKind.ELECT_UNCLEAN, broker), state.with(broker, bit, state.alive));
     }
@@ -306,6 +319,7 @@ public record KafkaPartition(
               .with(
                   state.sent, state.pending, state.acknowledged, state.stopped, state.lost | bit));
     }
+    // Only a stopped broker that still has its disk can return.
     if (((state.alive | state.lost) & bit) == 0) {
       out.fault(
           new Action(ActionKind.RETURN, broker),

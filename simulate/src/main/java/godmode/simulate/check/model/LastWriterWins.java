@@ -29,25 +29,26 @@ public record LastWriterWins(int skew, int apart, boolean logical)
   }
 
   /**
-   * The copies.
+   * The two replicas.
    *
-   * @param first the stamp of the newest write on the first copy; -1 for none
-   * @param second on the second copy
-   * @param secondIs whose write the second copy shows: 0 for none, 1 or 2
-   * @param written whether the second user was told that the change is kept
+   * @param first the timestamp of the newest write on the first replica; -1 for none
+   * @param firstIs whose write the first replica shows: 0 for none, else user 1 or 2
+   * @param second the timestamp on the second replica
+   * @param secondIs whose write the second replica shows
+   * @param written whether the second user's write was acknowledged
    */
   public record State(int first, int firstIs, int second, int secondIs, boolean written) {}
 
   /** Where the second write was acknowledged, no copy shows the first one again. */
   public static final Invariant<State> LATER_STAYS =
-      Invariant.always(w -> !w.written || w.secondIs == 2);
+      Invariant.always(state -> !state.written || state.secondIs == 2);
 
   /** Both are written, and the copies meet. */
   public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>(
               "both copies show the same after both writes",
-              w -> w.written && w.firstIs == w.secondIs));
+              state -> state.written && state.firstIs == state.secondIs));
 
   public LastWriterWins {
     if (skew < 0 || apart < 0 || skew > TICKS_MAX || apart > TICKS_MAX) {
@@ -62,23 +63,31 @@ public record LastWriterWins(int skew, int apart, boolean logical)
   }
 
   @Override
-  public void moves(State w, Successors<State, ActionKind> out) {
-    if (w.firstIs == 0) {
-      out.step(ActionKind.WRITE_FIRST, new State(skew, 1, w.second, w.secondIs, false));
+  public void moves(State state, Successors<State, ActionKind> out) {
+    if (state.firstIs == 0) {
+      // The first write happens at time 0, which the fast clock stamps as "skew".
+      out.step(ActionKind.WRITE_FIRST, new State(skew, 1, state.second, state.secondIs, false));
       return;
     }
-    if (w.secondIs == 0) {
-      out.step(ActionKind.CARRY_OVER, new State(w.first, w.firstIs, w.first, 1, false));
+    if (state.secondIs == 0) {
+      out.step(ActionKind.CARRY_OVER, new State(state.first, state.firstIs, state.first, 1, false));
       return;
     }
-    if (!w.written) {
-      int stamp = logical ? Math.max(apart, w.second + 1) : apart;
-      boolean kept = stamp > w.second;
+    if (!state.written) {
+      int timestamp = logical ? Math.max(apart, state.second + 1) : apart;
+      boolean isKept = timestamp > state.second;
       out.step(
           ActionKind.READ_AND_WRITE_SECOND,
-          new State(w.first, w.firstIs, kept ? stamp : w.second, kept ? 2 : w.secondIs, true));
-    } else if (w.firstIs != w.secondIs) {
-      out.step(ActionKind.CARRY_BACK, new State(w.second, w.secondIs, w.second, w.secondIs, true));
+          new State(
+              state.first,
+              state.firstIs,
+              isKept ? timestamp : state.second,
+              isKept ? 2 : state.secondIs,
+              true));
+    } else if (state.firstIs != state.secondIs) {
+      out.step(
+          ActionKind.CARRY_BACK,
+          new State(state.second, state.secondIs, state.second, state.secondIs, true));
     }
   }
 }

@@ -44,7 +44,7 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
     SLOW_CLOCK
   }
 
-  /** An action on one of those who want it, from 0. */
+  /** An action of one contender, counted from 0. */
   public record Action(ActionKind act, int who) {}
 
   /**
@@ -58,10 +58,13 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
   /**
    * The lock service, the holders and the store.
    *
-   * @param holder whom the service takes for the holder
-   * @param grants how many there were
+   * @param holder the contender that the service regards as the holder, or {@link #NOBODY}
+   * @param grants how many grants there were
+   * @param all the state of each contender
    * @param newest the grant of the newest write in the store
    * @param overwritten whether the store took a write of an older grant after that of a newer one
+   * @param pauses how many pauses have happened
+   * @param slowClocks how many clocks have become slow
    */
   public record State(
       int holder,
@@ -71,11 +74,11 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
       boolean overwritten,
       int pauses,
       int slowClocks) {
-    State with(int newHolder, int newGrants, int who, Holder changed) {
-      List<Holder> next = new ArrayList<>(all);
-      next.set(who, changed);
+    State with(int newHolder, int newGrants, int contender, Holder changed) {
+      List<Holder> contenders = new ArrayList<>(all);
+      contenders.set(contender, changed);
       return new State(
-          newHolder, newGrants, List.copyOf(next), newest, overwritten, pauses, slowClocks);
+          newHolder, newGrants, List.copyOf(contenders), newest, overwritten, pauses, slowClocks);
     }
   }
 
@@ -90,54 +93,62 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
 
   @Override
   public State start() {
-    List<Holder> all = new ArrayList<>();
+    List<Holder> contenders = new ArrayList<>();
     for (int i = 0; i < holders; i++) {
-      all.add(new Holder(Phase.WANTS, 0, false));
+      contenders.add(new Holder(Phase.WANTS, 0, false));
     }
-    return new State(NOBODY, 0, List.copyOf(all), 0, false, 0, 0);
+    return new State(NOBODY, 0, List.copyOf(contenders), 0, false, 0, 0);
   }
 
   @Override
   public void moves(State state, Successors<State, Action> out) {
-    for (int who = 0; who < holders; who++) {
-      Holder holder = state.all.get(who);
+    for (int contender = 0; contender < holders; contender++) {
+      Holder holder = state.all.get(contender);
       switch (holder.phase) {
-        case WANTS -> grant(state, who, holder, out);
-        case HOLDS -> hold(state, who, holder, out);
-        case CHECKED, PAUSED -> write(state, who, holder, out);
-        case DONE -> release(state, who, holder, out);
+        case WANTS -> grant(state, contender, holder, out);
+        case HOLDS -> hold(state, contender, holder, out);
+        case CHECKED, PAUSED -> write(state, contender, holder, out);
+        case DONE -> release(state, contender, holder, out);
       }
       boolean cannotRenew = holder.phase == Phase.PAUSED || holder.slow;
-      if (state.holder == who && cannotRenew) {
-        out.step(new Action(ActionKind.EXPIRE, who), state.with(NOBODY, state.grants, who, holder));
+      if (state.holder == contender && cannotRenew) {
+        out.step(
+            new Action(ActionKind.EXPIRE, contender),
+            state.with(NOBODY, state.grants, contender, holder));
       }
     }
   }
 
-  private static void grant(State state, int who, Holder holder, Successors<State, Action> out) {
+  private static void grant(
+      State state, int contender, Holder holder, Successors<State, Action> out) {
     if (state.holder == NOBODY) {
       out.step(
-          new Action(ActionKind.GRANT, who),
+          new Action(ActionKind.GRANT, contender),
           state.with(
-              who, state.grants + 1, who, new Holder(Phase.HOLDS, state.grants + 1, holder.slow)));
+              contender,
+              state.grants + 1,
+              contender,
+              new Holder(Phase.HOLDS, state.grants + 1, holder.slow)));
     }
   }
 
-  private void hold(State state, int who, Holder holder, Successors<State, Action> out) {
-    if (state.holder == who || holder.slow) {
+  private void hold(State state, int contender, Holder holder, Successors<State, Action> out) {
+    // A holder with a slow clock still passes its own check after the lease has expired.
+    if (state.holder == contender || holder.slow) {
       out.step(
-          new Action(ActionKind.CHECK, who),
+          new Action(ActionKind.CHECK, contender),
           state.with(
               state.holder,
               state.grants,
-              who,
+              contender,
               new Holder(Phase.CHECKED, holder.grant, holder.slow)));
     }
     if (!holder.slow && state.slowClocks < slowClocks) {
       State next =
-          state.with(state.holder, state.grants, who, new Holder(holder.phase, holder.grant, true));
+          state.with(
+              state.holder, state.grants, contender, new Holder(holder.phase, holder.grant, true));
       out.fault(
-          new Action(ActionKind.SLOW_CLOCK, who),
+          new Action(ActionKind.SLOW_CLOCK, contender),
           new State(
               next.holder,
               next.grants,
@@ -149,15 +160,18 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
     }
   }
 
-  private void write(State state, int who, Holder holder, Successors<State, Action> out) {
+  private void write(State state, int contender, Holder holder, Successors<State, Action> out) {
     State after =
         state.with(
-            state.holder, state.grants, who, new Holder(Phase.DONE, holder.grant, holder.slow));
+            state.holder,
+            state.grants,
+            contender,
+            new Holder(Phase.DONE, holder.grant, holder.slow));
     if (tokens && checked && holder.grant < state.newest) {
-      out.step(new Action(ActionKind.REFUSE, who), after);
+      out.step(new Action(ActionKind.REFUSE, contender), after);
     } else {
       out.step(
-          new Action(ActionKind.WRITE, who),
+          new Action(ActionKind.WRITE, contender),
           new State(
               after.holder,
               after.grants,
@@ -170,9 +184,12 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
     if (holder.phase == Phase.CHECKED && state.pauses < pauses) {
       State paused =
           state.with(
-              state.holder, state.grants, who, new Holder(Phase.PAUSED, holder.grant, holder.slow));
+              state.holder,
+              state.grants,
+              contender,
+              new Holder(Phase.PAUSED, holder.grant, holder.slow));
       out.fault(
-          new Action(ActionKind.PAUSE, who),
+          new Action(ActionKind.PAUSE, contender),
           new State(
               paused.holder,
               paused.grants,
@@ -184,9 +201,12 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
     }
   }
 
-  private static void release(State state, int who, Holder holder, Successors<State, Action> out) {
-    if (state.holder == who) {
-      out.step(new Action(ActionKind.RELEASE, who), state.with(NOBODY, state.grants, who, holder));
+  private static void release(
+      State state, int contender, Holder holder, Successors<State, Action> out) {
+    if (state.holder == contender) {
+      out.step(
+          new Action(ActionKind.RELEASE, contender),
+          state.with(NOBODY, state.grants, contender, holder));
     }
   }
 }

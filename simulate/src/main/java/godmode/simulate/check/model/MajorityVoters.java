@@ -75,31 +75,34 @@ public record MajorityVoters(int voters, int needed, int splits, int failures)
 
   @Override
   public void moves(State state, Successors<State, Action> out) {
+    // Faults happen only before the election begins.
     if (state.stands == 0) {
       faults(state, out);
     }
-    int all = (1 << voters) - 1;
-    side(state, all & ~state.other & ~state.down, out);
-    side(state, state.other & ~state.down, out);
+    int allVoters = (1 << voters) - 1;
+    electOnSide(state, allVoters & ~state.other & ~state.down, out);
+    electOnSide(state, state.other & ~state.down, out);
   }
 
   private void faults(State state, Successors<State, Action> out) {
     if (state.other == 0 && splits > 0) {
-      for (int other = (1 << voters) - 2; other > 0; other -= 2) {
-        out.fault(new Action(ActionKind.SPLIT, other), new State(other, state.down, 0, 0, 0));
+      // Even masks leave out voter 0, so each split is listed once.
+      for (int cutOffSide = (1 << voters) - 2; cutOffSide > 0; cutOffSide -= 2) {
+        out.fault(
+            new Action(ActionKind.SPLIT, cutOffSide), new State(cutOffSide, state.down, 0, 0, 0));
       }
     }
-    for (int who = 0; who < voters; who++) {
-      if ((state.down & 1 << who) == 0 && Integer.bitCount(state.down) < failures) {
+    for (int voter = 0; voter < voters; voter++) {
+      if ((state.down & 1 << voter) == 0 && Integer.bitCount(state.down) < failures) {
         out.fault(
-            new Action(ActionKind.FAIL, who),
-            new State(state.other, state.down | 1 << who, 0, 0, 0));
+            new Action(ActionKind.FAIL, voter),
+            new State(state.other, state.down | 1 << voter, 0, 0, 0));
       }
     }
   }
 
   /** The election on one side; those who cannot be reached neither stand nor vote. */
-  private void side(State state, int reachable, Successors<State, Action> out) {
+  private void electOnSide(State state, int reachable, Successors<State, Action> out) {
     if (reachable == 0) {
       return;
     }
@@ -115,11 +118,11 @@ public record MajorityVoters(int voters, int needed, int splits, int failures)
               state.leads));
       return;
     }
-    for (int who = 0; who < voters; who++) {
-      int bit = 1 << who;
+    for (int voter = 0; voter < voters; voter++) {
+      int bit = 1 << voter;
       if ((reachable & bit) != 0 && (state.voted & bit) == 0) {
         out.step(
-            new Action(ActionKind.VOTE, who),
+            new Action(ActionKind.VOTE, voter),
             new State(state.other, state.down, state.stands, state.voted | bit, state.leads));
       }
     }

@@ -46,14 +46,16 @@ public record MessageConsumption(boolean acknowledgesFirst, boolean inbox)
 
   /** The message takes effect exactly once. */
   public static final Invariant<State> ONCE =
-      new Invariant<>(w -> w.applied < APPLIED_MAX, w -> w.acknowledged && w.applied == 0);
+      new Invariant<>(
+          state -> state.applied < APPLIED_MAX, state -> state.acknowledged && state.applied == 0);
 
   /** It takes effect, also after a crash. */
   public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
-          new ReachabilityGoal<>("the message took effect", w -> w.applied > 0),
+          new ReachabilityGoal<>("the message took effect", state -> state.applied > 0),
           new ReachabilityGoal<>(
-              "it was acknowledged after a crash", w -> w.acknowledged && w.crashes > 0));
+              "it was acknowledged after a crash",
+              state -> state.acknowledged && state.crashes > 0));
 
   @Override
   public State start() {
@@ -61,34 +63,41 @@ public record MessageConsumption(boolean acknowledgesFirst, boolean inbox)
   }
 
   @Override
-  public void moves(State w, Successors<State, ActionKind> out) {
-    if (w.down) {
+  public void moves(State state, Successors<State, ActionKind> out) {
+    if (state.down) {
       out.step(
-          ActionKind.RESTART, new State(false, false, w.acknowledged, w.applied, false, w.crashes));
+          ActionKind.RESTART,
+          new State(false, false, state.acknowledged, state.applied, false, state.crashes));
       return;
     }
-    if (!w.held && !w.acknowledged) {
-      out.step(ActionKind.DELIVER, new State(true, false, false, w.applied, false, w.crashes));
+    if (!state.held && !state.acknowledged) {
+      out.step(
+          ActionKind.DELIVER, new State(true, false, false, state.applied, false, state.crashes));
     }
-    if (w.held) {
-      handle(w, out);
+    if (state.held) {
+      handle(state, out);
     }
-    if (w.crashes == 0) {
-      out.fault(ActionKind.CRASH, new State(false, false, w.acknowledged, w.applied, true, 1));
+    if (state.crashes == 0) {
+      out.fault(
+          ActionKind.CRASH, new State(false, false, state.acknowledged, state.applied, true, 1));
     }
   }
 
-  private void handle(State w, Successors<State, ActionKind> out) {
-    boolean mayApply = !w.handled && (w.acknowledged || !acknowledgesFirst);
-    if (mayApply && inbox && w.applied > 0) {
-      out.step(ActionKind.SKIP, new State(true, true, w.acknowledged, w.applied, false, w.crashes));
-    } else if (mayApply && w.applied < APPLIED_MAX) {
+  private void handle(State state, Successors<State, ActionKind> out) {
+    boolean mayApply = !state.handled && (state.acknowledged || !acknowledgesFirst);
+    if (mayApply && inbox && state.applied > 0) {
       out.step(
-          ActionKind.APPLY, new State(true, true, w.acknowledged, w.applied + 1, false, w.crashes));
+          ActionKind.SKIP,
+          new State(true, true, state.acknowledged, state.applied, false, state.crashes));
+    } else if (mayApply && state.applied < APPLIED_MAX) {
+      out.step(
+          ActionKind.APPLY,
+          new State(true, true, state.acknowledged, state.applied + 1, false, state.crashes));
     }
-    if (!w.acknowledged && (w.handled || acknowledgesFirst)) {
+    if (!state.acknowledged && (state.handled || acknowledgesFirst)) {
       out.step(
-          ActionKind.ACKNOWLEDGE, new State(true, w.handled, true, w.applied, false, w.crashes));
+          ActionKind.ACKNOWLEDGE,
+          new State(true, state.handled, true, state.applied, false, state.crashes));
     }
   }
 }

@@ -45,12 +45,13 @@ public record NodeDrain(int voters, int needed, int allowed)
   /** A quorum remains available, and no drain blocks indefinitely. */
   public static Invariant<State> servesAndEnds(NodeDrain model) {
     return new Invariant<>(
-        w -> model.voters - Integer.bitCount(w.away) >= model.needed, State::waits);
+        state -> model.voters - Integer.bitCount(state.away) >= model.needed, State::waits);
   }
 
   /** Drains go through. */
   public static final List<ReachabilityGoal<State>> GOALS =
-      List.of(new ReachabilityGoal<>("a voter was moved", w -> (w.evicted & ~w.away) != 0));
+      List.of(
+          new ReachabilityGoal<>("a voter was moved", state -> (state.evicted & ~state.away) != 0));
 
   public NodeDrain {
     if (voters < 1 || voters > VOTERS_MAX || needed < 1 || needed > voters || allowed < 0) {
@@ -65,20 +66,25 @@ public record NodeDrain(int voters, int needed, int allowed)
   }
 
   @Override
-  public void moves(State w, Successors<State, Action> out) {
+  public void moves(State state, Successors<State, Action> out) {
     for (int voter = 0; voter < voters; voter++) {
       int bit = 1 << voter;
-      if ((w.asked & bit) == 0 && (voter == 0 || (w.evicted & bit >> 1) != 0)) {
-        out.step(new Action(ActionKind.ASK, voter), new State(w.asked | bit, w.evicted, w.away));
-      }
-      boolean pending = (w.asked & ~w.evicted & bit) != 0;
-      if (pending && Integer.bitCount(w.away) < allowed) {
+      // The next node is drained once the voter before it has been evicted.
+      if ((state.asked & bit) == 0 && (voter == 0 || (state.evicted & bit >> 1) != 0)) {
         out.step(
-            new Action(ActionKind.EVICT, voter), new State(w.asked, w.evicted | bit, w.away | bit));
+            new Action(ActionKind.ASK, voter),
+            new State(state.asked | bit, state.evicted, state.away));
       }
-      if ((w.away & bit) != 0) {
+      boolean awaitsEviction = (state.asked & ~state.evicted & bit) != 0;
+      if (awaitsEviction && Integer.bitCount(state.away) < allowed) {
         out.step(
-            new Action(ActionKind.RETURN, voter), new State(w.asked, w.evicted, w.away & ~bit));
+            new Action(ActionKind.EVICT, voter),
+            new State(state.asked, state.evicted | bit, state.away | bit));
+      }
+      if ((state.away & bit) != 0) {
+        out.step(
+            new Action(ActionKind.RETURN, voter),
+            new State(state.asked, state.evicted, state.away & ~bit));
       }
     }
   }
