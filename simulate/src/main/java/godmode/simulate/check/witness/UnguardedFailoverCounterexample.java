@@ -12,7 +12,10 @@ import godmode.simulate.check.explore.Scenario;
 import godmode.simulate.check.model.PrimaryIsolation;
 import java.util.Optional;
 
-/** Two members that are primary at once. */
+/**
+ * The scenario for the rule {@code unguarded-failover}: after a partition, two members are primary
+ * at once.
+ */
 @AutoService(CounterexampleScenario.class)
 public final class UnguardedFailoverCounterexample implements CounterexampleScenario {
   private static final int MEMBERS_MAX = 9;
@@ -30,39 +33,52 @@ public final class UnguardedFailoverCounterexample implements CounterexampleScen
     Optional<ConsensusProtocol> protocol =
         cluster
             .technology()
-            .flatMap(known -> known.consensus())
+            .flatMap(technology -> technology.consensus())
             .map(consensus -> consensus.protocol());
     Optional<Integer> members =
         cluster.fact(Attributes.MEMBERS).value().filter(n -> n >= 2 && n <= MEMBERS_MAX);
     if (protocol.isEmpty() || members.isEmpty()) {
       return Optional.empty();
     }
-    int n = members.get();
+    int memberCount = members.get();
     return switch (protocol.get()) {
       case RAFT, ZAB, PAXOS, VIRTUAL_SYNCHRONY, MAJORITY_VOTING ->
           Optional.of(
               FailoverScenario.scenario(
-                  new PrimaryIsolation(n, Majority.of(n) - 1, Majority.of(n), false, true),
+                  new PrimaryIsolation(
+                      memberCount,
+                      /* copies= */ Majority.of(memberCount) - 1,
+                      /* votes= */ Majority.of(memberCount),
+                      /* yields= */ false,
+                      /* failover= */ true),
                   cluster,
                   design,
-                  Majority.of(n) + " of them promote another"));
-      case PRIMARY_BACKUP -> promoted(cluster, design, n);
+                  Majority.of(memberCount) + " of them promote another"));
+      case PRIMARY_BACKUP -> primaryBackupScenario(cluster, design, memberCount);
       case MANAGED, DELEGATED, GOSSIP, NONE -> Optional.empty();
     };
   }
 
-  private static Optional<Scenario<?, ?>> promoted(Cluster cluster, Design design, int n) {
+  private static Optional<Scenario<?, ?>> primaryBackupScenario(
+      Cluster cluster, Design design, int memberCount) {
+    // Failover by Sentinels has its own rules and models.
     if (cluster.fact(Attributes.SENTINELS).value().isPresent()) {
       return Optional.empty();
     }
     return cluster
         .fact(Attributes.FAILOVER)
         .value()
-        .filter(failover -> n == 2 || failover != FailoverMode.AUTOMATIC)
+        // With more members, an automatic failover may take a vote, whose size is not known here.
+        .filter(failover -> memberCount == 2 || failover != FailoverMode.AUTOMATIC)
         .map(
             failover ->
                 FailoverScenario.scenario(
-                    new PrimaryIsolation(n, 0, 1, false, failover == FailoverMode.AUTOMATIC),
+                    new PrimaryIsolation(
+                        memberCount,
+                        /* copies= */ 0,
+                        /* votes= */ 1,
+                        /* yields= */ false,
+                        failover == FailoverMode.AUTOMATIC),
                     cluster,
                     design,
                     "failover is " + failover));

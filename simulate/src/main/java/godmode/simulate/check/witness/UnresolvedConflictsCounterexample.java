@@ -27,6 +27,7 @@ public final class UnresolvedConflictsCounterexample implements CounterexampleSc
 
   @Override
   public Optional<Scenario<?, ?>> scenario(RuleSubject subject, Design design) {
+    // Conflicts need a store with several members that keeps serving on both sides of a partition.
     if (!(subject instanceof Cluster store)
         || !store.type().keepsState()
         || !design.classification().isDistributed()
@@ -44,6 +45,7 @@ public final class UnresolvedConflictsCounterexample implements CounterexampleSc
         .map(
             strategy -> {
               ConflictingWrites model =
+                  // If the design rules out conflicts, only one side writes.
                   new ConflictingWrites(
                       resolution(strategy), strategy == ConflictStrategy.CANNOT_HAPPEN ? 1 : 2);
               return new Scenario<>(
@@ -86,7 +88,7 @@ public final class UnresolvedConflictsCounterexample implements CounterexampleSc
           "conflicts are resolved by " + strategy);
     }
 
-    private String copy(int side) {
+    private String replicaName(int side) {
       return ActorNames.nodes(store, 2).get(side);
     }
 
@@ -96,31 +98,45 @@ public final class UnresolvedConflictsCounterexample implements CounterexampleSc
     }
 
     @Override
-    public Counterexample.Step describe(State before, Action a, State after, boolean fault) {
-      String other = copy(1 - a.side());
-      return switch (a.act()) {
+    public Counterexample.Step describe(State before, Action action, State after, boolean fault) {
+      String otherReplica = replicaName(1 - action.side());
+      return switch (action.act()) {
         case PARTITION ->
-            step("the network", "parts " + copy(0) + " from " + copy(1), "", "", fault);
+            step(
+                "the network",
+                "parts " + replicaName(0) + " from " + replicaName(1),
+                "",
+                "",
+                fault);
         case WRITE ->
             step(
-                client(a.side()),
-                "changes the item on " + copy(a.side()) + " and gets an acknowledgment",
-                copy(a.side()),
-                copy(a.side()) + " = change " + (a.side() + 1),
+                client(action.side()),
+                "changes the item on " + replicaName(action.side()) + " and gets an acknowledgment",
+                replicaName(action.side()),
+                replicaName(action.side()) + " = change " + (action.side() + 1),
                 fault);
         case HEAL -> step("the network", "heals", "", "", fault);
         case KEEP_BOTH_APART ->
             step(
-                copy(0),
-                "keeps its change, and " + copy(1) + " keeps the other",
+                replicaName(0),
+                "keeps its change, and " + replicaName(1) + " keeps the other",
                 "",
-                copy(0) + " = change 1, " + copy(1) + " = change 2",
+                replicaName(0) + " = change 1, " + replicaName(1) + " = change 2",
                 fault);
         case TAKE ->
             step(
-                other, "copies the value of " + copy(a.side()) + " has", copy(a.side()), "", fault);
+                otherReplica,
+                "copies the value of " + replicaName(action.side()) + " has",
+                replicaName(action.side()),
+                "",
+                fault);
         case MERGE ->
-            step(copy(0), "merges its value with " + copy(1), copy(1), "both changes", fault);
+            step(
+                replicaName(0),
+                "merges its value with " + replicaName(1),
+                replicaName(1),
+                "both changes",
+                fault);
       };
     }
 

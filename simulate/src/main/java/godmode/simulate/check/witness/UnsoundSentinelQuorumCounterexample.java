@@ -33,11 +33,13 @@ public final class UnsoundSentinelQuorumCounterexample implements Counterexample
     Optional<Integer> sentinels =
         redis.fact(Attributes.SENTINELS).value().filter(n -> n >= 1 && n <= SENTINELS_MAX);
     Optional<Integer> quorum = redis.fact(Attributes.SENTINEL_QUORUM).value().filter(q -> q >= 1);
+    // With one or two Sentinels, no quorum is sound, so the setting need not be known.
     if (sentinels.isEmpty() || (quorum.isEmpty() && sentinels.get() > 2)) {
       return Optional.empty();
     }
-    int n = sentinels.get();
-    SentinelFailover model = new SentinelFailover(n, quorum.orElse(Majority.of(n)));
+    int sentinelCount = sentinels.get();
+    SentinelFailover model =
+        new SentinelFailover(sentinelCount, quorum.orElse(Majority.of(sentinelCount)));
     return Optional.of(
         new Scenario<>(
             model,
@@ -46,6 +48,7 @@ public final class UnsoundSentinelQuorumCounterexample implements Counterexample
             new Story(model, redis, quorum.isPresent(), ActorNames.clients(design, redis).get(0))));
   }
 
+  /** Describes the steps; {@code stated} says whether the files configure the quorum. */
   private record Story(SentinelFailover model, Cluster redis, boolean stated, String client)
       implements ScenarioNarrator<State, Action> {
     private List<String> names() {
@@ -80,27 +83,33 @@ public final class UnsoundSentinelQuorumCounterexample implements Counterexample
     }
 
     @Override
-    public Counterexample.Step describe(State before, Action a, State after, boolean fault) {
-      String who = a.sentinel() < 0 ? "" : names().get(a.sentinel());
-      return switch (a.act()) {
+    public Counterexample.Step describe(State before, Action action, State after, boolean fault) {
+      String sentinel = action.sentinel() < 0 ? "" : names().get(action.sentinel());
+      return switch (action.act()) {
         case SEND -> step(client, "sends a write", primary(), "", fault);
         case HOST_FAILS ->
-            step("the host", "of " + primary() + " and " + who + " fails", "", "", fault);
-        case CUT -> step(who, "cannot reach " + primary() + ", which is healthy", "", "", fault);
+            step("the host", "of " + primary() + " and " + sentinel + " fails", "", "", fault);
+        case CUT ->
+            step(sentinel, "cannot reach " + primary() + ", which is healthy", "", "", fault);
         case SUSPECT ->
             step(
-                who,
+                sentinel,
                 "sees " + primary() + " down",
                 "",
                 Integer.bitCount(after.suspects()) + " of " + model.quorum() + " consider it down",
                 fault);
-        case BEGIN -> step(who, "starts a failover", "", authorised(after), fault);
+        case BEGIN -> step(sentinel, "starts a failover", "", authorizationCount(after), fault);
         case AUTHORISE ->
-            step(who, "authorizes it", names().get(after.leads()), authorised(after), fault);
-        case PROMOTE -> step(who, "promotes " + replica(), replica(), "", fault);
+            step(
+                sentinel,
+                "authorizes it",
+                names().get(after.leads()),
+                authorizationCount(after),
+                fault);
+        case PROMOTE -> step(sentinel, "promotes " + replica(), replica(), "", fault);
         case DEMOTE ->
             step(
-                who,
+                sentinel,
                 "makes " + primary() + " a replica, which discards what " + replica() + " lacks",
                 primary(),
                 "",
@@ -118,7 +127,7 @@ public final class UnsoundSentinelQuorumCounterexample implements Counterexample
       };
     }
 
-    private String authorised(State state) {
+    private String authorizationCount(State state) {
       int needed = Math.max(Majority.of(model.sentinels()), model.quorum());
       return Integer.bitCount(state.authorised()) + " of " + needed + " authorize it";
     }

@@ -27,23 +27,29 @@ public final class UnsyncedWritesCounterexample implements CounterexampleScenari
     if (!(subject instanceof Cluster store)) {
       return Optional.empty();
     }
-    boolean mayLose = store.fact(Attributes.RPO).value().filter(Duration::isZero).isEmpty();
+    boolean mayLoseData = store.fact(Attributes.RPO).value().filter(Duration::isZero).isEmpty();
     return store
         .fact(Attributes.FLUSH)
         .value()
-        .filter(when -> when == FlushPolicy.EACH_WRITE || when == FlushPolicy.NEVER || !mayLose)
-        .map(when -> log(store, design, when));
+        // A periodic flush loses a short time by design, which matters only if the RPO is zero.
+        .filter(
+            flushPolicy ->
+                flushPolicy == FlushPolicy.EACH_WRITE
+                    || flushPolicy == FlushPolicy.NEVER
+                    || !mayLoseData)
+        .map(flushPolicy -> flushScenario(store, design, flushPolicy));
   }
 
-  private static Scenario<?, ?> log(Cluster store, Design design, FlushPolicy when) {
+  private static Scenario<?, ?> flushScenario(
+      Cluster store, Design design, FlushPolicy flushPolicy) {
     String client = ActorNames.clients(design, store).get(0);
     return new Scenario<>(
-        new UnflushedLog(when == FlushPolicy.EACH_WRITE),
+        new UnflushedLog(flushPolicy == FlushPolicy.EACH_WRITE),
         UnflushedLog.DURABLE,
         UnflushedLog.GOALS,
         new ScenarioText<>(
             "What " + store.id() + " acknowledged is there after a power failure.",
-            List.of("fsync: " + when, "1 write", "the power fails once"),
+            List.of("fsync: " + flushPolicy, "1 write", "the power fails once"),
             (before, act, after) -> describe(act, store.id(), client),
             (last, stuck) ->
                 "The acknowledged write of " + client + " was only in memory and is lost."));

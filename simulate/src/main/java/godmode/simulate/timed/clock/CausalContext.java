@@ -8,11 +8,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which changes a copy has seen, where they may arrive in any order: a version vector, and the dots
- * beyond its first gap (Almeida et al., Delta State Replicated Data Types, 2018, section 7.2).
- * There is one form for each set of changes.
+ * The set of changes that a replica has seen, where they may arrive in any order. It consists of a
+ * version vector and the dots (ids of changes) beyond its first gap (Almeida et al., Delta State
+ * Replicated Data Types, 2018, section 7.2). Each set of changes has one form, so that {@code
+ * equals} works.
  *
- * @param beyond seen, although an earlier change of the same replica was not
+ * @param contiguous the changes of each replica that were seen without a gap
+ * @param beyond the changes that were seen although an earlier change of the same replica was not
  */
 public record CausalContext(VersionVector contiguous, SortedSet<Dot> beyond) {
   /** Nothing seen yet. */
@@ -24,27 +26,28 @@ public record CausalContext(VersionVector contiguous, SortedSet<Dot> beyond) {
       beyond = Collections.emptySortedSet();
     } else {
       SortedMap<String, Long> counts = new TreeMap<>(contiguous.counts());
-      TreeSet<Dot> rest = new TreeSet<>(beyond);
-      for (Iterator<Dot> all = rest.iterator(); all.hasNext(); ) {
-        Dot dot = all.next();
-        long seen = counts.getOrDefault(dot.replica(), 0L);
-        if (dot.number() == seen + 1) {
+      TreeSet<Dot> remainingDots = new TreeSet<>(beyond);
+      // In ascending order, each dot that closes a gap moves into the vector.
+      for (Iterator<Dot> iterator = remainingDots.iterator(); iterator.hasNext(); ) {
+        Dot dot = iterator.next();
+        long contiguousCount = counts.getOrDefault(dot.replica(), 0L);
+        if (dot.number() == contiguousCount + 1) {
           counts.put(dot.replica(), dot.number());
         }
-        if (dot.number() <= seen + 1) {
-          all.remove();
+        if (dot.number() <= contiguousCount + 1) {
+          iterator.remove();
         }
       }
       contiguous = new VersionVector(counts);
-      beyond = Collections.unmodifiableSortedSet(rest);
+      beyond = Collections.unmodifiableSortedSet(remainingDots);
     }
   }
 
   /** Exactly these changes. */
   public static CausalContext of(Iterable<Dot> dots) {
-    TreeSet<Dot> all = new TreeSet<>();
-    dots.forEach(all::add);
-    return new CausalContext(VersionVector.EMPTY, all);
+    TreeSet<Dot> sortedDots = new TreeSet<>();
+    dots.forEach(sortedDots::add);
+    return new CausalContext(VersionVector.EMPTY, sortedDots);
   }
 
   /** Was this change seen? */

@@ -7,10 +7,14 @@ public enum Causality {
   AFTER,
   CONCURRENT;
 
-  static Causality of(boolean includes, boolean included) {
-    if (includes) {
-      return included ? EQUAL : AFTER;
+  /**
+   * Returns the order of two histories, given whether the first includes the second and the
+   * reverse.
+   */
+  static Causality of(boolean includesOther, boolean isIncludedInOther) {
+    if (includesOther) {
+      return isIncludedInOther ? EQUAL : AFTER;
     }
-    return included ? BEFORE : CONCURRENT;
+    return isIncludedInOther ? BEFORE : CONCURRENT;
   }
 }

@@ -45,22 +45,24 @@ public record VersionVector(SortedMap<String, Long> counts) {
 
   /** Everything that one of the two has seen. */
   public VersionVector merge(VersionVector other) {
-    TreeMap<String, Long> all = new TreeMap<>(counts);
-    other.counts.forEach((replica, count) -> all.merge(replica, count, Math::max));
-    return new VersionVector(all);
+    TreeMap<String, Long> merged = new TreeMap<>(counts);
+    other.counts.forEach((replica, count) -> merged.merge(replica, count, Math::max));
+    return new VersionVector(merged);
   }
 
-  /** What both have seen: what is stable, where these are all replicas. */
+  /**
+   * Returns the changes that both have seen. Taken over all replicas, these are the stable ones.
+   */
   public VersionVector meet(VersionVector other) {
-    TreeMap<String, Long> both = new TreeMap<>();
+    TreeMap<String, Long> commonCounts = new TreeMap<>();
     counts.forEach(
         (replica, count) -> {
           long common = Math.min(count, other.of(replica));
           if (common > 0) {
-            both.put(replica, common);
+            commonCounts.put(replica, common);
           }
         });
-    return new VersionVector(both);
+    return new VersionVector(commonCounts);
   }
 
   /** Has this seen all that the other has? */
@@ -75,8 +77,8 @@ public record VersionVector(SortedMap<String, Long> counts) {
   }
 
   VersionVector with(String replica, long count) {
-    TreeMap<String, Long> all = new TreeMap<>(counts);
-    all.put(replica, count);
-    return new VersionVector(all);
+    TreeMap<String, Long> updated = new TreeMap<>(counts);
+    updated.put(replica, count);
+    return new VersionVector(updated);
   }
 }

@@ -12,7 +12,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Checks the final state of a run against the expectation derived from its updates. */
+/**
+ * Checks the final state of a simulated CRDT against what its updates imply. Each check returns a
+ * description of the violation, or empty. The value that an update writes is its own number in the
+ * run.
+ */
 final class ConvergenceChecks {
   private ConvergenceChecks() {}
 
@@ -24,28 +28,31 @@ final class ConvergenceChecks {
   }
 
   /** The set holds exactly the added elements, except those that a removal has seen. */
-  static Optional<String> holds(Set<Integer> elements, List<Update> made, Predicate<Turn> adds) {
+  static Optional<String> holds(
+      Set<Integer> elements, List<Update> updates, Predicate<Turn> isAddition) {
     Set<Integer> expected = new TreeSet<>();
-    for (Update change : made) {
-      if (adds.test(change.turn())) {
+    for (Update change : updates) {
+      if (isAddition.test(change.turn())) {
         expected.add(change.turn().number());
       }
     }
-    for (Update change : made) {
-      if (!adds.test(change.turn()) && change.seen().contains(change.turn().before())) {
+    for (Update change : updates) {
+      // A replica removes the element that it added in the round before.
+      if (!isAddition.test(change.turn()) && change.seen().contains(change.turn().before())) {
         expected.remove(change.turn().before());
       }
     }
-    Set<Integer> back = new TreeSet<>(elements);
-    back.removeAll(expected);
+    Set<Integer> resurrected = new TreeSet<>(elements);
+    resurrected.removeAll(expected);
     expected.removeAll(elements);
-    if (back.isEmpty() && expected.isEmpty()) {
+    if (resurrected.isEmpty() && expected.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        back.isEmpty()
+        resurrected.isEmpty()
             ? "%d added elements are missing, %d first".formatted(expected.size(), first(expected))
-            : "%d removed elements are back, %d first".formatted(back.size(), first(back)));
+            : "%d removed elements are back, %d first"
+                .formatted(resurrected.size(), first(resurrected)));
   }
 
   private static int first(Set<Integer> numbers) {
@@ -53,10 +60,11 @@ final class ConvergenceChecks {
   }
 
   /** Each value that is shown was written by a change that no other write has seen. */
-  static Optional<String> unseen(Set<Integer> shown, List<Update> made, Predicate<Turn> writes) {
-    for (Update later : made) {
+  static Optional<String> unseen(
+      Set<Integer> shown, List<Update> updates, Predicate<Turn> isWrite) {
+    for (Update later : updates) {
       for (int value : new TreeSet<>(shown)) {
-        if (writes.test(later.turn()) && later.seen().contains(value)) {
+        if (isWrite.test(later.turn()) && later.seen().contains(value)) {
           return Optional.of(
               "write %d is shown, although write %d of %s knew it and came after it"
                   .formatted(value, later.turn().number(), later.turn().name()));
@@ -68,19 +76,20 @@ final class ConvergenceChecks {
 
   /** A key is there exactly if it was written by a change that no removal of it has seen. */
   static Optional<String> keys(
-      Set<Integer> shown, List<Update> made, int keys, Predicate<Turn> writes) {
+      Set<Integer> shown, List<Update> updates, int keyCount, Predicate<Turn> isWrite) {
     Set<Integer> removed = new HashSet<>();
-    for (Update removal : made) {
-      if (!writes.test(removal.turn())) {
-        int key = removal.turn().before() % keys;
-        removal.seen().stream().filter(number -> number % keys == key).forEach(removed::add);
+    for (Update removal : updates) {
+      if (!isWrite.test(removal.turn())) {
+        // An update's key is its number modulo the number of keys.
+        int key = removal.turn().before() % keyCount;
+        removal.seen().stream().filter(number -> number % keyCount == key).forEach(removed::add);
       }
     }
     Set<Integer> expected =
-        made.stream()
+        updates.stream()
             .map(Update::turn)
-            .filter(turn -> writes.test(turn) && !removed.contains(turn.number()))
-            .map(turn -> turn.number() % keys)
+            .filter(turn -> isWrite.test(turn) && !removed.contains(turn.number()))
+            .map(turn -> turn.number() % keyCount)
             .collect(Collectors.toCollection(TreeSet::new));
     return shown.equals(expected)
         ? Optional.empty()
@@ -91,30 +100,32 @@ final class ConvergenceChecks {
    * No letter is duplicated, each writer's letters keep their order, and only removed letters are
    * missing.
    */
-  static Optional<String> typed(List<Integer> shown, List<Update> made, Predicate<Turn> types) {
-    Map<Integer, Update> letters = new HashMap<>();
-    made.stream()
-        .filter(change -> types.test(change.turn()))
-        .forEach(change -> letters.put(change.turn().number(), change));
-    int removals = made.size() - letters.size();
-    if (shown.size() < letters.size() - removals) {
+  static Optional<String> typed(
+      List<Integer> shown, List<Update> updates, Predicate<Turn> isInsertion) {
+    Map<Integer, Update> insertionsByNumber = new HashMap<>();
+    updates.stream()
+        .filter(change -> isInsertion.test(change.turn()))
+        .forEach(change -> insertionsByNumber.put(change.turn().number(), change));
+    int removals = updates.size() - insertionsByNumber.size();
+    if (shown.size() < insertionsByNumber.size() - removals) {
       return Optional.of(
           "%d letters are left of %d, and %d were removed at most"
-              .formatted(shown.size(), letters.size(), removals));
+              .formatted(shown.size(), insertionsByNumber.size(), removals));
     }
-    Map<Integer, Update> last = new HashMap<>();
+    Map<Integer, Update> lastLetterByReplica = new HashMap<>();
     for (int number : shown) {
-      Update letter = letters.get(number);
+      Update letter = insertionsByNumber.get(number);
       if (letter == null) {
         return Optional.of("letter %d stands there, and nobody typed it".formatted(number));
       }
-      Update before = last.get(letter.turn().replica());
-      if (before != null && (before.turn().number() == number || before.seen().contains(number))) {
+      Update previousLetter = lastLetterByReplica.get(letter.turn().replica());
+      if (previousLetter != null
+          && (previousLetter.turn().number() == number || previousLetter.seen().contains(number))) {
         return Optional.of(
             "%s typed %d after %d, and it stands before it"
-                .formatted(letter.turn().name(), before.turn().number(), number));
+                .formatted(letter.turn().name(), previousLetter.turn().number(), number));
       }
-      last.put(letter.turn().replica(), letter);
+      lastLetterByReplica.put(letter.turn().replica(), letter);
     }
     return Optional.empty();
   }

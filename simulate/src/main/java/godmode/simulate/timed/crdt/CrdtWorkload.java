@@ -11,11 +11,13 @@ import java.util.Set;
  * @param <C> the type
  */
 public interface CrdtWorkload<C> {
+
   /**
    * A replica's change in a round; in each round every replica makes one.
    *
+   * @param replica the index of the replica, from 0
    * @param number counts all changes of the run from 0
-   * @param name of the replica; one that has lost its disk takes another
+   * @param name the replica's name; one that has lost its disk takes another
    */
   record Turn(int replica, int round, int number, String name) {
     /** The change of a replica that keeps its first name. */
@@ -25,6 +27,7 @@ public interface CrdtWorkload<C> {
 
     /** The number of the change that the same replica made in the round before. */
     public int before() {
+      // As number = round * replicas + replica, the quotient is the number of replicas.
       return number - (number - replica) / round;
     }
   }
@@ -44,17 +47,17 @@ public interface CrdtWorkload<C> {
   C start();
 
   /** The delta of the change that a replica makes in a round. */
-  C change(C copy, Turn turn);
+  C change(C state, Turn turn);
 
   /** What a copy is after it heard of another one. */
-  C merge(C copy, C other);
+  C merge(C state, C other);
 
   /** What a copy holds, counted as {@link Crdt#entries} does. */
-  int entries(C copy);
+  int entries(C state);
 
   /** What users see of a copy. */
-  String shown(C copy);
+  String shown(C state);
 
   /** Describes what is wrong with the final, fully merged state; empty if it is correct. */
-  Optional<String> wrong(C end, List<Update> made);
+  Optional<String> wrong(C finalState, List<Update> updates);
 }

@@ -13,7 +13,10 @@ import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
-/** A workload for each type, and mutants that leave a mechanism out. */
+/**
+ * Provides a simulation workload for each type of CRDT. A <em>mutant</em> is a workload whose CRDT
+ * lacks one mechanism, to show what that mechanism prevents.
+ */
 public final class CrdtWorkloads {
   /** Adds up what two copies of a counter say. */
   public static final String NAIVE_MERGE = "naive-merge";
@@ -25,8 +28,11 @@ public final class CrdtWorkloads {
   public static final String NO_TOMBSTONES = "no-tombstones";
 
   private static final int KEYS = 10;
+
+  /** How far the clock of the first replica is ahead. */
   private static final long SKEW_TICKS = 1_000;
 
+  /** A workload made of functions, one for each method of {@link CrdtWorkload}. */
   private record Simple<C extends Crdt<C>>(
       C start,
       BiFunction<C, Turn, C> changing,
@@ -55,8 +61,8 @@ public final class CrdtWorkloads {
     }
 
     @Override
-    public Optional<String> wrong(C end, List<Update> made) {
-      return judging.apply(end, made);
+    public Optional<String> wrong(C finalState, List<Update> updates) {
+      return judging.apply(finalState, updates);
     }
   }
 
@@ -64,18 +70,18 @@ public final class CrdtWorkloads {
 
   /** Every type, by its name. */
   public static SortedMap<String, CrdtWorkload<?>> all() {
-    SortedMap<String, CrdtWorkload<?>> all = new TreeMap<>();
-    all.put("g-counter", growOnlyCounter(GrowOnlyCounter::merge));
-    all.put("pn-counter", positiveNegativeCounter(PositiveNegativeCounter::merge));
-    all.put("g-set", growOnlySet());
-    all.put("2p-set", twoPhaseSet());
-    all.put("or-set", observedRemoveSet(ObservedRemoveSet::merge));
-    all.put("lww-register", lastWriterWinsRegister(false));
-    all.put("mv-register", multiValueRegister());
-    all.put("lww-map", lastWriterWinsMap());
-    all.put("or-map", observedRemoveMap());
-    all.put("rga", replicatedGrowableArray());
-    return all;
+    SortedMap<String, CrdtWorkload<?>> workloads = new TreeMap<>();
+    workloads.put("g-counter", growOnlyCounter(GrowOnlyCounter::merge));
+    workloads.put("pn-counter", positiveNegativeCounter(PositiveNegativeCounter::merge));
+    workloads.put("g-set", growOnlySet());
+    workloads.put("2p-set", twoPhaseSet());
+    workloads.put("or-set", observedRemoveSet(ObservedRemoveSet::merge));
+    workloads.put("lww-register", lastWriterWinsRegister(false));
+    workloads.put("mv-register", multiValueRegister());
+    workloads.put("lww-map", lastWriterWinsMap());
+    workloads.put("or-map", observedRemoveMap());
+    workloads.put("rga", replicatedGrowableArray());
+    return workloads;
   }
 
   /** The mutants of a type, by their names. */
@@ -90,7 +96,8 @@ public final class CrdtWorkloads {
                   (a, b) ->
                       new PositiveNegativeCounter(
                           summed(a.up(), b.up()), summed(a.down(), b.down()))));
-      case "or-set" -> mutants.put(NO_TOMBSTONES, observedRemoveSet(CrdtWorkloads::united));
+      case "or-set" ->
+          mutants.put(NO_TOMBSTONES, observedRemoveSet(CrdtWorkloads::unionWithoutRemovals));
       case "lww-register" -> mutants.put(WALL_CLOCK, lastWriterWinsRegister(true));
       default -> {}
     }
@@ -108,7 +115,7 @@ public final class CrdtWorkloads {
     return Math.min(Long.MAX_VALUE >> 8, a + b);
   }
 
-  private static <E extends Comparable<E>> ObservedRemoveSet<E> united(
+  private static <E extends Comparable<E>> ObservedRemoveSet<E> unionWithoutRemovals(
       ObservedRemoveSet<E> a, ObservedRemoveSet<E> b) {
     SortedMap<Dot, E> held = new TreeMap<>(a.additions().held());
     held.putAll(b.additions().held());
@@ -123,7 +130,7 @@ public final class CrdtWorkloads {
         (copy, turn) -> copy.increment(turn.name(), 1),
         merge,
         GrowOnlyCounter::value,
-        (end, made) -> ConvergenceChecks.counted(end.value(), made.size()));
+        (finalState, updates) -> ConvergenceChecks.counted(finalState.value(), updates.size()));
   }
 
   private static CrdtWorkload<PositiveNegativeCounter> positiveNegativeCounter(
@@ -133,11 +140,15 @@ public final class CrdtWorkloads {
         (copy, turn) -> copy.add(turn.name(), step(turn)),
         merge,
         PositiveNegativeCounter::value,
-        (end, made) ->
+        (finalState, updates) ->
             ConvergenceChecks.counted(
-                end.value(), made.stream().mapToLong(m -> step(m.turn())).sum()));
+                finalState.value(), updates.stream().mapToLong(m -> step(m.turn())).sum()));
   }
 
+  /**
+   * Returns what a turn adds to a counter: every third one subtracts, so that both directions
+   * occur.
+   */
   private static long step(Turn turn) {
     return turn.number() % 3 == 0 ? -1 : 2;
   }
@@ -148,17 +159,19 @@ public final class CrdtWorkloads {
         (copy, turn) -> copy.add(turn.number()),
         GrowOnlySet::merge,
         GrowOnlySet::elements,
-        (end, made) -> ConvergenceChecks.holds(end.elements(), made, turn -> true));
+        (finalState, updates) ->
+            ConvergenceChecks.holds(finalState.elements(), updates, turn -> true));
   }
 
   /** What was added in one round is removed in the next. */
   private static CrdtWorkload<TwoPhaseSet<Integer>> twoPhaseSet() {
     return new Simple<TwoPhaseSet<Integer>>(
         TwoPhaseSet.empty(),
-        (copy, turn) -> adds(turn) ? copy.add(turn.number()) : copy.remove(turn.before()),
+        (copy, turn) -> isAddition(turn) ? copy.add(turn.number()) : copy.remove(turn.before()),
         TwoPhaseSet::merge,
         TwoPhaseSet::elements,
-        (end, made) -> ConvergenceChecks.holds(end.elements(), made, CrdtWorkloads::adds));
+        (finalState, updates) ->
+            ConvergenceChecks.holds(finalState.elements(), updates, CrdtWorkloads::isAddition));
   }
 
   private static CrdtWorkload<ObservedRemoveSet<Integer>> observedRemoveSet(
@@ -166,40 +179,45 @@ public final class CrdtWorkloads {
     return new Simple<ObservedRemoveSet<Integer>>(
         ObservedRemoveSet.empty(),
         (copy, turn) ->
-            adds(turn) ? copy.add(turn.name(), turn.number()) : copy.remove(turn.before()),
+            isAddition(turn) ? copy.add(turn.name(), turn.number()) : copy.remove(turn.before()),
         merge,
         ObservedRemoveSet::elements,
-        (end, made) -> ConvergenceChecks.holds(end.elements(), made, CrdtWorkloads::adds));
+        (finalState, updates) ->
+            ConvergenceChecks.holds(finalState.elements(), updates, CrdtWorkloads::isAddition));
   }
 
-  private static boolean adds(Turn turn) {
+  private static boolean isAddition(Turn turn) {
     return turn.round() % 2 == 0;
   }
 
   private static CrdtWorkload<LastWriterWinsRegister<Integer>> lastWriterWinsRegister(
-      boolean wallClock) {
+      boolean usesWallClock) {
     return new Simple<LastWriterWinsRegister<Integer>>(
         LastWriterWinsRegister.empty(),
         (copy, turn) -> {
-          if (!writes(turn)) {
+          if (!isWrite(turn)) {
             return LastWriterWinsRegister.empty();
           }
-          return wallClock
-              ? copy.stamped(new LogicalTimestamp(now(turn), turn.name()), turn.number())
-              : copy.write(turn.name(), now(turn), turn.number());
+          return usesWallClock
+              ? copy.stamped(new LogicalTimestamp(clockTime(turn), turn.name()), turn.number())
+              : copy.write(turn.name(), clockTime(turn), turn.number());
         },
         LastWriterWinsRegister::merge,
         copy -> copy.value().map(Object::toString).orElse("nothing"),
-        (end, made) ->
-            ConvergenceChecks.unseen(Set.of(end.value().orElse(-1)), made, CrdtWorkloads::writes));
+        (finalState, updates) ->
+            ConvergenceChecks.unseen(
+                Set.of(finalState.value().orElse(-1)), updates, CrdtWorkloads::isWrite));
   }
 
-  /** Not all at once, so that writes come after writes. */
-  private static boolean writes(Turn turn) {
+  /**
+   * Each replica writes in every third round only, so that some writes follow others instead of
+   * being concurrent.
+   */
+  private static boolean isWrite(Turn turn) {
     return turn.round() % 3 == turn.replica() % 3;
   }
 
-  private static long now(Turn turn) {
+  private static long clockTime(Turn turn) {
     return turn.number() + (turn.replica() == 0 ? SKEW_TICKS : 0);
   }
 
@@ -209,7 +227,8 @@ public final class CrdtWorkloads {
         (copy, turn) -> copy.write(turn.name(), turn.number()),
         MultiValueRegister::merge,
         MultiValueRegister::values,
-        (end, made) -> ConvergenceChecks.unseen(Set.copyOf(end.values()), made, turn -> true));
+        (finalState, updates) ->
+            ConvergenceChecks.unseen(Set.copyOf(finalState.values()), updates, turn -> true));
   }
 
   /** Ten keys; what was put in one round is removed in the next, whoever wrote to it since. */
@@ -217,28 +236,30 @@ public final class CrdtWorkloads {
     return new Simple<LastWriterWinsMap<Integer, Integer>>(
         LastWriterWinsMap.empty(),
         (copy, turn) ->
-            adds(turn)
-                ? copy.put(turn.name(), now(turn), turn.number() % KEYS, turn.number())
+            isAddition(turn)
+                ? copy.put(turn.name(), clockTime(turn), turn.number() % KEYS, turn.number())
                 : copy.remove(turn.before() % KEYS),
         LastWriterWinsMap::merge,
         LastWriterWinsMap::values,
-        (end, made) ->
-            ConvergenceChecks.keys(end.values().keySet(), made, KEYS, CrdtWorkloads::adds));
+        (finalState, updates) ->
+            ConvergenceChecks.keys(
+                finalState.values().keySet(), updates, KEYS, CrdtWorkloads::isAddition));
   }
 
   private static CrdtWorkload<ObservedRemoveMap<Integer, GrowOnlySet<Integer>>>
       observedRemoveMap() {
-    GrowOnlySet<Integer> none = GrowOnlySet.empty();
+    GrowOnlySet<Integer> emptySet = GrowOnlySet.empty();
     return new Simple<ObservedRemoveMap<Integer, GrowOnlySet<Integer>>>(
         ObservedRemoveMap.empty(),
         (copy, turn) ->
-            adds(turn)
-                ? copy.update(turn.name(), turn.number() % KEYS, none.add(turn.number()))
+            isAddition(turn)
+                ? copy.update(turn.name(), turn.number() % KEYS, emptySet.add(turn.number()))
                 : copy.remove(turn.before() % KEYS),
         ObservedRemoveMap::merge,
         copy -> copy.values().keySet(),
-        (end, made) ->
-            ConvergenceChecks.keys(end.values().keySet(), made, KEYS, CrdtWorkloads::adds));
+        (finalState, updates) ->
+            ConvergenceChecks.keys(
+                finalState.values().keySet(), updates, KEYS, CrdtWorkloads::isAddition));
   }
 
   /** Types at the end, and in every third round removes the first letter. */
@@ -246,15 +267,16 @@ public final class CrdtWorkloads {
     return new Simple<ReplicatedGrowableArray<Integer>>(
         ReplicatedGrowableArray.empty(),
         (copy, turn) ->
-            types(turn)
+            isInsertion(turn)
                 ? copy.insert(turn.name(), copy.size(), List.of(turn.number()))
                 : copy.remove(0, Math.min(1, copy.size())),
         ReplicatedGrowableArray::merge,
         ReplicatedGrowableArray::elements,
-        (end, made) -> ConvergenceChecks.typed(end.elements(), made, CrdtWorkloads::types));
+        (finalState, updates) ->
+            ConvergenceChecks.typed(finalState.elements(), updates, CrdtWorkloads::isInsertion));
   }
 
-  private static boolean types(Turn turn) {
+  private static boolean isInsertion(Turn turn) {
     return turn.round() % 3 != 2;
   }
 }

@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The live values by dot, with the context of all seen changes. A seen dot without a value was
- * removed, so no tombstones are needed: the context summarizes them in one number per replica
- * (Almeida et al., 2018, section 7).
+ * The live values of a CRDT by dot, which is the id of the change that wrote them, with the context
+ * of all seen changes. A seen dot without a value was removed, so no tombstones are needed: the
+ * context summarizes them in one number per replica (Almeida et al., 2018, section 7).
  *
- * @param held by the change that wrote it
- * @param seen every change, undone ones too
+ * @param held the live values
+ * @param seen every change, including those that were undone
  */
 record DotStore<T>(SortedMap<Dot, T> held, CausalContext seen) implements Crdt<DotStore<T>> {
   DotStore {
@@ -27,42 +27,44 @@ record DotStore<T>(SortedMap<Dot, T> held, CausalContext seen) implements Crdt<D
   }
 
   /** The delta that undoes what matches and was seen here. */
-  DotStore<T> without(Predicate<T> undone) {
-    return new DotStore<>(new TreeMap<>(), CausalContext.of(dots(undone)));
+  DotStore<T> without(Predicate<T> isUndone) {
+    return new DotStore<>(new TreeMap<>(), CausalContext.of(matchingDots(isUndone)));
   }
 
   /** The delta that writes, and undoes what matches and was seen here. */
-  DotStore<T> with(String replica, T written, Predicate<T> undone) {
+  DotStore<T> with(String replica, T value, Predicate<T> isUndone) {
     Dot dot = seen.next(replica);
-    List<Dot> covered = dots(undone);
-    covered.add(dot);
+    List<Dot> seenDots = matchingDots(isUndone);
+    seenDots.add(dot);
     SortedMap<Dot, T> delta = new TreeMap<>();
-    delta.put(dot, written);
-    return new DotStore<>(delta, CausalContext.of(covered));
+    delta.put(dot, value);
+    return new DotStore<>(delta, CausalContext.of(seenDots));
   }
 
-  private List<Dot> dots(Predicate<T> wanted) {
-    List<Dot> found = new ArrayList<>();
+  private List<Dot> matchingDots(Predicate<T> matches) {
+    List<Dot> dots = new ArrayList<>();
     held.forEach(
         (dot, value) -> {
-          if (wanted.test(value)) {
-            found.add(dot);
+          if (matches.test(value)) {
+            dots.add(dot);
           }
         });
-    return found;
+    return dots;
   }
 
   @Override
   public DotStore<T> merge(DotStore<T> other) {
-    SortedMap<Dot, T> left = new TreeMap<>();
-    keep(held, other, left);
-    keep(other.held, this, left);
-    return new DotStore<>(left, seen.merge(other.seen));
+    SortedMap<Dot, T> survivors = new TreeMap<>();
+    addSurvivors(held, other, survivors);
+    addSurvivors(other.held, this, survivors);
+    return new DotStore<>(survivors, seen.merge(other.seen));
   }
 
-  private static <T> void keep(SortedMap<Dot, T> held, DotStore<T> other, SortedMap<Dot, T> out) {
+  private static <T> void addSurvivors(
+      SortedMap<Dot, T> held, DotStore<T> other, SortedMap<Dot, T> out) {
     held.forEach(
         (dot, value) -> {
+          // A value that the other side has seen but does not hold was removed there.
           if (other.held.containsKey(dot) || !other.seen.contains(dot)) {
             out.put(dot, value);
           }

@@ -24,13 +24,13 @@ public record GrowOnlyCounter(SortedMap<String, Long> counts) implements Crdt<Gr
   }
 
   /** The delta that adds to the count of this replica. */
-  public GrowOnlyCounter increment(String replica, long by) {
-    if (by < 1) {
+  public GrowOnlyCounter increment(String replica, long amount) {
+    if (amount < 1) {
       throw new IllegalArgumentException(
-          "an increment by " + by + ": a counter that only grows takes 1 at least");
+          "an increment by " + amount + ": a counter that only grows takes 1 at least");
     }
     TreeMap<String, Long> delta = new TreeMap<>();
-    delta.put(replica, Math.addExact(counts.getOrDefault(replica, 0L), by));
+    delta.put(replica, Math.addExact(counts.getOrDefault(replica, 0L), amount));
     return new GrowOnlyCounter(delta);
   }
 
@@ -41,9 +41,9 @@ public record GrowOnlyCounter(SortedMap<String, Long> counts) implements Crdt<Gr
 
   @Override
   public GrowOnlyCounter merge(GrowOnlyCounter other) {
-    TreeMap<String, Long> all = new TreeMap<>(counts);
-    other.counts.forEach((replica, count) -> all.merge(replica, count, Math::max));
-    return new GrowOnlyCounter(all);
+    TreeMap<String, Long> merged = new TreeMap<>(counts);
+    other.counts.forEach((replica, count) -> merged.merge(replica, count, Math::max));
+    return new GrowOnlyCounter(merged);
   }
 
   @Override

@@ -25,9 +25,9 @@ public record GrowOnlySet<E extends Comparable<E>>(SortedSet<E> elements)
 
   @Override
   public GrowOnlySet<E> merge(GrowOnlySet<E> other) {
-    SortedSet<E> all = new TreeSet<>(elements);
-    all.addAll(other.elements);
-    return new GrowOnlySet<>(all);
+    SortedSet<E> union = new TreeSet<>(elements);
+    union.addAll(other.elements);
+    return new GrowOnlySet<>(union);
   }
 
   @Override

@@ -27,6 +27,7 @@ record Insertion<E>(Dot dot, long time, Optional<Dot> after, Optional<E> element
     return isRemoved() ? this : new Insertion<>(dot, time, after, Optional.empty());
   }
 
+  /** Merges two states of the same insertion; a removal wins. */
   Insertion<E> merge(Insertion<E> same) {
     return isRemoved() ? this : same;
   }

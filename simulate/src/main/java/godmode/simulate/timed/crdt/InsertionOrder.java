@@ -13,11 +13,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Puts insertions where they belong; one whose left neighbour has not arrived waits for it. */
+/**
+ * Puts the insertions of a replicated sequence in order. An insertion whose left neighbor has not
+ * arrived waits for it. A <em>row</em> is one insertion, and its dot is its id.
+ */
 final class InsertionOrder<E> {
   private SequenceBlocks<E> rows;
   private final SortedMap<Dot, Insertion<E>> waiting;
-  private SequenceBlocks.@Nullable Place last;
+  private SequenceBlocks.@Nullable Place lastFoundPlace;
 
   InsertionOrder(SequenceBlocks<E> rows, SortedMap<Dot, Insertion<E>> waiting) {
     this.rows = rows;
@@ -25,34 +28,36 @@ final class InsertionOrder<E> {
   }
 
   /** Orders all insertions at once, independently of their input order. */
-  static <E> InsertionOrder<E> of(Collection<Insertion<E>> all) {
-    Map<Dot, List<Insertion<E>>> followers = new HashMap<>();
-    List<Insertion<E>> first = new ArrayList<>();
-    SortedMap<Dot, Insertion<E>> left = new TreeMap<>();
-    for (Insertion<E> row : all) {
-      left.put(row.dot(), row);
+  static <E> InsertionOrder<E> of(Collection<Insertion<E>> insertions) {
+    Map<Dot, List<Insertion<E>>> followersByDot = new HashMap<>();
+    List<Insertion<E>> rowsAtStart = new ArrayList<>();
+    SortedMap<Dot, Insertion<E>> unplaced = new TreeMap<>();
+    for (Insertion<E> row : insertions) {
+      unplaced.put(row.dot(), row);
       row.after()
-          .map(dot -> followers.computeIfAbsent(dot, none -> new ArrayList<>()))
-          .orElse(first)
+          .map(dot -> followersByDot.computeIfAbsent(dot, unused -> new ArrayList<>()))
+          .orElse(rowsAtStart)
           .add(row);
     }
-    List<Insertion<E>> placed = new ArrayList<>(all.size());
-    Deque<Insertion<E>> next = new ArrayDeque<>();
-    pushAll(first, next);
-    while (!next.isEmpty()) {
-      Insertion<E> row = next.pop();
+    List<Insertion<E>> placed = new ArrayList<>(insertions.size());
+    Deque<Insertion<E>> stack = new ArrayDeque<>();
+    pushAll(rowsAtStart, stack);
+    // A depth-first walk; rows that it does not reach lack their left neighbor and keep waiting.
+    while (!stack.isEmpty()) {
+      Insertion<E> row = stack.pop();
       placed.add(row);
-      left.remove(row.dot());
-      pushAll(followers.getOrDefault(row.dot(), List.of()), next);
+      unplaced.remove(row.dot());
+      pushAll(followersByDot.getOrDefault(row.dot(), List.of()), stack);
     }
-    return new InsertionOrder<>(SequenceBlocks.of(placed), left);
+    return new InsertionOrder<>(SequenceBlocks.of(placed), unplaced);
   }
 
-  private static <E> void pushAll(List<Insertion<E>> rows, Deque<Insertion<E>> next) {
+  private static <E> void pushAll(List<Insertion<E>> rows, Deque<Insertion<E>> stack) {
     List<Insertion<E>> sorted = new ArrayList<>(rows);
     sorted.sort(Insertion.laterFirst());
+    // Pushes in reverse, so that the latest insertion is popped first.
     for (int i = sorted.size() - 1; i >= 0; i--) {
-      next.push(sorted.get(i));
+      stack.push(sorted.get(i));
     }
   }
 
@@ -64,7 +69,10 @@ final class InsertionOrder<E> {
     return waiting;
   }
 
-  /** One that was seen before: it may have been removed since, or collected. */
+  /**
+   * Applies an insertion that was seen before. It may have been removed since, or its tombstone may
+   * have been dropped.
+   */
   void again(Insertion<E> row) {
     if (waiting.containsKey(row.dot())) {
       waiting.merge(row.dot(), row, Insertion::merge);
@@ -76,41 +84,44 @@ final class InsertionOrder<E> {
     }
   }
 
-  /** Those that were never seen, and what waited for them. */
-  void insert(List<Insertion<E>> fresh) {
-    fresh.forEach(row -> waiting.put(row.dot(), row));
-    Map<Dot, List<Insertion<E>>> followers = new HashMap<>();
+  /** Places insertions that were never seen, and those that waited for them. */
+  void insert(List<Insertion<E>> newRows) {
+    newRows.forEach(row -> waiting.put(row.dot(), row));
+    Map<Dot, List<Insertion<E>>> followersByDot = new HashMap<>();
     for (Insertion<E> row : waiting.values()) {
       row.after()
-          .ifPresent(dot -> followers.computeIfAbsent(dot, none -> new ArrayList<>()).add(row));
+          .ifPresent(
+              dot -> followersByDot.computeIfAbsent(dot, unused -> new ArrayList<>()).add(row));
     }
-    Deque<Insertion<E>> next = new ArrayDeque<>();
-    for (Insertion<E> row : fresh) {
-      next.push(row);
-      while (!next.isEmpty()) {
-        Insertion<E> first = next.pop();
-        if (waiting.containsKey(first.dot()) && place(first)) {
-          waiting.remove(first.dot());
-          followers.getOrDefault(first.dot(), List.of()).forEach(next::push);
+    Deque<Insertion<E>> stack = new ArrayDeque<>();
+    for (Insertion<E> row : newRows) {
+      stack.push(row);
+      while (!stack.isEmpty()) {
+        Insertion<E> candidate = stack.pop();
+        if (waiting.containsKey(candidate.dot()) && tryPlace(candidate)) {
+          waiting.remove(candidate.dot());
+          followersByDot.getOrDefault(candidate.dot(), List.of()).forEach(stack::push);
         }
       }
     }
   }
 
-  private boolean place(Insertion<E> row) {
-    Optional<SequenceBlocks.Place> left = row.after().flatMap(this::find);
-    if (row.after().isPresent() && left.isEmpty()) {
+  private boolean tryPlace(Insertion<E> row) {
+    Optional<SequenceBlocks.Place> leftNeighbor = row.after().flatMap(this::find);
+    if (row.after().isPresent() && leftNeighbor.isEmpty()) {
       return false;
     }
-    rows = rows.insert(left, row);
+    rows = rows.insert(leftNeighbor, row);
     return true;
   }
 
   /** Searches near the last change first, because edits are usually adjacent. */
   private Optional<SequenceBlocks.Place> find(Dot dot) {
-    Optional<SequenceBlocks.Place> found =
-        Optional.ofNullable(last).flatMap(place -> rows.near(place, dot)).or(() -> rows.find(dot));
-    found.ifPresent(place -> last = place);
-    return found;
+    Optional<SequenceBlocks.Place> foundPlace =
+        Optional.ofNullable(lastFoundPlace)
+            .flatMap(place -> rows.near(place, dot))
+            .or(() -> rows.find(dot));
+    foundPlace.ifPresent(place -> lastFoundPlace = place);
+    return foundPlace;
   }
 }

@@ -23,8 +23,10 @@ public record LastWriterWinsMap<K extends Comparable<K>, V>(
    * @param now what the clock of this replica shows
    */
   public LastWriterWinsMap<K, V> put(String replica, long now, K key, V value) {
-    LastWriterWinsRegister<V> old = registers.value(key).orElseGet(LastWriterWinsRegister::empty);
-    return new LastWriterWinsMap<>(registers.update(replica, key, old.write(replica, now, value)));
+    LastWriterWinsRegister<V> register =
+        registers.value(key).orElseGet(LastWriterWinsRegister::empty);
+    return new LastWriterWinsMap<>(
+        registers.update(replica, key, register.write(replica, now, value)));
   }
 
   /** The delta that takes away every write of this key that was seen here. */
@@ -39,11 +41,12 @@ public record LastWriterWinsMap<K extends Comparable<K>, V>(
 
   /** Every key with what was written last under it. */
   public SortedMap<K, V> values() {
-    SortedMap<K, V> all = new TreeMap<>();
+    SortedMap<K, V> valuesByKey = new TreeMap<>();
     registers
         .values()
-        .forEach((key, register) -> register.value().ifPresent(value -> all.put(key, value)));
-    return all;
+        .forEach(
+            (key, register) -> register.value().ifPresent(value -> valuesByKey.put(key, value)));
+    return valuesByKey;
   }
 
   @Override

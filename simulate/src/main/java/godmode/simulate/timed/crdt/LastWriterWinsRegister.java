@@ -24,8 +24,9 @@ public record LastWriterWinsRegister<V>(Optional<Written<V>> last)
    * @param now what the clock of this replica shows
    */
   public LastWriterWinsRegister<V> write(String replica, long now, V value) {
-    long after = last.map(write -> Math.addExact(write.stamp().time(), 1)).orElse(Long.MIN_VALUE);
-    return stamped(new LogicalTimestamp(Math.max(now, after), replica), value);
+    long earliestTime =
+        last.map(write -> Math.addExact(write.stamp().time(), 1)).orElse(Long.MIN_VALUE);
+    return stamped(new LogicalTimestamp(Math.max(now, earliestTime), replica), value);
   }
 
   /** The delta that writes with a stamp of the caller. */
@@ -43,7 +44,10 @@ public record LastWriterWinsRegister<V>(Optional<Written<V>> last)
     if (last.isEmpty()) {
       return other;
     }
-    return other.last.filter(theirs -> theirs.stamp().compareTo(last.get().stamp()) > 0).isPresent()
+    return other
+            .last
+            .filter(otherWrite -> otherWrite.stamp().compareTo(last.get().stamp()) > 0)
+            .isPresent()
         ? other
         : this;
   }

@@ -29,9 +29,9 @@ public record ObservedRemoveMap<K extends Comparable<K>, V extends Crdt<V>>(
    * @param change what the value type says: a delta of it
    */
   public ObservedRemoveMap<K, V> update(String replica, K key, V change) {
-    V whole = value(key).map(old -> old.merge(change)).orElse(change);
+    V mergedValue = value(key).map(old -> old.merge(change)).orElse(change);
     return new ObservedRemoveMap<>(
-        updates.with(replica, new Update<>(key, whole), old -> old.key().equals(key)));
+        updates.with(replica, new Update<>(key, mergedValue), old -> old.key().equals(key)));
   }
 
   /** The delta that takes away every update of this key that was seen here. */
@@ -46,11 +46,11 @@ public record ObservedRemoveMap<K extends Comparable<K>, V extends Crdt<V>>(
 
   /** Every key with its value. */
   public SortedMap<K, V> values() {
-    SortedMap<K, V> all = new TreeMap<>();
+    SortedMap<K, V> valuesByKey = new TreeMap<>();
     for (Update<K, V> update : updates.held().values()) {
-      all.merge(update.key(), update.value(), Crdt::merge);
+      valuesByKey.merge(update.key(), update.value(), Crdt::merge);
     }
-    return all;
+    return valuesByKey;
   }
 
   @Override
@@ -60,8 +60,8 @@ public record ObservedRemoveMap<K extends Comparable<K>, V extends Crdt<V>>(
 
   @Override
   public int entries() {
-    int values =
+    int valueEntries =
         updates.held().values().stream().mapToInt(update -> update.value().entries()).sum();
-    return updates.entries() + values;
+    return updates.entries() + valueEntries;
   }
 }

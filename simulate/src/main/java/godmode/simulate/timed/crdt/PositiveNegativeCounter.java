@@ -7,12 +7,12 @@ public record PositiveNegativeCounter(GrowOnlyCounter up, GrowOnlyCounter down)
   public static final PositiveNegativeCounter ZERO =
       new PositiveNegativeCounter(GrowOnlyCounter.ZERO, GrowOnlyCounter.ZERO);
 
-  /** The delta that adds, or takes away where {@code by} is negative. */
-  public PositiveNegativeCounter add(String replica, long by) {
-    return by > 0
-        ? new PositiveNegativeCounter(up.increment(replica, by), GrowOnlyCounter.ZERO)
+  /** The delta that adds, or takes away where {@code amount} is negative. */
+  public PositiveNegativeCounter add(String replica, long amount) {
+    return amount > 0
+        ? new PositiveNegativeCounter(up.increment(replica, amount), GrowOnlyCounter.ZERO)
         : new PositiveNegativeCounter(
-            GrowOnlyCounter.ZERO, down.increment(replica, Math.negateExact(by)));
+            GrowOnlyCounter.ZERO, down.increment(replica, Math.negateExact(amount)));
   }
 
   /** What was added, less what was taken away. */

@@ -23,16 +23,24 @@ import org.jspecify.annotations.Nullable;
  * position comes first. A removed element leaves a tombstone until {@link #collect}.
  */
 public final class ReplicatedGrowableArray<E> implements Crdt<ReplicatedGrowableArray<E>> {
+
+  /** Up to about this many new insertions, applying each is cheaper than ordering all rows anew. */
   private static final int ONE_BY_ONE_MAX = 64;
 
+  /** The placed insertions, tombstones included. */
   private final SequenceBlocks<E> rows;
+
+  /** The insertions whose left neighbor has not arrived yet. */
   private final SortedMap<Dot, Insertion<E>> waiting;
+
   private final CausalContext seen;
+
+  /** The highest Lamport time of any insertion. */
   private final long time;
 
-  private ReplicatedGrowableArray(InsertionOrder<E> weave, CausalContext seen, long time) {
-    this.rows = weave.rows();
-    this.waiting = Collections.unmodifiableSortedMap(weave.waiting());
+  private ReplicatedGrowableArray(InsertionOrder<E> order, CausalContext seen, long time) {
+    this.rows = order.rows();
+    this.waiting = Collections.unmodifiableSortedMap(order.waiting());
     this.seen = seen;
     this.time = time;
   }
@@ -48,15 +56,15 @@ public final class ReplicatedGrowableArray<E> implements Crdt<ReplicatedGrowable
   /** The delta that inserts, so that the first of these stands at {@code index}. */
   public ReplicatedGrowableArray<E> insert(String replica, int index, List<E> elements) {
     Objects.checkIndex(index, size() + 1);
-    Optional<Dot> after =
+    Optional<Dot> leftNeighbor =
         index == 0 ? Optional.empty() : Optional.of(rows.visible(index - 1, 1).get(0).dot());
     Dot dot = seen.next(replica);
-    long now = time;
+    long insertionTime = time;
     List<Insertion<E>> delta = new ArrayList<>(elements.size());
     for (E element : elements) {
-      now = Math.addExact(now, 1);
-      delta.add(new Insertion<>(dot, now, after, Optional.of(element)));
-      after = Optional.of(dot);
+      insertionTime = Math.addExact(insertionTime, 1);
+      delta.add(new Insertion<>(dot, insertionTime, leftNeighbor, Optional.of(element)));
+      leftNeighbor = Optional.of(dot);
       dot = new Dot(replica, dot.number() + 1);
     }
     return ReplicatedGrowableArray.<E>empty().with(delta);
@@ -72,9 +80,9 @@ public final class ReplicatedGrowableArray<E> implements Crdt<ReplicatedGrowable
 
   /** What is in it, from left to right. */
   public List<E> elements() {
-    List<E> all = new ArrayList<>();
-    rows.forEach(row -> row.element().ifPresent(all::add));
-    return all;
+    List<E> elements = new ArrayList<>();
+    rows.forEach(row -> row.element().ifPresent(elements::add));
+    return elements;
   }
 
   /** How many elements it has. */
@@ -89,18 +97,25 @@ public final class ReplicatedGrowableArray<E> implements Crdt<ReplicatedGrowable
 
   @Override
   public ReplicatedGrowableArray<E> merge(ReplicatedGrowableArray<E> other) {
-    List<Insertion<E>> theirs = other.held();
-    if (other.seen.changes() > theirs.size()) { // it has collected some
-      return whole(other, theirs);
+    List<Insertion<E>> otherRows = other.held();
+    if (other.seen.changes()
+        > otherRows.size()) { // It has dropped tombstones, which only a state merge handles.
+      return mergeStates(other, otherRows);
     }
-    List<Insertion<E>> news = news(theirs);
-    return news.size() <= ONE_BY_ONE_MAX + rows.size() / 16 ? with(news) : whole(other, theirs);
+    List<Insertion<E>> newRows = newRows(otherRows);
+    // Ordering anew takes longer for a longer sequence, so the threshold grows with its size.
+    return newRows.size() <= ONE_BY_ONE_MAX + rows.size() / 16
+        ? with(newRows)
+        : mergeStates(other, otherRows);
   }
 
-  /** Those that were never seen, and those that are removed there and not here. */
-  private List<Insertion<E>> news(List<Insertion<E>> theirs) {
+  /**
+   * Returns the rows that this replica has never seen, and those that only the other has removed.
+   */
+  private List<Insertion<E>> newRows(List<Insertion<E>> otherRows) {
     Set<Dot> tombstones = new HashSet<>();
-    if (theirs.size() > ONE_BY_ONE_MAX) {
+    // For a few rows, applying a known removal again is cheaper than listing all tombstones.
+    if (otherRows.size() > ONE_BY_ONE_MAX) {
       rows.forEach(
           row -> {
             if (row.isRemoved()) {
@@ -108,55 +123,54 @@ public final class ReplicatedGrowableArray<E> implements Crdt<ReplicatedGrowable
             }
           });
     }
-    List<Insertion<E>> news = new ArrayList<>();
-    for (Insertion<E> row : theirs) {
-      boolean isNews =
-          row.isRemoved() ? !tombstones.contains(row.dot()) : !seen.contains(row.dot());
-      if (isNews) {
-        news.add(row);
+    List<Insertion<E>> newRows = new ArrayList<>();
+    for (Insertion<E> row : otherRows) {
+      boolean isNew = row.isRemoved() ? !tombstones.contains(row.dot()) : !seen.contains(row.dot());
+      if (isNew) {
+        newRows.add(row);
       }
     }
-    return news;
+    return newRows;
   }
 
   /** Delta merge: applies these insertions one by one. */
-  private ReplicatedGrowableArray<E> with(List<Insertion<E>> some) {
-    InsertionOrder<E> weave = new InsertionOrder<>(rows, waiting);
-    List<Insertion<E>> fresh = new ArrayList<>();
-    long latest = time;
-    for (Insertion<E> row : some) {
-      latest = Math.max(latest, row.time());
+  private ReplicatedGrowableArray<E> with(List<Insertion<E>> insertions) {
+    InsertionOrder<E> order = new InsertionOrder<>(rows, waiting);
+    List<Insertion<E>> unseenRows = new ArrayList<>();
+    long latestTime = time;
+    for (Insertion<E> row : insertions) {
+      latestTime = Math.max(latestTime, row.time());
       if (seen.contains(row.dot())) {
-        weave.again(row);
+        order.again(row);
       } else {
-        fresh.add(row);
+        unseenRows.add(row);
       }
     }
-    weave.insert(fresh);
-    CausalContext all =
-        fresh.isEmpty()
+    order.insert(unseenRows);
+    CausalContext mergedSeen =
+        unseenRows.isEmpty()
             ? seen
-            : seen.merge(CausalContext.of(fresh.stream().map(Insertion::dot).toList()));
-    return new ReplicatedGrowableArray<>(weave, all, latest);
+            : seen.merge(CausalContext.of(unseenRows.stream().map(Insertion::dot).toList()));
+    return new ReplicatedGrowableArray<>(order, mergedSeen, latestTime);
   }
 
   /** State merge: keeps what both hold, and what one holds that the other has never seen. */
-  private ReplicatedGrowableArray<E> whole(
-      ReplicatedGrowableArray<E> other, List<Insertion<E>> theirs) {
-    Map<Dot, Insertion<E>> left = new LinkedHashMap<>();
-    theirs.forEach(row -> left.put(row.dot(), row));
-    List<Insertion<E>> all = new ArrayList<>();
+  private ReplicatedGrowableArray<E> mergeStates(
+      ReplicatedGrowableArray<E> other, List<Insertion<E>> otherRows) {
+    Map<Dot, Insertion<E>> onlyInOther = new LinkedHashMap<>();
+    otherRows.forEach(row -> onlyInOther.put(row.dot(), row));
+    List<Insertion<E>> mergedRows = new ArrayList<>();
     for (Insertion<E> row : held()) {
-      Insertion<E> same = left.remove(row.dot());
-      if (same != null) {
-        all.add(row.merge(same));
+      Insertion<E> otherRow = onlyInOther.remove(row.dot());
+      if (otherRow != null) {
+        mergedRows.add(row.merge(otherRow));
       } else if (!other.seen.contains(row.dot())) {
-        all.add(row);
+        mergedRows.add(row);
       }
     }
-    left.values().stream().filter(row -> !seen.contains(row.dot())).forEach(all::add);
+    onlyInOther.values().stream().filter(row -> !seen.contains(row.dot())).forEach(mergedRows::add);
     return new ReplicatedGrowableArray<>(
-        InsertionOrder.of(all), seen.merge(other.seen), Math.max(time, other.time));
+        InsertionOrder.of(mergedRows), seen.merge(other.seen), Math.max(time, other.time));
   }
 
   /**
@@ -168,38 +182,39 @@ public final class ReplicatedGrowableArray<E> implements Crdt<ReplicatedGrowable
    *     tombstone is never shown
    */
   public ReplicatedGrowableArray<E> collect(Collection<ReplicatedGrowableArray<E>> copies) {
-    ReplicatedGrowableArray<E> all = this;
+    ReplicatedGrowableArray<E> merged = this;
     for (ReplicatedGrowableArray<E> copy : copies) {
-      all = all.merge(copy);
+      merged = merged.merge(copy);
     }
-    Map<Dot, Integer> agreed = new HashMap<>();
+    Map<Dot, Integer> removalCounts = new HashMap<>();
     for (ReplicatedGrowableArray<E> copy : copies) {
       copy.rows.forEach(
           row -> {
             if (row.isRemoved()) {
-              agreed.merge(row.dot(), 1, Integer::sum);
+              removalCounts.merge(row.dot(), 1, Integer::sum);
             }
           });
     }
-    Set<Dot> needed = new HashSet<>();
-    all.waiting.values().forEach(row -> row.after().ifPresent(needed::add));
+    Set<Dot> referencedDots = new HashSet<>();
+    merged.waiting.values().forEach(row -> row.after().ifPresent(referencedDots::add));
     List<Insertion<E>> kept = new ArrayList<>();
-    List<Insertion<E>> held = all.held();
+    List<Insertion<E>> held = merged.held();
+    // From right to left, because a kept row needs its left neighbor, even as a tombstone.
     for (int i = held.size() - 1; i >= 0; i--) {
       Insertion<E> row = held.get(i);
-      boolean stable = agreed.getOrDefault(row.dot(), 0) == copies.size();
-      if (!row.isRemoved() || !stable || needed.contains(row.dot())) {
+      boolean isRemovedEverywhere = removalCounts.getOrDefault(row.dot(), 0) == copies.size();
+      if (!row.isRemoved() || !isRemovedEverywhere || referencedDots.contains(row.dot())) {
         kept.add(row);
-        row.after().ifPresent(needed::add);
+        row.after().ifPresent(referencedDots::add);
       }
     }
-    return new ReplicatedGrowableArray<>(InsertionOrder.of(kept), all.seen, all.time);
+    return new ReplicatedGrowableArray<>(InsertionOrder.of(kept), merged.seen, merged.time);
   }
 
   private List<Insertion<E>> held() {
-    List<Insertion<E>> all = rows.all();
-    all.addAll(waiting.values());
-    return all;
+    List<Insertion<E>> heldRows = rows.all();
+    heldRows.addAll(waiting.values());
+    return heldRows;
   }
 
   @Override

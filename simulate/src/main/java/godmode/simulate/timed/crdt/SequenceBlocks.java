@@ -11,6 +11,8 @@ import java.util.function.Consumer;
  * copies share: a change copies one block and the list of blocks.
  */
 final class SequenceBlocks<E> {
+
+  /** A block is split beyond this size. New blocks are half full, to leave room for insertions. */
   private static final int ROWS_MAX = 256;
 
   private final List<Block<E>> blocks;
@@ -19,10 +21,11 @@ final class SequenceBlocks<E> {
   record Place(int block, int row) {}
 
   /**
-   * Neighbors.
+   * A run of adjacent insertions.
    *
-   * @param visible how many of them are no tombstones
-   * @param low the lowest number of their dots, so that most blocks need no search
+   * @param visible how many of them are not tombstones
+   * @param low the lowest number of their dots, so that a search can skip most blocks
+   * @param high the highest number of their dots
    */
   private record Block<E>(List<Insertion<E>> rows, int visible, long low, long high) {
     static <E> Block<E> of(List<Insertion<E>> rows) {
@@ -42,11 +45,11 @@ final class SequenceBlocks<E> {
     this.blocks = blocks;
   }
 
-  static <E> SequenceBlocks<E> of(List<Insertion<E>> all) {
+  static <E> SequenceBlocks<E> of(List<Insertion<E>> rows) {
     List<Block<E>> blocks = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += ROWS_MAX / 2) {
-      int end = Math.min(all.size(), from + ROWS_MAX / 2);
-      blocks.add(Block.of(List.copyOf(all.subList(from, end))));
+    for (int from = 0; from < rows.size(); from += ROWS_MAX / 2) {
+      int end = Math.min(rows.size(), from + ROWS_MAX / 2);
+      blocks.add(Block.of(List.copyOf(rows.subList(from, end))));
     }
     return new SequenceBlocks<>(blocks);
   }
@@ -59,48 +62,48 @@ final class SequenceBlocks<E> {
     return blocks.stream().mapToInt(Block::visible).sum();
   }
 
-  void forEach(Consumer<Insertion<E>> each) {
-    blocks.forEach(block -> block.rows.forEach(each));
+  void forEach(Consumer<Insertion<E>> action) {
+    blocks.forEach(block -> block.rows.forEach(action));
   }
 
   List<Insertion<E>> all() {
-    List<Insertion<E>> all = new ArrayList<>();
-    forEach(all::add);
-    return all;
+    List<Insertion<E>> rows = new ArrayList<>();
+    forEach(rows::add);
+    return rows;
   }
 
   /** The visible elements at {@code from} and behind it. */
   List<Insertion<E>> visible(int from, int count) {
-    List<Insertion<E>> found = new ArrayList<>(count);
-    int passed = 0;
+    List<Insertion<E>> visibleRows = new ArrayList<>(count);
+    int visibleBeforeBlock = 0;
     for (Block<E> block : blocks) {
-      if (found.size() == count) {
+      if (visibleRows.size() == count) {
         break;
       }
-      if (passed + block.visible > from) {
-        int at = passed;
+      if (visibleBeforeBlock + block.visible > from) {
+        int visibleIndex = visibleBeforeBlock;
         for (Insertion<E> row : block.rows) {
           if (!row.isRemoved()) {
-            if (at >= from && found.size() < count) {
-              found.add(row);
+            if (visibleIndex >= from && visibleRows.size() < count) {
+              visibleRows.add(row);
             }
-            at++;
+            visibleIndex++;
           }
         }
       }
-      passed += block.visible;
+      visibleBeforeBlock += block.visible;
     }
-    return found;
+    return visibleRows;
   }
 
   Optional<Place> find(Dot dot) {
-    for (int b = 0; b < blocks.size(); b++) {
-      Block<E> block = blocks.get(b);
+    for (int blockIndex = 0; blockIndex < blocks.size(); blockIndex++) {
+      Block<E> block = blocks.get(blockIndex);
       if (block.low <= dot.number() && dot.number() <= block.high) {
-        for (int r = 0; r < block.rows.size(); r++) {
-          Dot here = block.rows.get(r).dot();
-          if (here.number() == dot.number() && here.equals(dot)) { // most differ in the number
-            return Optional.of(new Place(b, r));
+        for (int rowIndex = 0; rowIndex < block.rows.size(); rowIndex++) {
+          Dot rowDot = block.rows.get(rowIndex).dot();
+          if (rowDot.number() == dot.number() && rowDot.equals(dot)) { // most differ in the number
+            return Optional.of(new Place(blockIndex, rowIndex));
           }
         }
       }
@@ -108,7 +111,7 @@ final class SequenceBlocks<E> {
     return Optional.empty();
   }
 
-  /** At the place, or right of it. */
+  /** Looks for a dot at a place and directly to the right of it. */
   Optional<Place> near(Place place, Dot dot) {
     for (int row = place.row; row <= place.row + 1; row++) {
       if (place.block < blocks.size()
@@ -127,9 +130,9 @@ final class SequenceBlocks<E> {
   SequenceBlocks<E> set(Place place, Insertion<E> row) {
     List<Insertion<E>> rows = new ArrayList<>(blocks.get(place.block).rows);
     rows.set(place.row, row);
-    List<Block<E>> changed = new ArrayList<>(blocks);
-    changed.set(place.block, Block.of(rows));
-    return new SequenceBlocks<>(changed);
+    List<Block<E>> newBlocks = new ArrayList<>(blocks);
+    newBlocks.set(place.block, Block.of(rows));
+    return new SequenceBlocks<>(newBlocks);
   }
 
   /** Inserts right of the place, or at the start, left of the first element that it precedes. */
@@ -137,34 +140,34 @@ final class SequenceBlocks<E> {
     if (blocks.isEmpty()) {
       return of(List.of(row));
     }
-    int b = after.map(Place::block).orElse(0);
-    int r = after.map(place -> place.row + 1).orElse(0);
+    int blockIndex = after.map(Place::block).orElse(0);
+    int rowIndex = after.map(place -> place.row + 1).orElse(0);
     while (true) {
-      List<Insertion<E>> rows = blocks.get(b).rows;
-      while (r < rows.size() && rows.get(r).precedes(row)) {
-        r++;
+      List<Insertion<E>> rows = blocks.get(blockIndex).rows;
+      while (rowIndex < rows.size() && rows.get(rowIndex).precedes(row)) {
+        rowIndex++;
       }
-      if (r < rows.size() || b == blocks.size() - 1) {
-        return inserted(b, r, row);
+      if (rowIndex < rows.size() || blockIndex == blocks.size() - 1) {
+        return inserted(blockIndex, rowIndex, row);
       }
-      b++;
-      r = 0;
+      blockIndex++;
+      rowIndex = 0;
     }
   }
 
-  private SequenceBlocks<E> inserted(int b, int r, Insertion<E> row) {
-    List<Insertion<E>> rows = new ArrayList<>(blocks.get(b).rows.size() + 1);
-    rows.addAll(blocks.get(b).rows);
-    rows.add(r, row);
-    List<Block<E>> changed = new ArrayList<>(blocks.size() + 1);
-    changed.addAll(blocks);
+  private SequenceBlocks<E> inserted(int blockIndex, int rowIndex, Insertion<E> row) {
+    List<Insertion<E>> rows = new ArrayList<>(blocks.get(blockIndex).rows.size() + 1);
+    rows.addAll(blocks.get(blockIndex).rows);
+    rows.add(rowIndex, row);
+    List<Block<E>> newBlocks = new ArrayList<>(blocks.size() + 1);
+    newBlocks.addAll(blocks);
     if (rows.size() <= ROWS_MAX) {
-      changed.set(b, Block.of(rows));
+      newBlocks.set(blockIndex, Block.of(rows));
     } else {
       int half = rows.size() / 2;
-      changed.set(b, Block.of(List.copyOf(rows.subList(0, half))));
-      changed.add(b + 1, Block.of(List.copyOf(rows.subList(half, rows.size()))));
+      newBlocks.set(blockIndex, Block.of(List.copyOf(rows.subList(0, half))));
+      newBlocks.add(blockIndex + 1, Block.of(List.copyOf(rows.subList(half, rows.size()))));
     }
-    return new SequenceBlocks<>(changed);
+    return new SequenceBlocks<>(newBlocks);
   }
 }

@@ -28,9 +28,9 @@ public record TwoPhaseSet<E extends Comparable<E>>(GrowOnlySet<E> added, GrowOnl
 
   /** What was added and never removed. */
   public SortedSet<E> elements() {
-    SortedSet<E> left = new TreeSet<>(added.elements());
-    left.removeAll(removed.elements());
-    return left;
+    SortedSet<E> remaining = new TreeSet<>(added.elements());
+    remaining.removeAll(removed.elements());
+    return remaining;
   }
 
   @Override

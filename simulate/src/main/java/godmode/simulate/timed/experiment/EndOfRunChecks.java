@@ -13,14 +13,14 @@ public final class EndOfRunChecks<M> {
   public static final String LINEARIZABLE = "linearizability";
 
   private final ProtocolRunConfiguration configuration;
-  private final EventLoop<M> kernel;
+  private final EventLoop<M> eventLoop;
   private final MetricRecorder metrics;
   private final List<Violation> violations = new ArrayList<>();
 
   EndOfRunChecks(
-      ProtocolRunConfiguration configuration, EventLoop<M> kernel, MetricRecorder metrics) {
+      ProtocolRunConfiguration configuration, EventLoop<M> eventLoop, MetricRecorder metrics) {
     this.configuration = configuration;
-    this.kernel = kernel;
+    this.eventLoop = eventLoop;
     this.metrics = metrics;
   }
 
@@ -35,44 +35,44 @@ public final class EndOfRunChecks<M> {
 
   /** The client history. */
   public ClientJournal journal() {
-    return kernel.journal();
+    return eventLoop.journal();
   }
 
   /** Records a violation. */
-  public void violated(String property, String what) {
-    violations.add(new Violation(property, kernel.now(), what));
+  public void violated(String property, String description) {
+    violations.add(new Violation(property, eventLoop.now(), description));
   }
 
   /** Whether a node runs. */
   public boolean isUp(int node) {
-    return kernel.isUp(node);
+    return eventLoop.isUp(node);
   }
 
-  /** The states of those whose state is of this type, by node. */
+  /** Returns the states of this type, by node. */
   public <S> Map<Integer, S> states(Class<S> type) {
-    Map<Integer, S> all = new TreeMap<>();
+    Map<Integer, S> statesByNode = new TreeMap<>();
     for (int node = 0; node < configuration.nodeNames().size(); node++) {
-      if (type.isInstance(kernel.state(node))) {
-        all.put(node, type.cast(kernel.state(node)));
+      if (type.isInstance(eventLoop.state(node))) {
+        statesByNode.put(node, type.cast(eventLoop.state(node)));
       }
     }
-    return all;
+    return statesByNode;
   }
 
-  /** The same of those that run. */
+  /** Returns the states of this type for the nodes that are up. */
   public <S> Map<Integer, S> running(Class<S> type) {
-    Map<Integer, S> all = states(type);
-    all.keySet().removeIf(node -> !kernel.isUp(node));
-    return all;
+    Map<Integer, S> statesByNode = states(type);
+    statesByNode.keySet().removeIf(node -> !eventLoop.isUp(node));
+    return statesByNode;
   }
 
   /** Records the client metrics, and returns the number of stale reads. */
   public int measureClients() {
-    int stale = RegisterHistoryChecker.staleReads(journal());
+    int staleReadCount = RegisterHistoryChecker.staleReads(journal());
     metrics
         .clients(journal(), configuration.nodeNames().size(), configuration.duration())
-        .add(MetricRecorder.STALE, stale);
-    return stale;
+        .add(MetricRecorder.STALE, staleReadCount);
+    return staleReadCount;
   }
 
   /** Checks that the client history is linearizable. */

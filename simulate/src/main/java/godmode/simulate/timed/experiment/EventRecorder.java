@@ -11,12 +11,15 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Records the most recent events of a run, and all state changes and faults. */
+/**
+ * Records the events of a simulated run for its timeline: the latest state changes and faults, and
+ * a limited number of messages.
+ */
 public final class EventRecorder implements Observer<Object> {
   private static final int CHANGES_MAX = 200;
 
   /** The number of messages kept after a change, to show its consequences. */
-  private static final int AFTERWARDS = 40;
+  private static final int MESSAGES_AFTER_CHANGE = 40;
 
   private final Experiment experiment;
   private final ProtocolRunConfiguration configuration;
@@ -24,9 +27,12 @@ public final class EventRecorder implements Observer<Object> {
   private final int messagesMax;
   private final Deque<Event> messages = new ArrayDeque<>();
   private final Deque<Event> changes = new ArrayDeque<>();
-  private List<Event> aroundChange = List.of();
-  private int sinceChange = -1;
-  private boolean dropped;
+  private List<Event> messagesAroundChange = List.of();
+
+  /** How many messages were sent since the last change or fault; -1 before the first one. */
+  private int messagesSinceChange = -1;
+
+  private boolean hasDroppedEvents;
 
   /**
    * @param messagesMax how many messages it keeps: the last ones of a run that went wrong, else
@@ -40,11 +46,11 @@ public final class EventRecorder implements Observer<Object> {
     this.messagesMax = messagesMax;
   }
 
-  private void keep(Deque<Event> in, int most, Event happening) {
-    in.addLast(happening);
-    if (in.size() > most) {
-      in.removeFirst();
-      dropped = true;
+  private void keep(Deque<Event> events, int capacity, Event event) {
+    events.addLast(event);
+    if (events.size() > capacity) {
+      events.removeFirst();
+      hasDroppedEvents = true;
     }
   }
 
@@ -56,8 +62,8 @@ public final class EventRecorder implements Observer<Object> {
         messages,
         messagesMax,
         new Event(kind, now, from, to, end, experiment.describeMessage(message)));
-    if (sinceChange >= 0 && ++sinceChange == AFTERWARDS) {
-      aroundChange = List.copyOf(messages);
+    if (messagesSinceChange >= 0 && ++messagesSinceChange == MESSAGES_AFTER_CHANGE) {
+      messagesAroundChange = List.copyOf(messages);
     }
   }
 
@@ -77,16 +83,17 @@ public final class EventRecorder implements Observer<Object> {
 
   private void changed(Event change) {
     keep(changes, CHANGES_MAX, change);
-    sinceChange = 0;
+    messagesSinceChange = 0;
   }
 
   /** What was kept, and the violations of the run. */
   public EventTimeline timeline(List<Violation> violations) {
-    List<Event> all = new ArrayList<>(changes);
-    boolean isOver = violations.isEmpty() && sinceChange >= AFTERWARDS;
-    all.addAll(isOver ? aroundChange : messages);
+    List<Event> events = new ArrayList<>(changes);
+    // Long after the last change, the latest messages are routine, so the earlier ones are shown.
+    boolean isPastLastChange = violations.isEmpty() && messagesSinceChange >= MESSAGES_AFTER_CHANGE;
+    events.addAll(isPastLastChange ? messagesAroundChange : messages);
     for (Violation violation : violations) {
-      all.add(
+      events.add(
           new Event(
               Kind.VIOLATION,
               violation.at(),
@@ -95,7 +102,7 @@ public final class EventRecorder implements Observer<Object> {
               violation.at(),
               violation.property() + " is violated: " + violation.what()));
     }
-    all.sort(java.util.Comparator.comparingLong(Event::at));
-    return new EventTimeline(names, all, !dropped);
+    events.sort(java.util.Comparator.comparingLong(Event::at));
+    return new EventTimeline(names, events, !hasDroppedEvents);
   }
 }

@@ -26,6 +26,7 @@ public interface Experiment {
 
   /** Describes a message for the timeline. */
   default String describeMessage(Object message) {
+    // Turns a record's "Vote[term=3]" into "Vote term=3", and cuts it to fit a line.
     String text = message.toString().replaceFirst("\\[", " ").replaceFirst("]$", "").trim();
     return text.length() > 60 ? text.substring(0, 57) + "..." : text;
   }

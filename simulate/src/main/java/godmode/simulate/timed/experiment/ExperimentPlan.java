@@ -62,8 +62,8 @@ public record ExperimentPlan(
   }
 
   /** A copy under faults of these kinds. */
-  public ExperimentPlan under(List<FaultKind> kinds, long every, long lasts) {
-    return under(FaultMix.of(kinds, every, lasts));
+  public ExperimentPlan under(List<FaultKind> kinds, long interval, long faultDuration) {
+    return under(FaultMix.of(kinds, interval, faultDuration));
   }
 
   /** A copy under faults. */
@@ -104,9 +104,9 @@ public record ExperimentPlan(
 
   /** A copy with a protocol parameter. */
   public ExperimentPlan with(String name, long number) {
-    Map<String, Long> more = new TreeMap<>(numbers);
-    more.put(name, number);
-    return new ExperimentPlan(place, rates, clients, duration, faults, mutant, more);
+    Map<String, Long> newNumbers = new TreeMap<>(numbers);
+    newNumbers.put(name, number);
+    return new ExperimentPlan(place, rates, clients, duration, faults, mutant, newNumbers);
   }
 
   /** How many servers. */
@@ -120,25 +120,25 @@ public record ExperimentPlan(
   }
 
   /** The value of a protocol parameter. */
-  public long number(String name, long otherwise) {
-    return numbers.getOrDefault(name, otherwise);
+  public long number(String name, long defaultValue) {
+    return numbers.getOrDefault(name, defaultValue);
   }
 
   /**
    * The network between all nodes. Servers come first, and the others are assigned round-robin to
    * their sites.
    */
-  public NetworkConditions conditions(int everybody) {
-    NetworkConditions calm =
-        NetworkConditions.between(sitesOf(everybody), place.sites().latency())
+  public NetworkConditions conditions(int nodeCount) {
+    NetworkConditions unordered =
+        NetworkConditions.between(sitesOf(nodeCount), place.sites().latency())
             .withFaultRates(rates.loss(), rates.duplication(), rates.reordering());
-    return rates.inOrder() ? calm.ordered() : calm;
+    return rates.inOrder() ? unordered.ordered() : unordered;
   }
 
-  /** The site of each of this many. */
-  List<Integer> sitesOf(int everybody) {
+  /** Returns the site of each node, for this many nodes. */
+  List<Integer> sitesOf(int nodeCount) {
     List<Integer> sites = new ArrayList<>();
-    for (int node = 0; node < everybody; node++) {
+    for (int node = 0; node < nodeCount; node++) {
       sites.add(place.site(node));
     }
     return sites;

@@ -13,12 +13,14 @@ public final class Experiments {
   public static List<Experiment> onClassPath() {
     return ServiceLoader.load(Experiment.class).stream()
         .map(ServiceLoader.Provider::get)
-        .sorted(Comparator.comparing(one -> one.metadata().name()))
+        .sorted(Comparator.comparing(experiment -> experiment.metadata().name()))
         .toList();
   }
 
   /** The one of that name. */
   public static Optional<Experiment> named(String name) {
-    return onClassPath().stream().filter(found -> found.metadata().name().equals(name)).findFirst();
+    return onClassPath().stream()
+        .filter(experiment -> experiment.metadata().name().equals(name))
+        .findFirst();
   }
 }

@@ -27,32 +27,32 @@ public final class MetricRecorder {
   private final Map<Metric, List<Long>> values = new TreeMap<>();
 
   /** Adds a value. */
-  public MetricRecorder add(Metric measure, long value) {
-    values.computeIfAbsent(measure, m -> new ArrayList<>()).add(value);
+  public MetricRecorder add(Metric metric, long value) {
+    values.computeIfAbsent(metric, m -> new ArrayList<>()).add(value);
     return this;
   }
 
   /** Adds the client metrics up to that time. */
   public MetricRecorder clients(ClientJournal journal, int nodes, long until) {
-    long[] begun = new long[nodes];
-    Arrays.fill(begun, -1);
+    long[] beginTimeByClient = new long[nodes];
+    Arrays.fill(beginTimeByClient, -1);
     long lastEnd = 0;
-    long longest = 0;
-    long answered = 0;
+    long longestGap = 0;
+    long completedCount = 0;
     for (int i = 0; i < journal.size(); i++) {
       int client = journal.client(i);
       ClientJournal.Edge edge = journal.edge(i);
       if (edge == ClientJournal.Edge.BEGIN_READ || edge == ClientJournal.Edge.BEGIN_WRITE) {
-        begun[client] = journal.time(i);
+        beginTimeByClient[client] = journal.time(i);
       } else if (edge == ClientJournal.Edge.END_READ || edge == ClientJournal.Edge.END_WRITE) {
-        add(LATENCY, journal.time(i) - begun[client]);
-        longest = Math.max(longest, journal.time(i) - lastEnd);
+        add(LATENCY, journal.time(i) - beginTimeByClient[client]);
+        longestGap = Math.max(longestGap, journal.time(i) - lastEnd);
         lastEnd = journal.time(i);
-        answered++;
+        completedCount++;
       }
     }
-    longest = Math.max(longest, until - lastEnd);
-    return add(UNAVAILABLE, longest).add(ANSWERED, answered);
+    longestGap = Math.max(longestGap, until - lastEnd);
+    return add(UNAVAILABLE, longestGap).add(ANSWERED, completedCount);
   }
 
   /** Everything that was added. */

@@ -4,7 +4,9 @@ import java.util.Arrays;
 
 /** Many values of one measure, in order. */
 public final class MetricSample {
-  private static final int SKEW = 20;
+
+  /** The least ratio of maximum to minimum at which a sample can count as skewed. */
+  private static final int SKEWED_RATIO = 20;
 
   private final long[] sorted;
 
@@ -21,6 +23,7 @@ public final class MetricSample {
 
   /** The quantile in thousandths, by nearest rank. The sample must not be empty. */
   public long quantile(int perMille) {
+    // Adding 999 rounds the division up.
     int rank = (int) Math.max(1, (sorted.length * (long) perMille + 999) / 1000);
     return sorted[rank - 1];
   }
@@ -46,26 +49,30 @@ public final class MetricSample {
 
   /** Whether most values are so close to the minimum that a linear histogram shows nothing. */
   public boolean isSkewed() {
-    return min() > 0 && max() / min() >= SKEW && quantile(900) - min() < max() / SKEW * 2;
+    // That is so if 90 % of the values lie within a tenth of the maximum from the minimum.
+    return min() > 0
+        && max() / min() >= SKEWED_RATIO
+        && quantile(900) - min() < max() / SKEWED_RATIO * 2;
   }
 
   /**
    * The count per bucket in ascending order. Buckets are linear, or logarithmic if the sample is
    * skewed.
    */
-  public int[] histogram(int parts) {
-    int[] counts = new int[parts];
-    boolean skewed = isSkewed();
-    double from = at(min(), skewed);
-    double width = Math.max(1e-9, (at(max(), skewed) - from) / parts);
+  public int[] histogram(int bucketCount) {
+    int[] counts = new int[bucketCount];
+    boolean isLogarithmic = isSkewed();
+    double lowest = scaled(min(), isLogarithmic);
+    // The tiny minimum avoids a division by zero if all values are equal.
+    double width = Math.max(1e-9, (scaled(max(), isLogarithmic) - lowest) / bucketCount);
     for (long value : sorted) {
-      double at = at(value, skewed);
-      counts[(int) Math.min(parts - 1, (at - from) / width)]++;
+      double position = scaled(value, isLogarithmic);
+      counts[(int) Math.min(bucketCount - 1, (position - lowest) / width)]++;
     }
     return counts;
   }
 
-  private static double at(long value, boolean skewed) {
-    return skewed ? StrictMath.log((double) value) : (double) value;
+  private static double scaled(long value, boolean isLogarithmic) {
+    return isLogarithmic ? StrictMath.log((double) value) : (double) value;
   }
 }
