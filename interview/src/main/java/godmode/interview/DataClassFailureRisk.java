@@ -30,17 +30,20 @@ final class DataClassFailureRisk {
   /** Stores that only tests use, and caches beside other stores, do not decide about the class. */
   DataClassFailureRisk(List<ReviewedStore> holders) {
     this.stores =
-        preferring(preferring(holders, ReviewedStore::isInScope), it -> !it.isDetectedCache());
-    this.scenarios = stores.stream().flatMap(store -> asked(store).stream()).toList();
+        matchingOrAll(
+            matchingOrAll(holders, ReviewedStore::isInScope), it -> !it.isDetectedCache());
+    this.scenarios = stores.stream().flatMap(store -> relevantFaults(store).stream()).toList();
   }
 
-  private static List<ReviewedStore> preferring(
-      List<ReviewedStore> all, Predicate<ReviewedStore> wanted) {
-    return all.stream().anyMatch(wanted) ? all.stream().filter(wanted).toList() : all;
+  private static List<ReviewedStore> matchingOrAll(
+      List<ReviewedStore> stores, Predicate<ReviewedStore> isPreferred) {
+    return stores.stream().anyMatch(isPreferred)
+        ? stores.stream().filter(isPreferred).toList()
+        : stores;
   }
 
   /** Nodes and zones have a question of their own. */
-  private static List<FaultDescription> asked(ReviewedStore store) {
+  private static List<FaultDescription> relevantFaults(ReviewedStore store) {
     return Stream.of(Fault.MEMBER, Fault.RESTART, Fault.PARTITION, Fault.MAINTENANCE)
         .flatMap(fault -> FaultDescription.of(store.analysis(), fault).stream())
         .map(
@@ -53,21 +56,21 @@ final class DataClassFailureRisk {
 
   /** A standby lags, but nothing shows that clients read from it. */
   private static FaultDescription withoutStandbyReads(FaultDescription description) {
-    FailureOutcome it = description.outcome();
+    FailureOutcome outcome = description.outcome();
     return new FaultDescription(
         description.condition(),
         new FailureOutcome(
-            it.fault(),
-            it.writes(),
+            outcome.fault(),
+            outcome.writes(),
             Reads.UNKNOWN,
-            it.loss(),
-            it.certain(),
-            it.pauseSeconds(),
-            it.affects(),
-            it.reason(),
-            it.evidence(),
-            it.causes(),
-            it.facts()),
+            outcome.loss(),
+            outcome.certain(),
+            outcome.pauseSeconds(),
+            outcome.affects(),
+            outcome.reason(),
+            outcome.evidence(),
+            outcome.causes(),
+            outcome.facts()),
         description.hasReplicas());
   }
 
@@ -116,17 +119,20 @@ final class DataClassFailureRisk {
 
   /** Whether every store has several members, which are there to survive the loss of one. */
   boolean hasSeveralMembers() {
-    return stores.stream().allMatch(it -> it.analysis().members().matches(n -> n > 1));
+    return stores.stream().allMatch(it -> it.analysis().members().matches(count -> count > 1));
   }
 
   /** The weakest level among the stores. */
   ServiceLevel provided() {
-    boolean serves = any(it -> it.writes() == Writes.SPLIT);
+    boolean bothSidesWrite = any(it -> it.writes() == Writes.SPLIT);
     return new ServiceLevel(
         survives() ? 1 : 0,
         isCache() ? Loss.ALL : loss() == Loss.NONE && delaysFlush() ? Loss.RECENT : loss(),
-        serves,
-        serves || isCache() || isSearch() || stores.stream().anyMatch(ReviewedStore::canReadStale),
+        bothSidesWrite,
+        bothSidesWrite
+            || isCache()
+            || isSearch()
+            || stores.stream().anyMatch(ReviewedStore::canReadStale),
         // Snapshots can be an hour apart.
         any(it -> it.causes().contains(Cause.UNFLUSHED)) ? "1h" : "1m");
   }
@@ -142,8 +148,11 @@ final class DataClassFailureRisk {
     return stores.stream().allMatch(it -> it.cluster().type() == ComponentType.SEARCH);
   }
 
-  /** Lower is costlier: lost data before conflicting writes, and those before an outage. */
+  /**
+   * The position of the worst risk: lost data, then conflicting writes, then outages; caches last.
+   */
   int rank() {
+    // The final "true" ranks data with none of these risks.
     List<Boolean> risks =
         List.of(
             loss() == Loss.ALL,
@@ -163,33 +172,34 @@ final class DataClassFailureRisk {
 
   /** What happens, the worst first. Equal sentences about several stores are one. */
   List<String> sentences() {
-    Map<String, List<String>> names = new LinkedHashMap<>();
+    Map<String, List<String>> storesBySentence = new LinkedHashMap<>();
     record Entry(String store, FaultDescription description) {}
     stores.stream()
-        .flatMap(store -> asked(store).stream().map(it -> new Entry(store.id(), it)))
-        .filter(it -> isTelling(it.description()))
+        .flatMap(store -> relevantFaults(store).stream().map(it -> new Entry(store.id(), it)))
+        .filter(it -> isInformative(it.description()))
         .sorted(
             Comparator.comparing((Entry it) -> it.description().outcome().loss() != Loss.ALL)
                 .thenComparing(it -> !it.description().losesData())
                 .thenComparing(it -> !it.description().isBad()))
         .forEach(
-            it ->
-                names
-                    .computeIfAbsent(it.description().sentence(), s -> new ArrayList<>())
-                    .add(it.store()));
-    return names.entrySet().stream()
+            entry ->
+                storesBySentence
+                    .computeIfAbsent(entry.description().sentence(), unused -> new ArrayList<>())
+                    .add(entry.store()));
+    return storesBySentence.entrySet().stream()
         .limit(SENTENCES_MAX)
         .map(
-            it ->
-                (it.getValue().size() == stores.size()
+            // A sentence about all stores needs no names.
+            sentenceAndStores ->
+                (sentenceAndStores.getValue().size() == stores.size()
                         ? ""
-                        : SharedPhrases.some(it.getValue(), 2) + ": ")
-                    + it.getKey())
+                        : SharedPhrases.some(sentenceAndStores.getValue(), 2) + ": ")
+                    + sentenceAndStores.getKey())
         .toList();
   }
 
   /** An update tells nothing new unless it loses data that a restart keeps. */
-  private boolean isTelling(FaultDescription description) {
+  private boolean isInformative(FaultDescription description) {
     return description.outcome().fault() != Fault.MAINTENANCE
         || (description.losesData()
             && !any(

@@ -25,12 +25,12 @@ final class LockQuestions {
 
   static List<Question> locks(QuestionContext context) {
     List<QuestionField> fields = new ArrayList<>();
-    List<MutualExclusionGuard> asked = new ArrayList<>();
+    List<MutualExclusionGuard> askedGuards = new ArrayList<>();
     for (MutualExclusionGuard lock : context.context().guards(MutualExclusionKind.LOCK)) {
-      int before = fields.size();
-      lock(context, lock, fields);
-      if (fields.size() > before) {
-        asked.add(lock);
+      int previousFieldCount = fields.size();
+      addLockFields(context, lock, fields);
+      if (fields.size() > previousFieldCount) {
+        askedGuards.add(lock);
       }
     }
     return fields.isEmpty()
@@ -39,9 +39,9 @@ final class LockQuestions {
             context.question(
                 "locks",
                 QuestionTopic.LOCKS,
-                "What happens if two processes hold " + names(asked) + " at once?",
+                "What happens if two processes hold " + names(askedGuards) + " at once?",
                 List.of("efficiency-lock", "fenced-lock", "invariant-in-store"),
-                seen(asked),
+                detectedFacts(askedGuards),
                 fields));
   }
 
@@ -52,28 +52,29 @@ final class LockQuestions {
         .collect(Collectors.joining(", "));
   }
 
-  private static List<SupportingFact> seen(List<MutualExclusionGuard> guards) {
-    Set<SupportingFact> seen = new LinkedHashSet<>();
+  private static List<SupportingFact> detectedFacts(List<MutualExclusionGuard> guards) {
+    Set<SupportingFact> facts = new LinkedHashSet<>();
     for (MutualExclusionGuard guard : guards) {
-      QuestionContext.grounds(guard.id(), guard.facts().get(Attributes.MECHANISM), seen);
-      QuestionContext.grounds(guard.id(), guard.facts().get(Attributes.FENCING_TOKEN), seen);
+      QuestionContext.grounds(guard.id(), guard.facts().get(Attributes.MECHANISM), facts);
+      QuestionContext.grounds(guard.id(), guard.facts().get(Attributes.FENCING_TOKEN), facts);
     }
-    return List.copyOf(seen);
+    return List.copyOf(facts);
   }
 
-  private static void lock(
+  private static void addLockFields(
       QuestionContext context, MutualExclusionGuard lock, List<QuestionField> fields) {
-    String purpose = path(lock, "purpose");
-    String resource = path(lock, "resource");
-    boolean correct =
+    String purposePath = path(lock, "purpose");
+    String resourcePath = path(lock, "resource");
+    boolean isForCorrectness =
         lock.fact(Attributes.PURPOSE).value().filter(LockPurpose.CORRECTNESS::equals).isPresent();
-    boolean asksPurpose = context.isWanted(purpose);
-    boolean asksResource = context.isMissing(resource) && (correct || asksPurpose);
+    boolean asksPurpose = context.isWanted(purposePath);
+    // Fencing matters only for a lock that protects correctness, or whose purpose is still open.
+    boolean asksResource = context.isMissing(resourcePath) && (isForCorrectness || asksPurpose);
     if (asksPurpose) {
       fields.add(
           context
               .field(
-                  purpose,
+                  purposePath,
                   lock.id(),
                   "If two processes hold " + lock.id() + " at once, what is the damage?")
               .of(AnswerChoices.PURPOSE)
@@ -84,48 +85,53 @@ final class LockQuestions {
       QuestionContext.Draft draft =
           context
               .field(
-                  resource,
+                  resourcePath,
                   lock.id() + " store",
                   "Can the store behind "
                       + lock.id()
                       + " reject writes with an outdated fencing token?")
               .of(AnswerChoices.RESOURCE)
               .safe("cannot-check");
-      fields.add((asksPurpose ? draft.when(purpose, "correctness") : draft).make());
+      fields.add((asksPurpose ? draft.when(purposePath, "correctness") : draft).make());
     }
-    token(
-        context, lock, asksResource ? new Condition(resource, List.of("can-check")) : null, fields);
+    addFencingFields(
+        context,
+        lock,
+        asksResource ? new Condition(resourcePath, List.of("can-check")) : null,
+        fields);
   }
 
   /**
-   * The number that fences, and who checks it.
+   * Adds the fields for the fencing token, and for who checks it.
    *
-   * @param condition when the screen asks for them before a rule does
+   * @param condition the answer on this screen that makes the fields necessary before any rule
+   *     waits for them; null if there is none
    */
-  private static void token(
+  private static void addFencingFields(
       QuestionContext context,
       MutualExclusionGuard guard,
       @Nullable Condition condition,
       List<QuestionField> fields) {
-    String token = path(guard, "fencing.token");
-    String checker = path(guard, "fencing.checked-by");
-    if (context.isWanted(token) || (condition != null && isUnknown(guard, context, token))) {
+    String tokenPath = path(guard, "fencing.token");
+    String checkerPath = path(guard, "fencing.checked-by");
+    if (context.isWanted(tokenPath)
+        || (condition != null && isUnknown(guard, context, tokenPath))) {
       QuestionContext.Draft draft =
           context
               .field(
-                  token,
+                  tokenPath,
                   guard.id() + " token",
                   Attributes.FENCING_TOKEN.question().replace("%s", guard.id()))
               .like("the revision of the lock key, or none")
-              .propose(token(guard))
+              .propose(proposedToken(guard))
               .safe("none");
       fields.add(condition == null ? draft.make() : draft.when(condition).make());
     }
-    if (context.isWanted(checker) || (condition != null && context.isMissing(checker))) {
+    if (context.isWanted(checkerPath) || (condition != null && context.isMissing(checkerPath))) {
       QuestionContext.Draft draft =
           context
               .field(
-                  checker,
+                  checkerPath,
                   guard.id() + " checked by",
                   Attributes.FENCING_CHECKED_BY.question().replace("%s", guard.id()))
               .like("orders-db, or nothing")
@@ -135,31 +141,35 @@ final class LockQuestions {
   }
 
   private static boolean isUnknown(
-      MutualExclusionGuard guard, QuestionContext context, String token) {
-    return context.isMissing(token) && guard.fact(Attributes.FENCING_TOKEN).value().isEmpty();
+      MutualExclusionGuard guard, QuestionContext context, String tokenPath) {
+    return context.isMissing(tokenPath) && guard.fact(Attributes.FENCING_TOKEN).value().isEmpty();
   }
 
   static List<Question> leaders(QuestionContext context) {
     List<QuestionField> fields = new ArrayList<>();
-    List<MutualExclusionGuard> asked = new ArrayList<>();
+    List<MutualExclusionGuard> askedGuards = new ArrayList<>();
     for (MutualExclusionGuard leader : context.context().guards(MutualExclusionKind.LEADER)) {
-      int before = fields.size();
-      String two = path(leader, "two-at-once");
-      if (context.isMissing(two)) {
+      int previousFieldCount = fields.size();
+      String twoLeadersPath = path(leader, "two-at-once");
+      if (context.isMissing(twoLeadersPath)) {
         fields.add(
             context
                 .field(
-                    two,
+                    twoLeadersPath,
                     leader.id(),
                     "What happens if two leaders of " + leader.id() + " are active for 30 s?")
                 .of(AnswerChoices.TWO_LEADERS)
                 .safe("corruption")
                 .make());
       }
-      boolean asksTwo = context.isMissing(two);
-      token(context, leader, asksTwo ? new Condition(two, List.of("corruption")) : null, fields);
-      if (fields.size() > before) {
-        asked.add(leader);
+      boolean asksAboutTwoLeaders = context.isMissing(twoLeadersPath);
+      addFencingFields(
+          context,
+          leader,
+          asksAboutTwoLeaders ? new Condition(twoLeadersPath, List.of("corruption")) : null,
+          fields);
+      if (fields.size() > previousFieldCount) {
+        askedGuards.add(leader);
       }
     }
     return fields.isEmpty()
@@ -168,14 +178,14 @@ final class LockQuestions {
             context.question(
                 "leaders",
                 QuestionTopic.LEADERS,
-                "What happens if two leaders of " + names(asked) + " are active for 30 s?",
+                "What happens if two leaders of " + names(askedGuards) + " are active for 30 s?",
                 List.of("fenced-leader", "plain-leader", "clocks"),
-                seen(asked),
+                detectedFacts(askedGuards),
                 fields));
   }
 
   /** The fencing token that the product behind a lock provides. */
-  private static Optional<Question.Proposal> token(MutualExclusionGuard guard) {
+  private static Optional<Question.Proposal> proposedToken(MutualExclusionGuard guard) {
     return guard
         .technology()
         .flatMap(

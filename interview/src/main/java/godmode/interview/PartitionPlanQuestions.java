@@ -16,7 +16,7 @@ import java.util.Optional;
 final class PartitionPlanQuestions {
   private PartitionPlanQuestions() {}
 
-  /** Whether the plan says what is at this path. */
+  /** Whether this screen asks for the decision at a path of the design record. */
   static boolean covers(String path) {
     return path.startsWith("consensus.")
         || path.startsWith("partition-plan.")
@@ -25,55 +25,56 @@ final class PartitionPlanQuestions {
   }
 
   static List<Question> plan(QuestionContext context) {
-    PartitionPlanProposals draft = new PartitionPlanProposals(context.stores());
+    PartitionPlanProposals proposals = new PartitionPlanProposals(context.stores());
     List<QuestionField> fields = new ArrayList<>();
-    consensus(context, draft, fields);
+    addConsensusFields(context, proposals, fields);
     for (Cluster store : context.context().clusters()) {
-      String style = DesignRecordKey.of(Attributes.REPLICATION_STYLE.record(), store.id());
-      if (context.isWanted(style)) {
+      String stylePath = DesignRecordKey.of(Attributes.REPLICATION_STYLE.record(), store.id());
+      if (context.isWanted(stylePath)) {
         fields.add(
             context
-                .field(style, store.id() + " replication", "How is " + store.id() + " replicated?")
+                .field(
+                    stylePath, store.id() + " replication", "How is " + store.id() + " replicated?")
                 .of(AnswerChoices.REPLICATION_STYLE)
                 .propose(
-                    draft
+                    proposals
                         .style(store.id())
                         .map(
                             it ->
                                 new Proposal(it, "that is how " + store.product() + " replicates")))
-                .safe(draft.style(store.id()).orElse("single-leader"))
+                .safe(proposals.style(store.id()).orElse("single-leader"))
                 .make());
       }
     }
-    sharding(context, fields);
-    text(
+    addShardingField(context, fields);
+    addTextField(
         context,
         fields,
         Attributes.PARTITION_DETECTION.record(),
         "partition detection",
         "How is a partition detected, and how fast?",
-        draft.detection());
-    text(
+        proposals.detection());
+    addTextField(
         context,
         fields,
         Attributes.PARTITION_DURING.record(),
         "during a partition",
         "What does each side do during a partition?",
-        draft.during());
-    text(
+        proposals.during());
+    addTextField(
         context,
         fields,
         Attributes.PARTITION_HEALING.record(),
         "healing",
         "How do the sides reconnect?",
-        draft.healing());
-    text(
+        proposals.healing());
+    addTextField(
         context,
         fields,
         Attributes.PARTITION_AFTER.record(),
         "after a partition",
         "How are differences found and reconciled?",
-        draft.after(
+        proposals.after(
             store ->
                 store
                     .fact(Attributes.PARTITION)
@@ -85,9 +86,11 @@ final class PartitionPlanQuestions {
     List<Recommendation> advice =
         DecisionTable.of(context.context()).stream()
             .filter(
-                known -> context.isMissing(DesignRecordKey.of("choices.*.chosen", known.name())))
+                recommendation ->
+                    context.isMissing(
+                        DesignRecordKey.of("choices.*.chosen", recommendation.name())))
             .toList();
-    fields.addAll(advice.stream().map(known -> choice(context, known)).toList());
+    fields.addAll(advice.stream().map(recommendation -> choice(context, recommendation)).toList());
     return List.of(
         new Question(
             "plan",
@@ -100,44 +103,44 @@ final class PartitionPlanQuestions {
             advice));
   }
 
-  private static QuestionField choice(QuestionContext context, Recommendation known) {
+  private static QuestionField choice(QuestionContext context, Recommendation recommendation) {
     return context
         .field(
-            DesignRecordKey.of("choices.*.chosen", known.name()),
-            known.topic() + " " + known.subject(),
+            DesignRecordKey.of("choices.*.chosen", recommendation.name()),
+            recommendation.topic() + " " + recommendation.subject(),
             "What will you do instead?")
-        .propose(new Proposal(known.choice(), known.because()))
+        .propose(new Proposal(recommendation.choice(), recommendation.because()))
         .role(Role.CHOICE)
         .make();
   }
 
-  private static void consensus(
-      QuestionContext context, PartitionPlanProposals draft, List<QuestionField> fields) {
-    String protocol = Attributes.CONSENSUS_PROTOCOL.record();
-    if (context.isWanted(protocol)) {
+  private static void addConsensusFields(
+      QuestionContext context, PartitionPlanProposals proposals, List<QuestionField> fields) {
+    String protocolPath = Attributes.CONSENSUS_PROTOCOL.record();
+    if (context.isWanted(protocolPath)) {
       fields.add(
           context
-              .field(protocol, "consensus", "Which consensus protocol does the system rely on?")
+              .field(protocolPath, "consensus", "Which consensus protocol does the system rely on?")
               .of(AnswerChoices.CONSENSUS_PROTOCOL)
-              .propose(draft.protocol())
-              .safe(draft.protocol().map(Proposal::value).orElse("none"))
+              .propose(proposals.protocol())
+              .safe(proposals.protocol().map(Proposal::value).orElse("none"))
               .make());
     }
-    text(
+    addTextField(
         context,
         fields,
         Attributes.CONSENSUS_BECAUSE.record(),
         "reason for the protocol",
         "Why this protocol?",
-        draft.protocol().map(Proposal::because).orElse("no store runs a consensus protocol"));
+        proposals.protocol().map(Proposal::because).orElse("no store runs a consensus protocol"));
   }
 
-  private static void sharding(QuestionContext context, List<QuestionField> fields) {
-    String strategy = Attributes.SHARDING_STRATEGY.record();
-    if (context.isWanted(strategy)) {
+  private static void addShardingField(QuestionContext context, List<QuestionField> fields) {
+    String strategyPath = Attributes.SHARDING_STRATEGY.record();
+    if (context.isWanted(strategyPath)) {
       fields.add(
           context
-              .field(strategy, "sharding", "How is the data sharded?")
+              .field(strategyPath, "sharding", "How is the data sharded?")
               .of(AnswerChoices.SHARDING_STRATEGY)
               .propose(new Proposal("none", "one server per store is enough"))
               .safe("none")
@@ -145,7 +148,7 @@ final class PartitionPlanQuestions {
     }
   }
 
-  private static void text(
+  private static void addTextField(
       QuestionContext context,
       List<QuestionField> fields,
       String path,

@@ -53,13 +53,15 @@ public record Question(
   }
 
   /** The same question with other consequences. */
-  public Question with(AnswerConsequences others) {
-    return new Question(id, topic, sentence, rules, rows, detected, fields, advice, others);
+  public Question with(AnswerConsequences newConsequences) {
+    return new Question(
+        id, topic, sentence, rules, rows, detected, fields, advice, newConsequences);
   }
 
   /** The same question with other fields. */
-  public Question with(List<QuestionField> others) {
-    return new Question(id, topic, sentence, rules, rows, detected, others, advice, consequences);
+  public Question with(List<QuestionField> newFields) {
+    return new Question(
+        id, topic, sentence, rules, rows, detected, newFields, advice, consequences);
   }
 
   /**
@@ -87,13 +89,16 @@ public record Question(
   }
 
   /** Whether a field is asked, after what was said on this screen so far. */
-  public boolean applies(QuestionField field, Map<String, String> given) {
+  public boolean applies(QuestionField field, Map<String, String> answersByPath) {
     return field
         .condition()
         .map(
+            // A condition on a field that this screen does not have cannot hide anything.
             condition ->
                 field(condition.path()).isEmpty()
-                    || condition.values().contains(given.getOrDefault(condition.path(), "")))
+                    || condition
+                        .values()
+                        .contains(answersByPath.getOrDefault(condition.path(), "")))
         .orElse(true);
   }
 
@@ -105,7 +110,9 @@ public record Question(
   /** The advice behind a field that may be disagreed with. */
   public Optional<Recommendation> advice(QuestionField field) {
     return advice.stream()
-        .filter(known -> field.path().equals(DesignRecordKey.of("choices.*.chosen", known.name())))
+        .filter(
+            recommendation ->
+                field.path().equals(DesignRecordKey.of("choices.*.chosen", recommendation.name())))
         .findFirst();
   }
 }

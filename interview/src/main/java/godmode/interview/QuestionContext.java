@@ -37,20 +37,20 @@ import java.util.stream.Collectors;
 final class QuestionContext {
 
   /** The detector that finds applications by their sources. */
-  private static final String SOURCES = "modules";
+  private static final String SOURCES_DETECTOR = "modules";
 
   private final Review review;
   private final Design design;
   private final DecisionContext context;
-  private final Predicate<String> again;
+  private final Predicate<String> mustAskAgain;
   private final List<ReviewedStore> stores;
-  private final Map<String, DataClassFailureRisk> risks = new HashMap<>();
+  private final Map<String, DataClassFailureRisk> risksByData = new HashMap<>();
 
-  QuestionContext(Review review, Predicate<String> again) {
+  QuestionContext(Review review, Predicate<String> mustAskAgain) {
     this.review = review;
     List<Design> designs = ChosenDeployment.orAll(review.designs());
     this.context = new DecisionContext(designs, review.declared());
-    this.again = again;
+    this.mustAskAgain = mustAskAgain;
     this.stores = ReviewedStore.all(designs);
     this.design = review.shownDesign();
   }
@@ -76,7 +76,7 @@ final class QuestionContext {
   /** What failures do to a class of data. */
   DataClassFailureRisk risk(String data) {
     List<String> ids = context.storesOf(data).stream().map(Cluster::id).toList();
-    return risks.computeIfAbsent(
+    return risksByData.computeIfAbsent(
         data,
         unused ->
             new DataClassFailureRisk(stores.stream().filter(it -> ids.contains(it.id())).toList()));
@@ -96,8 +96,8 @@ final class QuestionContext {
    */
   boolean isInternal(Cluster store) {
     List<String> users = context.usersOf(store.id());
-    boolean idle = users.isEmpty() && store.type() == ComponentType.COORDINATION;
-    return idle
+    boolean isUnusedCoordinator = users.isEmpty() && store.type() == ComponentType.COORDINATION;
+    return isUnusedCoordinator
         || context.isInternalStore(store)
         || (!users.isEmpty() && users.stream().noneMatch(this::isOwnCode));
   }
@@ -114,12 +114,13 @@ final class QuestionContext {
 
   /** Whether its sources are in the repository. */
   private static boolean isBuiltHere(Component component) {
-    return component.detectionSites().stream().anyMatch(seen -> seen.detector().equals(SOURCES));
+    return component.detectionSites().stream()
+        .anyMatch(site -> site.detector().equals(SOURCES_DETECTOR));
   }
 
   /** Whether nothing is declared there, or it has to be said again. */
   boolean isMissing(String path) {
-    return again.test(path)
+    return mustAskAgain.test(path)
         || (review.declared().text(path).isEmpty() && review.declared().keys(path).isEmpty())
         || isStale(path);
   }
@@ -138,10 +139,11 @@ final class QuestionContext {
     if (isFresh(path)) {
       return false;
     }
-    String shorter = path.startsWith("data.") ? path.substring("data.".length()) : path;
-    return List.of(path, shorter).stream()
+    // The mark of a decision about data may be stored with or without the prefix "data.".
+    String pathWithoutData = path.startsWith("data.") ? path.substring("data.".length()) : path;
+    return List.of(path, pathWithoutData).stream()
         .map(field -> "decided." + DesignRecordKey.key(field) + ".stale")
-        .anyMatch(mark -> review.declared().text(mark).isPresent());
+        .anyMatch(markPath -> review.declared().text(markPath).isPresent());
   }
 
   /** Whether a rule waits for it, or it has to be said again. */
@@ -151,7 +153,7 @@ final class QuestionContext {
   }
 
   Optional<OpenDecision> decision(String path) {
-    return review.open().stream().filter(open -> open.path().equals(path)).findFirst();
+    return review.open().stream().filter(decision -> decision.path().equals(path)).findFirst();
   }
 
   /** The rules that wait for one of the fields. */
@@ -159,7 +161,7 @@ final class QuestionContext {
     Set<String> rules = new TreeSet<>();
     for (QuestionField field : fields) {
       for (String path : field.paths()) {
-        decision(path).ifPresent(open -> rules.addAll(open.rules()));
+        decision(path).ifPresent(decision -> rules.addAll(decision.rules()));
       }
     }
     return List.copyOf(rules);
@@ -185,7 +187,7 @@ final class QuestionContext {
   }
 
   /** The main place that shows a component. */
-  Optional<SupportingFact> component(String id, String what) {
+  Optional<SupportingFact> component(String id, String description) {
     return review
         .topology()
         .of(design.environment())
@@ -196,15 +198,17 @@ final class QuestionContext {
         .stream()
         .min(Comparator.comparing(DetectionSite::at, CitedLocationChooser.FIRST))
         .map(
-            at ->
+            site ->
                 new SupportingFact(
-                    id + ": " + what,
-                    new FactOrigin.Detected(at.at(), at.detector(), InferenceLevel.STATED)));
+                    id + ": " + description,
+                    new FactOrigin.Detected(site.at(), site.detector(), InferenceLevel.STATED)));
   }
 
-  static void grounds(String subject, Fact<?> fact, Set<SupportingFact> seen) {
-    for (SupportingFact ground : SupportingFact.of(fact)) {
-      seen.add(new SupportingFact(subject + ": " + ground.text(), ground.origin()));
+  /** Adds the evidence for a fact to a set, each text prefixed with the subject. */
+  static void grounds(String subject, Fact<?> fact, Set<SupportingFact> collected) {
+    for (SupportingFact supportingFact : SupportingFact.of(fact)) {
+      collected.add(
+          new SupportingFact(subject + ": " + supportingFact.text(), supportingFact.origin()));
     }
   }
 
@@ -240,13 +244,13 @@ final class QuestionContext {
       return paths.get(0);
     }
 
-    Draft of(List<AnswerChoice> legal) {
-      choices = legal;
+    Draft of(List<AnswerChoice> legalChoices) {
+      choices = legalChoices;
       return this;
     }
 
-    Draft like(String typed) {
-      example = typed;
+    Draft like(String exampleAnswer) {
+      example = exampleAnswer;
       return this;
     }
 
@@ -255,13 +259,13 @@ final class QuestionContext {
       return this;
     }
 
-    Draft propose(Proposal found) {
-      proposal = Optional.of(found);
+    Draft propose(Proposal proposed) {
+      proposal = Optional.of(proposed);
       return this;
     }
 
-    Draft propose(Optional<Proposal> found) {
-      proposal = found;
+    Draft propose(Optional<Proposal> proposed) {
+      proposal = proposed;
       return this;
     }
 
@@ -276,19 +280,19 @@ final class QuestionContext {
       return this;
     }
 
-    Draft when(Condition wanted) {
-      condition = Optional.of(wanted);
+    Draft when(Condition newCondition) {
+      condition = Optional.of(newCondition);
       return this;
     }
 
-    Draft role(Role wanted) {
-      role = wanted;
+    Draft role(Role newRole) {
+      role = newRole;
       return this;
     }
 
     /** The field; what the record says already is proposed before anything else. */
     QuestionField make() {
-      Optional<Proposal> before =
+      Optional<Proposal> earlierAnswer =
           review
               .declared()
               .text(paths.get(0))
@@ -300,7 +304,7 @@ final class QuestionContext {
           sentence,
           choices,
           example,
-          before.or(() -> proposal),
+          earlierAnswer.or(() -> proposal),
           safe,
           condition,
           role);
@@ -313,9 +317,9 @@ final class QuestionContext {
       QuestionTopic topic,
       String sentence,
       List<String> rows,
-      List<SupportingFact> seen,
+      List<SupportingFact> detected,
       List<QuestionField> fields) {
     return new Question(
-        id, topic, sentence, rules(fields), rows, seen, new ArrayList<>(fields), List.of());
+        id, topic, sentence, rules(fields), rows, detected, new ArrayList<>(fields), List.of());
   }
 }

@@ -69,9 +69,9 @@ public record QuestionField(
   }
 
   /** The same with another proposal. */
-  public QuestionField proposing(Optional<Proposal> other) {
+  public QuestionField proposing(Optional<Proposal> newProposal) {
     return new QuestionField(
-        paths, label, sentence, choices, example, other, safe, condition, role);
+        paths, label, sentence, choices, example, newProposal, safe, condition, role);
   }
 
   /** The same without a proposal, so that Enter skips it. */

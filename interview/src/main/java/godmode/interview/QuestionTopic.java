@@ -149,8 +149,11 @@ public enum QuestionTopic {
     return this == DEPLOYMENT || this == MAP;
   }
 
-  /** Whether one of these parts of a design needs it; the gate and no part at all need all. */
-  public boolean isFor(List<ReviewSection> asked) {
-    return isGate() || asked.isEmpty() || asked.stream().anyMatch(parts::contains);
+  /**
+   * Whether one of these sections needs the topic. The gate is always needed, and an empty list
+   * stands for all sections.
+   */
+  public boolean isFor(List<ReviewSection> sections) {
+    return isGate() || sections.isEmpty() || sections.stream().anyMatch(parts::contains);
   }
 }

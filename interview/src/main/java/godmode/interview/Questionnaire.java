@@ -50,19 +50,20 @@ public final class Questionnaire {
   /**
    * Every open question.
    *
-   * @param again which answers have to be given again, by their path
+   * @param mustAskAgain which answers have to be given again, by their path
    */
-  public static List<Question> open(Review review, Predicate<String> again) {
-    QuestionContext context = new QuestionContext(review, again);
+  public static List<Question> open(Review review, Predicate<String> mustAskAgain) {
+    QuestionContext context = new QuestionContext(review, mustAskAgain);
     List<Question> questions = new ArrayList<>();
     FOR_EVERY_SYSTEM.forEach(topic -> questions.addAll(topic.apply(context)));
     if (!context.context().isDistributed()) {
       return questions;
     }
     FOR_DISTRIBUTED_SYSTEMS.forEach(topic -> questions.addAll(topic.apply(context)));
+    // A decision that a rule waits for, and that no topic asks about, gets a generic question.
     for (OpenDecision decision : review.open()) {
-      if (questions.stream().noneMatch(asked -> asked.field(decision.path()).isPresent())
-          && !isAnotherTopics(decision)) {
+      if (questions.stream().noneMatch(question -> question.field(decision.path()).isPresent())
+          && !belongsToAnotherTopic(decision)) {
         questions.add(MissingFactQuestions.of(decision, context));
       }
     }
@@ -72,16 +73,17 @@ public final class Questionnaire {
   /**
    * The details of drafted experiments that were just accepted, by path.
    *
-   * @param now which paths were just answered
+   * @param isJustAnswered which paths were just answered
    */
-  public static Map<String, String> accepted(Review review, Predicate<String> now) {
+  public static Map<String, String> accepted(Review review, Predicate<String> isJustAnswered) {
     return review.declared().has("experiments")
-        ? ChaosExperimentQuestions.details(new QuestionContext(review, path -> false), now)
+        ? ChaosExperimentQuestions.details(
+            new QuestionContext(review, path -> false), isJustAnswered)
         : Map.of();
   }
 
   /** The plan waits for the answers from which it is drafted, and functions replace operations. */
-  private static boolean isAnotherTopics(OpenDecision decision) {
+  private static boolean belongsToAnotherTopic(OpenDecision decision) {
     return PartitionPlanQuestions.covers(decision.path())
         || decision.attribute().equals(Attributes.OPERATIONS);
   }

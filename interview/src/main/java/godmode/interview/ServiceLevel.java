@@ -57,6 +57,8 @@ record ServiceLevel(int failures, Loss loss, boolean serves, boolean staleReads,
                   case "disposable" -> "may lose all";
                   case "reads" -> value.equals("any") ? "stale reads" : "latest reads";
                   case "partition" -> value.equals("serve") ? "AP" : "CP";
+                  // The field "else" gives the PACELC class, together with the choice in a
+                  // partition.
                   default ->
                       values.containsKey("partition")
                           ? Pacelc.of(values.containsValue("refuse"), value.equals("consistency"))

@@ -29,15 +29,18 @@ final class StoreQuestions {
   private final QuestionContext context;
   private final String data;
   private final DataClassFailureRisk risk;
+
+  /** Whether the CAP choice is open, which must be made before anything else. */
   private final boolean isGate;
-  private final boolean replicated;
+
+  private final boolean isReplicated;
 
   private StoreQuestions(QuestionContext context, String data) {
     this.context = context;
     this.data = data;
     this.risk = context.risk(data);
     this.isGate = context.isWanted(path("reads")) || context.isWanted(path("partition"));
-    this.replicated = isGate || context.review().declared().has(path("partition"));
+    this.isReplicated = isGate || context.review().declared().has(path("partition"));
   }
 
   /** Those that the CAP gate waits for, the costliest risk first. */
@@ -50,10 +53,10 @@ final class StoreQuestions {
     return open(context, false);
   }
 
-  private static List<Question> open(QuestionContext context, boolean ofGate) {
+  private static List<Question> open(QuestionContext context, boolean wantsGate) {
     return context.context().classes().stream()
         .map(data -> new StoreQuestions(context, data))
-        .filter(it -> it.isGate == ofGate && it.isOpen())
+        .filter(it -> it.isGate == wantsGate && it.isOpen())
         .sorted(
             Comparator.comparingInt((StoreQuestions it) -> it.risk.rank())
                 .thenComparingLong(it -> -it.risk.reach()))
@@ -89,7 +92,7 @@ final class StoreQuestions {
   private Question question() {
     List<Option> options = options();
     List<Cluster> stores = risk.stores().stream().map(ReviewedStore::cluster).toList();
-    String names = SharedPhrases.some(stores.stream().map(Cluster::id).toList(), 3);
+    String storeNames = SharedPhrases.some(stores.stream().map(Cluster::id).toList(), 3);
     return context
         .question(
             "cap " + data,
@@ -97,11 +100,11 @@ final class StoreQuestions {
                 ? QuestionTopic.CAP
                 : isReached() ? QuestionTopic.DURABILITY : QuestionTopic.STORES,
             risk.isUnknown()
-                ? "What do you need from " + names + "?"
-                : "Is that acceptable for " + names + "?",
+                ? "What do you need from " + storeNames + "?"
+                : "Is that acceptable for " + storeNames + "?",
             List.of("one-copy", "invariant", "latest", "bounded"),
             context.brief(stores),
-            fields(stores.size() == 1 ? names : data, names, options.get(0).values()))
+            fields(stores.size() == 1 ? storeNames : data, storeNames, options.get(0).values()))
         .with(new AnswerConsequences(risk.sentences(), options, 0));
   }
 
@@ -111,17 +114,17 @@ final class StoreQuestions {
    */
   private List<Option> options() {
     ServiceLevel today = risk.provided();
-    boolean mayServe = replicated && isPossible("serve");
-    boolean serves = today.serves() && mayServe;
+    boolean mayServe = isReplicated && isPossible("serve");
+    boolean servesToday = today.serves() && mayServe;
     List<Option> options = new ArrayList<>();
-    options.add(option(AnswerConsequences.KEEP, "keep it as it is", kept(today, serves)));
+    options.add(option(AnswerConsequences.KEEP, "keep it as it is", kept(today, servesToday)));
     if (FIELDS.stream().anyMatch(field -> !context.isMissing(path(field)))) {
       return options;
     }
     options.add(
         option(
             "durable",
-            durable(today.loss()),
+            durableLabel(today.loss()),
             new ServiceLevel(0, Loss.NONE, false, today.staleReads())));
     options.add(
         option(
@@ -137,7 +140,7 @@ final class StoreQuestions {
         option(
             "disposable",
             "may be down and lose everything",
-            new ServiceLevel(0, Loss.ALL, serves, true)));
+            new ServiceLevel(0, Loss.ALL, servesToday, true)));
     if (mayServe && risk.isLeaderless()) {
       options.add(
           option(
@@ -154,8 +157,8 @@ final class StoreQuestions {
     return new ServiceLevel(today.failures(), loss, serves, today.staleReads(), today.recent());
   }
 
-  private static String durable(Loss today) {
-    return switch (today) {
+  private static String durableLabel(Loss currentLoss) {
+    return switch (currentLoss) {
       case ALL -> "may be down, must keep its data; needs persistent storage";
       case RECENT -> "may be down, must lose nothing; writes get slower";
       case NONE, UNKNOWN -> "may be down, must keep its data; one member is enough";
@@ -163,15 +166,19 @@ final class StoreQuestions {
   }
 
   private Option option(String name, String label, ServiceLevel level) {
-    Map<String, String> missing = new LinkedHashMap<>(level.values(replicated));
-    missing.keySet().removeIf(field -> !context.isMissing(path(field)));
+    Map<String, String> missingValues = new LinkedHashMap<>(level.values(isReplicated));
+    missingValues.keySet().removeIf(field -> !context.isMissing(path(field)));
+    // Keeping an unknown behavior must not record a guess.
     if (name.equals(AnswerConsequences.KEEP) && risk.isOutageUnknown()) {
-      missing.remove("survives");
+      missingValues.remove("survives");
     }
     Map<String, String> values = new LinkedHashMap<>();
-    missing.forEach((field, value) -> values.put(path(field), value));
+    missingValues.forEach((field, value) -> values.put(path(field), value));
     return new Option(
-        name, label, missing.isEmpty() ? "records nothing" : ServiceLevel.terms(missing), values);
+        name,
+        label,
+        missingValues.isEmpty() ? "records nothing" : ServiceLevel.terms(missingValues),
+        values);
   }
 
   /** Whether the stores can do that in a partition, whatever is decided about their reads. */
@@ -187,7 +194,8 @@ final class StoreQuestions {
   }
 
   /** The same decisions one by one, for answers files and for people who want other values. */
-  private List<QuestionField> fields(String label, String names, Map<String, String> proposed) {
+  private List<QuestionField> fields(
+      String label, String storeNames, Map<String, String> proposedByPath) {
     List<QuestionContext.Draft> drafts = new ArrayList<>();
     if (isGate) {
       drafts.add(
@@ -195,7 +203,7 @@ final class StoreQuestions {
               .field(
                   path("reads"),
                   label + " reads",
-                  "Must every read from " + names + " return the latest write?")
+                  "Must every read from " + storeNames + " return the latest write?")
               .of(AnswerChoices.READS)
               .like(AnswerChoices.STALE + " 5s"));
       drafts.add(
@@ -204,7 +212,7 @@ final class StoreQuestions {
                   path("partition"),
                   label + " in a partition",
                   "If the replicas of "
-                      + names
+                      + storeNames
                       + " lose contact with each other, what should happen?")
               .of(AnswerChoices.PARTITION.stream().filter(it -> isPossible(it.value())).toList())
               .like("refuse"));
@@ -212,23 +220,23 @@ final class StoreQuestions {
           optional(
                   "else",
                   label + " normally",
-                  "In normal operation, what matters more for " + names + "?")
+                  "In normal operation, what matters more for " + storeNames + "?")
               .of(AnswerChoices.ELSE));
     }
     drafts.add(
         optional(
                 "survives",
                 label + " failures",
-                "How many failed members must " + names + " tolerate?")
+                "How many failed members must " + storeNames + " tolerate?")
             .like("1"));
     drafts.add(
         optional(
                 "rpo",
                 label + " RPO",
-                "How much recent data may " + names + " lose, as a time span?")
+                "How much recent data may " + storeNames + " lose, as a time span?")
             .like("0s, 5m, 1d"));
     drafts.add(
-        optional("disposable", label + " disposable", "May all data in " + names + " be lost?")
+        optional("disposable", label + " disposable", "May all data in " + storeNames + " be lost?")
             .of(AnswerChoices.DISPOSABLE));
     drafts.add(optional("because", "reason", "Why?"));
     return drafts.stream()
@@ -237,7 +245,7 @@ final class StoreQuestions {
             draft ->
                 draft
                     .propose(
-                        Optional.ofNullable(proposed.get(draft.path()))
+                        Optional.ofNullable(proposedByPath.get(draft.path()))
                             .map(it -> new Proposal(it, "it behaves like that today")))
                     .make())
         .toList();

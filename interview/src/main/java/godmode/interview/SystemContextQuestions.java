@@ -50,9 +50,9 @@ final class SystemContextQuestions {
   }
 
   private static Proposal topology(QuestionContext context) {
-    boolean several =
+    boolean hasSeveralRegions =
         context.context().designs().get(0).classification().kind().equals("geo-distributed");
-    return several
+    return hasSeveralRegions
         ? new Proposal("multi-region", "the repository deploys to several regions")
         : new Proposal("single-region", "the repository names no second region");
   }

@@ -19,23 +19,27 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One question about the edge of unknown type on which the most outcomes for users depend. */
+/**
+ * Asks about one <em>edge</em>, a connection between two components, of which the files do not show
+ * whether the caller waits for it. It picks the edge on which the most outcomes for users depend.
+ */
 final class UnknownEdgeQuestions {
   private final QuestionContext context;
   private final Edge edge;
 
   /** Where the record lists, for each function behind the edge, what stops a part of it. */
-  private final List<String> partLists;
+  private final List<String> partialStopPaths;
 
   private UnknownEdgeQuestions(QuestionContext context, Edge edge) {
     this.context = context;
     this.edge = edge;
     DependencyGraph graph = DependencyGraph.of(context.design());
-    this.partLists =
+    this.partialStopPaths =
         context.behaviors().stream()
             .filter(
-                it ->
-                    it.need(edge.target())
+                behavior ->
+                    behavior
+                        .need(edge.target())
                         .filter(need -> !need.certain())
                         .flatMap(need -> firstUnknown(need.step(), graph))
                         .equals(Optional.of(edge)))
@@ -45,13 +49,14 @@ final class UnknownEdgeQuestions {
 
   static List<Question> open(QuestionContext context) {
     DependencyGraph graph = DependencyGraph.of(context.design());
-    Map<Edge, Integer> outcomes = new LinkedHashMap<>();
+    Map<Edge, Integer> outcomeCountsByEdge = new LinkedHashMap<>();
     context.behaviors().stream()
         .flatMap(it -> it.tradeOff().awaited().stream())
         .filter(need -> !need.certain())
         .flatMap(need -> firstUnknown(need.step(), graph).stream())
-        .forEach(edge -> outcomes.merge(edge, 1, Integer::sum));
-    return outcomes.entrySet().stream()
+        .forEach(edge -> outcomeCountsByEdge.merge(edge, 1, Integer::sum));
+    return outcomeCountsByEdge.entrySet().stream()
+        // The answer is stored in a comma-separated list, which cannot hold a name with a comma.
         .filter(it -> !it.getKey().target().contains(","))
         .filter(
             it ->
@@ -68,15 +73,15 @@ final class UnknownEdgeQuestions {
    * out: an answer would hold for all its routes, although each needs only its own target.
    */
   private static Optional<Edge> firstUnknown(Step step, DependencyGraph graph) {
-    Step before = step.previous();
-    if (before == null || step.certain()) {
+    Step previous = step.previous();
+    if (previous == null || step.certain()) {
       return Optional.empty();
     }
-    return firstUnknown(before, graph)
+    return firstUnknown(previous, graph)
         .or(
             () ->
-                graph.edgesFrom(before.component()).stream()
-                    .filter(unused -> !passesRequestsOn(before.component(), graph))
+                graph.edgesFrom(previous.component()).stream()
+                    .filter(unused -> !passesRequestsOn(previous.component(), graph))
                     .filter(
                         it -> it.type() == EdgeType.UNKNOWN && it.target().equals(step.component()))
                     .findFirst());
@@ -98,7 +103,7 @@ final class UnknownEdgeQuestions {
                 option(EdgeType.OPTIONAL, "its work succeeds without it"),
                 option(EdgeType.QUEUED, "its work is done later"),
                 option(EdgeType.STARTUP, "running instances go on, but new ones cannot start")));
-    if (!partLists.isEmpty()) {
+    if (!partialStopPaths.isEmpty()) {
       options.add(partly());
     }
     return context
@@ -125,7 +130,7 @@ final class UnknownEdgeQuestions {
                             EdgeType.QUEUED,
                             "Without which components is the work of %s done later?"),
                         field(EdgeType.STARTUP, "Which components does %s need only to start?")),
-                    partLists.stream().map(this::partField))
+                    partialStopPaths.stream().map(this::partField))
                 .toList())
         .with(new AnswerConsequences(List.of(), options, 0));
   }
@@ -153,8 +158,8 @@ final class UnknownEdgeQuestions {
   /** An edge has no such type, so this answer is about the functions that pass it. */
   private Option partly() {
     Map<String, String> values = new LinkedHashMap<>();
-    partLists.forEach(it -> values.put(it, withTarget(it)));
-    List<String> names = partLists.stream().map(UnknownEdgeQuestions::functionAt).toList();
+    partialStopPaths.forEach(it -> values.put(it, withTarget(it)));
+    List<String> names = partialStopPaths.stream().map(UnknownEdgeQuestions::functionAt).toList();
     return new Option(
         "partly",
         "a part of its work fails",
@@ -163,6 +168,7 @@ final class UnknownEdgeQuestions {
   }
 
   private static String functionAt(String path) {
+    // The second part of the path is the function's name.
     return "'" + DesignRecordKey.split(path).get(1) + "'";
   }
 

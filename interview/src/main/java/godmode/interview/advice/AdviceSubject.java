@@ -23,7 +23,7 @@ final class AdviceSubject {
 
   /** Adds the fact if it is known. */
   AdviceSubject withKnown(String fact, Optional<?> value) {
-    value.ifPresent(known -> with(fact, known));
+    value.ifPresent(knownValue -> with(fact, knownValue));
     return this;
   }
 

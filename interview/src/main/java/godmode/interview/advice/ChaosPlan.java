@@ -66,8 +66,9 @@ public final class ChaosPlan {
                     .thenComparing(this::rank)
                     .thenComparing(Cluster::id))
             .toList();
-    List<Cluster> own = stores.stream().filter(it -> !isOn(Platform.MANAGED, it.id())).toList();
-    List<Cluster> replicated = own.stream().filter(decisions::isReplicated).toList();
+    List<Cluster> selfHosted =
+        stores.stream().filter(it -> !isOn(Platform.MANAGED, it.id())).toList();
+    List<Cluster> replicated = selfHosted.stream().filter(decisions::isReplicated).toList();
     return Stream.of(
             stores.stream()
                 .filter(store -> isOn(Platform.MANAGED, store.id()))
@@ -75,9 +76,9 @@ public final class ChaosPlan {
                 .sorted(Comparator.comparing(experiment -> experiment.command().isEmpty()))
                 .limit(MANAGED_MAX),
             replicated.stream().limit(ISOLATED_MAX).map(this::isolate),
-            own.stream().limit(1).map(this::kill),
+            selfHosted.stream().limit(1).map(this::kill),
             slowLink().map(this::delay).stream(),
-            holder().map(this::pause).stream(),
+            lockHolder().map(this::pause).stream(),
             replicated.stream()
                 .filter(store -> reliesOnClocks() && isOn(Platform.KUBERNETES, store.id()))
                 .limit(1)
@@ -90,14 +91,15 @@ public final class ChaosPlan {
 
   /** Stores of record come before those that can be filled again, and unused ones last. */
   private int rank(Cluster store) {
-    int kind =
+    int typeRank =
         switch (store.type()) {
           case DATABASE -> 0;
           case BROKER -> 1;
           case COORDINATION -> 2;
           default -> 3;
         };
-    return decisions.usersOf(store.id()).isEmpty() ? kind + 4 : kind;
+    // Adding the number of type ranks puts every unused store after all used ones.
+    return decisions.usersOf(store.id()).isEmpty() ? typeRank + 4 : typeRank;
   }
 
   private boolean reliesOnClocks() {
@@ -107,7 +109,7 @@ public final class ChaosPlan {
             .anyMatch(ConflictStrategy.LAST_WRITER_WINS::equals);
   }
 
-  private Optional<String> holder() {
+  private Optional<String> lockHolder() {
     return Stream.of(MutualExclusionKind.LEADER, MutualExclusionKind.LOCK)
         .flatMap(kind -> decisions.guards(kind).stream())
         .map(MutualExclusionGuard::owner)
@@ -115,6 +117,7 @@ public final class ChaosPlan {
         .findFirst();
   }
 
+  /** The link to delay: preferably a call, to a target for which there is a command. */
   private Optional<DependencyLink> slowLink() {
     return design.links().stream()
         .filter(link -> link.kind() == ConnectionKind.CALL || link.kind() == ConnectionKind.DATA)
@@ -139,7 +142,8 @@ public final class ChaosPlan {
     Optional<Component> component = topology.component(id);
     Optional<RuleSubject> subject =
         design.cluster(id).map(RuleSubject.class::cast).or(() -> design.service(id));
-    Optional<String> service = subject.flatMap(it -> it.fact(Attributes.MANAGED_SERVICE).value());
+    Optional<String> managedService =
+        subject.flatMap(it -> it.fact(Attributes.MANAGED_SERVICE).value());
     Platform platform =
         subject
             .flatMap(it -> it.fact(Attributes.ORCHESTRATOR).value())
@@ -148,7 +152,8 @@ public final class ChaosPlan {
             .orElse(Platform.OTHER);
     List<String> members =
         component.map(Component::members).filter(it -> !it.isEmpty()).orElse(List.of(id));
-    return new Target(id, members, service.isPresent() ? Platform.MANAGED : platform, service);
+    return new Target(
+        id, members, managedService.isPresent() ? Platform.MANAGED : platform, managedService);
   }
 
   private static Platform platform(Orchestrator orchestrator) {
@@ -215,19 +220,20 @@ public final class ChaosPlan {
 
   /** A provider refuses its failover command for a store that has no standby. */
   private Experiment ofProvider(Cluster store) {
-    Optional<String> restart = store.fact(Attributes.RESTART_COMMAND).value();
-    Optional<String> promote = store.fact(Attributes.FAILOVER_COMMAND).value();
+    Optional<String> restartCommand = store.fact(Attributes.RESTART_COMMAND).value();
+    Optional<String> failoverCommand = store.fact(Attributes.FAILOVER_COMMAND).value();
+    // If the mode is unknown, a service without a restart command is taken to fail over.
     boolean failsOver =
         store
             .fact(Attributes.FAILOVER)
             .value()
             .map(FailoverMode.AUTOMATIC::equals)
-            .orElse(restart.isEmpty());
-    if (failsOver && promote.isPresent()) {
-      return outage(store, Fault.FAILOVER, "force a failover of", promote);
+            .orElse(restartCommand.isEmpty());
+    if (failsOver && failoverCommand.isPresent()) {
+      return outage(store, Fault.FAILOVER, "force a failover of", failoverCommand);
     }
-    return restart.isPresent()
-        ? outage(store, Fault.RESTART, "restart", restart)
+    return restartCommand.isPresent()
+        ? outage(store, Fault.RESTART, "restart", restartCommand)
         : outage(store, Fault.UNREACHABLE, "block access to", Optional.empty());
   }
 
@@ -272,9 +278,10 @@ public final class ChaosPlan {
                   "restarting " + store.id() + " destroys its data, which is only in memory");
           default -> Optional.empty();
         };
-    boolean restartsAll = fault == Fault.RESTART && analysis.storage().is(Storage.MEMORY);
+    // A provider's restart hits all members, so replicas in memory do not help.
+    boolean losesAllCopies = fault == Fault.RESTART && analysis.storage().is(Storage.MEMORY);
     return warning
-        .filter(unused -> isOnlyCopyVolatile || restartsAll)
+        .filter(unused -> isOnlyCopyVolatile || losesAllCopies)
         .map(it -> "Warning: " + it + ".");
   }
 

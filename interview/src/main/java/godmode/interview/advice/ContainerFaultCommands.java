@@ -18,19 +18,21 @@ final class ContainerFaultCommands {
 
   /** Containers of one host share its clock, so none can be skewed. */
   private static Optional<String> compose(Experiment.Fault fault, String service, int seconds) {
-    String sleep = "; sleep " + seconds + "; ";
-    String drop = "iptables -I INPUT ! -i lo -j DROP; iptables -I OUTPUT ! -o lo -j DROP";
+    String pause = "; sleep " + seconds + "; ";
+    String dropAllTraffic = "iptables -I INPUT ! -i lo -j DROP; iptables -I OUTPUT ! -o lo -j DROP";
     String netem = "tc qdisc add dev eth0 root netem ";
-    String undoNetem = sleep + "tc qdisc del dev eth0 root";
+    String undoNetem = pause + "tc qdisc del dev eth0 root";
     return switch (fault) {
-      case PARTITION -> inNetworkOf(service, drop + sleep + drop.replace(" -I ", " -D "));
+      // "-D" deletes the rules that "-I" inserted.
+      case PARTITION ->
+          inNetworkOf(service, dropAllTraffic + pause + dropAllTraffic.replace(" -I ", " -D "));
       case ONE_WAY -> inNetworkOf(service, netem + "loss 100%" + undoNetem);
       case DELAY -> inNetworkOf(service, netem + "delay 500ms 200ms" + undoNetem);
       case KILL ->
-          Optional.of("docker compose kill " + service + sleep + "docker compose start " + service);
+          Optional.of("docker compose kill " + service + pause + "docker compose start " + service);
       case PAUSE ->
           Optional.of(
-              "docker compose pause " + service + sleep + "docker compose unpause " + service);
+              "docker compose pause " + service + pause + "docker compose unpause " + service);
       case SKEW, FAILOVER, RESTART, UNREACHABLE -> Optional.empty();
     };
   }
@@ -62,7 +64,8 @@ final class ContainerFaultCommands {
     };
   }
 
-  private static Optional<String> chaosMesh(String kind, String app, int seconds, String rest) {
+  private static Optional<String> chaosMesh(
+      String kind, String app, int seconds, String specFields) {
     return Optional.of(
         """
         kubectl apply -f - <<'EOF'
@@ -71,7 +74,7 @@ final class ContainerFaultCommands {
         metadata: {name: godmode-%s}
         spec: {mode: one, selector: {labelSelectors: {app: %s}}, duration: %ss, %s}
         EOF"""
-            .formatted(kind, app.toLowerCase(Locale.ROOT), app, seconds, rest));
+            .formatted(kind, app.toLowerCase(Locale.ROOT), app, seconds, specFields));
   }
 
   /** A name inside a command: in quotes unless it is made of letters, digits and {@code ._-}. */
@@ -83,6 +86,7 @@ final class ContainerFaultCommands {
 
   /** A name inside a manifest; a placeholder if Kubernetes would not accept it. */
   private static String label(String name) {
+    // The syntax of a label value: at most 63 characters, alphanumeric at both ends.
     return name.matches("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?") ? name : "unnamed";
   }
 }

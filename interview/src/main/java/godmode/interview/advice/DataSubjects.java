@@ -82,15 +82,15 @@ final class DataSubjects {
 
   /** The data that both sides of a partition change, and then the clocks that it depends on. */
   Stream<AdviceSubject> conflicts() {
-    List<String> contested =
+    List<String> conflictingData =
         context.classes().stream().filter(data -> chooses(data, PartitionChoice.SERVE)).toList();
     boolean needsClocks =
         !context.guards(MutualExclusionKind.LEADER).isEmpty()
-            || contested.stream()
+            || conflictingData.stream()
                 .flatMap(data -> context.of(data, Attributes.CONFLICTS).stream())
                 .anyMatch(ConflictStrategy.LAST_WRITER_WINS::equals);
     return Stream.concat(
-        contested.stream()
+        conflictingData.stream()
             .map(
                 data ->
                     new AdviceSubject("conflicts", data)
@@ -129,6 +129,7 @@ final class DataSubjects {
         .with("per-domain", Math.max(1, failures))
         .with("voters", 2 * failures + 1)
         .with("majority", failures + 1)
+        // One replica more than a majority of failures + 1 keeps writes going while one is down.
         .with("replicas", failures + 2);
   }
 
@@ -172,6 +173,7 @@ final class DataSubjects {
   /** A share of 20 % leaves no use for more than five shards. */
   private static Optional<Integer> usefulShards(String share) {
     String number = share.replace("%", "").strip();
+    // Accepts "20" and "12.5"; any other text gives no advice.
     double percent = number.matches("\\d{1,3}(\\.\\d{1,9})?") ? Double.parseDouble(number) : 0;
     return percent > 0
         ? Optional.of((int) Math.max(1, Math.floor(100 / percent)))
