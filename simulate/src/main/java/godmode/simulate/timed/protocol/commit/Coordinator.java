@@ -10,25 +10,27 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Coordinates one transaction at a time, with presumed abort.
+ * The coordinator of two-phase commit in a simulation. It handles one transaction at a time, with
+ * presumed abort: a transaction without a recorded decision counts as aborted.
  *
- * @param participants nodes 1 to this
+ * @param participants their number; they are the nodes from 1 on
  * @param timeout the vote timeout, in nanoseconds
- * @param pause between two transactions
+ * @param pause the time between two transactions
  * @param until the time after which it starts no transaction
  * @param isLogging whether its decision survives a crash
  */
 public record Coordinator(int participants, long timeout, long pause, long until, boolean isLogging)
     implements Protocol<Coordinator.State, CommitMessage> {
-  private static final int NEXT = 0;
-  private static final int GIVE_UP = 1;
+  private static final int NEXT_TRANSACTION_TIMER = 0;
+  private static final int VOTE_TIMER = 1;
 
   /**
-   * Its state. Persistent: the transaction and the decisions.
+   * The coordinator's state, of which the transaction and the decisions are persistent.
    *
-   * @param transaction under way, or the last one
-   * @param yes who has voted for it, as bits
-   * @param decisions to commit
+   * @param transaction the current transaction, or else the last one
+   * @param isOpen whether that transaction still collects votes
+   * @param yes the participants that have voted for it, as bits
+   * @param decisions whether each transaction was committed
    */
   public record State(int transaction, boolean isOpen, long yes, Map<Integer, Boolean> decisions) {
     public State {
@@ -38,17 +40,17 @@ public record Coordinator(int participants, long timeout, long pause, long until
 
   @Override
   public State start(int self, Outbox<CommitMessage> out) {
-    out.setTimer(NEXT, pause, pause);
+    out.setTimer(NEXT_TRANSACTION_TIMER, pause, pause);
     return new State(0, false, 0, Map.of());
   }
 
   @Override
   public State restart(State disk, int self, Outbox<CommitMessage> out) {
-    out.setTimer(NEXT, pause, pause);
+    out.setTimer(NEXT_TRANSACTION_TIMER, pause, pause);
     return new State(disk.transaction, false, 0, isLogging ? disk.decisions : Map.of());
   }
 
-  private void tell(int transaction, boolean isCommit, Outbox<CommitMessage> out) {
+  private void broadcastDecision(int transaction, boolean isCommit, Outbox<CommitMessage> out) {
     for (int node = 1; node <= participants; node++) {
       out.send(node, new Decision(transaction, isCommit));
     }
@@ -56,28 +58,28 @@ public record Coordinator(int participants, long timeout, long pause, long until
 
   @Override
   public State expire(State state, int timer, Outbox<CommitMessage> out) {
-    if (timer == GIVE_UP) {
-      return state.isOpen ? decided(state, false, out) : state;
+    if (timer == VOTE_TIMER) {
+      return state.isOpen ? decide(state, false, out) : state;
     }
     if (out.clock() >= until) {
       return state;
     }
     int transaction = state.transaction + 1;
     out.flush();
-    out.setTimer(GIVE_UP, timeout, timeout);
+    out.setTimer(VOTE_TIMER, timeout, timeout);
     for (int node = 1; node <= participants; node++) {
       out.send(node, new Prepare(transaction));
     }
     return new State(transaction, true, 0, state.decisions);
   }
 
-  private State decided(State state, boolean isCommit, Outbox<CommitMessage> out) {
+  private State decide(State state, boolean isCommit, Outbox<CommitMessage> out) {
     Map<Integer, Boolean> decisions = new TreeMap<>(state.decisions);
     decisions.put(state.transaction, isCommit);
     out.flush();
-    out.cancelTimer(GIVE_UP);
-    out.setTimer(NEXT, pause, pause);
-    tell(state.transaction, isCommit, out);
+    out.cancelTimer(VOTE_TIMER);
+    out.setTimer(NEXT_TRANSACTION_TIMER, pause, pause);
+    broadcastDecision(state.transaction, isCommit, out);
     return new State(state.transaction, false, 0, decisions);
   }
 
@@ -85,12 +87,13 @@ public record Coordinator(int participants, long timeout, long pause, long until
   public State receive(State state, int from, CommitMessage message, Outbox<CommitMessage> out) {
     if (message instanceof Vote vote && state.isOpen && vote.transaction() == state.transaction) {
       if (!vote.isYes()) {
-        return decided(state, false, out);
+        return decide(state, false, out);
       }
-      long yes = state.yes | 1L << from;
-      State voted = new State(state.transaction, true, yes, state.decisions);
-      return Long.bitCount(yes) == participants ? decided(voted, true, out) : voted;
+      long yesVotes = state.yes | 1L << from;
+      State voted = new State(state.transaction, true, yesVotes, state.decisions);
+      return Long.bitCount(yesVotes) == participants ? decide(voted, true, out) : voted;
     }
+    // A question about the open transaction gets no answer, because it may still commit.
     if (message instanceof Ask ask && !(state.isOpen && ask.transaction() == state.transaction)) {
       boolean isCommit = state.decisions.getOrDefault(ask.transaction(), false);
       out.send(from, new Decision(ask.transaction(), isCommit));

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * A database in a distributed transaction. Once prepared, it holds its locks and waits for the
- * decision.
+ * decision of the coordinator, which is node 0. It has one timer, with the number 0.
  *
  * @param refusals it votes no once in this many transactions
  * @param asks the interval at which it asks for a missing decision, in nanoseconds
@@ -54,7 +54,7 @@ public record Participant(int refusals, long asks, boolean isPatient, boolean is
       return prepare(state, from, prepare.transaction(), out);
     }
     if (message instanceof Decision decision) {
-      return ended(state, decision.transaction(), decision.isCommit(), out);
+      return endTransaction(state, decision.transaction(), decision.isCommit(), out);
     }
     return state;
   }
@@ -63,10 +63,11 @@ public record Participant(int refusals, long asks, boolean isPatient, boolean is
     if (state.ended.containsKey(transaction)) {
       return state;
     }
-    boolean agrees = state.prepared.containsKey(transaction) || out.random(refusals) > 0;
-    out.send(from, new Vote(transaction, agrees));
-    if (!agrees) {
-      return ended(state, transaction, false, out);
+    // A repeated request must get the same vote.
+    boolean votesYes = state.prepared.containsKey(transaction) || out.random(refusals) > 0;
+    out.send(from, new Vote(transaction, votesYes));
+    if (!votesYes) {
+      return endTransaction(state, transaction, false, out);
     }
     if (isFlushing) {
       out.flush();
@@ -77,35 +78,36 @@ public record Participant(int refusals, long asks, boolean isPatient, boolean is
     return new State(prepared, state.ended, state.waits);
   }
 
-  private State ended(State state, int transaction, boolean isCommit, Outbox<CommitMessage> out) {
+  private State endTransaction(
+      State state, int transaction, boolean isCommit, Outbox<CommitMessage> out) {
     if (state.ended.containsKey(transaction)) {
       return state;
     }
     out.flush();
     Map<Integer, Long> prepared = new TreeMap<>(state.prepared);
-    Long since = prepared.remove(transaction);
+    Long preparedAt = prepared.remove(transaction);
     Map<Integer, Boolean> ended = new TreeMap<>(state.ended);
     ended.put(transaction, isCommit);
     List<Long> waits = new ArrayList<>(state.waits);
-    if (since != null) {
-      waits.add(out.clock() - since);
+    if (preparedAt != null) {
+      waits.add(out.clock() - preparedAt);
     }
     return new State(prepared, ended, waits);
   }
 
   @Override
   public State expire(State state, int timer, Outbox<CommitMessage> out) {
-    State now = state;
+    State next = state;
     for (int transaction : state.prepared.keySet()) {
       if (isPatient) {
         out.send(0, new Ask(transaction));
       } else {
-        now = ended(now, transaction, false, out);
+        next = endTransaction(next, transaction, false, out);
       }
     }
-    if (!now.prepared.isEmpty()) {
+    if (!next.prepared.isEmpty()) {
       out.setTimer(0, asks, asks);
     }
-    return now;
+    return next;
   }
 }

@@ -15,16 +15,16 @@ final class ChangeSet extends AbstractSet<Integer> {
   }
 
   static ChangeSet of(int number) {
-    BitSet one = new BitSet();
-    one.set(number);
-    return new ChangeSet(one);
+    BitSet bits = new BitSet();
+    bits.set(number);
+    return new ChangeSet(bits);
   }
 
-  /** Those of both. */
+  /** Returns the union of both sets. */
   ChangeSet and(ChangeSet others) {
-    BitSet all = (BitSet) bits.clone();
-    all.or(others.bits);
-    return new ChangeSet(all);
+    BitSet union = (BitSet) bits.clone();
+    union.or(others.bits);
+    return new ChangeSet(union);
   }
 
   /** Whether all of the others are here. */
@@ -36,7 +36,7 @@ final class ChangeSet extends AbstractSet<Integer> {
 
   @Override
   public boolean contains(Object number) {
-    return number instanceof Integer found && found >= 0 && bits.get(found);
+    return number instanceof Integer changeNumber && changeNumber >= 0 && bits.get(changeNumber);
   }
 
   @Override

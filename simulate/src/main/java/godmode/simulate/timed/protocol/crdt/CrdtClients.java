@@ -26,6 +26,7 @@ record CrdtClients<C>(int replicas, int changes, long pause)
   @Override
   public State start(int self, Outbox<CrdtMessage<C>> out) {
     for (int replica = 0; replica < replicas; replica++) {
+      // A random delay between 0 and twice the pause has the pause as its mean.
       out.setTimer(replica, 0, 2 * pause);
     }
     return new State(Collections.nCopies(replicas, 0));
@@ -50,8 +51,8 @@ record CrdtClients<C>(int replicas, int changes, long pause)
     }
     out.setTimer(replica, 0, 2 * pause);
     out.send(replica, new CrdtMessage.Change<>(round));
-    List<Integer> asked = new ArrayList<>(state.asked);
-    asked.set(replica, round + 1);
-    return new State(asked);
+    List<Integer> requestCounts = new ArrayList<>(state.asked);
+    requestCounts.set(replica, round + 1);
+    return new State(requestCounts);
   }
 }

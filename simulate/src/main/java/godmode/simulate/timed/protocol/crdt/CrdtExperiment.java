@@ -28,20 +28,23 @@ public final class CrdtExperiment implements Experiment {
   public static final String MEANING = "every change counts";
 
   private static final String TYPE = "type";
-  private static final String OTHERWISE = "or-set";
+  private static final String DEFAULT_TYPE = "or-set";
   private static final List<String> TYPES = List.copyOf(CrdtWorkloads.all().keySet());
   private static final String SEND_ONCE = "send-once";
   private static final String OLD_IDENTITY = "old-identity";
 
   /** Types that identify changes by their replica, and whose final state reveals a reused name. */
-  private static final List<String> NAMED =
+  private static final List<String> TYPES_WITH_REPLICA_NAMES =
       List.of("g-counter", "lww-map", "or-map", "or-set", "pn-counter", "rga");
 
   private static final int CHANGES_MAX = 20_000;
-  private static final int SENDS_MORE = 300;
-  private static final long QUIET = 10 * ExperimentPlan.SECOND;
 
-  private static final ProtocolMetadata CARD =
+  /** How many more send intervals the replicas get to converge, besides the quiet period. */
+  private static final int EXTRA_SEND_ROUNDS = 300;
+
+  private static final long QUIET_PERIOD = 10 * ExperimentPlan.SECOND;
+
+  private static final ProtocolMetadata METADATA =
       new ProtocolMetadata(
           "crdt",
           "CRDT replicas with concurrent changes and delta replication",
@@ -57,7 +60,7 @@ public final class CrdtExperiment implements Experiment {
               new ProtocolMetadata.Mutant(
                   OLD_IDENTITY, "a replica that lost its disk keeps its identity")),
           List.of(
-              ProtocolParameter.choice(TYPE, TYPES, OTHERWISE),
+              ProtocolParameter.choice(TYPE, TYPES, DEFAULT_TYPE),
               ProtocolParameter.count("changes", 60),
               ProtocolParameter.time("every", 100 * ExperimentPlan.MILLI),
               ProtocolParameter.count("fanout", 2),
@@ -66,7 +69,7 @@ public final class CrdtExperiment implements Experiment {
 
   @Override
   public ProtocolMetadata metadata() {
-    return CARD;
+    return METADATA;
   }
 
   @Override
@@ -81,10 +84,10 @@ public final class CrdtExperiment implements Experiment {
   @Override
   public Optional<String> describeChange(
       ProtocolRunConfiguration configuration, Object before, Object after) {
-    return before instanceof DeltaReplica.State<?> was
-            && after instanceof DeltaReplica.State<?> is
-            && was.made() < is.made()
-        ? Optional.of("makes its change " + is.made())
+    return before instanceof DeltaReplica.State<?> oldState
+            && after instanceof DeltaReplica.State<?> newState
+            && oldState.made() < newState.made()
+        ? Optional.of("makes its change " + newState.made())
         : Optional.empty();
   }
 
@@ -99,13 +102,13 @@ public final class CrdtExperiment implements Experiment {
     if (configuration.isSet(TYPE) || mutant.isEmpty()) {
       return configuration.word(TYPE);
     }
-    List<String> fit = typesOf(mutant.get());
-    return fit.contains(OTHERWISE) ? OTHERWISE : fit.get(0);
+    List<String> fittingTypes = typesOf(mutant.get());
+    return fittingTypes.contains(DEFAULT_TYPE) ? DEFAULT_TYPE : fittingTypes.get(0);
   }
 
   private static List<String> typesOf(String mutant) {
     if (mutant.equals(OLD_IDENTITY)) {
-      return NAMED;
+      return TYPES_WITH_REPLICA_NAMES;
     }
     return mutant.equals(SEND_ONCE)
         ? TYPES
@@ -114,14 +117,15 @@ public final class CrdtExperiment implements Experiment {
 
   private static CrdtWorkload<?> workload(ProtocolRunConfiguration configuration) {
     String type = type(configuration);
+    // Without a mutant, "send-once" stands in: it fits every type and changes no workload.
     String mutant = configuration.plan().mutant().orElse(SEND_ONCE);
     if (!typesOf(mutant).contains(type)) {
       throw new IllegalArgumentException(
           "%s has no mutant %s; it is one of %s"
               .formatted(type, mutant, String.join(", ", typesOf(mutant))));
     }
-    CrdtWorkload<?> sound = CrdtWorkloads.all().get(type);
-    CrdtWorkload<?> workload = CrdtWorkloads.mutants(type).getOrDefault(mutant, sound);
+    CrdtWorkload<?> unmutated = CrdtWorkloads.all().get(type);
+    CrdtWorkload<?> workload = CrdtWorkloads.mutants(type).getOrDefault(mutant, unmutated);
     if (workload == null) {
       throw new IllegalStateException("no workload of " + type);
     }
@@ -132,12 +136,12 @@ public final class CrdtExperiment implements Experiment {
       CrdtWorkload<C> workload, ProtocolRunConfiguration configuration) {
     int nodes = configuration.nodes();
     long changes = configuration.number("changes");
-    long every = configuration.number("every");
+    long sendInterval = configuration.number("every");
     int fanout = configuration.count("fanout");
     if (nodes < 2) {
       throw new IllegalArgumentException("1 replica has no other to agree with; 2 at least");
     }
-    if (every < 1 || fanout < 1 || fanout > nodes) {
+    if (sendInterval < 1 || fanout < 1 || fanout > nodes) {
       throw new IllegalArgumentException(
           "every is above 0, and fanout is from 1 to the number of nodes");
     }
@@ -149,7 +153,7 @@ public final class CrdtExperiment implements Experiment {
     return new DeltaReplica<>(
         workload,
         nodes,
-        every,
+        sendInterval,
         fanout,
         configuration.count("keeps"),
         !configuration.lacks(SEND_ONCE),
@@ -164,7 +168,7 @@ public final class CrdtExperiment implements Experiment {
   private static <C> PreparedRun<CrdtMessage<C>> createRun(
       CrdtWorkload<C> workload, ProtocolRunConfiguration configuration) {
     DeltaReplica<C> replica = replica(workload, configuration);
-    SizeRecorder<C> growth = new SizeRecorder<>(replica);
+    SizeRecorder<C> recorder = new SizeRecorder<>(replica);
     int changes = configuration.count("changes");
     long pause = Math.max(1, configuration.duration() / changes);
     List<Protocol<?, CrdtMessage<C>>> nodes = new ArrayList<>();
@@ -172,39 +176,45 @@ public final class CrdtExperiment implements Experiment {
     nodes.add(new CrdtClients<>(configuration.nodes(), changes, pause));
     return new PreparedRun<>(
         nodes,
-        growth,
-        configuration.duration() + QUIET + SENDS_MORE * replica.every(),
-        ending -> judge(growth, configuration, ending));
+        recorder,
+        configuration.duration() + QUIET_PERIOD + EXTRA_SEND_ROUNDS * replica.every(),
+        ending -> judge(recorder, configuration, ending));
   }
 
   private static <C> void judge(
-      SizeRecorder<C> growth,
+      SizeRecorder<C> recorder,
       ProtocolRunConfiguration configuration,
       EndOfRunChecks<CrdtMessage<C>> ending) {
-    Map<Integer, DeltaReplica.State<?>> up = new TreeMap<>();
-    ending.running(DeltaReplica.State.class).forEach(up::put);
-    Optional<Map.Entry<Integer, DeltaReplica.State<?>>> other =
-        up.entrySet().stream()
-            .filter(one -> !growth.copy(one.getValue()).equals(growth.copy(first(up))))
+    Map<Integer, DeltaReplica.State<?>> runningStates = new TreeMap<>();
+    ending.running(DeltaReplica.State.class).forEach(runningStates::put);
+    Optional<Map.Entry<Integer, DeltaReplica.State<?>>> differingReplica =
+        runningStates.entrySet().stream()
+            .filter(
+                entry ->
+                    !recorder
+                        .copy(entry.getValue())
+                        .equals(recorder.copy(firstState(runningStates))))
             .findFirst();
-    boolean agree = other.isEmpty() && up.size() == configuration.nodes();
-    growth.measure(configuration.duration(), agree);
-    if (agree) {
-      growth.wrong(first(up)).ifPresent(what -> ending.violated(MEANING, what));
+    boolean doAllAgree =
+        differingReplica.isEmpty() && runningStates.size() == configuration.nodes();
+    recorder.measure(configuration.duration(), doAllAgree);
+    if (doAllAgree) {
+      recorder.wrong(firstState(runningStates)).ifPresent(what -> ending.violated(MEANING, what));
     }
-    other.ifPresent(
-        one ->
+    differingReplica.ifPresent(
+        entry ->
             ending.violated(
                 CONVERGENCE,
                 "%s and %s differ: %s and %s"
                     .formatted(
-                        configuration.name(up.keySet().iterator().next()),
-                        configuration.name(one.getKey()),
-                        growth.shown(growth.copy(first(up))),
-                        growth.shown(growth.copy(one.getValue())))));
+                        configuration.name(runningStates.keySet().iterator().next()),
+                        configuration.name(entry.getKey()),
+                        recorder.shown(recorder.copy(firstState(runningStates))),
+                        recorder.shown(recorder.copy(entry.getValue())))));
   }
 
-  private static DeltaReplica.State<?> first(Map<Integer, DeltaReplica.State<?>> up) {
-    return up.values().iterator().next();
+  private static DeltaReplica.State<?> firstState(
+      Map<Integer, DeltaReplica.State<?>> runningStates) {
+    return runningStates.values().iterator().next();
   }
 }

@@ -31,12 +31,13 @@ sealed interface CrdtMessage<C> {
   record Joined<C>() implements CrdtMessage<C> {}
 
   /**
-   * Changes.
+   * Changes that one replica sends to another.
    *
-   * @param tie of the two: what is said back about another one counts no more
-   * @param until the place in the sender's log up to which they go
-   * @param entries what all of them hold
-   * @param whole it is the copy of the sender, because it keeps no deltas from so long ago
+   * @param tie the sessions of both; an acknowledgment with another tie is ignored
+   * @param until the position in the sender's log up to which the changes go
+   * @param entries the total size of the parts
+   * @param whole whether it is the sender's full state, because the deltas that the receiver needs
+   *     are no longer kept
    */
   record Deltas<C>(Tie tie, long until, List<Part<C>> parts, int entries, boolean whole)
       implements CrdtMessage<C> {

@@ -38,19 +38,23 @@ record DeltaReplica<C>(
     boolean insists,
     boolean renames)
     implements Protocol<DeltaReplica.State<C>, CrdtMessage<C>> {
-  private static final int SEND = 0;
+  private static final int SEND_TIMER = 0;
+
+  /** Session numbers are drawn from so many that two are practically never equal. */
   private static final int SESSIONS = 1 << 30;
 
   /**
    * The state of a replica, all of it persistent.
    *
    * @param session random if it started with an empty disk while others ran; otherwise 0
+   * @param copy the value of the CRDT
    * @param made the round after that of its last change
    * @param seen the numbers of all changes in its copy
-   * @param first the place of the first delta in the log
-   * @param sent the place up to which each replica has the log; -1 where it needs a whole copy
-   * @param joins how often each has asked for one
-   * @param unheard those of whom this one still needs a whole copy
+   * @param first the position of the first delta in the log
+   * @param log the deltas that some peer may still need
+   * @param sent the position up to which each replica has the log; -1 if it needs the full state
+   * @param joins how often each replica has asked for the full state
+   * @param unheard the replicas whose full state this one still needs
    */
   record State<C>(
       int self,
@@ -74,22 +78,22 @@ record DeltaReplica<C>(
       return new State<>(self, session, copy, made, seen, first, log, sent, joins, unheard);
     }
 
-    private State<C> told(long first, List<Part<C>> log, List<Long> sent) {
+    private State<C> withSent(long first, List<Part<C>> log, List<Long> sent) {
       return new State<>(self, session, copy, made, seen, first, log, sent, joins, unheard);
     }
 
-    private State<C> heard(int from) {
-      Set<Integer> left = new HashSet<>(unheard);
-      left.remove(from);
-      return new State<>(self, session, copy, made, seen, first, log, sent, joins, left);
+    private State<C> withFullStateFrom(int from) {
+      Set<Integer> stillUnheard = new HashSet<>(unheard);
+      stillUnheard.remove(from);
+      return new State<>(self, session, copy, made, seen, first, log, sent, joins, stillUnheard);
     }
 
-    private State<C> joined(int from) {
-      List<Integer> more = new ArrayList<>(joins);
-      more.set(from, more.get(from) + 1);
-      List<Long> less = new ArrayList<>(sent);
-      less.set(from, -1L);
-      return new State<>(self, session, copy, made, seen, first, log, less, more, unheard);
+    private State<C> withJoinOf(int from) {
+      List<Integer> newJoins = new ArrayList<>(joins);
+      newJoins.set(from, newJoins.get(from) + 1);
+      List<Long> newSent = new ArrayList<>(sent);
+      newSent.set(from, -1L);
+      return new State<>(self, session, copy, made, seen, first, log, newSent, newJoins, unheard);
     }
 
     private long end() {
@@ -107,7 +111,7 @@ record DeltaReplica<C>(
   /** All replicas start empty with the cluster; later only one that has lost its disk does. */
   @Override
   public State<C> start(int self, Outbox<CrdtMessage<C>> out) {
-    arm(out);
+    flushAndStartTimer(out);
     boolean isNew = out.clock() != 0;
     Set<Integer> unheard = new HashSet<>();
     for (int node = 0; isNew && node < nodes; node++) {
@@ -131,31 +135,31 @@ record DeltaReplica<C>(
 
   @Override
   public State<C> restart(State<C> disk, int self, Outbox<CrdtMessage<C>> out) {
-    arm(out);
+    flushAndStartTimer(out);
     return disk;
   }
 
-  private void arm(Outbox<CrdtMessage<C>> out) {
+  private void flushAndStartTimer(Outbox<CrdtMessage<C>> out) {
     out.flush();
-    out.setTimer(SEND, 0, every);
+    out.setTimer(SEND_TIMER, 0, every);
   }
 
   @Override
   public State<C> expire(State<C> state, int timer, Outbox<CrdtMessage<C>> out) {
     out.flush();
-    out.setTimer(SEND, every, every);
+    out.setTimer(SEND_TIMER, every, every);
     return send(state, out);
   }
 
-  private State<C> changed(State<C> state, int round) {
+  private State<C> applyChange(State<C> state, int round) {
     CrdtWorkload.Turn turn = turn(state, round);
     C delta = workload.change(state.copy, turn);
     Part<C> part = new Part<>(state.self, delta, ChangeSet.of(turn.number()));
-    return joined(state, round + 1, List.of(part));
+    return mergeParts(state, round + 1, List.of(part));
   }
 
-  /** The state with more deltas; those that are new are in the log, the oldest fall out of it. */
-  private State<C> joined(State<C> state, int made, List<Part<C>> parts) {
+  /** Merges deltas into the state. New ones enter the log, and the oldest drop out of it. */
+  private State<C> mergeParts(State<C> state, int made, List<Part<C>> parts) {
     C copy = state.copy;
     ChangeSet seen = state.seen;
     List<Part<C>> log = new ArrayList<>(state.log);
@@ -166,14 +170,16 @@ record DeltaReplica<C>(
         log.add(part);
       }
     }
-    int drop = Math.max(0, log.size() - keeps);
-    return state.with(copy, made, seen, state.first + drop, log.subList(drop, log.size()));
+    int dropCount = Math.max(0, log.size() - keeps);
+    return state.with(
+        copy, made, seen, state.first + dropCount, log.subList(dropCount, log.size()));
   }
 
   private State<C> send(State<C> state, Outbox<CrdtMessage<C>> out) {
     List<Long> sent = new ArrayList<>(state.sent);
     for (int i = 0; i < fanout; i++) {
       int drawn = out.random(nodes - 1);
+      // Draws among the other nodes, by skipping its own number.
       int peer = drawn < state.self ? drawn : drawn + 1;
       if (state.unheard.contains(peer)) {
         out.send(peer, new CrdtMessage.Joined<>());
@@ -181,23 +187,25 @@ record DeltaReplica<C>(
       if (sent.get(peer) == state.end()) {
         continue;
       }
-      Deltas<C> owed = owed(state, peer, sent.get(peer));
-      if (!owed.parts().isEmpty()) {
-        out.send(peer, owed);
+      Deltas<C> pendingDeltas = deltasFor(state, peer, sent.get(peer));
+      if (!pendingDeltas.parts().isEmpty()) {
+        out.send(peer, pendingDeltas);
       }
-      if (owed.parts().isEmpty() || !insists) {
+      // Otherwise the position advances only with the peer's acknowledgment.
+      if (pendingDeltas.parts().isEmpty() || !insists) {
         sent.set(peer, state.end());
       }
     }
-    return told(state, sent);
+    return trimLog(state, sent);
   }
 
-  private Deltas<C> owed(State<C> state, int peer, long from) {
+  private Deltas<C> deltasFor(State<C> state, int peer, long peerPosition) {
     List<Part<C>> parts = new ArrayList<>();
-    if (from < state.first) {
+    // The log no longer reaches back to the peer's position, so the peer gets the full state.
+    if (peerPosition < state.first) {
       parts.add(new Part<>(state.self, state.copy, state.seen));
     } else {
-      for (Part<C> part : state.log.subList((int) (from - state.first), state.log.size())) {
+      for (Part<C> part : state.log.subList((int) (peerPosition - state.first), state.log.size())) {
         if (part.from() != peer) {
           parts.add(new Part<>(state.self, part.delta(), part.numbers()));
         }
@@ -205,17 +213,19 @@ record DeltaReplica<C>(
     }
     int entries = parts.stream().mapToInt(part -> workload.entries(part.delta())).sum();
     Tie tie = new Tie(state.session, state.joins.get(peer));
-    return new Deltas<>(tie, state.end(), parts, entries, from < state.first);
+    return new Deltas<>(tie, state.end(), parts, entries, peerPosition < state.first);
   }
 
-  /** The state after others have got more; what all of them have leaves the log. */
-  private State<C> told(State<C> state, List<Long> sent) {
-    long all = state.end();
+  /** Records the peers' positions, and drops the deltas that all of them have. */
+  private State<C> trimLog(State<C> state, List<Long> sent) {
+    long lowestPosition = state.end();
     for (int node = 0; node < nodes; node++) {
-      all = node == state.self ? all : Math.min(all, sent.get(node));
+      lowestPosition =
+          node == state.self ? lowestPosition : Math.min(lowestPosition, sent.get(node));
     }
-    int drop = (int) Math.max(0, all - state.first);
-    return state.told(state.first + drop, state.log.subList(drop, state.log.size()), sent);
+    int dropCount = (int) Math.max(0, lowestPosition - state.first);
+    return state.withSent(
+        state.first + dropCount, state.log.subList(dropCount, state.log.size()), sent);
   }
 
   @Override
@@ -224,21 +234,22 @@ record DeltaReplica<C>(
     out.flush();
     if (message instanceof CrdtMessage.Change<C> change) {
       boolean wasMade = change.round() < state.made; // it came twice
-      return wasMade ? state : changed(state, change.round());
+      return wasMade ? state : applyChange(state, change.round());
     }
     if (message instanceof CrdtMessage.Joined<C>) {
-      return state.joined(from);
+      return state.withJoinOf(from);
     }
     if (message instanceof Deltas<C> deltas) {
       out.send(from, new CrdtMessage.Arrived<>(deltas.tie(), deltas.until()));
-      State<C> heard = deltas.whole() ? state.heard(from) : state;
-      return joined(heard, state.made, deltas.parts());
+      State<C> next = deltas.whole() ? state.withFullStateFrom(from) : state;
+      return mergeParts(next, state.made, deltas.parts());
     }
+    // An acknowledgment from before a disk loss on either side refers to another log.
     if (message instanceof CrdtMessage.Arrived<C> arrived
         && arrived.tie().equals(new Tie(state.session, state.joins.get(from)))) {
       List<Long> sent = new ArrayList<>(state.sent);
       sent.set(from, Math.max(sent.get(from), arrived.until()));
-      return told(state, sent);
+      return trimLog(state, sent);
     }
     return state;
   }

@@ -18,14 +18,17 @@ final class SizeRecorder<C> extends InvariantChecks<CrdtMessage<C>> {
 
   private final DeltaReplica<C> replica;
   private final CrdtWorkload<C> workload;
-  private final TreeMap<Integer, Update> made = new TreeMap<>();
+  private final TreeMap<Integer, Update> updatesByNumber = new TreeMap<>();
+
+  /** The changes of replicas that lost their disk, which may never have been sent. */
   private final Set<Integer> mayBeGone = new HashSet<>();
-  private long lastChange;
-  private long lastArrival;
-  private int copyMost;
-  private int messageMost;
-  private int logMost;
-  private long wholes;
+
+  private long lastChangeTime;
+  private long lastArrivalTime;
+  private int copyEntriesMax;
+  private int messageEntriesMax;
+  private int logSizeMax;
+  private long fullStatesSent;
 
   SizeRecorder(DeltaReplica<C> replica) {
     this.replica = replica;
@@ -36,7 +39,7 @@ final class SizeRecorder<C> extends InvariantChecks<CrdtMessage<C>> {
   @Override
   public void fault(long now, Fault fault, boolean begins) {
     if (begins && fault instanceof Fault.Crash crash && crash.disk() == Fault.Disk.LOST) {
-      made.values().stream()
+      updatesByNumber.values().stream()
           .map(Update::turn)
           .filter(turn -> turn.replica() == crash.node())
           .forEach(turn -> mayBeGone.add(turn.number()));
@@ -46,38 +49,38 @@ final class SizeRecorder<C> extends InvariantChecks<CrdtMessage<C>> {
   @Override
   public void sent(long now, int from, int to, CrdtMessage<C> message, long arrives) {
     if (message instanceof CrdtMessage.Deltas<C> deltas) {
-      messageMost = Math.max(messageMost, deltas.entries());
-      wholes += deltas.whole() ? 1 : 0;
+      messageEntriesMax = Math.max(messageEntriesMax, deltas.entries());
+      fullStatesSent += deltas.whole() ? 1 : 0;
     }
   }
 
   @Override
   public void stepped(long now, int node, Object before, Object after) {
-    if (!(before instanceof DeltaReplica.State<?> was)
-        || !(after instanceof DeltaReplica.State<?> is)
-        || was.seen().size() == is.seen().size()) {
+    if (!(before instanceof DeltaReplica.State<?> oldState)
+        || !(after instanceof DeltaReplica.State<?> newState)
+        || oldState.seen().size() == newState.seen().size()) {
       return;
     }
-    if (was.made() < is.made()) {
-      CrdtWorkload.Turn turn = replica.turn(is, is.made() - 1);
-      made.put(turn.number(), new Update(turn, was.seen()));
-      lastChange = now;
+    if (oldState.made() < newState.made()) {
+      CrdtWorkload.Turn turn = replica.turn(newState, newState.made() - 1);
+      updatesByNumber.put(turn.number(), new Update(turn, oldState.seen()));
+      lastChangeTime = now;
     }
-    lastArrival = now;
-    logMost = Math.max(logMost, is.log().size());
-    copyMost = Math.max(copyMost, workload.entries(copy(after)));
+    lastArrivalTime = now;
+    logSizeMax = Math.max(logSizeMax, newState.log().size());
+    copyEntriesMax = Math.max(copyEntriesMax, workload.entries(copy(after)));
   }
 
   /** The copy of a replica. */
   C copy(Object state) {
     @SuppressWarnings("unchecked") // the states of this run
-    DeltaReplica.State<C> known = (DeltaReplica.State<C>) state;
-    return known.copy();
+    DeltaReplica.State<C> replicaState = (DeltaReplica.State<C>) state;
+    return replicaState.copy();
   }
 
   /** The numbers of the changes in the copy of a replica. */
   private Set<Integer> seen(Object state) {
-    return state instanceof DeltaReplica.State<?> known ? known.seen() : Set.of();
+    return state instanceof DeltaReplica.State<?> replicaState ? replicaState.seen() : Set.of();
   }
 
   /** What users see of a copy, or the beginning of it. */
@@ -89,35 +92,35 @@ final class SizeRecorder<C> extends InvariantChecks<CrdtMessage<C>> {
   /** What is wrong with the copy that everybody has: a change is nowhere, or counts wrongly. */
   Optional<String> wrong(Object state) {
     Set<Integer> seen = seen(state);
-    List<Update> left = new ArrayList<>();
-    for (Update change : made.values()) {
+    List<Update> survivingUpdates = new ArrayList<>();
+    for (Update change : updatesByNumber.values()) {
       if (seen.contains(change.turn().number())) {
-        left.add(change);
+        survivingUpdates.add(change);
       } else if (!mayBeGone.contains(change.turn().number())) {
         return Optional.of(
             "change %d of %s is nowhere".formatted(change.turn().number(), change.turn().name()));
       }
     }
-    return workload.wrong(copy(state), left);
+    return workload.wrong(copy(state), survivingUpdates);
   }
 
   /**
    * Adds what was measured.
    *
-   * @param calm when users and faults end
-   * @param agree whether all replicas are there and have equal copies
+   * @param quietStart when users and faults end
+   * @param doAllAgree whether all replicas are there and have equal copies
    */
-  void measure(long calm, boolean agree) {
-    if (agree) {
+  void measure(long quietStart, boolean doAllAgree) {
+    if (doAllAgree) {
       measures()
           .add(
               Metric.time("time until all replicas agree"),
-              Math.max(0, lastArrival - Math.max(calm, lastChange)));
+              Math.max(0, lastArrivalTime - Math.max(quietStart, lastChangeTime)));
     }
     measures()
-        .add(Metric.count("most entries in a copy"), copyMost)
-        .add(Metric.count("most entries in a message"), messageMost)
-        .add(Metric.count("most deltas kept by a replica"), logMost)
-        .add(Metric.count("whole copies sent"), wholes);
+        .add(Metric.count("most entries in a copy"), copyEntriesMax)
+        .add(Metric.count("most entries in a message"), messageEntriesMax)
+        .add(Metric.count("most deltas kept by a replica"), logSizeMax)
+        .add(Metric.count("whole copies sent"), fullStatesSent);
   }
 }

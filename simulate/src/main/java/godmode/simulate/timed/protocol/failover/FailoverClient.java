@@ -17,8 +17,10 @@ import godmode.simulate.timed.protocol.failover.FailoverMessage.Write;
  */
 public record FailoverClient(int servers, int items, long thinkTime, long timeout, long until)
     implements Protocol<FailoverClient.State, FailoverMessage> {
-  private static final int THINK = 0;
-  private static final int GIVE_UP = 1;
+  private static final int THINK_TIMER = 0;
+  private static final int TIMEOUT_TIMER = 1;
+
+  /** Each client has a range of this many values, so that every written value is unique. */
   private static final int SERIALS_MAX = 1_000_000;
 
   /**
@@ -31,7 +33,7 @@ public record FailoverClient(int servers, int items, long thinkTime, long timeou
 
   @Override
   public State start(int self, Outbox<FailoverMessage> out) {
-    out.setTimer(THINK, 0, 2 * thinkTime);
+    out.setTimer(THINK_TIMER, 0, 2 * thinkTime);
     return new State(self, 0, 0, 0, 0, false);
   }
 
@@ -40,34 +42,36 @@ public record FailoverClient(int servers, int items, long thinkTime, long timeou
     return disk;
   }
 
-  private State rest(State state, int target, Outbox<FailoverMessage> out) {
-    out.cancelTimer(GIVE_UP);
-    out.setTimer(THINK, 0, 2 * thinkTime);
+  private State startThinking(State state, int target, Outbox<FailoverMessage> out) {
+    out.cancelTimer(TIMEOUT_TIMER);
+    out.setTimer(THINK_TIMER, 0, 2 * thinkTime);
     return new State(state.self, state.serial, target, state.item, state.value, false);
   }
 
   @Override
   public State expire(State state, int timer, Outbox<FailoverMessage> out) {
-    if (timer == GIVE_UP) {
+    if (timer == TIMEOUT_TIMER) {
+      // A read that timed out had no effect, but a write may still take effect.
       out.record(state.value == 0 ? Edge.FAILED : Edge.UNKNOWN, state.item, state.value);
-      return rest(state, out.random(servers), out);
+      return startThinking(state, out.random(servers), out);
     }
     if (out.clock() >= until) {
       return state;
     }
     int serial = state.serial + 1;
     int item = out.random(items);
-    boolean writes = out.random(2) == 0;
-    int value = writes ? (state.self - servers) * SERIALS_MAX + serial : 0;
-    out.record(writes ? Edge.BEGIN_WRITE : Edge.BEGIN_READ, item, value);
-    out.send(state.target, writes ? new Write(serial, item, value) : new Read(serial, item));
-    out.setTimer(GIVE_UP, timeout, timeout);
+    boolean isWrite = out.random(2) == 0;
+    int value = isWrite ? (state.self - servers) * SERIALS_MAX + serial : 0;
+    out.record(isWrite ? Edge.BEGIN_WRITE : Edge.BEGIN_READ, item, value);
+    out.send(state.target, isWrite ? new Write(serial, item, value) : new Read(serial, item));
+    out.setTimer(TIMEOUT_TIMER, timeout, timeout);
     return new State(state.self, serial, state.target, item, value, true);
   }
 
   @Override
   public State receive(
       State state, int from, FailoverMessage message, Outbox<FailoverMessage> out) {
+    // Only the reply to the current request counts.
     if (!(message instanceof Reply reply)
         || !state.isWaiting
         || reply.serial() != state.serial
@@ -76,9 +80,9 @@ public record FailoverClient(int servers, int items, long thinkTime, long timeou
     }
     if (!reply.isDone()) {
       out.record(Edge.FAILED, state.item, state.value);
-      return rest(state, out.random(servers), out);
+      return startThinking(state, out.random(servers), out);
     }
     out.record(state.value == 0 ? Edge.END_READ : Edge.END_WRITE, state.item, reply.value());
-    return rest(state, state.target, out);
+    return startThinking(state, state.target, out);
   }
 }

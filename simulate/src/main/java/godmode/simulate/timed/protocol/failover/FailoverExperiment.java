@@ -23,12 +23,12 @@ public final class FailoverExperiment implements Experiment {
   /** The client history is linearizable. */
   public static final String LINEARIZABLE = EndOfRunChecks.LINEARIZABLE;
 
-  private static final long QUIET = 5 * ExperimentPlan.SECOND;
+  private static final long QUIET_PERIOD = 5 * ExperimentPlan.SECOND;
   private static final int ITEMS = 3;
   private static final String ASYNCHRONOUS = "asynchronous";
   private static final String NO_FENCING = "no-fencing";
   private static final String FORGETFUL = "forgetful-monitor";
-  private static final ProtocolMetadata CARD =
+  private static final ProtocolMetadata METADATA =
       new ProtocolMetadata(
           "failover",
           "a primary with standbys, and a monitor that replaces it",
@@ -48,31 +48,32 @@ public final class FailoverExperiment implements Experiment {
 
   @Override
   public ProtocolMetadata metadata() {
-    return CARD;
+    return METADATA;
   }
 
   @Override
   public Optional<String> describeChange(
       ProtocolRunConfiguration configuration, Object before, Object after) {
-    if (before instanceof Monitor.State was
-        && after instanceof Monitor.State is
-        && was.view().number() != is.view().number()) {
+    if (before instanceof Monitor.State oldState
+        && after instanceof Monitor.State newState
+        && oldState.view().number() != newState.view().number()) {
       return Optional.of(
           "makes "
-              + configuration.name(is.view().primary())
+              + configuration.name(newState.view().primary())
               + " the primary in view "
-              + is.view().number());
+              + newState.view().number());
     }
     return Optional.empty();
   }
 
   @Override
   public PreparedRun<?> createRun(ProtocolRunConfiguration configuration) {
-    long beat = configuration.number("beat");
-    long patience = configuration.number("patience");
-    if (beat < 1 || patience <= beat) {
+    long heartbeatInterval = configuration.number("beat");
+    long failureTimeout = configuration.number("patience");
+    if (heartbeatInterval < 1 || failureTimeout <= heartbeatInterval) {
       throw new IllegalArgumentException("beat is above 0, and patience longer");
     }
+    // The last of the nodes is the monitor.
     int servers = configuration.nodes() - 1;
     if (servers < 1) {
       throw new IllegalArgumentException(
@@ -84,23 +85,23 @@ public final class FailoverExperiment implements Experiment {
             servers,
             new Server(
                 servers,
-                beat,
+                heartbeatInterval,
                 !configuration.lacks(ASYNCHRONOUS),
                 !configuration.lacks(NO_FENCING))));
-    nodes.add(new Monitor(servers, patience, !configuration.lacks(FORGETFUL)));
+    nodes.add(new Monitor(servers, failureTimeout, !configuration.lacks(FORGETFUL)));
     nodes.addAll(
         PreparedRun.equal(
             configuration.clients(),
             new FailoverClient(
                 servers,
                 ITEMS,
-                20 * ExperimentPlan.MILLI,
-                300 * ExperimentPlan.MILLI,
+                /* thinkTime= */ 20 * ExperimentPlan.MILLI,
+                /* timeout= */ 300 * ExperimentPlan.MILLI,
                 configuration.duration())));
     return new PreparedRun<>(
         nodes,
         new InvariantChecks<>(),
-        QUIET,
+        QUIET_PERIOD,
         ending -> {
           ending.measureClients();
           ending

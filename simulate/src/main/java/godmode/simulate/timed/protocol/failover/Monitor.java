@@ -10,21 +10,24 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Appoints the primary. It promotes only members of a view that the primary has confirmed to be in
- * sync, so no acknowledged write is lost. It persists a view before announcing it, so view numbers
- * are unique. In a real system it would be a consensus group.
+ * Appoints the primary. A <em>view</em> is a numbered choice of a primary and its backups. The
+ * monitor promotes only members of a view that the primary has confirmed to be in sync, so no
+ * acknowledged write is lost. It persists a view before announcing it, so view numbers are unique.
+ * In a real system it would be a consensus group.
  *
- * @param servers nodes from 0
- * @param timeout the silence after which a server counts as down, in nanoseconds
+ * @param servers their number; they are the nodes from 0 on
+ * @param timeout the silence after which a server counts as down, in nanoseconds; the monitor
+ *     checks four times in that period
  * @param flushes whether its views survive a power loss
  */
 public record Monitor(int servers, long timeout, boolean flushes)
     implements Protocol<Monitor.State, FailoverMessage> {
+
   /**
-   * Its state.
+   * The monitor's state.
    *
-   * @param safe who has every acknowledged write
-   * @param heard when each was heard last
+   * @param safe the servers that have every acknowledged write
+   * @param heard the time of each server's last heartbeat
    */
   public record State(View view, List<Integer> safe, Map<Integer, Long> heard) {
     public State {
@@ -36,16 +39,16 @@ public record Monitor(int servers, long timeout, boolean flushes)
   @Override
   public State start(int self, Outbox<FailoverMessage> out) {
     out.setTimer(0, timeout / 4, timeout / 4);
-    List<Integer> all = new ArrayList<>();
+    List<Integer> allServers = new ArrayList<>();
     Map<Integer, Long> heard = new TreeMap<>();
     for (int server = 0; server < servers; server++) {
-      all.add(server);
+      allServers.add(server);
       heard.put(server, 0L);
     }
-    State first = new State(new View(1, 0, all), all, heard);
+    State initial = new State(new View(1, 0, allServers), allServers, heard);
     flush(out);
-    tell(first, out);
-    return first;
+    announceView(initial, out);
+    return initial;
   }
 
   @Override
@@ -62,7 +65,7 @@ public record Monitor(int servers, long timeout, boolean flushes)
     }
   }
 
-  private void tell(State state, Outbox<FailoverMessage> out) {
+  private void announceView(State state, Outbox<FailoverMessage> out) {
     for (int server = 0; server < servers; server++) {
       out.send(server, state.view);
     }
@@ -76,31 +79,36 @@ public record Monitor(int servers, long timeout, boolean flushes)
     }
     Map<Integer, Long> heard = new TreeMap<>(state.heard);
     heard.put(from, out.clock());
-    boolean settled = beat.isSettled() && beat.view() == state.view.number();
-    return new State(state.view, settled ? state.view.members() : state.safe, heard);
+    boolean areMembersInSync = beat.isSettled() && beat.view() == state.view.number();
+    return new State(state.view, areMembersInSync ? state.view.members() : state.safe, heard);
   }
 
   @Override
   public State expire(State state, int timer, Outbox<FailoverMessage> out) {
     out.setTimer(0, timeout / 4, timeout / 4);
-    long since = out.clock() - timeout;
+    long oldestLiveTime = out.clock() - timeout;
     List<Integer> running = new ArrayList<>();
     state.heard.forEach(
-        (server, at) -> {
-          if (at > since) {
+        (server, lastHeard) -> {
+          if (lastHeard > oldestLiveTime) {
             running.add(server);
           }
         });
     State next = state;
-    List<Integer> safe = state.safe.stream().filter(running::contains).toList();
-    boolean isUp = running.contains(state.view.primary());
-    if (!safe.isEmpty() && !(isUp && running.equals(state.view.members()))) {
+    List<Integer> runningInSync = state.safe.stream().filter(running::contains).toList();
+    boolean isPrimaryUp = running.contains(state.view.primary());
+    // A new view needs a server with every write, and is due if the running servers have changed.
+    if (!runningInSync.isEmpty() && !(isPrimaryUp && running.equals(state.view.members()))) {
       int primary =
-          isUp && safe.contains(state.view.primary()) ? state.view.primary() : safe.get(0);
-      next = new State(new View(state.view.number() + 1, primary, running), safe, state.heard);
+          isPrimaryUp && runningInSync.contains(state.view.primary())
+              ? state.view.primary()
+              : runningInSync.get(0);
+      next =
+          new State(
+              new View(state.view.number() + 1, primary, running), runningInSync, state.heard);
       flush(out);
     }
-    tell(next, out);
+    announceView(next, out);
     return next;
   }
 }

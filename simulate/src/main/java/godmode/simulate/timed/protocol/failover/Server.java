@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A primary or a backup. The primary responds once all members of its view are in sync. Reads wait
- * too, because the primary may have been replaced.
+ * A primary or a backup. A <em>view</em> is the monitor's numbered choice of a primary and its
+ * backups. The primary responds once all members of its view are in sync. Reads wait too, because
+ * the primary may have been replaced.
  *
  * @param monitor the node that appoints the primary
  * @param heartbeat the interval of heartbeats to the monitor, in nanoseconds
@@ -25,7 +26,7 @@ import java.util.TreeMap;
  */
 public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
     implements Protocol<Server.State, FailoverMessage> {
-  private static final View NONE = new View(0, -1, List.of());
+  private static final View NO_VIEW = new View(0, -1, List.of());
 
   /**
    * Its state. Persistent: values, index and view.
@@ -52,13 +53,13 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
     }
   }
 
-  /** A request that waits until all members have so much. */
+  /** A request that waits until all members have the change with this index. */
   public record Waiting(int client, int serial, int value, long index) {}
 
   @Override
   public State start(int self, Outbox<FailoverMessage> out) {
     out.setTimer(0, 0, heartbeat);
-    return new State(self, NONE, 0, Map.of(), Map.of(), List.of());
+    return new State(self, NO_VIEW, 0, Map.of(), Map.of(), List.of());
   }
 
   @Override
@@ -72,22 +73,22 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
     out.setTimer(0, heartbeat, heartbeat);
     out.send(monitor, new Beat(state.view.number(), state.leads() && isSettled(state, 0)));
     if (state.leads()) {
-      copy(state, out);
+      sendCopies(state, out);
     }
     return state;
   }
 
   private static boolean isSettled(State state, long index) {
     for (int member : state.view.members()) {
-      boolean has = member == state.self || state.acked.getOrDefault(member, -1L) >= index;
-      if (!has) {
+      boolean hasIndex = member == state.self || state.acked.getOrDefault(member, -1L) >= index;
+      if (!hasIndex) {
         return false;
       }
     }
     return true;
   }
 
-  private static void copy(State state, Outbox<FailoverMessage> out) {
+  private static void sendCopies(State state, Outbox<FailoverMessage> out) {
     for (int member : state.view.members()) {
       if (member != state.self) {
         out.send(member, new Copy(state.view.number(), state.index, state.values));
@@ -99,46 +100,48 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
   public State receive(
       State state, int from, FailoverMessage message, Outbox<FailoverMessage> out) {
     if (message instanceof View view) {
-      return view.number() > state.view.number() ? viewed(state, view, out) : state;
+      return view.number() > state.view.number() ? enterView(state, view, out) : state;
     }
     if (message instanceof Copy copy) {
-      return copied(state, from, copy, out);
+      return onCopy(state, from, copy, out);
     }
     if (message instanceof Copied copied) {
-      return acked(state, from, copied, out);
+      return onCopied(state, from, copied, out);
     }
     if (message instanceof Write write) {
-      return asked(
+      return onRequest(
           state, from, write.serial(), Map.of(write.item(), write.value()), write.value(), out);
     }
     if (message instanceof Read read) {
       int value = state.values.getOrDefault(read.item(), 0);
-      return asked(state, from, read.serial(), Map.of(), value, out);
+      return onRequest(state, from, read.serial(), Map.of(), value, out);
     }
     return state;
   }
 
-  private State viewed(State state, View view, Outbox<FailoverMessage> out) {
+  private State enterView(State state, View view, Outbox<FailoverMessage> out) {
     out.flush();
-    boolean leads = view.primary() == state.self;
-    long index = leads ? Math.max(0, state.index) : -1; // whatever it has may never have counted
+    boolean isPrimary = view.primary() == state.self;
+    long index =
+        isPrimary ? Math.max(0, state.index) : -1; // A backup's data may be unacknowledged.
     State next = new State(state.self, view, index, state.values, Map.of(), List.of());
-    if (leads) {
-      copy(next, out);
+    if (isPrimary) {
+      sendCopies(next, out);
     }
     return next;
   }
 
-  private State copied(State state, int from, Copy copy, Outbox<FailoverMessage> out) {
-    boolean isOld = copy.view() < state.view.number();
-    if ((isOld && fences) || (!isOld && state.leads())) {
+  private State onCopy(State state, int from, Copy copy, Outbox<FailoverMessage> out) {
+    boolean isFromOldView = copy.view() < state.view.number();
+    if ((isFromOldView && fences) || (!isFromOldView && state.leads())) {
       return state;
     }
     out.send(from, new Copied(copy.view(), copy.index()));
-    if (isOld) {
+    if (isFromOldView) {
       return state;
     }
     out.flush();
+    // A copy can arrive before the monitor's announcement of its view.
     View view =
         copy.view() > state.view.number() ? new View(copy.view(), from, List.of()) : state.view;
     boolean isNewer = copy.index() > state.index || copy.view() > state.view.number();
@@ -151,7 +154,7 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
         List.of());
   }
 
-  private State asked(
+  private State onRequest(
       State state,
       int client,
       int serial,
@@ -168,29 +171,29 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
     waiting.add(new Waiting(client, serial, value, state.index + 1));
     State next = new State(state.self, state.view, state.index + 1, values, state.acked, waiting);
     out.flush();
-    copy(next, out);
-    return answered(next, out);
+    sendCopies(next, out);
+    return answerReadyRequests(next, out);
   }
 
-  private State acked(State state, int from, Copied copied, Outbox<FailoverMessage> out) {
+  private State onCopied(State state, int from, Copied copied, Outbox<FailoverMessage> out) {
     if (!state.leads() || copied.view() != state.view.number()) {
       return state;
     }
     Map<Integer, Long> acked = new TreeMap<>(state.acked);
     acked.merge(from, copied.index(), Math::max);
-    return answered(
+    return answerReadyRequests(
         new State(state.self, state.view, state.index, state.values, acked, state.waiting), out);
   }
 
-  private State answered(State state, Outbox<FailoverMessage> out) {
-    List<Waiting> left = new ArrayList<>();
-    for (Waiting one : state.waiting) {
-      if (!waits || isSettled(state, one.index())) {
-        out.send(one.client(), new Reply(one.serial(), true, one.value()));
+  private State answerReadyRequests(State state, Outbox<FailoverMessage> out) {
+    List<Waiting> stillWaiting = new ArrayList<>();
+    for (Waiting request : state.waiting) {
+      if (!waits || isSettled(state, request.index())) {
+        out.send(request.client(), new Reply(request.serial(), true, request.value()));
       } else {
-        left.add(one);
+        stillWaiting.add(request);
       }
     }
-    return new State(state.self, state.view, state.index, state.values, state.acked, left);
+    return new State(state.self, state.view, state.index, state.values, state.acked, stillWaiting);
   }
 }

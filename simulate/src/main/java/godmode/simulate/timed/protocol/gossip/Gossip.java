@@ -21,8 +21,11 @@ import java.util.TreeSet;
 public record Gossip(
     int nodes, long every, int fanout, double threshold, boolean forgives, boolean relays)
     implements Protocol<Gossip.State, Gossip.Counts> {
-  private static final double DEVIATION_PART = 0.5;
-  private static final double NANOS = 1e6;
+
+  /** The least standard deviation that the detector assumes, as a share of the gossip interval. */
+  private static final double MIN_DEVIATION_SHARE = 0.5;
+
+  private static final double NANOS_PER_MILLI = 1e6;
 
   /** The highest counts that a node knows. */
   public record Counts(Map<Integer, Long> counts) {
@@ -34,9 +37,9 @@ public record Gossip(
   /**
    * The state of a node.
    *
-   * @param counts by node; its own is on its disk
-   * @param heard by node
-   * @param suspects whom it takes for down
+   * @param counts the highest heartbeat count of each node; its own is on its disk
+   * @param heard the history of each node's heartbeats
+   * @param suspects the nodes that it considers down
    */
   public record State(
       int self,
@@ -68,19 +71,21 @@ public record Gossip(
     out.flush();
     Map<Integer, Long> counts = new TreeMap<>(state.counts);
     counts.merge(state.self, 1L, Long::sum);
-    Counts told =
+    Counts message =
         new Counts(relays ? counts : Map.of(state.self, counts.getOrDefault(state.self, 0L)));
     for (int i = 0; i < fanout; i++) {
+      // The mutant without relaying talks only to the next node of a ring.
       int peer = relays ? out.random(nodes) : (state.self + 1) % nodes;
       if (peer != state.self) {
-        out.send(peer, told);
+        out.send(peer, message);
       }
     }
     TreeSet<Integer> suspects = new TreeSet<>();
     state.heard.forEach(
-        (node, beats) -> {
-          boolean silent = beats.phi(out.clock(), every / NANOS * DEVIATION_PART) > threshold;
-          if (silent || (!forgives && state.suspects.contains(node))) {
+        (node, history) -> {
+          boolean isSilent =
+              history.phi(out.clock(), every / NANOS_PER_MILLI * MIN_DEVIATION_SHARE) > threshold;
+          if (isSilent || (!forgives && state.suspects.contains(node))) {
             suspects.add(node);
           }
         });
@@ -97,12 +102,15 @@ public record Gossip(
             (node, count) -> {
               if (node != state.self && count > counts.getOrDefault(node, 0L)) {
                 counts.put(node, count);
-                PhiAccrualHeartbeatHistory before = heard.get(node);
+                PhiAccrualHeartbeatHistory history = heard.get(node);
+                // A first heartbeat has no interval yet, so a generous one of two rounds is
+                // assumed.
                 heard.put(
                     node,
-                    before == null
-                        ? new PhiAccrualHeartbeatHistory(List.of(2 * every / NANOS), out.clock())
-                        : before.heard(out.clock()));
+                    history == null
+                        ? new PhiAccrualHeartbeatHistory(
+                            List.of(2 * every / NANOS_PER_MILLI), out.clock())
+                        : history.heard(out.clock()));
               } else if (node == state.self && count > counts.getOrDefault(node, 0L)) {
                 counts.put(node, count); // it has lost its disk: others know more of it
               }

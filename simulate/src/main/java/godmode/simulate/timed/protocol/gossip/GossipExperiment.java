@@ -27,10 +27,10 @@ public final class GossipExperiment implements Experiment {
   /** Once faults have ended, no node suspects a running node. */
   public static final String ACCURATE = "running members are not suspected";
 
-  private static final long QUIET = 60 * ExperimentPlan.SECOND;
+  private static final long QUIET_PERIOD = 60 * ExperimentPlan.SECOND;
   private static final String UNFORGIVING = "unforgiving";
   private static final String NO_RELAY = "no-relay";
-  private static final ProtocolMetadata CARD =
+  private static final ProtocolMetadata METADATA =
       new ProtocolMetadata(
           "gossip",
           "membership by gossip, with a phi accrual failure detector",
@@ -48,7 +48,7 @@ public final class GossipExperiment implements Experiment {
 
   @Override
   public ProtocolMetadata metadata() {
-    return CARD;
+    return METADATA;
   }
 
   @Override
@@ -59,48 +59,48 @@ public final class GossipExperiment implements Experiment {
   @Override
   public Optional<String> describeChange(
       ProtocolRunConfiguration configuration, Object before, Object after) {
-    if (before instanceof Gossip.State was
-        && after instanceof Gossip.State is
-        && !was.suspects().equals(is.suspects())) {
+    if (before instanceof Gossip.State oldState
+        && after instanceof Gossip.State newState
+        && !oldState.suspects().equals(newState.suspects())) {
       return Optional.of(
-          is.suspects().isEmpty()
+          newState.suspects().isEmpty()
               ? "suspects nobody"
-              : "suspects " + is.suspects().stream().map(configuration::name).toList());
+              : "suspects " + newState.suspects().stream().map(configuration::name).toList());
     }
     return Optional.empty();
   }
 
   /** Records the detection time of crashes and the number of false suspicions. */
   private static final class Suspicions extends InvariantChecks<Gossip.Counts> {
-    private final Map<Integer, Long> down = new HashMap<>();
-    private long wrong;
+    private final Map<Integer, Long> crashTimeByNode = new HashMap<>();
+    private long falseSuspicions;
 
     @Override
     public void fault(long now, Fault fault, boolean begins) {
       if (fault instanceof Fault.Crash crash && begins) {
-        down.putIfAbsent(crash.node(), now);
+        crashTimeByNode.putIfAbsent(crash.node(), now);
       }
     }
 
     @Override
     public void restarted(long now, int node, Object state) {
-      down.remove(node);
+      crashTimeByNode.remove(node);
     }
 
     @Override
     public void stepped(long now, int node, Object before, Object after) {
-      if (!(before instanceof Gossip.State was) || !(after instanceof Gossip.State is)) {
+      if (!(before instanceof Gossip.State oldState) || !(after instanceof Gossip.State newState)) {
         return;
       }
-      for (int suspect : is.suspects()) {
-        if (was.suspects().contains(suspect)) {
+      for (int suspect : newState.suspects()) {
+        if (oldState.suspects().contains(suspect)) {
           continue;
         }
-        Long since = down.get(suspect);
-        if (since == null) {
-          wrong++;
+        Long crashTime = crashTimeByNode.get(suspect);
+        if (crashTime == null) {
+          falseSuspicions++;
         } else {
-          measures().add(Metric.time("time to detect a crash"), now - since);
+          measures().add(Metric.time("time to detect a crash"), now - crashTime);
         }
       }
     }
@@ -126,26 +126,27 @@ public final class GossipExperiment implements Experiment {
     return new PreparedRun<>(
         PreparedRun.equal(configuration.nodes(), gossip),
         suspicions,
-        QUIET,
+        QUIET_PERIOD,
         ending -> {
-          ending.measures().add(Metric.count("false suspicions"), suspicions.wrong);
+          ending.measures().add(Metric.count("false suspicions"), suspicions.falseSuspicions);
           judge(configuration, ending);
         });
   }
 
   private static void judge(
       ProtocolRunConfiguration configuration, EndOfRunChecks<Gossip.Counts> ending) {
-    for (Map.Entry<Integer, Gossip.State> one : ending.running(Gossip.State.class).entrySet()) {
-      int node = one.getKey();
+    for (Map.Entry<Integer, Gossip.State> entry : ending.running(Gossip.State.class).entrySet()) {
+      int node = entry.getKey();
       for (int other = 0; other < configuration.nodes(); other++) {
-        boolean suspects = one.getValue().suspects().contains(other);
-        boolean knows = one.getValue().heard().containsKey(other);
+        boolean isSuspected = entry.getValue().suspects().contains(other);
+        boolean hasHeardOf = entry.getValue().heard().containsKey(other);
         String pair = configuration.name(node) + " and " + configuration.name(other);
-        if (other != node && ending.isUp(other) && (suspects || !knows)) {
+        if (other != node && ending.isUp(other) && (isSuspected || !hasHeardOf)) {
           ending.violated(ACCURATE, pair + ": the second runs, and the first knows not");
           return;
         }
-        if (!ending.isUp(other) && knows && !suspects) {
+        // A node that was never heard of cannot be suspected.
+        if (!ending.isUp(other) && hasHeardOf && !isSuspected) {
           ending.violated(COMPLETE, pair + ": the second is down, and the first knows not");
           return;
         }

@@ -11,26 +11,33 @@ import java.util.List;
  * @param last the time of the last heartbeat on the local clock, in nanoseconds
  */
 public record PhiAccrualHeartbeatHistory(List<Double> intervals, long last) {
+
+  /** How many of the latest intervals are kept. */
   private static final int WINDOW = 100;
-  private static final double NANOS = 1e6;
+
+  private static final double NANOS_PER_MILLI = 1e6;
 
   public PhiAccrualHeartbeatHistory {
     intervals = List.copyOf(intervals);
   }
 
   PhiAccrualHeartbeatHistory heard(long now) {
-    List<Double> more = new ArrayList<>(intervals);
-    more.add((now - last) / NANOS);
+    List<Double> extended = new ArrayList<>(intervals);
+    extended.add((now - last) / NANOS_PER_MILLI);
     return new PhiAccrualHeartbeatHistory(
-        more.size() > WINDOW ? more.subList(more.size() - WINDOW, more.size()) : more, now);
+        extended.size() > WINDOW
+            ? extended.subList(extended.size() - WINDOW, extended.size())
+            : extended,
+        now);
   }
 
   /**
-   * How suspicious it is now.
+   * Returns the level of suspicion, phi, at this time.
    *
-   * @param deviationLeast in milliseconds, so that a regular heartbeat does not make it hasty
+   * @param minDeviation in milliseconds, so that a very regular heartbeat does not make a small
+   *     delay suspicious
    */
-  public double phi(long now, double deviationLeast) {
+  public double phi(long now, double minDeviation) {
     double mean = 0;
     for (double interval : intervals) {
       mean += interval / intervals.size();
@@ -39,14 +46,19 @@ public record PhiAccrualHeartbeatHistory(List<Double> intervals, long last) {
     for (double interval : intervals) {
       variance += (interval - mean) * (interval - mean) / intervals.size();
     }
-    return phi((now - last) / NANOS, mean, Math.max(deviationLeast, Math.sqrt(variance)));
+    return phi((now - last) / NANOS_PER_MILLI, mean, Math.max(minDeviation, Math.sqrt(variance)));
   }
 
-  /** How suspicious so much silence is; all in one unit. */
+  /**
+   * Returns phi, which is minus the decimal logarithm of the probability that a heartbeat comes
+   * even later. All arguments have the same unit.
+   */
   public static double phi(double silence, double mean, double deviation) {
-    double y = (silence - mean) / deviation;
-    double e = StrictMath.exp(-y * (1.5976 + 0.070566 * y * y));
-    double later = silence > mean ? e / (1 + e) : 1 - 1 / (1 + e);
-    return -StrictMath.log10(later);
+    double zScore = (silence - mean) / deviation;
+    // The constants are those of the logistic approximation of the normal distribution.
+    double odds = StrictMath.exp(-zScore * (1.5976 + 0.070566 * zScore * zScore));
+    // Both forms are equal, but the first keeps small values and the second survives an overflow.
+    double probabilityOfLater = silence > mean ? odds / (1 + odds) : 1 - 1 / (1 + odds);
+    return -StrictMath.log10(probabilityOfLater);
   }
 }

@@ -7,11 +7,14 @@ import godmode.simulate.timed.protocol.lock.LockMessage.Wrote;
 
 /** The store that the lock protects. It rejects a token lower than one it has seen. */
 record GuardedStore(LockOptions options) implements Protocol<GuardedStore.State, LockMessage> {
+
   /**
-   * What is on its disk.
+   * The persistent state of the store.
    *
-   * @param last token of the last write
-   * @param highest token of any write
+   * @param last the fencing token of the last write
+   * @param highest the highest token of any write
+   * @param accepted the number of accepted writes
+   * @param refused the number of rejected writes
    */
   record State(long last, long highest, long accepted, long refused) {}
 
@@ -31,9 +34,9 @@ record GuardedStore(LockOptions options) implements Protocol<GuardedStore.State,
       return state;
     }
     long token = write.token();
-    boolean accepts = token >= state.highest || options.lacks(LockMutant.NO_FENCING);
-    out.send(from, new Wrote(token, accepts));
-    if (!accepts) {
+    boolean isAccepted = token >= state.highest || options.lacks(LockMutant.NO_FENCING);
+    out.send(from, new Wrote(token, isAccepted));
+    if (!isAccepted) {
       return new State(state.last, state.highest, state.accepted, state.refused + 1);
     }
     if (!options.lacks(LockMutant.FORGETFUL_STORE)) {

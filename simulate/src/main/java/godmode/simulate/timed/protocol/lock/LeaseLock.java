@@ -13,7 +13,7 @@ import godmode.simulate.timed.protocol.lock.LockMessage.Release;
  */
 record LeaseLock(LockOptions options) implements Protocol<LeaseLock.State, LockMessage> {
   private static final int NOBODY = -1;
-  private static final int LEASE = 0;
+  private static final int LEASE_TIMER = 0;
 
   /**
    * What it knows; all of it is on its disk before a grant leaves.
@@ -39,31 +39,31 @@ record LeaseLock(LockOptions options) implements Protocol<LeaseLock.State, LockM
     if (disk.holder == NOBODY || options.lacks(LockMutant.HASTY_SERVICE)) {
       return disk.free();
     }
-    out.setTimer(LEASE, options.lease(), options.lease());
+    out.setTimer(LEASE_TIMER, options.lease(), options.lease());
     return disk;
   }
 
   @Override
   public State receive(State state, int from, LockMessage message, Outbox<LockMessage> out) {
-    if (message instanceof Acquire wish) {
-      if (state.holder == from && state.request == wish.request()) {
+    if (message instanceof Acquire acquire) {
+      if (state.holder == from && state.request == acquire.request()) {
         out.send(from, new Granted(state.request, state.token)); // the first answer was lost
         return state;
       }
-      return state.holder == NOBODY ? granted(state, from, wish.request(), out) : state;
+      return state.holder == NOBODY ? grant(state, from, acquire.request(), out) : state;
     }
     if (message instanceof Release release && release.token() == state.token) {
-      out.cancelTimer(LEASE);
+      out.cancelTimer(LEASE_TIMER);
       return state.free();
     }
     return state;
   }
 
-  private State granted(State state, int to, int request, Outbox<LockMessage> out) {
+  private State grant(State state, int to, int request, Outbox<LockMessage> out) {
     if (!options.lacks(LockMutant.FORGOTTEN_GRANT)) {
       out.flush();
     }
-    out.setTimer(LEASE, options.lease(), options.lease());
+    out.setTimer(LEASE_TIMER, options.lease(), options.lease());
     out.send(to, new Granted(request, state.token + 1));
     return new State(state.token + 1, to, request);
   }

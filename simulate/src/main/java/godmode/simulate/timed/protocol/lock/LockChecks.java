@@ -19,29 +19,29 @@ final class LockChecks extends InvariantChecks<LockMessage> {
   /** While all clocks are accurate, no two nodes believe that they hold the lock. */
   static final String ALONE = "one holder at a time";
 
-  private final List<String> names;
+  private final List<String> nodeNames;
   private final Map<Integer, LockHolder.State> holders = new TreeMap<>();
-  private final Map<Long, String> owners = new HashMap<>();
-  private boolean clocksGoRight = true;
-  private long highest;
-  private long taken;
-  private long refused;
+  private final Map<Long, String> ownersByToken = new HashMap<>();
+  private boolean areClocksAccurate = true;
+  private long highestWrittenToken;
+  private long acceptedWrites;
+  private long rejectedWrites;
 
   /** Of nodes with these names. */
   LockChecks(List<String> names) {
-    this.names = List.copyOf(names);
+    this.nodeNames = List.copyOf(names);
   }
 
   /** Adds up what the store did. */
   void measure() {
     measures()
-        .add(Metric.count("accepted writes"), taken)
-        .add(Metric.count("writes rejected by their token"), refused);
+        .add(Metric.count("accepted writes"), acceptedWrites)
+        .add(Metric.count("writes rejected by their token"), rejectedWrites);
   }
 
   @Override
   public void fault(long now, Fault fault, boolean begins) {
-    clocksGoRight &= !(fault instanceof Fault.Clock);
+    areClocksAccurate &= !(fault instanceof Fault.Clock);
     if (begins && fault instanceof Fault.Crash crash) {
       holders.remove(crash.node());
     }
@@ -49,45 +49,54 @@ final class LockChecks extends InvariantChecks<LockMessage> {
 
   @Override
   public void stepped(long now, int node, Object before, Object after) {
-    if (before instanceof GuardedStore.State was && after instanceof GuardedStore.State is) {
-      refused += is.refused() - was.refused();
-      taken += is.accepted() - was.accepted();
-      if (is.accepted() > was.accepted()) {
-        took(now, is.last());
+    if (before instanceof GuardedStore.State oldState
+        && after instanceof GuardedStore.State newState) {
+      rejectedWrites += newState.refused() - oldState.refused();
+      acceptedWrites += newState.accepted() - oldState.accepted();
+      if (newState.accepted() > oldState.accepted()) {
+        checkWrite(now, newState.last());
       }
     } else if (after instanceof LockHolder.State holder) {
       holders.put(node, holder);
-      held(now, node, holder);
+      checkHolder(now, node, holder);
     }
   }
 
-  private void took(long now, long token) {
-    if (token < highest) {
-      violated(IN_TURN, now, "token " + token + " writes after token " + highest + " has written");
+  private void checkWrite(long now, long token) {
+    if (token < highestWrittenToken) {
+      violated(
+          IN_TURN,
+          now,
+          "token " + token + " writes after token " + highestWrittenToken + " has written");
     }
-    highest = Math.max(highest, token);
+    highestWrittenToken = Math.max(highestWrittenToken, token);
   }
 
-  private void held(long now, int node, LockHolder.State holder) {
+  private void checkHolder(long now, int node, LockHolder.State holder) {
+    // Tokens begin at 1, so this holder has no grant.
     if (holder.token() == 0) {
       return;
     }
     String owner = name(node) + " (request " + holder.request() + ")";
-    String other = owners.putIfAbsent(holder.token(), owner);
-    if (other != null && !other.equals(owner)) {
-      violated(ONE_GRANT, now, "token " + holder.token() + " has " + owner + ", and had " + other);
+    String earlierOwner = ownersByToken.putIfAbsent(holder.token(), owner);
+    if (earlierOwner != null && !earlierOwner.equals(owner)) {
+      violated(
+          ONE_GRANT,
+          now,
+          "token " + holder.token() + " has " + owner + ", and had " + earlierOwner);
     }
-    if (clocksGoRight && holder.holds(now)) {
+    if (areClocksAccurate && holder.holds(now)) {
       holders.forEach(
-          (also, state) -> {
-            if (also != node && state.holds(now)) {
-              violated(ALONE, now, name(node) + " and " + name(also) + " take it for their own");
+          (otherNode, state) -> {
+            if (otherNode != node && state.holds(now)) {
+              violated(
+                  ALONE, now, name(node) + " and " + name(otherNode) + " take it for their own");
             }
           });
     }
   }
 
   private String name(int node) {
-    return names.get(node);
+    return nodeNames.get(node);
   }
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
 /** A lock with a lease, a store that it guards, and nodes that take turns. */
 @AutoService(Experiment.class)
 public final class LockExperiment implements Experiment {
-  private static final ProtocolMetadata CARD =
+  private static final ProtocolMetadata METADATA =
       new ProtocolMetadata(
           "lock",
           "a lock with a lease, and the store that it protects",
@@ -42,30 +42,31 @@ public final class LockExperiment implements Experiment {
 
   @Override
   public ProtocolMetadata metadata() {
-    return CARD;
+    return METADATA;
   }
 
   @Override
   public Optional<String> describeChange(
       ProtocolRunConfiguration configuration, Object before, Object after) {
-    if (before instanceof LeaseLock.State was
-        && after instanceof LeaseLock.State is
-        && was.token() != is.token()) {
-      return Optional.of("(the lock) is granted with token " + is.token());
+    if (before instanceof LeaseLock.State oldState
+        && after instanceof LeaseLock.State newState
+        && oldState.token() != newState.token()) {
+      return Optional.of("(the lock) is granted with token " + newState.token());
     }
-    if (before instanceof GuardedStore.State was
-        && after instanceof GuardedStore.State is
-        && !was.equals(is)) {
+    if (before instanceof GuardedStore.State oldState
+        && after instanceof GuardedStore.State newState
+        && !oldState.equals(newState)) {
       return Optional.of(
-          is.refused() > was.refused()
+          newState.refused() > oldState.refused()
               ? "(the store) rejects a write"
-              : "(the store) accepts a write with token " + is.last());
+              : "(the store) accepts a write with token " + newState.last());
     }
     return Optional.empty();
   }
 
   @Override
   public PreparedRun<?> createRun(ProtocolRunConfiguration configuration) {
+    // The nodes before the first holder are the lock service and the store.
     int holders = configuration.nodes() - LockOptions.HOLDERS;
     if (holders < 1) {
       throw new IllegalArgumentException(

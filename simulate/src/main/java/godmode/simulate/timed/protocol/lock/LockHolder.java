@@ -10,9 +10,13 @@ import godmode.simulate.timed.protocol.lock.LockMessage.Wrote;
 
 /** Acquires the lock, works for a while, writes, and releases it. */
 record LockHolder(LockOptions options) implements Protocol<LockHolder.State, LockMessage> {
-  private static final int NEXT = 0;
+  private static final int PHASE_TIMER = 0;
+
+  /** Request numbers are drawn from so many that two are practically never equal. */
   private static final int REQUESTS = 1 << 30;
-  private static final int PARTS = 20;
+
+  /** The time between the lease check and the write is at most the work time divided by this. */
+  private static final int WRITE_DELAY_DIVISOR = 20;
 
   /** The phase of a holder. */
   enum Phase {
@@ -36,6 +40,7 @@ record LockHolder(LockOptions options) implements Protocol<LockHolder.State, Loc
   record State(Phase phase, int request, long asked, long token, long ends) {
     /** Whether it believes that it holds the lock. */
     boolean holds(long clock) {
+      // The phases from WORKS on are those after the grant.
       return phase.compareTo(Phase.WORKS) >= 0 && clock < ends;
     }
 
@@ -55,22 +60,23 @@ record LockHolder(LockOptions options) implements Protocol<LockHolder.State, Loc
   }
 
   private State rest(Outbox<LockMessage> out) {
-    out.setTimer(NEXT, 0, 2 * options.pauses());
+    out.setTimer(PHASE_TIMER, 0, 2 * options.pauses());
     return new State(Phase.RESTS, 0, 0, 0, 0);
   }
 
   @Override
   public State receive(State state, int from, LockMessage message, Outbox<LockMessage> out) {
-    boolean asks = state.phase == Phase.ASKS;
-    if (asks && message instanceof Granted grant && grant.request() == state.request) {
-      long counts = options.lacks(LockMutant.LATE_COUNT) ? out.clock() : state.asked;
-      out.setTimer(NEXT, options.work() / 2, options.work());
-      long ends = counts + options.lease();
-      return new State(Phase.WORKS, state.request, state.asked, grant.token(), ends);
+    boolean isAsking = state.phase == Phase.ASKS;
+    if (isAsking && message instanceof Granted grant && grant.request() == state.request) {
+      // Counting from the request is safe, because the service started the lease later than that.
+      long leaseStart = options.lacks(LockMutant.LATE_COUNT) ? out.clock() : state.asked;
+      out.setTimer(PHASE_TIMER, options.work() / 2, options.work());
+      long leaseEnd = leaseStart + options.lease();
+      return new State(Phase.WORKS, state.request, state.asked, grant.token(), leaseEnd);
     }
-    boolean waits = state.phase == Phase.WAITS;
-    return waits && message instanceof Wrote wrote && wrote.token() == state.token
-        ? done(state, out)
+    boolean isWaiting = state.phase == Phase.WAITS;
+    return isWaiting && message instanceof Wrote wrote && wrote.token() == state.token
+        ? release(state, out)
         : state;
   }
 
@@ -78,33 +84,33 @@ record LockHolder(LockOptions options) implements Protocol<LockHolder.State, Loc
   public State expire(State state, int timer, Outbox<LockMessage> out) {
     return switch (state.phase) {
       case RESTS -> {
-        State asks = new State(Phase.ASKS, out.random(REQUESTS), out.clock(), 0, 0);
-        yield out.clock() < options.until() ? ask(asks, out) : state;
+        State asking = new State(Phase.ASKS, out.random(REQUESTS), out.clock(), 0, 0);
+        yield out.clock() < options.until() ? ask(asking, out) : state;
       }
       case ASKS -> out.clock() < options.until() ? ask(state, out) : state;
       case WORKS -> {
         if (options.looks() && !state.holds(out.clock())) {
-          yield done(state, out);
+          yield release(state, out);
         }
-        out.setTimer(NEXT, 0, options.work() / PARTS);
+        out.setTimer(PHASE_TIMER, 0, options.work() / WRITE_DELAY_DIVISOR);
         yield state.in(Phase.WRITES);
       }
       case WRITES -> {
         out.send(LockOptions.STORE, new Write(state.token));
-        out.setTimer(NEXT, options.lease(), options.lease());
+        out.setTimer(PHASE_TIMER, options.lease(), options.lease());
         yield state.in(Phase.WAITS);
       }
-      case WAITS -> done(state, out);
+      case WAITS -> release(state, out);
     };
   }
 
   private State ask(State state, Outbox<LockMessage> out) {
     out.send(LockOptions.LOCK, new Acquire(state.request));
-    out.setTimer(NEXT, options.pauses(), 3 * options.pauses());
+    out.setTimer(PHASE_TIMER, options.pauses(), 3 * options.pauses());
     return state;
   }
 
-  private State done(State state, Outbox<LockMessage> out) {
+  private State release(State state, Outbox<LockMessage> out) {
     out.send(LockOptions.LOCK, new Release(state.token));
     return rest(out);
   }

@@ -29,7 +29,7 @@ record LockOptions(
     }
   }
 
-  boolean lacks(LockMutant what) {
-    return mutant.isPresent() && mutant.get() == what;
+  boolean lacks(LockMutant candidate) {
+    return mutant.isPresent() && mutant.get() == candidate;
   }
 }

@@ -23,18 +23,20 @@ import java.util.Optional;
  */
 public record Paxos(int nodes, int slots, long retry, Optional<PaxosMutant> mutant)
     implements Protocol<PaxosState, PaxosMessage> {
-  private static final int VALUES = 1_000_000;
+  private static final int VALUES_PER_NODE = 1_000_000;
 
-  boolean lacks(PaxosMutant what) {
-    return mutant.isPresent() && mutant.get() == what;
+  boolean lacks(PaxosMutant candidate) {
+    return mutant.isPresent() && mutant.get() == candidate;
   }
 
+  /** Returns the size of a quorum. */
   int needed() {
     return lacks(PaxosMutant.HALF_IS_MAJORITY) ? Math.max(1, nodes / 2) : nodes / 2 + 1;
   }
 
   @Override
   public PaxosState start(int self, Outbox<PaxosMessage> out) {
+    // There is one timer, number 0. Its random delay keeps proposers from preempting each other.
     out.setTimer(0, 0, 2 * retry);
     return new PaxosState(self, 0, Map.of(), Map.of(), 0, Phase.IDLE, 0, 0, 0, Map.of(), 0);
   }
@@ -42,11 +44,11 @@ public record Paxos(int nodes, int slots, long retry, Optional<PaxosMutant> muta
   @Override
   public PaxosState restart(PaxosState disk, int self, Outbox<PaxosMessage> out) {
     out.setTimer(0, retry, 2 * retry);
-    boolean forgets = lacks(PaxosMutant.PROMISE_NOT_PERSISTED);
+    boolean losesPromises = lacks(PaxosMutant.PROMISE_NOT_PERSISTED);
     return new PaxosState(
         self,
-        forgets ? 0 : disk.promised(),
-        forgets ? Map.of() : disk.accepted(),
+        losesPromises ? 0 : disk.promised(),
+        losesPromises ? Map.of() : disk.accepted(),
         disk.chosen(),
         disk.ballot(),
         Phase.IDLE,
@@ -87,6 +89,6 @@ public record Paxos(int nodes, int slots, long retry, Optional<PaxosMutant> muta
 
   /** A value of its own that nobody else proposes. */
   static int value(int self, int serial) {
-    return (self + 1) * VALUES + serial;
+    return (self + 1) * VALUES_PER_NODE + serial;
   }
 }

@@ -27,9 +27,9 @@ public final class PaxosExperiment implements Experiment {
   /** Once faults have ended, every running node has learned every value. */
   public static final String CONVERGENCE = "convergence";
 
-  private static final long QUIET = 10 * ExperimentPlan.SECOND;
+  private static final long QUIET_PERIOD = 10 * ExperimentPlan.SECOND;
   private static final int RETRY_ROUND_TRIPS = 5;
-  private static final ProtocolMetadata CARD =
+  private static final ProtocolMetadata METADATA =
       new ProtocolMetadata(
           "paxos",
           "values chosen by majorities",
@@ -49,45 +49,46 @@ public final class PaxosExperiment implements Experiment {
 
   @Override
   public ProtocolMetadata metadata() {
-    return CARD;
+    return METADATA;
   }
 
   @Override
   public Optional<String> describeChange(
       ProtocolRunConfiguration configuration, Object before, Object after) {
-    if (before instanceof PaxosState was
-        && after instanceof PaxosState is
-        && is.chosen().size() > was.chosen().size()) {
-      return Optional.of("knows " + is.chosen().size() + " chosen values");
+    if (before instanceof PaxosState oldState
+        && after instanceof PaxosState newState
+        && newState.chosen().size() > oldState.chosen().size()) {
+      return Optional.of("knows " + newState.chosen().size() + " chosen values");
     }
     return Optional.empty();
   }
 
-  /** Holds every value that somebody has learned against what others have. */
+  /** Compares every value that a node learns with what the others have learned. */
   private static final class Learned extends InvariantChecks<PaxosMessage> {
-    private final Map<Integer, Integer> chosen = new HashMap<>();
-    private long last;
+    private final Map<Integer, Integer> chosenBySlot = new HashMap<>();
+    private long lastChoiceTime;
 
     @Override
     public void stepped(long now, int node, Object before, Object after) {
-      if (!(before instanceof PaxosState was)
-          || !(after instanceof PaxosState is)
-          || was.chosen().equals(is.chosen())) {
+      if (!(before instanceof PaxosState oldState)
+          || !(after instanceof PaxosState newState)
+          || oldState.chosen().equals(newState.chosen())) {
         return;
       }
-      is.chosen().forEach((slot, value) -> learned(now, slot, value));
+      newState.chosen().forEach((slot, value) -> learned(now, slot, value));
     }
 
     private void learned(long now, int slot, int value) {
-      Integer other = chosen.putIfAbsent(slot, value);
-      if (other == null) {
-        measures().add(Metric.time("time between two values"), now - last);
-        last = now;
-      } else if (other != value) {
+      Integer earlierValue = chosenBySlot.putIfAbsent(slot, value);
+      if (earlierValue == null) {
+        measures().add(Metric.time("time between two values"), now - lastChoiceTime);
+        lastChoiceTime = now;
+      } else if (earlierValue != value) {
         violated(
             AGREEMENT,
             now,
-            String.format(Locale.ROOT, "slot %d has the values %d and %d", slot, other, value));
+            String.format(
+                Locale.ROOT, "slot %d has the values %d and %d", slot, earlierValue, value));
       }
     }
   }
@@ -117,9 +118,10 @@ public final class PaxosExperiment implements Experiment {
     return new PreparedRun<>(
         PreparedRun.equal(configuration.nodes(), paxos),
         learned,
-        Math.max(QUIET, 2L * slots * configuration.plan().place().roundTrip()),
+        // The slots are chosen one after the other, so slow networks need a longer quiet period.
+        Math.max(QUIET_PERIOD, 2L * slots * configuration.plan().place().roundTrip()),
         ending -> {
-          ending.measures().add(Metric.count("values chosen"), learned.chosen.size());
+          ending.measures().add(Metric.count("values chosen"), learned.chosenBySlot.size());
           judge(configuration, slots, ending);
         });
   }
@@ -127,13 +129,13 @@ public final class PaxosExperiment implements Experiment {
   private static void judge(
       ProtocolRunConfiguration configuration, int slots, EndOfRunChecks<PaxosMessage> ending) {
     ending.running(PaxosState.class).entrySet().stream()
-        .filter(one -> one.getValue().chosen().size() < slots)
+        .filter(entry -> entry.getValue().chosen().size() < slots)
         .findFirst()
         .ifPresent(
-            behind ->
+            laggingNode ->
                 ending.violated(
                     CONVERGENCE,
-                    configuration.name(behind.getKey())
+                    configuration.name(laggingNode.getKey())
                         + " has not learned all "
                         + slots
                         + " values"));

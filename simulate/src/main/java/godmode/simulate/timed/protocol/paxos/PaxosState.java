@@ -5,18 +5,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The state of a node. The fields promised, accepted and chosen are persistent.
+ * The state of a Paxos node. The fields promised, accepted and chosen are persistent. A slot is a
+ * position in the sequence of chosen values.
  *
- * @param promised the highest ballot it has heard of
- * @param accepted by slot
- * @param chosen by slot
- * @param ballot of its own proposal
- * @param phase of it
- * @param slot that it proposes for
- * @param value that it proposes
- * @param yes the nodes that have responded, as bits
- * @param heard what was accepted before, by slot, from those who promised
- * @param serial of its own values
+ * @param promised the highest ballot that it has heard of
+ * @param accepted the value that it has accepted for each slot
+ * @param chosen the value that it knows to be chosen for each slot
+ * @param ballot the ballot of its own proposal
+ * @param phase the phase of that proposal
+ * @param slot the slot for which it proposes
+ * @param value the value that it proposes
+ * @param yes the nodes that have responded in this phase, as bits
+ * @param heard the earlier accepted values that the promises reported, by slot
+ * @param serial the number of values of its own that it has proposed
  */
 public record PaxosState(
     int self,

@@ -12,7 +12,10 @@ import godmode.simulate.timed.protocol.paxos.PaxosState.Phase;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** One step: a copy of the state that may change until {@link #end}. */
+/**
+ * Handles one message or timer of a Paxos node. It works on a mutable copy of {@link PaxosState},
+ * which explains the fields, and {@link #end} returns the result.
+ */
 final class PaxosStep {
   private final Paxos paxos;
   private final Outbox<PaxosMessage> out;
@@ -24,8 +27,8 @@ final class PaxosStep {
   private Phase phase;
   private int slot;
   private int value;
-  private long yes;
-  private Map<Integer, Accepted> heard;
+  private long respondedNodes;
+  private Map<Integer, Accepted> reportedAccepted;
   private int serial;
 
   PaxosStep(Paxos paxos, PaxosState state, Outbox<PaxosMessage> out) {
@@ -39,14 +42,24 @@ final class PaxosStep {
     this.phase = state.phase();
     this.slot = state.slot();
     this.value = state.value();
-    this.yes = state.yes();
-    this.heard = state.heard();
+    this.respondedNodes = state.yes();
+    this.reportedAccepted = state.heard();
     this.serial = state.serial();
   }
 
   PaxosState end() {
     return new PaxosState(
-        self, promised, accepted, chosen, ballot, phase, slot, value, yes, heard, serial);
+        self,
+        promised,
+        accepted,
+        chosen,
+        ballot,
+        phase,
+        slot,
+        value,
+        respondedNodes,
+        reportedAccepted,
+        serial);
   }
 
   private void flush() {
@@ -62,11 +75,11 @@ final class PaxosStep {
   }
 
   private int firstFree() {
-    int free = 0;
-    while (chosen.containsKey(free)) {
-      free++;
+    int freeSlot = 0;
+    while (chosen.containsKey(freeSlot)) {
+      freeSlot++;
     }
-    return free;
+    return freeSlot;
   }
 
   /** Begins anew, in a ballot that is higher than all it has heard of. */
@@ -77,14 +90,16 @@ final class PaxosStep {
       return;
     }
     int round = Math.max(promised, ballot) / paxos.nodes() + 1;
+    // A ballot's remainder is the number of its node, so that no two nodes use the same ballot.
     ballot = round * paxos.nodes() + self;
     phase = Phase.PREPARING;
-    yes = 0;
-    heard = new TreeMap<>();
+    respondedNodes = 0;
+    reportedAccepted = new TreeMap<>();
     out.flush(); // no ballot is used twice
     toAll(new Prepare(ballot, slot));
   }
 
+  /** As an acceptor, answers a prepare request (phase 1a). */
   void prepared(int from, Prepare prepare) {
     if (prepare.ballot() < promised) {
       out.send(from, new Refused(promised));
@@ -92,30 +107,35 @@ final class PaxosStep {
     }
     promised = prepare.ballot();
     flush();
-    Map<Integer, Accepted> later = new TreeMap<>(accepted);
-    later.keySet().removeIf(earlier -> earlier < prepare.slot());
-    out.send(from, new Promise(prepare.ballot(), later));
+    Map<Integer, Accepted> acceptedFromSlot = new TreeMap<>(accepted);
+    acceptedFromSlot.keySet().removeIf(acceptedSlot -> acceptedSlot < prepare.slot());
+    out.send(from, new Promise(prepare.ballot(), acceptedFromSlot));
+    // Tells a proposer that is behind which values are chosen already.
     chosen.forEach(
-        (at, what) -> {
-          if (at >= prepare.slot()) {
-            out.send(from, new Chosen(at, what));
+        (chosenSlot, chosenValue) -> {
+          if (chosenSlot >= prepare.slot()) {
+            out.send(from, new Chosen(chosenSlot, chosenValue));
           }
         });
   }
 
+  /** As a proposer, counts a promise (phase 1b). */
   void promised(int from, Promise promise) {
     if (phase != Phase.PREPARING || promise.ballot() != ballot) {
       return;
     }
-    yes |= 1L << from;
-    Map<Integer, Accepted> all = new TreeMap<>(heard);
+    respondedNodes |= 1L << from;
+    Map<Integer, Accepted> merged = new TreeMap<>(reportedAccepted);
     promise
         .accepted()
         .forEach(
-            (at, what) ->
-                all.merge(at, what, (one, other) -> one.ballot() >= other.ballot() ? one : other));
-    heard = all;
-    if (Long.bitCount(yes) >= paxos.needed()) {
+            (acceptedSlot, proposal) ->
+                merged.merge(
+                    acceptedSlot,
+                    proposal,
+                    (known, reported) -> known.ballot() >= reported.ballot() ? known : reported));
+    reportedAccepted = merged;
+    if (Long.bitCount(respondedNodes) >= paxos.needed()) {
       accept();
     }
   }
@@ -127,18 +147,19 @@ final class PaxosStep {
       phase = Phase.IDLE;
       return;
     }
-    Accepted before = heard.get(slot);
-    if (before == null || paxos.lacks(PaxosMutant.IGNORES_ACCEPTED)) {
+    Accepted earlier = reportedAccepted.get(slot);
+    if (earlier == null || paxos.lacks(PaxosMutant.IGNORES_ACCEPTED)) {
       value = Paxos.value(self, ++serial);
     } else {
-      value = before.value();
+      value = earlier.value();
     }
     phase = Phase.ACCEPTING;
-    yes = 0;
+    respondedNodes = 0;
     out.setTimer(0, paxos.retry(), 2 * paxos.retry());
     toAll(new Accept(ballot, slot, value));
   }
 
+  /** As an acceptor, answers an accept request (phase 2a). */
   void asked(int from, Accept accept) {
     if (accept.ballot() < promised) {
       out.send(from, new Refused(promised));
@@ -150,13 +171,15 @@ final class PaxosStep {
     out.send(from, new Voted(accept.ballot(), accept.slot()));
   }
 
+  /** As a proposer, counts a vote (phase 2b). */
   void voted(int from, Voted voted) {
-    boolean counts = phase == Phase.ACCEPTING && voted.ballot() == ballot && voted.slot() == slot;
-    if (!counts) {
+    boolean isForCurrentProposal =
+        phase == Phase.ACCEPTING && voted.ballot() == ballot && voted.slot() == slot;
+    if (!isForCurrentProposal) {
       return;
     }
-    yes |= 1L << from;
-    if (Long.bitCount(yes) >= paxos.needed()) {
+    respondedNodes |= 1L << from;
+    if (Long.bitCount(respondedNodes) >= paxos.needed()) {
       toAll(new Chosen(slot, value));
       learn(slot, value);
     }
@@ -169,9 +192,10 @@ final class PaxosStep {
     }
   }
 
-  void learn(int at, int what) {
-    chosen.put(at, what);
-    if (phase == Phase.ACCEPTING && at == slot) {
+  void learn(int chosenSlot, int chosenValue) {
+    chosen.put(chosenSlot, chosenValue);
+    // The promises cover all later slots too, so the next one needs no new prepare phase.
+    if (phase == Phase.ACCEPTING && chosenSlot == slot) {
       accept();
     }
   }

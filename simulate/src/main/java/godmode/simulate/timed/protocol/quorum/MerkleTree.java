@@ -13,22 +13,26 @@ final class MerkleTree {
   private final List<long[]> levels = new ArrayList<>();
 
   /**
-   * @param items how many there can be, from 0
+   * Builds the tree.
+   *
+   * @param items how many items there can be; they are numbered from 0
    */
   MerkleTree(Map<Integer, Version> versions, int items) {
+    // The smallest power of two that is at least the number of items.
     int width = Integer.highestOneBit(Math.max(1, 2 * items - 1));
     long[] leaves = new long[width];
-    for (Map.Entry<Integer, Version> one : versions.entrySet()) {
-      Version version = one.getValue();
-      leaves[one.getKey()] =
+    for (Map.Entry<Integer, Version> entry : versions.entrySet()) {
+      Version version = entry.getValue();
+      leaves[entry.getKey()] =
           SplitMix64.mix(SplitMix64.mix(version.counter() * 31 + version.node()) + version.value());
     }
     levels.add(leaves);
     while (levels.get(0).length > 1) {
-      long[] below = levels.get(0);
-      long[] level = new long[below.length / 2];
+      long[] children = levels.get(0);
+      long[] level = new long[children.length / 2];
       for (int i = 0; i < level.length; i++) {
-        level[i] = SplitMix64.mix(below[2 * i] * 3 + SplitMix64.mix(below[2 * i + 1]));
+        // Both children enter in different ways, so that swapping them changes the hash.
+        level[i] = SplitMix64.mix(children[2 * i] * 3 + SplitMix64.mix(children[2 * i + 1]));
       }
       levels.add(0, level);
     }
@@ -38,6 +42,7 @@ final class MerkleTree {
     return levels.get(level)[place];
   }
 
+  /** Returns the number of the level that holds the leaves. */
   int leaves() {
     return levels.size() - 1;
   }
