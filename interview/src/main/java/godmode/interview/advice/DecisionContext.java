@@ -32,36 +32,40 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The input of recommendations: the designs of all environments, and the declared values.
- * Environments are not summed: a store counts as replicated if it is in one of them.
+ * The input of recommendations: the designs of all environments, and the values that the design
+ * record declares. Environments are not summed: a store counts as replicated if it is in one of
+ * them. A "class of data" is a name for the stores that share their requirements.
  */
 public final class DecisionContext {
   private static final int FAILURES_DEFAULT = 1;
 
   private final List<Design> designs;
   private final DeclaredValues declared;
-  private final Map<String, Cluster> clusters = new TreeMap<>();
-  private final Set<String> aside = new HashSet<>();
+  private final Map<String, Cluster> clustersById = new TreeMap<>();
+  private final Set<String> internalStoreIds = new HashSet<>();
   private final SystemConsistency consistency;
   private final List<DependencyLink> links;
-  private final Map<String, List<DependencyLink>> bySource = new LinkedHashMap<>();
-  private final Map<String, TreeSet<String>> users = new LinkedHashMap<>();
+  private final Map<String, List<DependencyLink>> linksBySource = new LinkedHashMap<>();
+  private final Map<String, TreeSet<String>> callersByTarget = new LinkedHashMap<>();
 
   public DecisionContext(List<Design> designs, DeclaredValues declared) {
     this.designs = List.copyOf(designs);
     this.declared = declared;
     for (Design design : designs) {
-      design.clusters().forEach(cluster -> clusters.putIfAbsent(cluster.id(), cluster));
+      design.clusters().forEach(cluster -> clustersById.putIfAbsent(cluster.id(), cluster));
     }
-    clusters.keySet().stream()
+    clustersById.keySet().stream()
         .filter(id -> Design.isInternalStore(designs, id))
-        .forEach(aside::add);
+        .forEach(internalStoreIds::add);
     this.consistency = SystemConsistency.of(designs, declared);
     this.links = links(designs);
     for (DependencyLink link : links) {
-      bySource.computeIfAbsent(link.source(), source -> new ArrayList<>()).add(link);
+      linksBySource.computeIfAbsent(link.source(), source -> new ArrayList<>()).add(link);
+      // A link of this kind comes from people, and not from a component.
       if (link.kind() != ConnectionKind.USER) {
-        users.computeIfAbsent(link.target(), target -> new TreeSet<>()).add(link.source());
+        callersByTarget
+            .computeIfAbsent(link.target(), target -> new TreeSet<>())
+            .add(link.source());
       }
     }
   }
@@ -94,11 +98,11 @@ public final class DecisionContext {
 
   /** Each store, broker and coordinator once, sorted by id. */
   public Collection<Cluster> clusters() {
-    return clusters.values();
+    return clustersById.values();
   }
 
   public Optional<Cluster> cluster(String id) {
-    return Optional.ofNullable(clusters.get(id));
+    return Optional.ofNullable(clustersById.get(id));
   }
 
   /**
@@ -106,7 +110,7 @@ public final class DecisionContext {
    * schedules processes, or it collects logs.
    */
   public boolean isInternalStore(Cluster store) {
-    return aside.contains(store.id());
+    return internalStoreIds.contains(store.id());
   }
 
   /** The classes of data that stores of the repository hold, sorted. */
@@ -128,11 +132,15 @@ public final class DecisionContext {
 
   /** Whether an environment runs several members of it. */
   public boolean isReplicated(Cluster cluster) {
-    return every(cluster, Attributes.MEMBERS).stream().anyMatch(n -> n > 1)
-        || every(cluster, Attributes.REPLICATION_FACTOR).stream().anyMatch(n -> n > 1);
+    return every(cluster, Attributes.MEMBERS).stream().anyMatch(members -> members > 1)
+        || every(cluster, Attributes.REPLICATION_FACTOR).stream()
+            .anyMatch(replicas -> replicas > 1);
   }
 
-  /** Whether a partition can separate replicas: no environment is known to run just one member. */
+  /**
+   * Whether a partition can separate replicas: the store is not known to have just one member, or
+   * to keep no replicas.
+   */
   public boolean mayBePartitioned(Cluster cluster) {
     return !MemberCountsByEnvironment.of(designs, cluster.id()).isOne()
         && StoreReplicationSummary.behavior(designs, cluster.id())
@@ -144,7 +152,7 @@ public final class DecisionContext {
     return storesOf(dataClass).stream().anyMatch(this::isReplicated);
   }
 
-  /** What is known of it in any environment. */
+  /** Returns the distinct values of a store's attribute in all environments. */
   public <T> List<T> every(Cluster cluster, Attribute<T> attribute) {
     return designs.stream()
         .flatMap(design -> design.cluster(cluster.id()).stream())
@@ -153,7 +161,9 @@ public final class DecisionContext {
         .toList();
   }
 
-  /** What is said of a class of data, declared or the vendor's. */
+  /**
+   * Returns an attribute of a class of data: as declared, or else as known of one of its stores.
+   */
   public <T> Optional<T> of(String dataClass, Attribute<T> attribute) {
     return text("data", dataClass, attribute.record().substring("data.*.".length()))
         .flatMap(attribute::parse)
@@ -184,9 +194,10 @@ public final class DecisionContext {
     return text(section, name, field).flatMap(QuantityWithUnitParser::duration);
   }
 
-  /** How many failures are to be survived; one, where nobody said. */
+  /** Returns how many failures the system must survive; one unless the record says otherwise. */
   public int failures() {
     return text("survives.failures")
+        // Three digits are enough for any real count, and cannot overflow.
         .filter(text -> text.matches("\\d{1,3}"))
         .map(Integer::valueOf)
         .orElse(FAILURES_DEFAULT);
@@ -215,6 +226,7 @@ public final class DecisionContext {
   }
 
   /** The operations that the record names. */
+  // Operations come from the design record, so all designs have the same.
   public List<BusinessOperation> operations() {
     return designs.get(0).operations();
   }
@@ -224,7 +236,7 @@ public final class DecisionContext {
     return links;
   }
 
-  /** The databases, caches and search indexes that a component writes to, sorted. */
+  /** Returns the databases that a component uses, sorted. */
   public List<String> storesOfService(String service) {
     return targets(service, List.of(ConnectionKind.DATA), ComponentType.DATABASE);
   }
@@ -237,7 +249,7 @@ public final class DecisionContext {
 
   private List<String> targets(String source, List<ConnectionKind> kinds, ComponentType type) {
     TreeSet<String> targets = new TreeSet<>();
-    for (DependencyLink link : bySource.getOrDefault(source, List.of())) {
+    for (DependencyLink link : linksBySource.getOrDefault(source, List.of())) {
       if (kinds.contains(link.kind())
           && cluster(link.target()).filter(cluster -> cluster.type() == type).isPresent()) {
         targets.add(link.target());
@@ -246,10 +258,13 @@ public final class DecisionContext {
     return List.copyOf(targets);
   }
 
-  /** The components that write in two places within what looks like one operation, sorted. */
+  /**
+   * Returns the components that may write in two places, sorted: those that use two databases, or a
+   * database and a broker.
+   */
   public List<String> dualWriters() {
     TreeSet<String> writers = new TreeSet<>();
-    for (String source : bySource.keySet()) {
+    for (String source : linksBySource.keySet()) {
       List<String> stores = storesOfService(source);
       if (stores.size() > 1 || (!stores.isEmpty() && !brokersOfService(source).isEmpty())) {
         writers.add(source);
@@ -260,15 +275,15 @@ public final class DecisionContext {
 
   /** The brokers from which something is consumed, or that something uses, sorted by id. */
   public List<Cluster> brokersInUse() {
-    List<String> used = links().stream().map(DependencyLink::target).distinct().toList();
+    List<String> usedIds = links().stream().map(DependencyLink::target).distinct().toList();
     return clusters().stream()
         .filter(cluster -> cluster.type() == ComponentType.BROKER)
-        .filter(cluster -> used.contains(cluster.id()))
+        .filter(cluster -> usedIds.contains(cluster.id()))
         .toList();
   }
 
-  /** The components that use it, sorted. */
+  /** Returns the components that use a component, sorted. */
   public List<String> usersOf(String id) {
-    return List.copyOf(users.getOrDefault(id, new TreeSet<>()));
+    return List.copyOf(callersByTarget.getOrDefault(id, new TreeSet<>()));
   }
 }

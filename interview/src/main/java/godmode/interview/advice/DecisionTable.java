@@ -9,8 +9,8 @@ import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
 /**
- * Maps answers to the recommendations of the catalog. Each subject gets the first row of its topic
- * that fits its facts.
+ * Maps the answers of the interview to the recommendations of the catalog. Each subject, such as a
+ * store or a lock, gets the first row of its topic that fits its facts.
  */
 public final class DecisionTable {
   private static final List<Decision> ROWS =
@@ -25,7 +25,7 @@ public final class DecisionTable {
     return ROWS.stream().map(Decision::id).distinct().toList();
   }
 
-  /** Everything that follows from what is known: about the data first, then about its users. */
+  /** Returns all recommendations: first those about the data, then those about the services. */
   public static List<Recommendation> of(DecisionContext context) {
     if (!context.isDistributed()) {
       return List.of();
@@ -61,7 +61,9 @@ public final class DecisionTable {
                   advice.choose(),
                   advice.because(),
                   advice.insteadOf().stream()
-                      .map(other -> new Recommendation.Rejected(other.what(), other.why()))
+                      .map(
+                          alternative ->
+                              new Recommendation.Rejected(alternative.what(), alternative.why()))
                       .toList(),
                   row.sources());
             });

@@ -7,7 +7,10 @@ import java.util.Optional;
  * A proposed chaos experiment.
  *
  * @param name what is done to the system; without a comma, as lists of names have commas
- * @param command does it and undoes it; empty if none is known for the platform
+ * @param command injects the fault and undoes it; empty if none is known for the platform
+ * @param seconds how long the fault lasts
+ * @param observe what to watch during the experiment
+ * @param mustHold the expected result
  * @param warning a sentence if the experiment destroys data
  */
 public record Experiment(
@@ -24,11 +27,14 @@ public record Experiment(
   public enum Fault {
     /** Members are cut off from each other, both ways. */
     PARTITION,
-    /** One member hears the others, and they do not hear it. */
+
+    /** One member receives from the others, but its own messages do not reach them. */
     ONE_WAY,
     KILL,
     DELAY,
     PAUSE,
+
+    /** The clock of a member is shifted. */
     SKEW,
     /** The provider promotes a standby. */
     FAILOVER,

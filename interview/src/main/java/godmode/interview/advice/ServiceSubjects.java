@@ -7,7 +7,11 @@ import godmode.core.fact.Attributes;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The facts about locks, leaders, calls and messages that the table of advice reads. */
+/**
+ * Collects the subjects for which the catalog's table of advice gives recommendations: locks,
+ * leaders, dependencies, dual writes and brokers. Each subject has named facts, which the table's
+ * rows test and insert into their texts.
+ */
 final class ServiceSubjects {
   private final DecisionContext context;
 
@@ -21,15 +25,15 @@ final class ServiceSubjects {
             .flatMap(kind -> context.guards(kind).stream())
             .map(
                 lock ->
-                    declared("locks", lock.kind().section(), lock.id(), "resource")
+                    subjectFromRecord("locks", lock.kind().section(), lock.id(), "resource")
                         .withKnown("purpose", lock.fact(Attributes.PURPOSE).value())),
         context.guards(MutualExclusionKind.LEADER).stream()
-            .map(leader -> declared("leaders", "leaders", leader.id(), "two-at-once")));
+            .map(leader -> subjectFromRecord("leaders", "leaders", leader.id(), "two-at-once")));
   }
 
   Stream<AdviceSubject> dependencies() {
     return context.declared().keys("dependencies").stream()
-        .map(name -> declared("resilience", "dependencies", name, "when-down"));
+        .map(name -> subjectFromRecord("resilience", "dependencies", name, "when-down"));
   }
 
   Stream<AdviceSubject> dualWrites() {
@@ -38,13 +42,13 @@ final class ServiceSubjects {
 
   private AdviceSubject dualWrite(String service) {
     List<String> databases = context.storesOfService(service);
-    List<String> places =
+    List<String> writeTargets =
         Stream.concat(databases.stream(), context.brokersOfService(service).stream()).toList();
-    return declared("transactions", "dual-writes", service, "after-crash")
+    return subjectFromRecord("transactions", "dual-writes", service, "after-crash")
         .withIf(databases.size() > 1, "databases", "several")
-        .withIf(!places.isEmpty(), "places", String.join(", ", places))
-        .withIf(!places.isEmpty(), "each-place", String.join(" and to ", places))
-        .withIf(places.size() > 1, "counted-places", places.size() + " places");
+        .withIf(!writeTargets.isEmpty(), "places", String.join(", ", writeTargets))
+        .withIf(!writeTargets.isEmpty(), "each-place", String.join(" and to ", writeTargets))
+        .withIf(writeTargets.size() > 1, "counted-places", writeTargets.size() + " places");
   }
 
   Stream<AdviceSubject> messages() {
@@ -52,8 +56,8 @@ final class ServiceSubjects {
         .flatMap(
             broker ->
                 Stream.of(
-                    declared("messages", "messages", broker, "duplicates", "redelivery"),
-                    declared("order", "messages", broker, "order", "key")
+                    subjectFromRecord("messages", "messages", broker, "duplicates", "redelivery"),
+                    subjectFromRecord("order", "messages", broker, "order", "key")
                         .withKnown(
                             "product",
                             context
@@ -62,8 +66,14 @@ final class ServiceSubjects {
                                 .map(Technology::id))));
   }
 
-  /** A subject whose facts are these fields of its entry in the design record. */
-  private AdviceSubject declared(String topic, String section, String name, String... fields) {
+  /**
+   * Returns a subject whose facts are these fields of its entry in the design record.
+   *
+   * @param topic selects the rows of the table of advice
+   * @param section the section of the design record that has the entry
+   */
+  private AdviceSubject subjectFromRecord(
+      String topic, String section, String name, String... fields) {
     AdviceSubject subject = new AdviceSubject(topic, name);
     for (String field : fields) {
       subject.withKnown(field, context.text(section, name, field));
