@@ -17,8 +17,8 @@ import godmode.simulate.timed.protocol.quorum.QuorumMessage.Put;
  */
 public record QuorumClient(int servers, int items, long thinkTime, long timeout, long until)
     implements Protocol<QuorumClient.State, QuorumMessage> {
-  private static final int THINK = 0;
-  private static final int GIVE_UP = 1;
+  private static final int THINK_TIMER = 0;
+  private static final int GIVE_UP_TIMER = 1;
   private static final int SERIALS_MAX = 1_000_000;
 
   /**
@@ -30,7 +30,7 @@ public record QuorumClient(int servers, int items, long thinkTime, long timeout,
 
   @Override
   public State start(int self, Outbox<QuorumMessage> out) {
-    out.setTimer(THINK, 0, 2 * thinkTime);
+    out.setTimer(THINK_TIMER, 0, 2 * thinkTime);
     return new State(self, 0, 0, 0, false);
   }
 
@@ -39,28 +39,30 @@ public record QuorumClient(int servers, int items, long thinkTime, long timeout,
     return disk;
   }
 
-  private State rest(State state, Outbox<QuorumMessage> out) {
-    out.cancelTimer(GIVE_UP);
-    out.setTimer(THINK, 0, 2 * thinkTime);
+  private State pauseBeforeNextRequest(State state, Outbox<QuorumMessage> out) {
+    out.cancelTimer(GIVE_UP_TIMER);
+    out.setTimer(THINK_TIMER, 0, 2 * thinkTime);
     return new State(state.self, state.serial, state.item, state.value, false);
   }
 
   @Override
   public State expire(State state, int timer, Outbox<QuorumMessage> out) {
-    if (timer == GIVE_UP) {
+    if (timer == GIVE_UP_TIMER) {
+      // A write that timed out may still take effect, whereas a read has no effect.
       out.record(state.value == 0 ? Edge.FAILED : Edge.UNKNOWN, state.item, state.value);
-      return rest(state, out);
+      return pauseBeforeNextRequest(state, out);
     }
     if (out.clock() >= until) {
       return state;
     }
     int serial = state.serial + 1;
     int item = out.random(items);
-    boolean writes = out.random(2) == 0;
-    int value = writes ? (state.self - servers + 1) * SERIALS_MAX + serial : 0;
-    out.record(writes ? Edge.BEGIN_WRITE : Edge.BEGIN_READ, item, value);
-    out.send(out.random(servers), writes ? new Put(serial, item, value) : new Get(serial, item));
-    out.setTimer(GIVE_UP, timeout, timeout);
+    boolean isWrite = out.random(2) == 0;
+    // Clients are numbered after the servers, and each has its own range, so every value is unique.
+    int value = isWrite ? (state.self - servers + 1) * SERIALS_MAX + serial : 0;
+    out.record(isWrite ? Edge.BEGIN_WRITE : Edge.BEGIN_READ, item, value);
+    out.send(out.random(servers), isWrite ? new Put(serial, item, value) : new Get(serial, item));
+    out.setTimer(GIVE_UP_TIMER, timeout, timeout);
     return new State(state.self, serial, item, value, true);
   }
 
@@ -71,6 +73,6 @@ public record QuorumClient(int servers, int items, long thinkTime, long timeout,
     }
     out.record(
         state.value == 0 ? Edge.END_READ : Edge.END_WRITE, state.item, done.version().value());
-    return rest(state, out);
+    return pauseBeforeNextRequest(state, out);
   }
 }

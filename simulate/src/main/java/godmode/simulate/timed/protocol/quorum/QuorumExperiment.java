@@ -31,10 +31,12 @@ public final class QuorumExperiment implements Experiment {
   /** An acknowledged write is only ever replaced by a later one. */
   public static final String DURABLE = "durability";
 
-  private static final long QUIET = 20 * ExperimentPlan.SECOND;
-  private static final long THINKS = 20 * ExperimentPlan.MILLI;
+  /** How long a run continues without faults, so that the replicas can converge. */
+  private static final long SETTLE_TIME = 20 * ExperimentPlan.SECOND;
+
+  private static final long THINK_TIME = 20 * ExperimentPlan.MILLI;
   private static final String LINEARIZABLE = "linearizable";
-  private static final ProtocolMetadata CARD =
+  private static final ProtocolMetadata METADATA =
       new ProtocolMetadata(
           "quorum",
           "a leaderless store: reads and writes wait for some replicas",
@@ -63,22 +65,22 @@ public final class QuorumExperiment implements Experiment {
 
   @Override
   public ProtocolMetadata metadata() {
-    return CARD;
+    return METADATA;
   }
 
   private static QuorumOptions options(ProtocolRunConfiguration configuration) {
     Optional<QuorumMutant> mutant = configuration.lacking(QuorumMutant.class);
-    boolean bare = mutant.equals(Optional.of(QuorumMutant.NO_REPAIR));
-    boolean answersAtOnce = mutant.equals(Optional.of(QuorumMutant.NO_WRITE_BACK));
+    boolean lacksRepair = mutant.equals(Optional.of(QuorumMutant.NO_REPAIR));
+    boolean lacksWriteBack = mutant.equals(Optional.of(QuorumMutant.NO_WRITE_BACK));
     return new QuorumOptions(
         configuration.nodes(),
         quorum(configuration, mutant, "read-quorum"),
         quorum(configuration, mutant, "write-quorum"),
         configuration.count("items"),
-        !bare && configuration.isOn("read-repair"),
-        !bare && configuration.isOn("hinted-handoff"),
-        bare ? 0 : configuration.number("anti-entropy-every"),
-        !answersAtOnce && configuration.isOn(LINEARIZABLE),
+        !lacksRepair && configuration.isOn("read-repair"),
+        !lacksRepair && configuration.isOn("hinted-handoff"),
+        lacksRepair ? 0 : configuration.number("anti-entropy-every"),
+        !lacksWriteBack && configuration.isOn(LINEARIZABLE),
         mutant);
   }
 
@@ -87,8 +89,9 @@ public final class QuorumExperiment implements Experiment {
     if (mutant.equals(Optional.of(QuorumMutant.DISJOINT_QUORUMS))) {
       return 1;
     }
-    int said = configuration.count(name);
-    return said == 0 ? configuration.nodes() / 2 + 1 : said;
+    int configured = configuration.count(name);
+    // The default, 0, stands for a majority.
+    return configured == 0 ? configuration.nodes() / 2 + 1 : configured;
   }
 
   /**
@@ -99,13 +102,14 @@ public final class QuorumExperiment implements Experiment {
     return configuration.isOn(LINEARIZABLE) || options.lacks(QuorumMutant.NO_WRITE_BACK);
   }
 
+  /** Records the latest version of each item that a client was told about. */
   private static final class Acknowledged extends InvariantChecks<QuorumMessage> {
-    private final Map<Integer, Version> latest = new LinkedHashMap<>();
+    private final Map<Integer, Version> latestByItem = new LinkedHashMap<>();
 
     @Override
     public void received(long now, int from, int to, QuorumMessage message) {
       if (message instanceof QuorumMessage.Done done) {
-        latest.merge(done.item(), done.version(), Version::orLater);
+        latestByItem.merge(done.item(), done.version(), Version::orLater);
       }
     }
   }
@@ -121,22 +125,22 @@ public final class QuorumExperiment implements Experiment {
             new QuorumClient(
                 configuration.nodes(),
                 options.items(),
-                THINKS,
+                THINK_TIME,
                 300 * ExperimentPlan.MILLI,
                 configuration.duration())));
     Acknowledged acknowledged = new Acknowledged();
     return new PreparedRun<>(
         nodes,
         acknowledged,
-        QUIET,
+        SETTLE_TIME,
         ending -> {
-          int stale = ending.measureClients();
-          if (stale > 0) {
-            ending.violated(FRESH, stale + " reads were stale");
+          int staleReads = ending.measureClients();
+          if (staleReads > 0) {
+            ending.violated(FRESH, staleReads + " reads were stale");
           }
           Map<Integer, Replica.State> replicas = ending.states(Replica.State.class);
-          apart(configuration, replicas, ending);
-          int lost = lost(replicas, acknowledged.latest);
+          checkConvergence(configuration, replicas, ending);
+          int lost = countLostItems(replicas, acknowledged.latestByItem);
           ending.measures().add(MetricRecorder.LOST, lost);
           if (lost > 0) {
             ending.violated(DURABLE, lost + " items are older everywhere than acknowledged");
@@ -147,33 +151,33 @@ public final class QuorumExperiment implements Experiment {
         });
   }
 
-  private static void apart(
+  private static void checkConvergence(
       ProtocolRunConfiguration configuration,
       Map<Integer, Replica.State> replicas,
       EndOfRunChecks<QuorumMessage> ending) {
     Replica.State first = replicas.values().iterator().next();
     replicas.entrySet().stream()
-        .filter(one -> !first.versions().equals(one.getValue().versions()))
+        .filter(entry -> !first.versions().equals(entry.getValue().versions()))
         .findFirst()
         .ifPresent(
-            one ->
+            entry ->
                 ending.violated(
                     CONVERGENCE,
                     configuration.name(0)
                         + " and "
-                        + configuration.name(one.getKey())
+                        + configuration.name(entry.getKey())
                         + " hold different versions"));
   }
 
-  private static int lost(
+  private static int countLostItems(
       Map<Integer, Replica.State> replicas, Map<Integer, Version> acknowledged) {
     int lost = 0;
-    for (Map.Entry<Integer, Version> one : acknowledged.entrySet()) {
-      Version best = Version.NONE;
+    for (Map.Entry<Integer, Version> entry : acknowledged.entrySet()) {
+      Version latest = Version.NONE;
       for (Replica.State state : replicas.values()) {
-        best = best.orLater(state.versions().getOrDefault(one.getKey(), Version.NONE));
+        latest = latest.orLater(state.versions().getOrDefault(entry.getKey(), Version.NONE));
       }
-      lost += best.compareTo(one.getValue()) < 0 ? 1 : 0;
+      lost += latest.compareTo(entry.getValue()) < 0 ? 1 : 0;
     }
     return lost;
   }

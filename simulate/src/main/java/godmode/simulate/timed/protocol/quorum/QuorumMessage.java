@@ -21,13 +21,17 @@ public sealed interface QuorumMessage {
   /** A replica's response to a query. */
   record Found(int request, int item, Version version) implements QuorumMessage {}
 
-  /** A replica is to keep a version, if it has no later one. */
+  /** Asks a replica to store a version, unless it has a later one. Request 0 marks a repair. */
   record Keep(int request, int item, Version version) implements QuorumMessage {}
 
   /** Acknowledges a stored version. */
   record Kept(int request, int item) implements QuorumMessage {}
 
-  /** Hashes of one level of the tree over all items: two neighbors compare where they differ. */
+  /**
+   * Hashes from one level of the Merkle tree, by which two replicas find where they differ.
+   *
+   * @param places the position of each hash within the level
+   */
   record Hashes(int level, List<Integer> places, List<Long> hashes) implements QuorumMessage {
     public Hashes {
       places = List.copyOf(places);

@@ -41,7 +41,7 @@ public record QuorumOptions(
     }
   }
 
-  boolean lacks(QuorumMutant what) {
-    return mutant.isPresent() && mutant.get() == what;
+  boolean lacks(QuorumMutant mechanism) {
+    return mutant.isPresent() && mutant.get() == mechanism;
   }
 }

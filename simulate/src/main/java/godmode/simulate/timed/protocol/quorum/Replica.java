@@ -21,13 +21,16 @@ import java.util.TreeMap;
  * anti-entropy by Merkle trees.
  */
 public record Replica(QuorumOptions options) implements Protocol<Replica.State, QuorumMessage> {
-  private static final int ENTROPY = 0;
-  private static final int HANDOFF = 1;
-  private static final int REQUEST = 2;
+  private static final int ANTI_ENTROPY_TIMER = 0;
+  private static final int HANDOFF_TIMER = 1;
+  private static final int FIRST_REQUEST_TIMER = 2;
   private static final long REQUEST_NANOS = 60_000_000;
   private static final long HANDOFF_NANOS = 200_000_000;
+
+  /** Only this many of the latest requests are remembered. */
   private static final int REQUESTS_MAX = 64;
-  private static final int REQUESTS = 1 << 30;
+
+  private static final int REQUEST_NUMBER_RANGE = 1 << 30;
 
   /**
    * Its state. Persistent: versions and the counter.
@@ -56,34 +59,35 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
   }
 
   /**
-   * A read or a write under way.
+   * A read or a write under way. Both first query a read quorum, and a write then stores its value.
    *
    * @param value to write; 0 for a read
-   * @param best version found, or the one that is written
-   * @param answers who has answered, as bits
-   * @param isStoring the second half of a write
+   * @param best the latest version found, or the one that is written
+   * @param answers the nodes that have answered in this phase, as bits
+   * @param isStoring whether it is in the second phase, of a write or of a write-back
    */
   public record Request(
       int client, int serial, int item, int value, Version best, long answers, boolean isStoring) {}
 
   @Override
   public State start(int self, Outbox<QuorumMessage> out) {
-    arm(out);
+    startTimers(out);
     return new State(self, Map.of(), 0, 0, Map.of(), Map.of());
   }
 
-  private void arm(Outbox<QuorumMessage> out) {
+  private void startTimers(Outbox<QuorumMessage> out) {
     if (options.entropy() > 0) {
-      out.setTimer(ENTROPY, options.entropy() / 2, options.entropy() * 3 / 2);
+      out.setTimer(ANTI_ENTROPY_TIMER, options.entropy() / 2, options.entropy() * 3 / 2);
     }
-    out.setTimer(HANDOFF, HANDOFF_NANOS, 2 * HANDOFF_NANOS);
+    out.setTimer(HANDOFF_TIMER, HANDOFF_NANOS, 2 * HANDOFF_NANOS);
   }
 
   @Override
   public State restart(State disk, int self, Outbox<QuorumMessage> out) {
-    arm(out);
-    int first = out.random(REQUESTS); // a late answer to an old request is none to a new one
-    return new State(self, disk.versions, disk.counter, first, Map.of(), Map.of());
+    startTimers(out);
+    // A random start keeps late answers to requests before the crash from matching new ones.
+    int firstNumber = out.random(REQUEST_NUMBER_RANGE);
+    return new State(self, disk.versions, disk.counter, firstNumber, Map.of(), Map.of());
   }
 
   @Override
@@ -108,10 +112,10 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
       return kept;
     }
     if (message instanceof Found found) {
-      return found(state, from, found, out);
+      return onFound(state, from, found, out);
     }
     if (message instanceof Kept kept) {
-      return kept(state, from, kept, out);
+      return onKept(state, from, kept, out);
     }
     if (message instanceof Hashes hashes) {
       compare(state, from, hashes, out);
@@ -119,29 +123,30 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
     }
     if (message instanceof Items items) {
       if (!items.isAnswer()) {
-        Map<Integer, Version> mine = new TreeMap<>();
-        items.versions().keySet().forEach(item -> mine.put(item, state.version(item)));
-        out.send(from, new Items(mine, true));
+        Map<Integer, Version> ownVersions = new TreeMap<>();
+        items.versions().keySet().forEach(item -> ownVersions.put(item, state.version(item)));
+        out.send(from, new Items(ownVersions, true));
       }
       return keep(state, items.versions(), out);
     }
     return state;
   }
 
-  private State keep(State state, Map<Integer, Version> news, Outbox<QuorumMessage> out) {
-    Map<Integer, Version> all = new TreeMap<>(state.versions);
-    boolean changes = false;
-    for (Map.Entry<Integer, Version> one : news.entrySet()) {
-      if (one.getValue().compareTo(state.version(one.getKey())) > 0) {
-        all.put(one.getKey(), one.getValue());
-        changes = true;
+  private State keep(State state, Map<Integer, Version> received, Outbox<QuorumMessage> out) {
+    Map<Integer, Version> versions = new TreeMap<>(state.versions);
+    boolean hasChanged = false;
+    for (Map.Entry<Integer, Version> entry : received.entrySet()) {
+      if (entry.getValue().compareTo(state.version(entry.getKey())) > 0) {
+        versions.put(entry.getKey(), entry.getValue());
+        hasChanged = true;
       }
     }
     if (!options.lacks(QuorumMutant.NO_FLUSH)) {
       out.flush();
     }
-    return changes
-        ? new State(state.self, all, state.counter, state.lastRequest, state.requests, state.hints)
+    return hasChanged
+        ? new State(
+            state.self, versions, state.counter, state.lastRequest, state.requests, state.hints)
         : state;
   }
 
@@ -149,49 +154,50 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
     int number = state.lastRequest + 1;
     Map<Integer, Request> requests = new TreeMap<>(state.requests);
     requests.put(number, request);
-    requests.keySet().removeIf(old -> old <= number - REQUESTS_MAX);
+    requests.keySet().removeIf(oldNumber -> oldNumber <= number - REQUESTS_MAX);
     for (int node = 0; node < options.nodes(); node++) {
       out.send(node, new Query(number, request.item()));
     }
     return new State(state.self, state.versions, state.counter, number, requests, state.hints);
   }
 
-  private State with(State state, int number, Request request) {
+  private State withRequest(State state, int number, Request request) {
     Map<Integer, Request> requests = new TreeMap<>(state.requests);
     requests.put(number, request);
     return new State(
         state.self, state.versions, state.counter, state.lastRequest, requests, state.hints);
   }
 
-  private State found(State state, int from, Found found, Outbox<QuorumMessage> out) {
-    Request was = state.requests.get(found.request());
-    if (was == null || was.isStoring()) {
+  private State onFound(State state, int from, Found found, Outbox<QuorumMessage> out) {
+    Request request = state.requests.get(found.request());
+    if (request == null || request.isStoring()) {
       return state;
     }
-    if (Long.bitCount(was.answers()) >= options.reads()) { // a read that was answered
-      if (options.repairs() && found.version().compareTo(was.best()) < 0) {
-        out.send(from, new Keep(0, was.item(), was.best()));
+    if (Long.bitCount(request.answers()) >= options.reads()) { // a read that was answered
+      if (options.repairs() && found.version().compareTo(request.best()) < 0) {
+        out.send(from, new Keep(0, request.item(), request.best()));
       }
       return state;
     }
-    Request now =
+    Request updated =
         new Request(
-            was.client(),
-            was.serial(),
-            was.item(),
-            was.value(),
-            was.best().orLater(found.version()),
-            was.answers() | 1L << from,
+            request.client(),
+            request.serial(),
+            request.item(),
+            request.value(),
+            request.best().orLater(found.version()),
+            request.answers() | 1L << from,
             false);
-    if (Long.bitCount(now.answers()) < options.reads()) {
-      return with(state, found.request(), now);
+    if (Long.bitCount(updated.answers()) < options.reads()) {
+      return withRequest(state, found.request(), updated);
     }
-    if (now.value() != 0) {
-      return store(state, found.request(), now, out);
+    if (updated.value() != 0) {
+      return store(state, found.request(), updated, out);
     }
-    return options.handsBack() && now.best().counter() > 0
-        ? handBack(state, found.request(), now, out)
-        : answered(state, found.request(), now, out);
+    // A counter of 0 means that the item was never written, so there is nothing to write back.
+    return options.handsBack() && updated.best().counter() > 0
+        ? handBack(state, found.request(), updated, out)
+        : answerRead(state, found.request(), updated, out);
   }
 
   /**
@@ -202,38 +208,41 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
     for (int node = 0; node < options.nodes(); node++) {
       out.send(node, new Keep(number, read.item(), read.best()));
     }
-    return with(
+    return withRequest(
         state,
         number,
         new Request(read.client(), read.serial(), read.item(), 0, read.best(), 0, true));
   }
 
-  private State answered(State state, int number, Request read, Outbox<QuorumMessage> out) {
+  private State answerRead(State state, int number, Request read, Outbox<QuorumMessage> out) {
     out.send(read.client(), done(read));
+    // Read repair: every replica that answered gets the latest version.
     for (int node = 0; options.repairs() && node < options.nodes(); node++) {
       if ((read.answers() >>> node & 1) == 1 && read.best().counter() > 0) {
         out.send(node, new Keep(0, read.item(), read.best()));
       }
     }
-    return with(state, number, read);
+    return withRequest(state, number, read);
   }
 
   private State store(State state, int number, Request write, Outbox<QuorumMessage> out) {
-    boolean byClock = options.lacks(QuorumMutant.WALL_CLOCK);
-    long counter = byClock ? out.clock() : Math.max(write.best().counter(), state.counter) + 1;
+    boolean ordersByClock = options.lacks(QuorumMutant.WALL_CLOCK);
+    long counter =
+        ordersByClock ? out.clock() : Math.max(write.best().counter(), state.counter) + 1;
     Version version = new Version(counter, state.self, write.value());
     Map<Integer, Map<Integer, Version>> hints = new TreeMap<>(state.hints);
     for (int node = 0; node < options.nodes(); node++) {
       out.send(node, new Keep(number, write.item(), version));
       if (options.hints() && node != state.self) {
-        Map<Integer, Version> of = new TreeMap<>(hints.getOrDefault(node, Map.of()));
-        of.put(write.item(), version);
-        hints.put(node, of);
+        Map<Integer, Version> hintsForNode = new TreeMap<>(hints.getOrDefault(node, Map.of()));
+        hintsForNode.put(write.item(), version);
+        hints.put(node, hintsForNode);
       }
     }
     out.flush(); // no counter is used twice
+    // After this timeout, the mutant acknowledges the write even if only hints hold it.
     if (options.lacks(QuorumMutant.HINTS_COUNT)) {
-      out.setTimer(REQUEST + number % REQUESTS_MAX, REQUEST_NANOS, REQUEST_NANOS);
+      out.setTimer(FIRST_REQUEST_TIMER + number % REQUESTS_MAX, REQUEST_NANOS, REQUEST_NANOS);
     }
     Map<Integer, Request> requests = new TreeMap<>(state.requests);
     requests.put(
@@ -242,36 +251,40 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
     return new State(state.self, state.versions, counter, state.lastRequest, requests, hints);
   }
 
-  private State kept(State state, int from, Kept kept, Outbox<QuorumMessage> out) {
+  private State onKept(State state, int from, Kept kept, Outbox<QuorumMessage> out) {
     Map<Integer, Map<Integer, Version>> hints = new TreeMap<>(state.hints);
-    Map<Integer, Version> owed = new TreeMap<>(hints.getOrDefault(from, Map.of()));
-    Request was = state.requests.get(kept.request());
+    Map<Integer, Version> pendingHints = new TreeMap<>(hints.getOrDefault(from, Map.of()));
+    Request request = state.requests.get(kept.request());
+    // The acknowledgment of an older write must not remove the hint of a later one.
     boolean isLatest =
-        was == null || was.best().compareTo(owed.getOrDefault(kept.item(), Version.NONE)) >= 0;
+        request == null
+            || request.best().compareTo(pendingHints.getOrDefault(kept.item(), Version.NONE)) >= 0;
     if (isLatest) {
-      owed.remove(kept.item());
+      pendingHints.remove(kept.item());
     }
-    hints.put(from, owed);
+    hints.put(from, pendingHints);
     State next =
         new State(
             state.self, state.versions, state.counter, state.lastRequest, state.requests, hints);
-    if (was == null || !was.isStoring()) {
+    if (request == null || !request.isStoring()) {
       return next;
     }
-    int before = Long.bitCount(was.answers());
-    Request now =
+    int previousAnswerCount = Long.bitCount(request.answers());
+    Request updated =
         new Request(
-            was.client(),
-            was.serial(),
-            was.item(),
-            was.value(),
-            was.best(),
-            was.answers() | 1L << from,
+            request.client(),
+            request.serial(),
+            request.item(),
+            request.value(),
+            request.best(),
+            request.answers() | 1L << from,
             true);
-    if (before < options.writes() && Long.bitCount(now.answers()) >= options.writes()) {
-      out.send(now.client(), done(now));
+    // The client is answered once, when the quorum is reached.
+    if (previousAnswerCount < options.writes()
+        && Long.bitCount(updated.answers()) >= options.writes()) {
+      out.send(updated.client(), done(updated));
     }
-    return with(next, kept.request(), now);
+    return withRequest(next, kept.request(), updated);
   }
 
   private static Done done(Request request) {
@@ -280,55 +293,56 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
 
   @Override
   public State expire(State state, int timer, Outbox<QuorumMessage> out) {
-    if (timer == HANDOFF) {
-      out.setTimer(HANDOFF, HANDOFF_NANOS, 2 * HANDOFF_NANOS);
+    if (timer == HANDOFF_TIMER) {
+      out.setTimer(HANDOFF_TIMER, HANDOFF_NANOS, 2 * HANDOFF_NANOS);
       state.hints.forEach(
-          (node, owed) ->
-              owed.forEach((item, version) -> out.send(node, new Keep(0, item, version))));
+          (node, pendingHints) ->
+              pendingHints.forEach((item, version) -> out.send(node, new Keep(0, item, version))));
       return state;
     }
-    if (timer >= REQUEST) {
+    if (timer >= FIRST_REQUEST_TIMER) {
       state.requests.forEach(
           (number, request) -> {
-            if (timer == REQUEST + number % REQUESTS_MAX && request.isStoring()) {
+            if (timer == FIRST_REQUEST_TIMER + number % REQUESTS_MAX && request.isStoring()) {
               out.send(request.client(), done(request));
             }
           });
       return state;
     }
-    out.setTimer(ENTROPY, options.entropy() / 2, options.entropy() * 3 / 2);
+    out.setTimer(ANTI_ENTROPY_TIMER, options.entropy() / 2, options.entropy() * 3 / 2);
     int peer = out.random(options.nodes());
     if (peer != state.self) {
       MerkleTree tree = new MerkleTree(state.versions, options.items());
+      // Anti-entropy starts with the root of the tree.
       out.send(peer, new Hashes(0, List.of(0), List.of(tree.hash(0, 0))));
     }
     return state;
   }
 
   /** Goes down the tree where the other one differs, and in the end sends what stands there. */
-  private void compare(State state, int from, Hashes other, Outbox<QuorumMessage> out) {
+  private void compare(State state, int from, Hashes peerHashes, Outbox<QuorumMessage> out) {
     MerkleTree tree = new MerkleTree(state.versions, options.items());
-    List<Integer> places = new ArrayList<>();
-    List<Long> hashes = new ArrayList<>();
-    Map<Integer, Version> items = new TreeMap<>();
-    for (int i = 0; i < other.places().size(); i++) {
-      int place = other.places().get(i);
-      if (tree.hash(other.level(), place) == other.hashes().get(i)) {
+    List<Integer> childPlaces = new ArrayList<>();
+    List<Long> childHashes = new ArrayList<>();
+    Map<Integer, Version> differingItems = new TreeMap<>();
+    for (int i = 0; i < peerHashes.places().size(); i++) {
+      int place = peerHashes.places().get(i);
+      if (tree.hash(peerHashes.level(), place) == peerHashes.hashes().get(i)) {
         continue;
       }
-      if (other.level() == tree.leaves()) {
-        items.put(place, state.version(place));
+      if (peerHashes.level() == tree.leaves()) {
+        differingItems.put(place, state.version(place));
       } else {
         for (int child = 2 * place; child <= 2 * place + 1; child++) {
-          places.add(child);
-          hashes.add(tree.hash(other.level() + 1, child));
+          childPlaces.add(child);
+          childHashes.add(tree.hash(peerHashes.level() + 1, child));
         }
       }
     }
-    if (!items.isEmpty()) {
-      out.send(from, new Items(items, false));
-    } else if (!places.isEmpty()) {
-      out.send(from, new Hashes(other.level() + 1, places, hashes));
+    if (!differingItems.isEmpty()) {
+      out.send(from, new Items(differingItems, false));
+    } else if (!childPlaces.isEmpty()) {
+      out.send(from, new Hashes(peerHashes.level() + 1, childPlaces, childHashes));
     }
   }
 }

@@ -8,7 +8,7 @@ import godmode.simulate.timed.protocol.raft.RaftState.Role;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Client requests: writes and read-index reads (sections 6.3 and 6.4). */
+/** Handles writes and read-index reads (sections 6.3 and 6.4 of Ongaro's thesis on Raft). */
 final class ClientRequestHandling {
   private final RaftStep step;
 
@@ -16,6 +16,7 @@ final class ClientRequestHandling {
     this.step = step;
   }
 
+  /** Whether this server leads; if not, the client is redirected to the known leader. */
   boolean leads(int client, int serial) {
     if (step.role == Role.LEADER) {
       return true;
@@ -28,6 +29,7 @@ final class ClientRequestHandling {
     if (!leads(client, write.serial())) {
       return;
     }
+    // A retried write that was already applied is only acknowledged again.
     if (step.store.serials().getOrDefault(client, 0) >= write.serial()) {
       step.out.send(client, new Reply(write.serial(), true, write.value(), step.self));
       return;
@@ -48,6 +50,7 @@ final class ClientRequestHandling {
       answer(new PendingRead(client, read.serial(), read.item(), 0, 0));
       return;
     }
+    // A new leader knows the commit index only after it has committed an entry itself.
     if (!hasCommitted()) {
       step.out.send(client, new Reply(read.serial(), false, 0, step.self));
       return;
@@ -71,20 +74,21 @@ final class ClientRequestHandling {
     if (step.reads.isEmpty()) {
       return;
     }
-    int confirmed =
+    // A majority that answered a heartbeat shows that this server still led when it was sent.
+    int confirmedRound =
         step.log
             .voters()
             .committed(
                 server -> server == step.self ? step.round : step.progress.get(server).round(),
                 step.needed());
-    List<PendingRead> left = new ArrayList<>();
+    List<PendingRead> stillPending = new ArrayList<>();
     for (PendingRead read : step.reads) {
-      if (read.round() <= confirmed && read.index() <= step.store.applied()) {
+      if (read.round() <= confirmedRound && read.index() <= step.store.applied()) {
         answer(read);
       } else {
-        left.add(read);
+        stillPending.add(read);
       }
     }
-    step.reads = left;
+    step.reads = stillPending;
   }
 }

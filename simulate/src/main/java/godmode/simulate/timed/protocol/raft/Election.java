@@ -7,7 +7,10 @@ import godmode.simulate.timed.protocol.raft.RaftState.Role;
 import godmode.simulate.timed.protocol.raft.VoterConfiguration.Result;
 import java.util.ArrayList;
 
-/** Leader election (sections 3.4, 3.6 and 9.6). */
+/**
+ * Leader election (sections 3.4, 3.6 and 9.6 of Ongaro's thesis on Raft). A <em>trial</em> is a
+ * pre-vote, which asks for votes without raising the term.
+ */
 final class Election {
   private final RaftStep step;
 
@@ -26,23 +29,24 @@ final class Election {
     if (step.options.isTrying()) {
       step.role = Role.TRYING;
       step.leader = RaftState.NOBODY;
-      ask(step.term + 1, true);
+      requestVotes(step.term + 1, true);
     } else {
-      stand();
+      becomeCandidate();
     }
   }
 
-  private void stand() {
+  private void becomeCandidate() {
     step.term++;
     step.role = Role.CANDIDATE;
     step.votedFor = step.self;
     step.leader = RaftState.NOBODY;
     step.flush();
-    ask(step.term, false);
+    requestVotes(step.term, false);
   }
 
-  private void ask(int term, boolean isTrial) {
+  private void requestVotes(int term, boolean isTrial) {
     step.yes = 1L << step.self;
+    // A single voter wins with its own vote.
     if (isWon()) {
       won(isTrial);
       return;
@@ -57,40 +61,41 @@ final class Election {
   private void won(boolean isTrial) {
     if (isTrial) {
       step.armElection();
-      stand();
+      becomeCandidate();
     } else {
-      lead();
+      becomeLeader();
     }
   }
 
-  private boolean hearsLeader() {
+  private boolean hasLiveLeader() {
     return step.role == Role.LEADER
         || (step.leader != RaftState.NOBODY
             && step.out.clock() - step.heardAt < step.options.electionLeast());
   }
 
   private boolean isUpToDate(RequestVote request) {
-    boolean longer =
+    boolean isAtLeastAsRecent =
         request.lastTerm() > step.log.lastTerm()
             || (request.lastTerm() == step.log.lastTerm()
                 && request.lastIndex() >= step.log.last());
-    return longer || step.options.lacks(RaftMutant.NO_UP_TO_DATE_CHECK);
+    return isAtLeastAsRecent || step.options.lacks(RaftMutant.NO_UP_TO_DATE_CHECK);
   }
 
   void asked(int from, RequestVote request) {
     if (request.isTrial()) {
-      boolean would = request.term() > step.term && isUpToDate(request) && !hearsLeader();
-      step.out.send(from, new Vote(would ? request.term() : step.term, would, true));
+      boolean wouldGrant = request.term() > step.term && isUpToDate(request) && !hasLiveLeader();
+      step.out.send(from, new Vote(wouldGrant ? request.term() : step.term, wouldGrant, true));
       return;
     }
-    if (step.options.isTrying() && request.term() > step.term && hearsLeader()) {
+    // Ignoring the request keeps a removed or isolated server from deposing a live leader.
+    if (step.options.isTrying() && request.term() > step.term && hasLiveLeader()) {
       return;
     }
     if (request.term() > step.term) {
       step.follow(request.term());
     }
-    boolean free = step.votedFor == RaftState.NOBODY || step.votedFor == from;
-    boolean grants = request.term() == step.term && free && isUpToDate(request);
+    boolean isVoteAvailable = step.votedFor == RaftState.NOBODY || step.votedFor == from;
+    boolean grants = request.term() == step.term && isVoteAvailable && isUpToDate(request);
     if (grants) {
       step.votedFor = from;
       step.flush();
@@ -100,15 +105,16 @@ final class Election {
   }
 
   void voted(int from, Vote vote) {
+    // A granted pre-vote carries the proposed term, which has not begun.
     if (vote.term() > step.term && !(vote.isTrial() && vote.isGranted())) {
       step.follow(vote.term());
       return;
     }
-    boolean counts =
+    boolean isForThisElection =
         vote.isTrial()
             ? step.role == Role.TRYING && vote.term() == step.term + 1
             : step.role == Role.CANDIDATE && vote.term() == step.term;
-    if (counts && vote.isGranted()) {
+    if (isForThisElection && vote.isGranted()) {
       step.yes |= 1L << from;
       if (isWon()) {
         won(vote.isTrial());
@@ -116,7 +122,7 @@ final class Election {
     }
   }
 
-  private void lead() {
+  private void becomeLeader() {
     step.role = Role.LEADER;
     step.leader = step.self;
     step.round = 0;
@@ -127,6 +133,7 @@ final class Election {
     }
     step.out.cancelTimer(Raft.ELECTION);
     step.out.setTimer(Raft.CHECK, step.options.electionMost(), step.options.electionMost());
+    // Committing an entry of its own term also commits the entries of earlier terms.
     step.replication.propose(new Command.NoOp());
     step.replication.heartbeat();
   }

@@ -19,6 +19,7 @@ public record KeyValueStateMachine(
   }
 
   KeyValueStateMachine with(Command command) {
+    // A retried write can be in the log twice, and takes effect only once.
     if (command instanceof Command.Put put
         && put.serial() > serials.getOrDefault(put.client(), 0)) {
       Map<Integer, Integer> newValues = new TreeMap<>(values);

@@ -14,15 +14,19 @@ public final class Log {
   private Log(Snapshot snapshot, Entry[] entries) {
     this.snapshot = snapshot;
     this.entries = entries;
-    int at = entries.length;
-    while (at > 0 && !(entries[at - 1].command() instanceof Command.Members)) {
-      at--;
+    // The latest change of members applies as soon as it is in the log, committed or not.
+    int countUpToMembers = entries.length;
+    while (countUpToMembers > 0
+        && !(entries[countUpToMembers - 1].command() instanceof Command.Members)) {
+      countUpToMembers--;
     }
     this.voters =
-        at > 0 && entries[at - 1].command() instanceof Command.Members members
+        countUpToMembers > 0
+                && entries[countUpToMembers - 1].command() instanceof Command.Members members
             ? VoterConfiguration.of(members.voters())
             : snapshot.voters();
-    this.votersIndex = at > 0 ? snapshot.index() + at : snapshot.index();
+    this.votersIndex =
+        countUpToMembers > 0 ? snapshot.index() + countUpToMembers : snapshot.index();
   }
 
   /** No entries. */
@@ -70,46 +74,48 @@ public final class Log {
   }
 
   Log with(Entry entry) {
-    Entry[] more = Arrays.copyOf(entries, entries.length + 1);
-    more[entries.length] = entry;
-    return new Log(snapshot, more);
+    Entry[] extended = Arrays.copyOf(entries, entries.length + 1);
+    extended[entries.length] = entry;
+    return new Log(snapshot, extended);
   }
 
-  /** A copy after these entries came, from this index on; what contradicts them is gone. */
-  Log with(int from, List<Entry> news) {
-    for (int i = 0; i < news.size(); i++) {
-      int index = from + i;
+  /**
+   * A copy with these entries from an index on. A conflicting entry is dropped with all after it.
+   */
+  Log with(int firstIndex, List<Entry> newEntries) {
+    for (int i = 0; i < newEntries.size(); i++) {
+      int index = firstIndex + i;
       if (index <= snapshot.index()) {
         continue;
       }
-      if (index > last() || term(index) != news.get(i).term()) {
-        List<Entry> all = new ArrayList<>();
-        for (int kept = snapshot.index() + 1; kept < index; kept++) {
-          all.add(entry(kept));
+      if (index > last() || term(index) != newEntries.get(i).term()) {
+        List<Entry> merged = new ArrayList<>();
+        for (int keptIndex = snapshot.index() + 1; keptIndex < index; keptIndex++) {
+          merged.add(entry(keptIndex));
         }
-        all.addAll(news.subList(i, news.size()));
-        return new Log(snapshot, all.toArray(Entry[]::new));
+        merged.addAll(newEntries.subList(i, newEntries.size()));
+        return new Log(snapshot, merged.toArray(Entry[]::new));
       }
     }
     return this;
   }
 
-  List<Entry> from(int index, int most) {
+  List<Entry> from(int index, int maxCount) {
     int begin = index - snapshot.index() - 1;
-    int end = Math.min(entries.length, begin + most);
+    int end = Math.min(entries.length, begin + maxCount);
     return List.of(Arrays.copyOfRange(entries, begin, end));
   }
 
   /** A copy with everything up to the state of this store in a snapshot. */
   Log compact(KeyValueStateMachine store) {
     int index = store.applied();
-    VoterConfiguration then = snapshot.voters();
+    VoterConfiguration votersAtIndex = snapshot.voters();
     for (int i = snapshot.index() + 1; i <= index; i++) {
       if (entry(i).command() instanceof Command.Members members) {
-        then = VoterConfiguration.of(members.voters());
+        votersAtIndex = VoterConfiguration.of(members.voters());
       }
     }
-    Snapshot newer = new Snapshot(index, term(index), store, then);
+    Snapshot newer = new Snapshot(index, term(index), store, votersAtIndex);
     return new Log(newer, Arrays.copyOfRange(entries, index - snapshot.index(), entries.length));
   }
 

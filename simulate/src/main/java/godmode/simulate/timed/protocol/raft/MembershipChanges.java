@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class MembershipChanges {
   /** The number of timeouts that a leader waits for a lagging or unresponsive server. */
-  private static final int PATIENCE = 10;
+  private static final int TIMEOUTS_MAX = 10;
 
   private final RaftStep step;
 
@@ -27,14 +27,15 @@ final class MembershipChanges {
       return;
     }
     List<Integer> voters = step.log.voters().now();
-    boolean ready = step.log.votersIndex() <= step.commit && step.requests.hasCommitted();
-    boolean changes = voters.contains(change.server()) != change.votes();
-    boolean leavesSome = change.votes() || voters.size() > 1;
-    boolean may = ready || step.options.lacks(RaftMutant.PREMATURE_MEMBERSHIP);
-    if (!may || !changes || !leavesSome || step.joining.isPresent()) {
+    // The previous change must be committed, and so must an entry of this leader's term.
+    boolean isReady = step.log.votersIndex() <= step.commit && step.requests.hasCommitted();
+    boolean changesVoters = voters.contains(change.server()) != change.votes();
+    boolean leavesVoter = change.votes() || voters.size() > 1;
+    boolean isAllowed = isReady || step.options.lacks(RaftMutant.PREMATURE_MEMBERSHIP);
+    if (!isAllowed || !changesVoters || !leavesVoter || step.joining.isPresent()) {
       step.out.send(client, new Reply(0, false, 0, step.self));
     } else if (change.votes() && !step.options.lacks(RaftMutant.NO_CATCH_UP)) {
-      begin(new Joining(change.server(), client, step.log.last(), false, PATIENCE));
+      begin(new Joining(change.server(), client, step.log.last(), false, TIMEOUTS_MAX));
       step.replication.send(change.server());
     } else {
       propose(change.server(), change.votes());
@@ -42,9 +43,9 @@ final class MembershipChanges {
     }
   }
 
-  private void propose(int server, boolean votes) {
+  private void propose(int server, boolean isAdded) {
     List<Integer> voters = new ArrayList<>(step.log.voters().now());
-    if (votes) {
+    if (isAdded) {
       voters.add(server);
     } else {
       voters.remove((Integer) server);
@@ -76,7 +77,7 @@ final class MembershipChanges {
     }
   }
 
-  /** This round takes too long; the next one is shorter, if there is one. */
+  /** Marks the round as too slow to end the catch-up, or gives up after too many timeouts. */
   void timedOut() {
     if (step.joining.isEmpty()) {
       return;
@@ -90,11 +91,11 @@ final class MembershipChanges {
   }
 
   /** Ends the catch-up, and reports the result to the requester. */
-  void end(boolean votes) {
+  void end(boolean isAdded) {
     step.joining.ifPresent(
         round -> {
           step.out.cancelTimer(Raft.CATCH_UP);
-          step.out.send(round.client(), new Reply(0, votes, 0, step.self));
+          step.out.send(round.client(), new Reply(0, isAdded, 0, step.self));
         });
     step.joining = Optional.empty();
   }

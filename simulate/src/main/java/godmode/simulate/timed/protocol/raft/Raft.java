@@ -11,7 +11,10 @@ import java.util.Optional;
  * changes of one server that has caught up, and reads by index.
  */
 public final class Raft implements Protocol<RaftState, RaftMessage> {
+
+  /** The ids of the timers. */
   static final int ELECTION = 0;
+
   static final int HEARTBEAT = 1;
   static final int CHECK = 2;
   static final int CATCH_UP = 3;
@@ -19,6 +22,8 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
   private final RaftOptions options;
 
   /**
+   * Creates a server.
+   *
    * @param options the same for every server
    */
   public Raft(RaftOptions options) {
@@ -27,17 +32,18 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
 
   @Override
   public RaftState start(int self, Outbox<RaftMessage> out) {
-    return waiting(self, 0, RaftState.NOBODY, Log.empty(options.first()), out);
+    return startAsFollower(self, 0, RaftState.NOBODY, Log.empty(options.first()), out);
   }
 
   @Override
   public RaftState restart(RaftState disk, int self, Outbox<RaftMessage> out) {
-    boolean forgets = options.lacks(RaftMutant.VOTE_NOT_PERSISTED);
-    return waiting(
-        self, disk.term(), forgets ? RaftState.NOBODY : disk.votedFor(), disk.log(), out);
+    boolean forgetsVote = options.lacks(RaftMutant.VOTE_NOT_PERSISTED);
+    return startAsFollower(
+        self, disk.term(), forgetsVote ? RaftState.NOBODY : disk.votedFor(), disk.log(), out);
   }
 
-  private RaftState waiting(int self, int term, int votedFor, Log log, Outbox<RaftMessage> out) {
+  private RaftState startAsFollower(
+      int self, int term, int votedFor, Log log, Outbox<RaftMessage> out) {
     out.setTimer(ELECTION, options.electionLeast(), options.electionMost());
     return new RaftState(
         self,
@@ -48,6 +54,7 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
         RaftState.NOBODY,
         log.snapshot().index(),
         log.snapshot().store(),
+        // No leader was ever heard; half of the minimum keeps subtractions from overflowing.
         Long.MIN_VALUE / 2,
         0,
         List.of(),

@@ -33,6 +33,7 @@ public record RaftAdmin(int servers, long every, long until)
       return state;
     }
     Change change = new Change(out.random(servers), out.random(2) == 0);
+    // The administrator does not know the leader; the other servers refuse the change.
     for (int server = 0; server < servers; server++) {
       out.send(server, change);
     }

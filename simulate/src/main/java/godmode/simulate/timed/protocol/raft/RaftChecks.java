@@ -29,28 +29,30 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
   public static final String CAUGHT_UP = "new voters have caught up";
 
   private final List<String> names;
-  private final long behindMax;
-  private final Map<Integer, Integer> leaders = new HashMap<>();
-  private final Map<Long, Seen> seen = new HashMap<>();
+  private final long lagMaxNanos;
+  private final Map<Integer, Integer> leadersByTerm = new HashMap<>();
+  private final Map<Long, Seen> entriesByIndexAndTerm = new HashMap<>();
   private final List<Entry> committed = new ArrayList<>();
   private final List<Long> committedAt = new ArrayList<>();
-  private final Map<Integer, Log> logs = new HashMap<>();
+  private final Map<Integer, Log> logsByNode = new HashMap<>();
   private final Map<Integer, Long> pausedUntil = new HashMap<>();
   private final List<Long> elections = new ArrayList<>();
   private final List<Long> gaps = new ArrayList<>();
   private int leader = RaftState.NOBODY;
   private long leaderlessSince;
-  private int lastTerm;
+  private int highestLeaderTerm;
   private final List<Long> catchUps = new ArrayList<>();
-  private final Map<Integer, Long> joinsSince = new HashMap<>();
+  private final Map<Integer, Long> joinStartsByLeader = new HashMap<>();
 
   /**
+   * Creates the checks.
+   *
    * @param names of the servers, for messages
-   * @param behindMax a new voter has everything that was committed so long ago, in nanoseconds
+   * @param lagMaxNanos a new voter must have everything that was committed this long ago
    */
-  public RaftChecks(List<String> names, long behindMax) {
+  public RaftChecks(List<String> names, long lagMaxNanos) {
     this.names = List.copyOf(names);
-    this.behindMax = behindMax;
+    this.lagMaxNanos = lagMaxNanos;
   }
 
   /** An entry, and the term of the one before it. */
@@ -73,7 +75,8 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
 
   /** How often the voters changed for good. */
   public int memberships() {
-    return (int) committed.stream().filter(e -> e.command() instanceof Command.Members).count();
+    return (int)
+        committed.stream().filter(entry -> entry.command() instanceof Command.Members).count();
   }
 
   /** From when a server was asked in to its vote, each time. */
@@ -94,8 +97,8 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
 
   @Override
   public void restarted(long now, int node, Object state) {
-    if (state instanceof RaftState is) {
-      logs.put(node, is.log());
+    if (state instanceof RaftState raftState) {
+      logsByNode.put(node, raftState.log());
     }
   }
 
@@ -105,48 +108,48 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
       return;
     }
     if (!state.log().isSame(earlier.log())) {
-      logs.put(node, state.log());
-      entries(now, node, earlier, state);
+      logsByNode.put(node, state.log());
+      checkLogMatching(now, node, earlier, state);
       if (earlier.isLeader()
           && state.isLeader()
           && state.log().votersIndex() > earlier.log().votersIndex()) {
-        newVoters(now, node, earlier, state);
+        checkNewVoters(now, node, earlier, state);
       }
     }
     if (state.commit() > state.log().last()) {
       violated(STATE_MACHINE_SAFETY, now, name(node) + " removed an entry it had committed");
     } else if (state.commit() > earlier.commit()) {
-      commits(now, node, earlier.commit(), state);
+      checkCommits(now, node, earlier.commit(), state);
     }
-    joins(now, node, earlier, state);
+    recordCatchUp(now, node, earlier, state);
     if (node == leader && !state.isLeader()) {
       leader = RaftState.NOBODY;
       leaderlessSince = now;
     }
     if (state.isLeader() && (!earlier.isLeader() || earlier.term() != state.term())) {
-      leads(now, node, state);
+      checkNewLeader(now, node, state);
     }
   }
 
-  private void leads(long now, int node, RaftState state) {
+  private void checkNewLeader(long now, int node, RaftState state) {
     if (leader == RaftState.NOBODY && !elections.isEmpty()) {
       gaps.add(now - leaderlessSince);
     }
     leader = node;
-    lastTerm = Math.max(lastTerm, state.term());
+    highestLeaderTerm = Math.max(highestLeaderTerm, state.term());
     elections.add(now);
-    Integer other = leaders.putIfAbsent(state.term(), node);
-    if (other != null && other != node) {
+    Integer earlierLeader = leadersByTerm.putIfAbsent(state.term(), node);
+    if (earlierLeader != null && earlierLeader != node) {
       violated(
           ELECTION_SAFETY,
           now,
-          name(node) + " leads in term " + state.term() + ", as " + name(other) + " did");
+          name(node) + " leads in term " + state.term() + ", as " + name(earlierLeader) + " did");
     }
-    int base = state.log().snapshot().index();
-    for (int index = base + 1; index <= committed.size(); index++) {
-      boolean has =
+    int snapshotIndex = state.log().snapshot().index();
+    for (int index = snapshotIndex + 1; index <= committed.size(); index++) {
+      boolean hasEntry =
           index <= state.log().last() && state.log().term(index) == committed.get(index - 1).term();
-      if (!has) {
+      if (!hasEntry) {
         violated(
             LEADER_COMPLETENESS,
             now,
@@ -162,15 +165,17 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
     }
   }
 
-  private void entries(long now, int node, RaftState earlier, RaftState state) {
-    int from =
+  private void checkLogMatching(long now, int node, RaftState earlier, RaftState state) {
+    int firstUnchecked =
         Math.max(state.log().snapshot().index(), Math.min(earlier.commit(), state.log().last()))
             + 1;
-    for (int index = from; index <= state.log().last(); index++) {
+    for (int index = firstUnchecked; index <= state.log().last(); index++) {
       Entry entry = state.log().entry(index);
-      Seen here = new Seen(entry.command(), state.log().term(index - 1));
-      Seen there = seen.putIfAbsent((long) index << 32 | entry.term(), here);
-      if (there != null && !there.equals(here)) {
+      Seen current = new Seen(entry.command(), state.log().term(index - 1));
+      // The key holds the index in its upper half and the term in its lower half.
+      Seen firstSeen =
+          entriesByIndexAndTerm.putIfAbsent((long) index << 32 | entry.term(), current);
+      if (firstSeen != null && !firstSeen.equals(current)) {
         violated(
             LOG_MATCHING,
             now,
@@ -181,44 +186,48 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
   }
 
   /** A leader that was paused, or is none any more, cannot know what time has passed. */
-  private void newVoters(long now, int leads, RaftState earlier, RaftState state) {
-    if (state.term() < lastTerm || pausedUntil.getOrDefault(leads, 0L) > now - behindMax) {
+  private void checkNewVoters(long now, int leaderNode, RaftState earlier, RaftState state) {
+    if (state.term() < highestLeaderTerm
+        || pausedUntil.getOrDefault(leaderNode, 0L) > now - lagMaxNanos) {
       return;
     }
-    int had = committed.size();
-    while (had > 0 && committedAt.get(had - 1) > now - behindMax) {
-      had--;
+    int lastOldIndex = committed.size();
+    while (lastOldIndex > 0 && committedAt.get(lastOldIndex - 1) > now - lagMaxNanos) {
+      lastOldIndex--;
     }
     for (int server : state.log().voters().now()) {
-      if (had > 0 && !earlier.log().voters().has(server) && lacks(server, had)) {
+      if (lastOldIndex > 0 && !earlier.log().voters().has(server) && lacks(server, lastOldIndex)) {
         violated(
             CAUGHT_UP,
             now,
-            name(server) + " votes from now on and lacks entry " + had + ", committed long ago");
+            name(server)
+                + " votes from now on and lacks entry "
+                + lastOldIndex
+                + ", committed long ago");
       }
     }
   }
 
-  private void joins(long now, int node, RaftState earlier, RaftState state) {
+  private void recordCatchUp(long now, int node, RaftState earlier, RaftState state) {
     if (earlier.joining().isEmpty() && state.joining().isPresent()) {
-      joinsSince.put(node, now);
+      joinStartsByLeader.put(node, now);
     } else if (earlier.joining().isPresent() && state.joining().isEmpty()) {
       int server = earlier.joining().get().server();
-      if (state.log().voters().has(server) && joinsSince.containsKey(node)) {
-        catchUps.add(now - joinsSince.get(node));
+      if (state.log().voters().has(server) && joinStartsByLeader.containsKey(node)) {
+        catchUps.add(now - joinStartsByLeader.get(node));
       }
     }
   }
 
   private boolean lacks(int server, int index) {
-    Log log = logs.get(server);
+    Log log = logsByNode.get(server);
     return log == null
         || index > log.last()
         || (index > log.snapshot().index() && log.term(index) != committed.get(index - 1).term());
   }
 
-  private void commits(long now, int node, int from, RaftState state) {
-    for (int index = from + 1; index <= state.commit(); index++) {
+  private void checkCommits(long now, int node, int previousCommit, RaftState state) {
+    for (int index = previousCommit + 1; index <= state.commit(); index++) {
       if (index <= state.log().snapshot().index()) {
         continue;
       }

@@ -18,8 +18,8 @@ import godmode.simulate.timed.protocol.raft.RaftMessage.Write;
  */
 public record RaftClient(int servers, int items, long thinkTime, long timeout, long until)
     implements Protocol<RaftClient.State, RaftMessage> {
-  private static final int THINK = 0;
-  private static final int RETRY = 1;
+  private static final int THINK_TIMER = 0;
+  private static final int RETRY_TIMER = 1;
   private static final int SERIALS_MAX = 1_000_000;
 
   /**
@@ -34,7 +34,7 @@ public record RaftClient(int servers, int items, long thinkTime, long timeout, l
 
   @Override
   public State start(int self, Outbox<RaftMessage> out) {
-    out.setTimer(THINK, 0, 2 * thinkTime);
+    out.setTimer(THINK_TIMER, 0, 2 * thinkTime);
     return new State(self, 0, out.random(servers), 0, 0, false);
   }
 
@@ -45,25 +45,26 @@ public record RaftClient(int servers, int items, long thinkTime, long timeout, l
 
   @Override
   public State expire(State state, int timer, Outbox<RaftMessage> out) {
-    if (timer == RETRY) {
-      State again = at(state, out.random(servers));
-      ask(again, out);
-      return again;
+    if (timer == RETRY_TIMER) {
+      State retargeted = withTarget(state, out.random(servers));
+      ask(retargeted, out);
+      return retargeted;
     }
     if (out.clock() >= until) {
       return state;
     }
     int serial = state.serial + 1;
     int item = out.random(items);
-    boolean writes = out.random(2) == 0;
-    int value = writes ? (state.self - servers + 1) * SERIALS_MAX + serial : 0;
+    boolean isWrite = out.random(2) == 0;
+    // Clients are numbered after the servers, and each has its own range, so every value is unique.
+    int value = isWrite ? (state.self - servers + 1) * SERIALS_MAX + serial : 0;
     State next = new State(state.self, serial, state.target, item, value, true);
-    out.record(writes ? Edge.BEGIN_WRITE : Edge.BEGIN_READ, item, value);
+    out.record(isWrite ? Edge.BEGIN_WRITE : Edge.BEGIN_READ, item, value);
     ask(next, out);
     return next;
   }
 
-  private static State at(State state, int target) {
+  private static State withTarget(State state, int target) {
     return new State(state.self, state.serial, target, state.item, state.value, state.isWaiting);
   }
 
@@ -73,7 +74,7 @@ public record RaftClient(int servers, int items, long thinkTime, long timeout, l
         state.value == 0
             ? new Read(state.serial, state.item)
             : new Write(state.serial, state.item, state.value));
-    out.setTimer(RETRY, timeout, timeout);
+    out.setTimer(RETRY_TIMER, timeout, timeout);
   }
 
   @Override
@@ -83,11 +84,11 @@ public record RaftClient(int servers, int items, long thinkTime, long timeout, l
     }
     if (!reply.isDone()) {
       int target = reply.leader() == RaftState.NOBODY ? out.random(servers) : reply.leader();
-      out.setTimer(RETRY, timeout / 4, timeout / 2);
-      return at(state, target);
+      out.setTimer(RETRY_TIMER, timeout / 4, timeout / 2);
+      return withTarget(state, target);
     }
-    out.cancelTimer(RETRY);
-    out.setTimer(THINK, 0, 2 * thinkTime);
+    out.cancelTimer(RETRY_TIMER);
+    out.setTimer(THINK_TIMER, 0, 2 * thinkTime);
     out.record(state.value == 0 ? Edge.END_READ : Edge.END_WRITE, state.item, reply.value());
     return new State(state.self, state.serial, state.target, state.item, state.value, false);
   }

@@ -24,11 +24,14 @@ import java.util.Set;
 @AutoService(Experiment.class)
 public final class RaftExperiment implements Experiment {
   private static final String DURABLE = "durability";
-  private static final long QUIET = 5 * ExperimentPlan.SECOND;
-  private static final long THINKS = 20 * ExperimentPlan.MILLI;
+
+  /** How long a run continues without faults, so that the cluster can recover. */
+  private static final long SETTLE_TIME = 5 * ExperimentPlan.SECOND;
+
+  private static final long THINK_TIME = 20 * ExperimentPlan.MILLI;
   private static final int ITEMS = 3;
 
-  private static final ProtocolMetadata CARD =
+  private static final ProtocolMetadata METADATA =
       new ProtocolMetadata(
           "raft",
           "a replicated log with an elected leader",
@@ -70,7 +73,7 @@ public final class RaftExperiment implements Experiment {
 
   @Override
   public ProtocolMetadata metadata() {
-    return CARD;
+    return METADATA;
   }
 
   private static RaftOptions options(ProtocolRunConfiguration configuration) {
@@ -128,15 +131,16 @@ public final class RaftExperiment implements Experiment {
     RaftOptions options = options(configuration);
     List<Protocol<?, RaftMessage>> nodes = new ArrayList<>();
     nodes.addAll(PreparedRun.equal(configuration.nodes(), new Raft(options)));
-    long changes = configuration.number("change-members-every");
+    long changeInterval = configuration.number("change-members-every");
     for (int client = 0; client < configuration.clients(); client++) {
       nodes.add(
-          client == 0 && changes > 0
-              ? new RaftAdmin(configuration.nodes(), changes, configuration.duration())
+          // If members change, an administrator takes the place of the first client.
+          client == 0 && changeInterval > 0
+              ? new RaftAdmin(configuration.nodes(), changeInterval, configuration.duration())
               : new RaftClient(
                   configuration.nodes(),
                   ITEMS,
-                  THINKS,
+                  THINK_TIME,
                   options.electionLeast(),
                   configuration.duration()));
     }
@@ -144,44 +148,44 @@ public final class RaftExperiment implements Experiment {
     return new PreparedRun<>(
         nodes,
         checks,
-        QUIET,
+        SETTLE_TIME,
         ending -> {
           ending.checkLinearizable();
-          int lost = lost(ending.journal(), checks);
+          int lost = countLostWrites(ending.journal(), checks);
           if (lost > 0) {
             ending.violated(DURABLE, lost + " acknowledged writes are in no committed entry");
           }
           ending.measureClients();
-          measure(checks, changes > 0);
+          measure(checks, changeInterval > 0);
         });
   }
 
-  private static int lost(ClientJournal journal, RaftChecks checks) {
-    Set<Integer> kept = new HashSet<>();
+  private static int countLostWrites(ClientJournal journal, RaftChecks checks) {
+    Set<Integer> committedValues = new HashSet<>();
     for (Entry entry : checks.committed()) {
       if (entry.command() instanceof Command.Put put) {
-        kept.add(put.value());
+        committedValues.add(put.value());
       }
     }
     int lost = 0;
     for (int i = 0; i < journal.size(); i++) {
       boolean acknowledged = journal.edge(i) == ClientJournal.Edge.END_WRITE;
-      lost += acknowledged && !kept.contains(journal.value(i)) ? 1 : 0;
+      lost += acknowledged && !committedValues.contains(journal.value(i)) ? 1 : 0;
     }
     return lost;
   }
 
-  private static void measure(RaftChecks checks, boolean changes) {
+  private static void measure(RaftChecks checks, boolean changesMembers) {
     List<Long> elections = checks.elections();
     checks.measures().add(Metric.count("elections"), elections.size());
     if (!elections.isEmpty()) {
       checks.measures().add(Metric.time("time to the first leader"), elections.get(0));
     }
-    if (changes) {
+    if (changesMembers) {
       checks.measures().add(Metric.count("membership changes"), checks.memberships());
       checks
           .catchUps()
-          .forEach(took -> checks.measures().add(Metric.time("time to catch up"), took));
+          .forEach(duration -> checks.measures().add(Metric.time("time to catch up"), duration));
     }
     checks.gaps().forEach(gap -> checks.measures().add(Metric.time("time without a leader"), gap));
   }

@@ -16,8 +16,10 @@ public sealed interface RaftMessage {
   record Vote(int term, boolean isGranted, boolean isTrial) implements RaftMessage {}
 
   /**
-   * A leader replicates; without entries it is a heartbeat.
+   * A leader replicates entries; without any, it is a heartbeat.
    *
+   * @param before the index of the entry before the first one that is sent
+   * @param beforeTerm the term of that entry
    * @param round counts the heartbeats of this leader, so that a read knows which were answered
    */
   record Append(int term, int before, int beforeTerm, List<Entry> entries, int commit, int round)

@@ -82,10 +82,10 @@ public record RaftOptions(
   }
 
   /** The same, where this many vote at first. */
-  public RaftOptions withVoters(int first) {
+  public RaftOptions withVoters(int initialVoters) {
     return new RaftOptions(
         servers,
-        first,
+        initialVoters,
         electionLeast,
         electionMost,
         heartbeat,
@@ -102,7 +102,7 @@ public record RaftOptions(
   }
 
   /** The same where one message carries this many entries at most. */
-  public RaftOptions batching(int most) {
+  public RaftOptions batching(int maxEntries) {
     return new RaftOptions(
         servers,
         voters,
@@ -111,7 +111,7 @@ public record RaftOptions(
         heartbeat,
         isTrying,
         snapshotEvery,
-        most,
+        maxEntries,
         mutant);
   }
 
@@ -129,15 +129,15 @@ public record RaftOptions(
         Optional.of(missing));
   }
 
-  boolean lacks(RaftMutant what) {
-    return mutant.isPresent() && mutant.get() == what;
+  boolean lacks(RaftMutant mechanism) {
+    return mutant.isPresent() && mutant.get() == mechanism;
   }
 
   VoterConfiguration first() {
-    List<Integer> first = new ArrayList<>();
+    List<Integer> initialVoters = new ArrayList<>();
     for (int server = 0; server < voters; server++) {
-      first.add(server);
+      initialVoters.add(server);
     }
-    return VoterConfiguration.of(first);
+    return VoterConfiguration.of(initialVoters);
   }
 }

@@ -51,10 +51,10 @@ final class RaftStep {
     this.store = state.store();
     this.heardAt = state.heardAt();
     this.yes = state.yes();
-    boolean leads = state.isLeader();
-    this.progress = leads ? new ArrayList<>(state.progress()) : List.of();
+    boolean isLeader = state.isLeader();
+    this.progress = isLeader ? new ArrayList<>(state.progress()) : List.of();
     this.round = state.round();
-    this.reads = leads ? new ArrayList<>(state.reads()) : List.of();
+    this.reads = isLeader ? new ArrayList<>(state.reads()) : List.of();
     this.joining = state.joining();
     compact();
   }
@@ -73,9 +73,10 @@ final class RaftStep {
         reads, joining);
   }
 
+  /** The number of votes that are needed, as a function of the number of voters. */
   IntUnaryOperator needed() {
     return options.lacks(RaftMutant.HALF_IS_MAJORITY)
-        ? n -> Math.max(1, n / 2)
+        ? voterCount -> Math.max(1, voterCount / 2)
         : VoterConfiguration.MAJORITY;
   }
 

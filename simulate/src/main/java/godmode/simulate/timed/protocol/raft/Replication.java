@@ -8,7 +8,7 @@ import godmode.simulate.timed.protocol.raft.RaftState.Role;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Log replication and the commit rule (sections 3.5, 3.6 and 5). */
+/** Log replication and the commit rule (sections 3.5, 3.6 and 5 of Ongaro's thesis on Raft). */
 final class Replication {
   private final RaftStep step;
 
@@ -31,24 +31,33 @@ final class Replication {
   /** Sends each follower its missing entries, or a heartbeat. */
   void replicate() {
     for (int server = 0; server < step.options.servers(); server++) {
-      boolean listens = step.log.voters().has(server) || step.membership.isJoining(server);
-      if (server != step.self && listens) {
+      boolean isRecipient = step.log.voters().has(server) || step.membership.isJoining(server);
+      if (server != step.self && isRecipient) {
         send(server);
       }
     }
-    advance();
+    advanceCommit();
   }
 
   void send(int to) {
     Progress progress = step.progress.get(to);
+    // The entries that the follower needs were compacted into the snapshot.
     if (progress.next() <= step.log.snapshot().index()) {
       step.out.send(to, new Install(step.term, step.log.snapshot(), step.round));
       return;
     }
-    int before = progress.next() - 1;
+    int previousIndex = progress.next() - 1;
     List<Entry> entries = step.log.from(progress.next(), step.options.batch());
     step.out.send(
-        to, new Append(step.term, before, step.log.term(before), entries, step.commit, step.round));
+        to,
+        new Append(
+            step.term,
+            previousIndex,
+            step.log.term(previousIndex),
+            entries,
+            step.commit,
+            step.round));
+    // The next message does not wait for the answer to this one.
     step.progress.set(
         to,
         new Progress(
@@ -62,23 +71,26 @@ final class Replication {
     if (!isFromLeader(from, append.term(), append.round())) {
       return;
     }
-    int before = append.before();
-    int base = step.log.snapshot().index();
-    if (before > step.log.last()) {
+    int previousIndex = append.before();
+    int snapshotIndex = step.log.snapshot().index();
+    if (previousIndex > step.log.last()) {
       refuse(from, step.log.last() + 1, append.round());
-    } else if (before > base && step.log.term(before) != append.beforeTerm()) {
-      int first = before;
-      while (first - 1 > base && step.log.term(first - 1) == step.log.term(before)) {
-        first--;
+    } else if (previousIndex > snapshotIndex
+        && step.log.term(previousIndex) != append.beforeTerm()) {
+      // The leader may skip the whole conflicting term instead of one entry at a time.
+      int firstOfTerm = previousIndex;
+      while (firstOfTerm - 1 > snapshotIndex
+          && step.log.term(firstOfTerm - 1) == step.log.term(previousIndex)) {
+        firstOfTerm--;
       }
-      refuse(from, first, append.round());
+      refuse(from, firstOfTerm, append.round());
     } else {
-      Log longer = step.log.with(before + 1, append.entries());
-      if (!longer.isSame(step.log)) {
-        step.log = longer;
+      Log appendedLog = step.log.with(previousIndex + 1, append.entries());
+      if (!appendedLog.isSame(step.log)) {
+        step.log = appendedLog;
         step.flush();
       }
-      int match = Math.max(before + append.entries().size(), base);
+      int match = Math.max(previousIndex + append.entries().size(), snapshotIndex);
       step.commit = Math.max(step.commit, Math.min(append.commit(), match));
       apply();
       step.out.send(from, new Appended(step.term, true, match, append.round()));
@@ -123,22 +135,23 @@ final class Replication {
     if (step.role != Role.LEADER || answer.term() < step.term) {
       return;
     }
-    Progress was = step.progress.get(from);
-    int round = Math.max(was.round(), answer.round());
+    Progress previous = step.progress.get(from);
+    int round = Math.max(previous.round(), answer.round());
     long heardAt = step.out.clock();
     if (answer.isDone()) {
-      int match = Math.max(was.match(), answer.match());
-      int next = Math.max(was.next(), match + 1);
+      int match = Math.max(previous.match(), answer.match());
+      int next = Math.max(previous.next(), match + 1);
       step.progress.set(from, new Progress(next, match, round, heardAt));
-      advance();
+      advanceCommit();
       step.membership.appended(from, match);
       if (step.role == Role.LEADER && step.progress.get(from).next() <= step.log.last()) {
         send(from);
       }
     } else {
-      int next = Math.max(was.match() + 1, Math.min(answer.match(), was.next() - 1));
-      step.progress.set(from, new Progress(next, was.match(), round, heardAt));
-      if (answer.match() > was.match()) { // else it has lost what it had: no hurry
+      int next = Math.max(previous.match() + 1, Math.min(answer.match(), previous.next() - 1));
+      step.progress.set(from, new Progress(next, previous.match(), round, heardAt));
+      // Otherwise the follower has lost entries that it had, and the next heartbeat retries.
+      if (answer.match() > previous.match()) {
         send(from);
       }
     }
@@ -146,19 +159,20 @@ final class Replication {
   }
 
   /** Commits what enough voters have, if it is of this term (section 3.6.2). */
-  private void advance() {
-    int agreed =
+  private void advanceCommit() {
+    int replicatedIndex =
         step.log
             .voters()
             .committed(
                 server -> server == step.self ? step.log.last() : step.progress.get(server).match(),
                 step.needed());
-    int most = Math.min(agreed, step.log.last());
-    boolean counts =
-        most > step.commit
-            && (step.log.term(most) == step.term || step.options.lacks(RaftMutant.OLD_TERM_COMMIT));
-    if (counts) {
-      step.commit = most;
+    int candidateIndex = Math.min(replicatedIndex, step.log.last());
+    boolean canCommit =
+        candidateIndex > step.commit
+            && (step.log.term(candidateIndex) == step.term
+                || step.options.lacks(RaftMutant.OLD_TERM_COMMIT));
+    if (canCommit) {
+      step.commit = candidateIndex;
       apply();
     }
   }
@@ -171,8 +185,9 @@ final class Replication {
         step.requests.written(put);
       }
     }
-    boolean out = !step.log.voters().has(step.self) && step.log.votersIndex() <= step.commit;
-    if (step.role == Role.LEADER && out) {
+    // A leader that removes itself steps down once that change is committed.
+    boolean isRemoved = !step.log.voters().has(step.self) && step.log.votersIndex() <= step.commit;
+    if (step.role == Role.LEADER && isRemoved) {
       step.follow(step.term);
     }
   }
@@ -182,13 +197,13 @@ final class Replication {
     if (step.role != Role.LEADER) {
       return;
     }
-    long since = step.out.clock() - step.options.electionMost();
-    long heard = 1L << step.self;
-    List<Progress> all = new ArrayList<>(step.progress);
-    for (int server = 0; server < all.size(); server++) {
-      heard |= all.get(server).heardAt() > since ? 1L << server : 0;
+    long cutoff = step.out.clock() - step.options.electionMost();
+    long heardServers = 1L << step.self;
+    List<Progress> progressByServer = new ArrayList<>(step.progress);
+    for (int server = 0; server < progressByServer.size(); server++) {
+      heardServers |= progressByServer.get(server).heardAt() > cutoff ? 1L << server : 0;
     }
-    if (step.log.voters().result(heard, 0, step.needed()) == VoterConfiguration.Result.WON) {
+    if (step.log.voters().result(heardServers, 0, step.needed()) == VoterConfiguration.Result.WON) {
       step.out.setTimer(Raft.CHECK, step.options.electionMost(), step.options.electionMost());
     } else {
       step.follow(step.term);

@@ -45,12 +45,12 @@ public record VoterConfiguration(List<Integer> now, List<Integer> before) {
    * @param needed votes of this many servers; of none, nothing is needed
    */
   public Result result(long yes, long no, IntUnaryOperator needed) {
-    Result one = result(now, yes, no, needed);
-    Result other = result(before, yes, no, needed);
-    if (one == Result.LOST || other == Result.LOST) {
+    Result ofNewVoters = result(now, yes, no, needed);
+    Result ofOldVoters = result(before, yes, no, needed);
+    if (ofNewVoters == Result.LOST || ofOldVoters == Result.LOST) {
       return Result.LOST;
     }
-    return one == Result.WON && other == Result.WON ? Result.WON : Result.PENDING;
+    return ofNewVoters == Result.WON && ofOldVoters == Result.WON ? Result.WON : Result.PENDING;
   }
 
   private static Result result(List<Integer> voters, long yes, long no, IntUnaryOperator needed) {
@@ -63,11 +63,11 @@ public record VoterConfiguration(List<Integer> now, List<Integer> before) {
       granted += (int) (yes >>> voter & 1);
       missing += (yes >>> voter & 1) == 0 && (no >>> voter & 1) == 0 ? 1 : 0;
     }
-    int enough = needed.applyAsInt(voters.size());
-    if (granted >= enough) {
+    int neededVotes = needed.applyAsInt(voters.size());
+    if (granted >= neededVotes) {
       return Result.WON;
     }
-    return granted + missing >= enough ? Result.PENDING : Result.LOST;
+    return granted + missing >= neededVotes ? Result.PENDING : Result.LOST;
   }
 
   /**
@@ -90,6 +90,7 @@ public record VoterConfiguration(List<Integer> now, List<Integer> before) {
       indexes[i] = match.applyAsInt(voters.get(i));
     }
     Arrays.sort(indexes);
+    // In ascending order, this is the lowest index among the voters that are furthest.
     return indexes[indexes.length - needed.applyAsInt(indexes.length)];
   }
 }

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 public record Orchestrator(
     int steps, long every, long retry, long until, boolean remembers, boolean compensates)
     implements Protocol<Orchestrator.State, SagaMessage> {
-  private static final int NEXT = 0;
-  private static final int RETRY = 1;
+  private static final int NEXT_SAGA_TIMER = 0;
+  private static final int RETRY_TIMER = 1;
 
   /** A step that is under way. */
   public record Progress(int step, boolean isForward) {}
@@ -41,8 +41,8 @@ public record Orchestrator(
 
   @Override
   public State start(int self, Outbox<SagaMessage> out) {
-    out.setTimer(NEXT, every, every);
-    out.setTimer(RETRY, retry, retry);
+    out.setTimer(NEXT_SAGA_TIMER, every, every);
+    out.setTimer(RETRY_TIMER, retry, retry);
     return new State(0, Map.of());
   }
 
@@ -52,34 +52,36 @@ public record Orchestrator(
     return remembers ? disk : new State(disk.last, Map.of());
   }
 
-  private static void order(int saga, Progress at, Outbox<SagaMessage> out) {
-    out.send(at.step(), at.isForward() ? new Do(saga) : new Undo(saga));
+  private static void sendCommand(int saga, Progress progress, Outbox<SagaMessage> out) {
+    out.send(progress.step(), progress.isForward() ? new Do(saga) : new Undo(saga));
   }
 
   @Override
   public State expire(State state, int timer, Outbox<SagaMessage> out) {
-    if (timer == RETRY) {
-      out.setTimer(RETRY, retry, retry);
-      state.open.forEach((saga, at) -> order(saga, at, out));
+    if (timer == RETRY_TIMER) {
+      out.setTimer(RETRY_TIMER, retry, retry);
+      state.open.forEach((saga, progress) -> sendCommand(saga, progress, out));
       return state;
     }
     if (out.clock() >= until) {
       return state;
     }
-    out.setTimer(NEXT, every, every);
-    return moved(state.last + 1, state, state.last + 1, new Progress(1, true), out);
+    out.setTimer(NEXT_SAGA_TIMER, every, every);
+    return moveSaga(state.last + 1, state, state.last + 1, new Progress(1, true), out);
   }
 
-  private State moved(int last, State state, int saga, Progress to, Outbox<SagaMessage> out) {
+  private State moveSaga(
+      int lastSaga, State state, int saga, Progress next, Outbox<SagaMessage> out) {
     Map<Integer, Progress> open = new TreeMap<>(state.open);
-    if (to.step() < 1 || to.step() > steps || !(to.isForward() || compensates)) {
+    // The saga ends when all is undone or done, or when it should be undone and cannot be.
+    if (next.step() < 1 || next.step() > steps || !(next.isForward() || compensates)) {
       open.remove(saga);
     } else {
-      open.put(saga, to);
-      order(saga, to, out);
+      open.put(saga, next);
+      sendCommand(saga, next, out);
     }
     out.flush();
-    return new State(last, open);
+    return new State(lastSaga, open);
   }
 
   @Override
@@ -87,14 +89,15 @@ public record Orchestrator(
     if (!(message instanceof Answer answer)) {
       return state;
     }
-    Progress at = state.open.get(answer.saga());
-    if (at == null || at.step() != from || at.isForward() != answer.isDo()) {
+    Progress progress = state.open.get(answer.saga());
+    // A resent command can be answered twice, so only the awaited answer counts.
+    if (progress == null || progress.step() != from || progress.isForward() != answer.isDo()) {
       return state;
     }
     Progress next =
-        at.isForward() && answer.isDone()
+        progress.isForward() && answer.isDone()
             ? new Progress(from + 1, true)
             : new Progress(from - 1, false);
-    return moved(state.last, state, answer.saga(), next, out);
+    return moveSaga(state.last, state, answer.saga(), next, out);
   }
 }
