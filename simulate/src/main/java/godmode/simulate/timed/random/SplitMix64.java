@@ -8,8 +8,11 @@ public final class SplitMix64 {
   /** One, in parts per million: what probabilities are counted in. */
   public static final int MILLION = 1_000_000;
 
-  private static final long GOLDEN = 0x9e3779b97f4a7c15L;
-  private static final double UNIT = 0x1p-53;
+  /** The generator's increment, 2^64 divided by the golden ratio. */
+  private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
+
+  /** Scales 53 random bits, the precision of a double, to a number below 1. */
+  private static final double DOUBLE_UNIT = 0x1p-53;
 
   private final long seed;
   private long state;
@@ -22,7 +25,7 @@ public final class SplitMix64 {
 
   /** An independent stream; the same label gives the same stream. */
   public SplitMix64 split(long label) {
-    return new SplitMix64(mix(mix(seed + GOLDEN) ^ mix(label * GOLDEN + 1)));
+    return new SplitMix64(mix(mix(seed + GOLDEN_GAMMA) ^ mix(label * GOLDEN_GAMMA + 1)));
   }
 
   /** Spreads every bit over all others (Stafford's variant 13). */
@@ -35,7 +38,7 @@ public final class SplitMix64 {
 
   /** The next 64 bits. */
   public long bits() {
-    state += GOLDEN;
+    state += GOLDEN_GAMMA;
     return mix(state);
   }
 
@@ -45,6 +48,7 @@ public final class SplitMix64 {
   public int below(int bound) {
     long product = (bits() >>> 32) * bound;
     long low = product & 0xffff_ffffL;
+    // Rejects the few products that would make some results more likely than others.
     if (low < bound) {
       long threshold = (1L << 32) % bound;
       while (low < threshold) {
@@ -56,16 +60,18 @@ public final class SplitMix64 {
   }
 
   /**
-   * A whole number from one to the other, both included; biased by less than 2^-20 below 12 days.
+   * Returns a whole number between both bounds, inclusive. For a range of up to 12 days in
+   * nanoseconds, the bias is below 2^-20.
    */
-  public long between(long least, long most) {
-    long span = most - least + 1;
-    return span <= 1 ? least : least + Math.multiplyHigh(bits() >>> 1, span << 1);
+  public long between(long min, long max) {
+    long span = max - min + 1;
+    // The high half of the product scales 63 random bits to the span; both factors stay positive.
+    return span <= 1 ? min : min + Math.multiplyHigh(bits() >>> 1, span << 1);
   }
 
   /** From 0, included, to 1, excluded. */
   public double nextUnitDouble() {
-    return (bits() >>> 11) * UNIT;
+    return (bits() >>> 11) * DOUBLE_UNIT;
   }
 
   /** Whether something of this probability happens. */
@@ -85,12 +91,12 @@ public final class SplitMix64 {
   }
 
   /** Shuffles an array uniformly. */
-  public void shuffle(int[] things) {
-    for (int i = things.length - 1; i > 0; i--) {
+  public void shuffle(int[] values) {
+    for (int i = values.length - 1; i > 0; i--) {
       int j = below(i + 1);
-      int thing = things[i];
-      things[i] = things[j];
-      things[j] = thing;
+      int swapped = values[i];
+      values[i] = values[j];
+      values[j] = swapped;
     }
   }
 }

@@ -26,11 +26,11 @@ public final class SagaExperiment implements Experiment {
   /** Once faults have ended, each saga has had every effect once, or none. */
   public static final String WHOLE = "every saga has all effects once, or none";
 
-  private static final long QUIET = 30 * ExperimentPlan.SECOND;
+  private static final long QUIET_PERIOD = 30 * ExperimentPlan.SECOND;
   private static final String NOT_IDEMPOTENT = "not-idempotent";
   private static final String NO_COMPENSATION = "no-compensation";
   private static final String FORGETFUL = "forgetful-orchestrator";
-  private static final ProtocolMetadata CARD =
+  private static final ProtocolMetadata METADATA =
       new ProtocolMetadata(
           "saga",
           "transactions in steps that are compensated if one is refused",
@@ -50,20 +50,21 @@ public final class SagaExperiment implements Experiment {
 
   @Override
   public ProtocolMetadata metadata() {
-    return CARD;
+    return METADATA;
   }
 
   @Override
   public Optional<String> describeChange(
       ProtocolRunConfiguration configuration, Object before, Object after) {
-    if (before instanceof SagaParticipant.State was && after instanceof SagaParticipant.State is) {
-      for (Map.Entry<Integer, SagaParticipant.Phase> one : is.phases().entrySet()) {
-        if (was.phases().get(one.getKey()) != one.getValue()) {
+    if (before instanceof SagaParticipant.State oldState
+        && after instanceof SagaParticipant.State newState) {
+      for (Map.Entry<Integer, SagaParticipant.Phase> sagaPhase : newState.phases().entrySet()) {
+        if (oldState.phases().get(sagaPhase.getKey()) != sagaPhase.getValue()) {
           return Optional.of(
-              switch (one.getValue()) {
-                case DONE -> "completes its step of saga " + one.getKey();
-                case REFUSED -> "refuses its step of saga " + one.getKey();
-                case UNDONE -> "compensates its step of saga " + one.getKey();
+              switch (sagaPhase.getValue()) {
+                case DONE -> "completes its step of saga " + sagaPhase.getKey();
+                case REFUSED -> "refuses its step of saga " + sagaPhase.getKey();
+                case UNDONE -> "compensates its step of saga " + sagaPhase.getKey();
               });
         }
       }
@@ -73,11 +74,11 @@ public final class SagaExperiment implements Experiment {
 
   @Override
   public PreparedRun<?> createRun(ProtocolRunConfiguration configuration) {
-    boolean orchestrated = configuration.isOn("orchestrated");
-    long every = configuration.number("every");
+    boolean isOrchestrated = configuration.isOn("orchestrated");
+    long sagaInterval = configuration.number("every");
     long retry = configuration.number("retry");
-    int refusals = configuration.count("refusals-one-in");
-    if (configuration.nodes() < 2 || every < 1 || retry < 1 || refusals < 1) {
+    int refusalsOneIn = configuration.count("refusals-one-in");
+    if (configuration.nodes() < 2 || sagaInterval < 1 || retry < 1 || refusalsOneIn < 1) {
       throw new IllegalArgumentException(
           "it takes two nodes: one that begins sagas and one for each step; every, retry and"
               + " refusals-one-in are above 0");
@@ -86,52 +87,55 @@ public final class SagaExperiment implements Experiment {
     boolean compensates = !configuration.lacks(NO_COMPENSATION);
     List<Protocol<?, SagaMessage>> nodes = new ArrayList<>();
     nodes.add(
-        orchestrated
+        isOrchestrated
             ? new Orchestrator(
                 steps,
-                every,
+                sagaInterval,
                 retry,
                 configuration.duration(),
                 !configuration.lacks(FORGETFUL),
                 compensates)
-            : new SagaInitiator(every, configuration.duration()));
+            : new SagaInitiator(sagaInterval, configuration.duration()));
     nodes.addAll(
         PreparedRun.equal(
             steps,
             new SagaParticipant(
                 steps,
-                refusals,
+                refusalsOneIn,
                 retry,
-                !orchestrated,
+                !isOrchestrated,
                 !configuration.lacks(NOT_IDEMPOTENT),
                 compensates)));
-    return new PreparedRun<>(nodes, new InvariantChecks<>(), QUIET, SagaExperiment::judge);
+    return new PreparedRun<>(nodes, new InvariantChecks<>(), QUIET_PERIOD, SagaExperiment::judge);
   }
 
   private static void judge(EndOfRunChecks<SagaMessage> ending) {
     Map<Integer, List<Integer>> effects =
         effects(ending.states(SagaParticipant.State.class).values());
-    int whole = 0;
+    int completeSagas = 0;
     for (Map.Entry<Integer, List<Integer>> saga : effects.entrySet()) {
-      List<Integer> kinds = saga.getValue().stream().distinct().toList();
-      whole += kinds.equals(List.of(1)) ? 1 : 0;
-      if (!kinds.equals(List.of(1)) && !kinds.equals(List.of(0))) {
+      List<Integer> distinctCounts = saga.getValue().stream().distinct().toList();
+      completeSagas += distinctCounts.equals(List.of(1)) ? 1 : 0;
+      // Every step must have had its effect exactly once, or every step not at all.
+      if (!distinctCounts.equals(List.of(1)) && !distinctCounts.equals(List.of(0))) {
         ending.violated(WHOLE, "saga " + saga.getKey() + " has effects " + saga.getValue());
       }
     }
     ending
         .measures()
-        .add(Metric.count("sagas with all effects"), whole)
-        .add(Metric.count("sagas without effects"), effects.size() - whole);
+        .add(Metric.count("sagas with all effects"), completeSagas)
+        .add(Metric.count("sagas without effects"), effects.size() - completeSagas);
   }
 
   /** How often each step has had its effect, by saga. */
   private static Map<Integer, List<Integer>> effects(Collection<SagaParticipant.State> steps) {
-    Map<Integer, List<Integer>> all = new TreeMap<>();
+    Map<Integer, List<Integer>> countsBySaga = new TreeMap<>();
     steps.forEach(
-        step -> step.effects().keySet().forEach(saga -> all.put(saga, new ArrayList<>())));
+        step -> step.effects().keySet().forEach(saga -> countsBySaga.put(saga, new ArrayList<>())));
     steps.forEach(
-        step -> all.forEach((saga, list) -> list.add(step.effects().getOrDefault(saga, 0))));
-    return all;
+        step ->
+            countsBySaga.forEach(
+                (saga, counts) -> counts.add(step.effects().getOrDefault(saga, 0))));
+    return countsBySaga;
   }
 }

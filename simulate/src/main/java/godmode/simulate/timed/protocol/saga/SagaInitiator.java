@@ -39,6 +39,7 @@ public record SagaInitiator(long every, long until)
     }
     out.setTimer(0, every, every);
     out.flush();
+    // Node 1 runs the first step.
     out.send(1, new Do(state.last + 1));
     return new State(state.last + 1);
   }

@@ -30,11 +30,12 @@ public record SagaParticipant(
   }
 
   /**
-   * Its state. All of it is persistent.
+   * The state of a service, all of it persistent.
    *
-   * @param phases by saga
-   * @param effects by saga: how often it has had its effect
-   * @param owed by saga: whether the next one is to do it, or the one before to undo it
+   * @param phases what became of each saga here
+   * @param effects how often the step of each saga is in effect
+   * @param owed the unanswered messages by saga: true if the next service must run its step, and
+   *     false if the previous one must undo its step
    */
   public record State(
       int self,
@@ -63,22 +64,23 @@ public record SagaParticipant(
   @Override
   public State expire(State state, int timer, Outbox<SagaMessage> out) {
     out.setTimer(0, retry, retry);
-    state.owed.forEach((saga, isForward) -> hand(state.self, saga, isForward, out));
+    state.owed.forEach((saga, isForward) -> passOn(state.self, saga, isForward, out));
     return state;
   }
 
-  private static void hand(int self, int saga, boolean isForward, Outbox<SagaMessage> out) {
+  private static void passOn(int self, int saga, boolean isForward, Outbox<SagaMessage> out) {
     out.send(isForward ? self + 1 : self - 1, isForward ? new Do(saga) : new Undo(saga));
   }
 
   @Override
   public State receive(State state, int from, SagaMessage message, Outbox<SagaMessage> out) {
-    if (message instanceof Do order) {
-      return done(state, from, order.saga(), out);
+    if (message instanceof Do command) {
+      return runStep(state, from, command.saga(), out);
     }
-    if (message instanceof Undo order) {
-      return undone(state, from, order.saga(), out);
+    if (message instanceof Undo command) {
+      return undoStep(state, from, command.saga(), out);
     }
+    // An answer settles only the message of its own kind; the default makes a stray one fail.
     if (message instanceof Answer answer
         && answer.isDo() == state.owed.getOrDefault(answer.saga(), !answer.isDo())) {
       Map<Integer, Boolean> owed = new TreeMap<>(state.owed);
@@ -89,15 +91,18 @@ public record SagaParticipant(
     return state;
   }
 
-  private State done(State state, int from, int saga, Outbox<SagaMessage> out) {
-    Phase before = state.phases.get(saga);
-    if (before != null && (notices || before != Phase.DONE)) {
-      out.send(from, new Answer(saga, true, before != Phase.REFUSED));
+  private State runStep(State state, int from, int saga, Outbox<SagaMessage> out) {
+    Phase earlierPhase = state.phases.get(saga);
+    // A repeated command is only answered again, unless the mutant runs a completed step twice.
+    if (earlierPhase != null && (notices || earlierPhase != Phase.DONE)) {
+      out.send(from, new Answer(saga, true, earlierPhase != Phase.REFUSED));
       return state;
     }
-    boolean refuses = before == null && out.random(refusals) == 0;
+    boolean refuses = earlierPhase == null && out.random(refusals) == 0;
     out.send(from, new Answer(saga, true, !refuses));
-    return settled(
+    // A refusal goes back unless this is the first step, and a success goes on unless it is the
+    // last.
+    return recordOutcome(
         state,
         saga,
         refuses ? Phase.REFUSED : Phase.DONE,
@@ -107,30 +112,30 @@ public record SagaParticipant(
         out);
   }
 
-  private State undone(State state, int from, int saga, Outbox<SagaMessage> out) {
+  private State undoStep(State state, int from, int saga, Outbox<SagaMessage> out) {
     out.send(from, new Answer(saga, false, true));
     if (state.phases.get(saga) != Phase.DONE) {
       return state;
     }
-    return settled(state, saga, Phase.UNDONE, -1, state.self > 1, false, out);
+    return recordOutcome(state, saga, Phase.UNDONE, -1, state.self > 1, false, out);
   }
 
-  private State settled(
+  private State recordOutcome(
       State state,
       int saga,
       Phase phase,
-      int effect,
-      boolean owes,
+      int effectChange,
+      boolean mustPassOn,
       boolean isForward,
       Outbox<SagaMessage> out) {
     Map<Integer, Phase> phases = new TreeMap<>(state.phases);
     Map<Integer, Integer> effects = new TreeMap<>(state.effects);
     Map<Integer, Boolean> owed = new TreeMap<>(state.owed);
     phases.put(saga, phase);
-    effects.merge(saga, effect, Integer::sum);
-    if (handsOn && owes) {
+    effects.merge(saga, effectChange, Integer::sum);
+    if (handsOn && mustPassOn) {
       owed.put(saga, isForward);
-      hand(state.self, saga, isForward, out);
+      passOn(state.self, saga, isForward, out);
     }
     out.flush();
     return new State(state.self, phases, effects, owed);
