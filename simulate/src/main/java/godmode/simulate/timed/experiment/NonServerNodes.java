@@ -4,10 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The nodes other than servers. Faults do not affect them, and they can reach every server.
+ * The nodes of a simulation other than servers. Faults do not affect them, and they can reach every
+ * server.
  *
- * @param names of those that are always there: {@code lock}
- * @param clients whether the plan's clients follow them
+ * @param names the nodes that every run has, such as {@code lock}
+ * @param clients whether the plan's clients are added after them
  */
 public record NonServerNodes(List<String> names, boolean clients) {
   /** Clients, as many as a plan says. */
@@ -26,11 +27,11 @@ public record NonServerNodes(List<String> names, boolean clients) {
   }
 
   /** Their names, where there are this many clients. */
-  public List<String> named(int count) {
-    List<String> all = new ArrayList<>(names);
-    for (int client = 1; clients && client <= count; client++) {
-      all.add("c" + client);
+  public List<String> named(int clientCount) {
+    List<String> allNames = new ArrayList<>(names);
+    for (int client = 1; clients && client <= clientCount; client++) {
+      allNames.add("c" + client);
     }
-    return all;
+    return allNames;
   }
 }

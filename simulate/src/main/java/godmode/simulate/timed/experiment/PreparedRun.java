@@ -36,34 +36,35 @@ public record PreparedRun<M>(
       ProtocolRunConfiguration configuration,
       FaultSchedule schedule,
       long seed,
-      Observer<Object> watcher) {
+      Observer<Object> observer) {
     ExperimentPlan plan = configuration.plan();
-    EventLoop<M> kernel =
+    EventLoop<M> eventLoop =
         new EventLoop<>(
             new SimulatedCluster<>(nodes, plan.nodes(), plan.conditions(nodes.size())),
             schedule,
             seed,
-            new CombinedObserver<>(checks, watcher));
-    long end = plan.duration() + quiet;
-    boolean goesOn = true;
-    while (goesOn && checks.found().isEmpty() && kernel.now() < end) {
-      goesOn = kernel.step();
+            new CombinedObserver<>(checks, observer));
+    long endTime = plan.duration() + quiet;
+    boolean hasMoreEvents = true;
+    while (hasMoreEvents && checks.found().isEmpty() && eventLoop.now() < endTime) {
+      hasMoreEvents = eventLoop.step();
     }
     if (!checks.found().isEmpty()) {
-      return trial(kernel, schedule, seed, checks.found(), new MetricRecorder());
+      return result(eventLoop, schedule, seed, checks.found(), new MetricRecorder());
     }
-    EndOfRunChecks<M> ending = new EndOfRunChecks<>(configuration, kernel, checks.measures());
-    judge.accept(ending);
-    return trial(kernel, schedule, seed, ending.violations(), ending.measures());
+    EndOfRunChecks<M> finalChecks =
+        new EndOfRunChecks<>(configuration, eventLoop, checks.measures());
+    judge.accept(finalChecks);
+    return result(eventLoop, schedule, seed, finalChecks.violations(), finalChecks.measures());
   }
 
-  private RunResult trial(
-      EventLoop<M> kernel,
+  private RunResult result(
+      EventLoop<M> eventLoop,
       FaultSchedule schedule,
       long seed,
       List<Violation> violations,
       MetricRecorder metrics) {
     return new RunResult(
-        seed, schedule, violations, metrics.all(), kernel.events(), kernel.trace());
+        seed, schedule, violations, metrics.all(), eventLoop.events(), eventLoop.trace());
   }
 }

@@ -44,16 +44,16 @@ public record ProtocolMetadata(
 
   /** Mutants by name, and what each does. */
   public Map<String, String> mutants() {
-    Map<String, String> all = new LinkedHashMap<>();
-    lacks.forEach(mutant -> all.put(mutant.name(), mutant.about()));
-    return all;
+    Map<String, String> descriptionsByName = new LinkedHashMap<>();
+    lacks.forEach(mutant -> descriptionsByName.put(mutant.name(), mutant.about()));
+    return descriptionsByName;
   }
 
   /** The parameter of that name, which must exist. */
-  public ProtocolParameter parameter(String number) {
+  public ProtocolParameter parameter(String parameterName) {
     return parameters.stream()
-        .filter(knob -> knob.name().equals(number))
+        .filter(parameter -> parameter.name().equals(parameterName))
         .findFirst()
-        .orElseThrow(() -> new IllegalStateException(name + " has no number " + number));
+        .orElseThrow(() -> new IllegalStateException(name + " has no number " + parameterName));
   }
 }

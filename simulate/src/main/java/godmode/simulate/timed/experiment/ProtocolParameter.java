@@ -26,22 +26,22 @@ public record ProtocolParameter(String name, Kind kind, long defaultValue, List<
   }
 
   /** A time in nanoseconds. */
-  public static ProtocolParameter time(String name, long otherwise) {
-    return new ProtocolParameter(name, Kind.TIME, otherwise, List.of());
+  public static ProtocolParameter time(String name, long defaultValue) {
+    return new ProtocolParameter(name, Kind.TIME, defaultValue, List.of());
   }
 
   /** A whole number. */
-  public static ProtocolParameter count(String name, long otherwise) {
-    return new ProtocolParameter(name, Kind.COUNT, otherwise, List.of());
+  public static ProtocolParameter count(String name, long defaultValue) {
+    return new ProtocolParameter(name, Kind.COUNT, defaultValue, List.of());
   }
 
   /** Yes or no. */
-  public static ProtocolParameter flag(String name, boolean otherwise) {
-    return new ProtocolParameter(name, Kind.FLAG, otherwise ? 1 : 0, List.of());
+  public static ProtocolParameter flag(String name, boolean defaultValue) {
+    return new ProtocolParameter(name, Kind.FLAG, defaultValue ? 1 : 0, List.of());
   }
 
   /** One of these words. */
-  public static ProtocolParameter choice(String name, List<String> choices, String otherwise) {
-    return new ProtocolParameter(name, Kind.CHOICE, choices.indexOf(otherwise), choices);
+  public static ProtocolParameter choice(String name, List<String> choices, String defaultValue) {
+    return new ProtocolParameter(name, Kind.CHOICE, choices.indexOf(defaultValue), choices);
   }
 }

@@ -25,9 +25,9 @@ public record ProtocolRunConfiguration(ProtocolMetadata metadata, ExperimentPlan
 
   /** The names of all nodes, servers first. */
   public List<String> nodeNames() {
-    List<String> all = new ArrayList<>(plan.names());
-    all.addAll(metadata.others().named(plan.clients()));
-    return all;
+    List<String> names = new ArrayList<>(plan.names());
+    names.addAll(metadata.others().named(plan.clients()));
+    return names;
   }
 
   /** The name of a server, or of somebody else who takes part. */
@@ -42,8 +42,8 @@ public record ProtocolRunConfiguration(ProtocolMetadata metadata, ExperimentPlan
   }
 
   /** Whether the user set this parameter. */
-  public boolean isSet(String number) {
-    return plan.numbers().containsKey(number);
+  public boolean isSet(String parameterName) {
+    return plan.numbers().containsKey(parameterName);
   }
 
   /** The value of a parameter; times are in nanoseconds. */
@@ -51,18 +51,21 @@ public record ProtocolRunConfiguration(ProtocolMetadata metadata, ExperimentPlan
     return plan.number(name, metadata.parameter(name).defaultValue());
   }
 
-  /** The same, but at least this many round trips unless the user set it. */
+  /**
+   * A timeout that is at least this many round trips long, unless the user set it. Otherwise a
+   * default would be too short for distant sites.
+   */
   public long number(String name, int roundTrips) {
-    long number = number(name);
-    return isSet(name) ? number : Math.max(number, roundTrips * plan.place().roundTrip());
+    long value = number(name);
+    return isSet(name) ? value : Math.max(value, roundTrips * plan.place().roundTrip());
   }
 
-  /** A number that counts. */
+  /** The value of a parameter that is a count. */
   public int count(String name) {
     return (int) number(name);
   }
 
-  /** Yes or no. */
+  /** The value of a parameter that is a flag. */
   public boolean isOn(String name) {
     return number(name) == 1;
   }

@@ -15,18 +15,21 @@ import java.util.TreeMap;
  * (Gibbons and Korach, SIAM J. Comput. 26(4), 1997), in O(n log n) time. Every item is initially 0.
  */
 public final class RegisterHistoryChecker {
+
+  /** The end of an operation that has no response. */
   private static final int OPEN = Integer.MAX_VALUE;
 
   private final ClientJournal journal;
-  private final Map<Integer, List<Op>> items = new TreeMap<>();
+  private final Map<Integer, List<Op>> opsByItem = new TreeMap<>();
 
   private RegisterHistoryChecker(ClientJournal journal) {
     this.journal = journal;
-    Map<Integer, Op> open = new HashMap<>();
+    Map<Integer, Op> pendingByClient = new HashMap<>();
     for (int i = 0; i < journal.size(); i++) {
-      take(i, open);
+      readEntry(i, pendingByClient);
     }
-    for (Op op : open.values()) {
+    for (Op op : pendingByClient.values()) {
+      // A pending write may have taken effect, whereas a pending read has returned nothing.
       if (op.writes) {
         add(op);
       }
@@ -42,15 +45,15 @@ public final class RegisterHistoryChecker {
    */
   private record Zone(int value, int low, int high, boolean isForward) {}
 
-  private void take(int i, Map<Integer, Op> open) {
+  private void readEntry(int i, Map<Integer, Op> pendingByClient) {
     int client = journal.client(i);
     ClientJournal.Edge edge = journal.edge(i);
     if (edge == ClientJournal.Edge.BEGIN_WRITE || edge == ClientJournal.Edge.BEGIN_READ) {
       boolean writes = edge == ClientJournal.Edge.BEGIN_WRITE;
-      open.put(client, new Op(writes, journal.item(i), journal.value(i), i, OPEN));
+      pendingByClient.put(client, new Op(writes, journal.item(i), journal.value(i), i, OPEN));
       return;
     }
-    Op op = open.remove(client);
+    Op op = pendingByClient.remove(client);
     if (op == null) {
       throw new IllegalStateException("entry " + i + " ends what did not begin");
     }
@@ -58,65 +61,69 @@ public final class RegisterHistoryChecker {
       add(new Op(true, op.item, op.value, op.begin, i));
     } else if (edge == ClientJournal.Edge.END_READ) {
       add(new Op(false, op.item, journal.value(i), op.begin, i));
+      // A write with an unknown outcome stays open; a failed operation is dropped.
     } else if (edge == ClientJournal.Edge.UNKNOWN && op.writes) {
       add(op);
     }
   }
 
   private void add(Op op) {
-    items.computeIfAbsent(op.item, item -> new ArrayList<>()).add(op);
+    opsByItem.computeIfAbsent(op.item, item -> new ArrayList<>()).add(op);
   }
 
   /** Why a history is not linearizable; empty if it is. */
   public static Optional<String> linearizable(ClientJournal journal) {
-    RegisterHistoryChecker registers = new RegisterHistoryChecker(journal);
-    return registers.items.values().stream()
-        .map(registers::linearizable)
+    RegisterHistoryChecker checker = new RegisterHistoryChecker(journal);
+    return checker.opsByItem.values().stream()
+        .map(checker::linearizable)
         .flatMap(Optional::stream)
         .findFirst();
   }
 
   /** How many reads returned what an acknowledged write had replaced before they began. */
   public static int staleReads(ClientJournal journal) {
-    int stale = 0;
-    for (List<Op> ops : new RegisterHistoryChecker(journal).items.values()) {
-      stale += stale(ops);
+    int staleCount = 0;
+    for (List<Op> ops : new RegisterHistoryChecker(journal).opsByItem.values()) {
+      staleCount += countStaleReads(ops);
     }
-    return stale;
+    return staleCount;
   }
 
-  private static int stale(List<Op> ops) {
-    Map<Integer, Op> writes = new HashMap<>();
-    List<Op> byEnd = new ArrayList<>();
+  private static int countStaleReads(List<Op> ops) {
+    Map<Integer, Op> writesByValue = new HashMap<>();
+    List<Op> writesByEnd = new ArrayList<>();
     for (Op op : ops) {
       if (op.writes) {
-        writes.put(op.value, op);
-        byEnd.add(op);
+        writesByValue.put(op.value, op);
+        writesByEnd.add(op);
       }
     }
-    byEnd.sort(Comparator.comparingInt(Op::end));
-    int[] latestBegin = new int[byEnd.size()];
+    writesByEnd.sort(Comparator.comparingInt(Op::end));
+    // latestBegin[i] is the latest invocation among the first i + 1 writes to end.
+    int[] latestBegin = new int[writesByEnd.size()];
     for (int i = 0; i < latestBegin.length; i++) {
-      latestBegin[i] = Math.max(byEnd.get(i).begin, i == 0 ? -1 : latestBegin[i - 1]);
+      latestBegin[i] = Math.max(writesByEnd.get(i).begin, i == 0 ? -1 : latestBegin[i - 1]);
     }
-    int stale = 0;
+    int staleCount = 0;
     for (Op read : ops) {
-      Op source = writes.get(read.value);
+      Op source = writesByValue.get(read.value);
       int sourceEnd = source == null ? -1 : source.end;
-      int ended = endedBefore(byEnd, read.begin);
-      if (!read.writes && ended > 0 && latestBegin[ended - 1] > sourceEnd) {
-        stale++;
+      int endedWriteCount = endedBefore(writesByEnd, read.begin);
+      // A read is stale if some write began after its source had ended, and ended before the read
+      // began.
+      if (!read.writes && endedWriteCount > 0 && latestBegin[endedWriteCount - 1] > sourceEnd) {
+        staleCount++;
       }
     }
-    return stale;
+    return staleCount;
   }
 
-  private static int endedBefore(List<Op> byEnd, int moment) {
+  private static int endedBefore(List<Op> writesByEnd, int moment) {
     int low = 0;
-    int high = byEnd.size();
+    int high = writesByEnd.size();
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (byEnd.get(middle).end < moment) {
+      if (writesByEnd.get(middle).end < moment) {
         low = middle + 1;
       } else {
         high = middle;
@@ -131,30 +138,30 @@ public final class RegisterHistoryChecker {
       byValue.computeIfAbsent(op.value, value -> new ArrayList<>()).add(op);
     }
     List<Zone> zones = new ArrayList<>();
-    for (Map.Entry<Integer, List<Op>> cluster : byValue.entrySet()) {
-      Optional<String> wrong = source(cluster.getKey(), cluster.getValue());
-      if (wrong.isPresent()) {
-        return wrong;
+    for (Map.Entry<Integer, List<Op>> valueAndOps : byValue.entrySet()) {
+      Optional<String> violation = readBeforeWrite(valueAndOps.getKey(), valueAndOps.getValue());
+      if (violation.isPresent()) {
+        return violation;
       }
-      zone(cluster.getKey(), cluster.getValue()).ifPresent(zones::add);
+      zone(valueAndOps.getKey(), valueAndOps.getValue()).ifPresent(zones::add);
     }
     zones.sort(Comparator.comparingInt(Zone::low));
-    return clash(zones, ops.get(0).item);
+    return overlappingZones(zones, ops.get(0).item);
   }
 
   /** Reads need a write that began before they ended. */
-  private Optional<String> source(int value, List<Op> cluster) {
+  private Optional<String> readBeforeWrite(int value, List<Op> opsOfValue) {
     if (value == 0) {
       return Optional.empty();
     }
-    int begin = OPEN;
-    for (Op op : cluster) {
-      begin = op.writes ? Math.min(begin, op.begin) : begin;
+    int writeBegin = OPEN;
+    for (Op op : opsOfValue) {
+      writeBegin = op.writes ? Math.min(writeBegin, op.begin) : writeBegin;
     }
-    for (Op op : cluster) {
-      if (!op.writes && op.end < begin) {
+    for (Op op : opsOfValue) {
+      if (!op.writes && op.end < writeBegin) {
         return Optional.of(
-            who(op.end)
+            clientName(op.end)
                 + " read "
                 + value
                 + " of item "
@@ -166,11 +173,12 @@ public final class RegisterHistoryChecker {
     return Optional.empty();
   }
 
-  private static Optional<Zone> zone(int value, List<Op> cluster) {
+  private static Optional<Zone> zone(int value, List<Op> opsOfValue) {
+    // The initial value 0 counts as written before the first entry.
     int firstEnd = value == 0 ? -1 : OPEN;
     int lastBegin = -1;
     boolean wasRead = false;
-    for (Op op : cluster) {
+    for (Op op : opsOfValue) {
       firstEnd = Math.min(firstEnd, op.end);
       lastBegin = Math.max(lastBegin, op.begin);
       wasRead = wasRead || !op.writes;
@@ -186,31 +194,36 @@ public final class RegisterHistoryChecker {
             firstEnd < lastBegin));
   }
 
-  private Optional<String> clash(List<Zone> zones, int item) {
-    int reach = -2;
-    Zone last = new Zone(0, -2, -2, true);
+  /**
+   * The history is not linearizable if two forward zones overlap, or if a backward zone lies inside
+   * a forward one. The zones are sorted by their low end.
+   */
+  private Optional<String> overlappingZones(List<Zone> zones, int item) {
+    // -2 lies before all zones, including that of the initial value, which begins at -1.
+    int forwardZoneEnd = -2;
+    Zone lastForwardZone = new Zone(0, -2, -2, true);
     for (Zone zone : zones) {
-      boolean within = zone.isForward ? zone.low < reach : zone.high < reach;
-      if (within) {
+      boolean overlaps = zone.isForward ? zone.low < forwardZoneEnd : zone.high < forwardZoneEnd;
+      if (overlaps) {
         return Optional.of(
             String.format(
                 java.util.Locale.ROOT,
                 "item %d: %d was seen until %s, although %d was seen by %s",
                 item,
-                last.value,
-                time(last.high),
+                lastForwardZone.value,
+                time(lastForwardZone.high),
                 zone.value,
                 time(zone.isForward ? zone.low : zone.high)));
       }
       if (zone.isForward) {
-        reach = zone.high;
-        last = zone;
+        forwardZoneEnd = zone.high;
+        lastForwardZone = zone;
       }
     }
     return Optional.empty();
   }
 
-  private String who(int entry) {
+  private String clientName(int entry) {
     return "client " + journal.client(entry);
   }
 

@@ -13,28 +13,33 @@ import java.util.TreeMap;
 
 /** Many runs of one plan, each with a seed of its own. */
 public final class RepeatedRuns {
+
+  /** Selects the random stream for faults; the event loop uses only positive ones. */
   private static final long SCHEDULE_STREAM = -1;
 
-  private static final Observer<Object> NOBODY = new Observer<>() {};
+  private static final Observer<Object> NO_OBSERVER = new Observer<>() {};
 
   private final Experiment experiment;
   private final ExperimentPlan plan;
-  private final Optional<FaultSchedule> given;
+  private final Optional<FaultSchedule> fixedSchedule;
 
   /**
-   * @param given faults of every run; drawn from the seed of each where there are none
+   * Prepares the runs.
+   *
+   * @param fixedSchedule the faults of every run; if empty, each run draws its own from its seed
    */
-  public RepeatedRuns(Experiment experiment, ExperimentPlan plan, Optional<FaultSchedule> given) {
+  public RepeatedRuns(
+      Experiment experiment, ExperimentPlan plan, Optional<FaultSchedule> fixedSchedule) {
     this.experiment = experiment;
     this.plan = plan;
-    this.given = given;
+    this.fixedSchedule = fixedSchedule;
   }
 
   /** Receives progress, and may stop the runs. */
   @FunctionalInterface
   public interface Monitor {
     /** Whether to stop after this many runs, of which this many went wrong. */
-    boolean stops(int runs, int wrong);
+    boolean stops(int runs, int failedRuns);
   }
 
   /**
@@ -59,7 +64,7 @@ public final class RepeatedRuns {
 
   /** The faults of a run. */
   public FaultSchedule schedule(long seed) {
-    return given.orElseGet(
+    return fixedSchedule.orElseGet(
         () ->
             FaultSchedule.random(
                 plan.faults(),
@@ -69,36 +74,40 @@ public final class RepeatedRuns {
   }
 
   /** One run. */
-  public RunResult run(long seed, FaultSchedule schedule, Observer<Object> watcher) {
-    return experiment.run(plan, schedule, seed, watcher);
+  public RunResult run(long seed, FaultSchedule schedule, Observer<Object> observer) {
+    return experiment.run(plan, schedule, seed, observer);
   }
 
   /** One run with the faults of its seed. */
   public RunResult run(long seed) {
-    return run(seed, schedule(seed), NOBODY);
+    return run(seed, schedule(seed), NO_OBSERVER);
   }
 
   /** Runs with this seed and those after it. */
-  public Result run(long seed, int runs, Monitor watch) {
+  public Result run(long seed, int runs, Monitor monitor) {
     Map<Metric, Values> measures = new TreeMap<>();
-    Optional<RunResult> first = Optional.empty();
-    int wrong = 0;
-    int done = 0;
+    Optional<RunResult> firstFailure = Optional.empty();
+    int failedRuns = 0;
+    int completedRuns = 0;
     long events = 0;
-    while (done < runs && !(done > 0 && watch.stops(done, wrong))) {
-      RunResult run = run(seed + done);
-      done++;
+    // The first run always takes place, so that there is something to report.
+    while (completedRuns < runs
+        && !(completedRuns > 0 && monitor.stops(completedRuns, failedRuns))) {
+      RunResult run = run(seed + completedRuns);
+      completedRuns++;
       events += run.events();
       if (run.hasViolation()) {
-        wrong++;
-        first = first.isPresent() ? first : Optional.of(run);
+        failedRuns++;
+        firstFailure = firstFailure.isPresent() ? firstFailure : Optional.of(run);
       }
       run.measures()
-          .forEach((measure, all) -> measures.computeIfAbsent(measure, m -> new Values()).add(all));
+          .forEach(
+              (measure, values) ->
+                  measures.computeIfAbsent(measure, unused -> new Values()).add(values));
     }
     Map<Metric, MetricSample> samples = new TreeMap<>();
     measures.forEach((measure, values) -> samples.put(measure, values.sample()));
-    return new Result(done, wrong, first, samples, events);
+    return new Result(completedRuns, failedRuns, firstFailure, samples, events);
   }
 
   /** The fewest faults of a run with which it still violates the same property. */
@@ -106,28 +115,28 @@ public final class RepeatedRuns {
     String property = run.violations().get(0).property();
     return ScheduleShrinker.of(
         run.schedule(),
-        fewer ->
-            run(run.seed(), fewer, NOBODY).violations().stream()
+        subset ->
+            run(run.seed(), subset, NO_OBSERVER).violations().stream()
                 .anyMatch(violation -> violation.property().equals(property)),
         runsMax);
   }
 
   /** A list of unboxed values. */
   private static final class Values {
-    private long[] all = new long[64];
+    private long[] elements = new long[64];
     private int size;
 
-    void add(List<Long> more) {
-      for (long value : more) {
-        if (size == all.length) {
-          all = Arrays.copyOf(all, 2 * size);
+    void add(List<Long> values) {
+      for (long value : values) {
+        if (size == elements.length) {
+          elements = Arrays.copyOf(elements, 2 * size);
         }
-        all[size++] = value;
+        elements[size++] = value;
       }
     }
 
     MetricSample sample() {
-      return new MetricSample(Arrays.copyOf(all, size));
+      return new MetricSample(Arrays.copyOf(elements, size));
     }
   }
 

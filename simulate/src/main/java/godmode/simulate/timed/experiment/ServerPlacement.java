@@ -24,14 +24,14 @@ public record ServerPlacement(List<String> names, List<Integer> siteOf, Sites si
     return siteOf.get(node % siteOf.size());
   }
 
-  /** The longest round trip between two servers, as a rule, in nanoseconds. */
+  /** The longest round trip between two servers, by median latencies, in nanoseconds. */
   public long roundTrip() {
     long longest = 0;
     for (int from : siteOf) {
       for (int to : siteOf) {
-        long there = sites.latency().get(from).get(to).median();
-        long back = sites.latency().get(to).get(from).median();
-        longest = Math.max(longest, there + back);
+        long outbound = sites.latency().get(from).get(to).median();
+        long inbound = sites.latency().get(to).get(from).median();
+        longest = Math.max(longest, outbound + inbound);
       }
     }
     return longest;

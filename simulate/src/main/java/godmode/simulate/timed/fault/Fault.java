@@ -68,12 +68,16 @@ public sealed interface Fault {
     }
 
     /** Whether two places on the ring see each other. */
-    public boolean sees(int one, int other) {
-      int n = nodes.size();
-      int distance = Math.abs(one - other);
-      distance = Math.min(distance, n - distance);
-      boolean all = n / 2 <= (n / 2 + 1) / 2;
-      return all ? Math.abs(one - other) < n - 1 || n < 3 : distance <= (n / 2 + 1) / 2;
+    public boolean sees(int position, int otherPosition) {
+      int size = nodes.size();
+      int distance = Math.abs(position - otherPosition);
+      distance = Math.min(distance, size - distance);
+      // A node sees enough neighbors on each side for a majority. In a ring of three, that would be
+      // all nodes, so the link between the first and the last is cut instead.
+      boolean wouldAllSeeEachOther = size / 2 <= (size / 2 + 1) / 2;
+      return wouldAllSeeEachOther
+          ? Math.abs(position - otherPosition) < size - 1 || size < 3
+          : distance <= (size / 2 + 1) / 2;
     }
   }
 
@@ -120,16 +124,17 @@ public sealed interface Fault {
   }
 
   /**
-   * The links, as sender times nodes plus receiver, over which nothing passes while this lasts.
+   * The links over which nothing passes during this fault, each encoded as {@code from * nodeCount
+   * + to}.
    *
-   * @param nodes among whom: servers, or everybody if a site is cut off
+   * @param nodeCount the number of servers, or of all nodes if a site is cut off
    */
-  default List<Integer> cuts(int nodes) {
+  default List<Integer> cuts(int nodeCount) {
     List<Integer> links = new ArrayList<>();
-    for (int from = 0; from < nodes; from++) {
-      for (int to = 0; to < nodes; to++) {
+    for (int from = 0; from < nodeCount; from++) {
+      for (int to = 0; to < nodeCount; to++) {
         if (from != to && cuts(from, to)) {
-          links.add(from * nodes + to);
+          links.add(from * nodeCount + to);
         }
       }
     }
@@ -144,9 +149,9 @@ public sealed interface Fault {
       return cuts(cut.nodes(), cut.way(), from, to);
     }
     if (this instanceof Ring ring) {
-      int one = ring.nodes().indexOf(from);
-      int other = ring.nodes().indexOf(to);
-      return one >= 0 && other >= 0 && !ring.sees(one, other);
+      int fromPosition = ring.nodes().indexOf(from);
+      int toPosition = ring.nodes().indexOf(to);
+      return fromPosition >= 0 && toPosition >= 0 && !ring.sees(fromPosition, toPosition);
     }
     return false;
   }

@@ -17,22 +17,27 @@ public record FaultSchedule(List<Fault> faults) {
   /** Draws a random schedule up to the horizon. Crashes and partitions end by then. */
   public static FaultSchedule random(
       FaultMix mix, FaultTargets targets, long horizon, SplitMix64 random) {
-    List<RandomFaultGenerator> sources = new ArrayList<>();
-    List<RandomFaultGenerator> fromStart = new ArrayList<>();
+    List<RandomFaultGenerator> recurringGenerators = new ArrayList<>();
+    List<RandomFaultGenerator> initialGenerators = new ArrayList<>();
     mix.sources().stream()
         .filter(generator -> generator.fits(targets))
-        .forEach(generator -> (generator.fromStart() ? fromStart : sources).add(generator));
+        .forEach(
+            generator ->
+                (generator.fromStart() ? initialGenerators : recurringGenerators).add(generator));
     List<Fault> faults = new ArrayList<>();
-    long at = sources.isEmpty() ? horizon : (long) (mix.every() * random.exponential());
-    while (at < horizon) {
-      long takes = Math.max(1, (long) (mix.lasts() * (0.2 + random.exponential())));
-      takes = Math.min(takes, horizon - at);
-      RandomFaultGenerator generator = sources.get(random.below(sources.size()));
+    long startTime =
+        recurringGenerators.isEmpty() ? horizon : (long) (mix.every() * random.exponential());
+    while (startTime < horizon) {
+      // The 0.2 keeps a fault from being too short to have an effect.
+      long duration = Math.max(1, (long) (mix.lasts() * (0.2 + random.exponential())));
+      duration = Math.min(duration, horizon - startTime);
+      RandomFaultGenerator generator =
+          recurringGenerators.get(random.below(recurringGenerators.size()));
       int node = random.below(targets.servers());
-      faults.add(generator.drawing().draw(targets, node, at, takes, random));
-      at += 1 + (long) (mix.every() * random.exponential());
+      faults.add(generator.drawing().draw(targets, node, startTime, duration, random));
+      startTime += 1 + (long) (mix.every() * random.exponential());
     }
-    for (RandomFaultGenerator generator : fromStart) {
+    for (RandomFaultGenerator generator : initialGenerators) {
       for (int node = 0; node < targets.servers(); node++) {
         faults.add(generator.drawing().draw(targets, node, 0, mix.lasts(), random));
       }

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /** Formats faults as the lines of a schedule file. */
 public final class FaultScheduleFormatter {
-  private static final long MILLI = 1_000_000;
+  private static final long NANOS_PER_MILLI = 1_000_000;
 
   private FaultScheduleFormatter() {}
 
@@ -16,21 +16,23 @@ public final class FaultScheduleFormatter {
    * @param names of the nodes
    */
   public static String of(Fault fault, List<String> names) {
-    String what = what(fault, names);
-    String lasts = fault.lasts() > 0 ? ", for: " + time(fault.lasts()) : "";
-    return "{at: " + time(fault.at()) + ", " + what + lasts + "}";
+    String fields = faultFields(fault, names);
+    String durationField = fault.lasts() > 0 ? ", for: " + time(fault.lasts()) : "";
+    return "{at: " + time(fault.at()) + ", " + fields + durationField + "}";
   }
 
   /** One fault as it begins, for people: {@code crash: n2, disk: kept, for 300 ms}. */
   public static String describe(Fault fault, List<String> names) {
-    String lasts =
+    String durationText =
         fault.lasts() > 0
-            ? String.format(Locale.ROOT, ", for %,d ms", Math.max(1, fault.lasts() / MILLI))
+            ? String.format(
+                Locale.ROOT, ", for %,d ms", Math.max(1, fault.lasts() / NANOS_PER_MILLI))
             : "";
-    return what(fault, names).replaceFirst(", disk: kept$|, way: both$", "") + lasts;
+    // Default values are left out of the text for people.
+    return faultFields(fault, names).replaceFirst(", disk: kept$|, way: both$", "") + durationText;
   }
 
-  private static String what(Fault fault, List<String> names) {
+  private static String faultFields(Fault fault, List<String> names) {
     if (fault instanceof Fault.Site cut) {
       return "site: " + cut.site() + ", way: " + word(cut.way());
     }
@@ -63,6 +65,6 @@ public final class FaultScheduleFormatter {
   }
 
   private static String time(long nanos) {
-    return nanos % MILLI == 0 ? nanos / MILLI + "ms" : nanos + "ns";
+    return nanos % NANOS_PER_MILLI == 0 ? nanos / NANOS_PER_MILLI + "ms" : nanos + "ns";
   }
 }

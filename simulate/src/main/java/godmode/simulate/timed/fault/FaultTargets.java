@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where faults strike.
+ * The nodes and sites that faults can affect.
  *
- * @param servers how many nodes faults can strike; the others come after them
- * @param sites names
- * @param siteOf the site of everybody, as an index
+ * @param servers the number of servers; the other nodes are numbered after them
+ * @param sites the names of the sites
+ * @param siteOf the site of each node, as an index into {@code sites}
  */
 public record FaultTargets(int servers, List<String> sites, List<Integer> siteOf) {
   public FaultTargets {
@@ -23,12 +23,12 @@ public record FaultTargets(int servers, List<String> sites, List<Integer> siteOf
 
   /** Everybody at a site. */
   public List<Integer> at(int site) {
-    List<Integer> all = new ArrayList<>();
+    List<Integer> nodes = new ArrayList<>();
     for (int node = 0; node < siteOf.size(); node++) {
       if (siteOf.get(node) == site) {
-        all.add(node);
+        nodes.add(node);
       }
     }
-    return all;
+    return nodes;
   }
 }

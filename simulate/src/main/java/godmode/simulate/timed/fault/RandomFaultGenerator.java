@@ -20,7 +20,7 @@ public record RandomFaultGenerator(
     String name, FaultKind kind, boolean fromStart, Drawing drawing) {
   private static final int DRIFT_PPM_MAX = 200_000;
 
-  private static final List<RandomFaultGenerator> ALL = all();
+  private static final List<RandomFaultGenerator> ALL = createAll();
 
   /** Draws a fault with the given start and duration, in nanoseconds. */
   @FunctionalInterface
@@ -55,105 +55,108 @@ public record RandomFaultGenerator(
     return kind != FaultKind.SITE || targets.sites().size() > 1;
   }
 
-  private static List<RandomFaultGenerator> all() {
-    List<RandomFaultGenerator> all = new ArrayList<>();
-    all.add(source("partition", FaultKind.PARTITION, RandomFaultGenerator::partition));
-    cuts(all, "isolate", (nodes, random) -> 1);
-    cuts(all, "halves", (nodes, random) -> Math.max(1, nodes / 2));
-    cuts(all, "random", RandomFaultGenerator::anySide);
-    all.add(
-        source(
+  private static List<RandomFaultGenerator> createAll() {
+    List<RandomFaultGenerator> generators = new ArrayList<>();
+    generators.add(recurring("partition", FaultKind.PARTITION, RandomFaultGenerator::partition));
+    addPartitions(generators, "isolate", (nodes, random) -> 1);
+    addPartitions(generators, "halves", (nodes, random) -> Math.max(1, nodes / 2));
+    addPartitions(generators, "random", RandomFaultGenerator::anySide);
+    generators.add(
+        recurring(
             "ring",
             FaultKind.RING,
             (targets, node, at, lasts, random) ->
-                new Fault.Ring(at, lasts, some(targets.servers(), targets.servers(), random))));
-    for (Directions ways : Directions.values()) {
-      all.add(
-          source(
-              "site" + ways.suffix,
+                new Fault.Ring(
+                    at, lasts, randomNodes(targets.servers(), targets.servers(), random))));
+    for (Directions directions : Directions.values()) {
+      generators.add(
+          recurring(
+              "site" + directions.suffix,
               FaultKind.SITE,
               (targets, node, at, lasts, random) ->
-                  site(targets, at, lasts, ways.draw(random), random)));
+                  site(targets, at, lasts, directions.draw(random), random)));
     }
-    crashes(all, "crash", FaultKind.CRASH, Disk.KEPT);
-    crashes(all, "power", FaultKind.POWER, Disk.UNSYNCED);
-    crashes(all, "wipe", FaultKind.WIPE, Disk.LOST);
-    all.add(
-        source(
+    addCrashes(generators, "crash", FaultKind.CRASH, Disk.KEPT);
+    addCrashes(generators, "power", FaultKind.POWER, Disk.UNSYNCED);
+    addCrashes(generators, "wipe", FaultKind.WIPE, Disk.LOST);
+    generators.add(
+        recurring(
             "pause",
             FaultKind.PAUSE,
             (targets, node, at, lasts, random) -> new Fault.Pause(at, lasts, node)));
-    all.add(
-        source(
+    generators.add(
+        recurring(
             "clock",
             FaultKind.CLOCK,
             (targets, node, at, lasts, random) ->
                 random.below(2) == 0 ? step(at, node, lasts, random) : drift(at, node, random)));
-    all.add(
-        source(
+    generators.add(
+        recurring(
             "clock:step",
             FaultKind.CLOCK,
             (targets, node, at, lasts, random) -> step(at, node, lasts, random)));
-    all.add(
-        source(
+    generators.add(
+        recurring(
             "clock:drift",
             FaultKind.CLOCK,
             (targets, node, at, lasts, random) -> drift(at, node, random)));
-    all.add(
+    generators.add(
         new RandomFaultGenerator(
             "clock:offset",
             FaultKind.CLOCK,
             true,
             (targets, node, at, lasts, random) -> step(at, node, lasts, random)));
-    all.add(
-        source(
+    generators.add(
+        recurring(
             "clog",
             FaultKind.CLOG,
             (targets, node, at, lasts, random) -> {
               int nodes = targets.servers();
-              int other = (node + 1 + random.below(Math.max(1, nodes - 1))) % nodes;
-              return new Fault.Congestion(at, lasts, node, other);
+              // The offset picks any node but the sender.
+              int receiver = (node + 1 + random.below(Math.max(1, nodes - 1))) % nodes;
+              return new Fault.Congestion(at, lasts, node, receiver);
             }));
-    return List.copyOf(all);
+    return List.copyOf(generators);
   }
 
-  private static RandomFaultGenerator source(String name, FaultKind kind, Drawing drawing) {
+  private static RandomFaultGenerator recurring(String name, FaultKind kind, Drawing drawing) {
     return new RandomFaultGenerator(name, kind, false, drawing);
   }
 
-  private static void cuts(List<RandomFaultGenerator> all, String name, Side side) {
-    for (Directions ways : Directions.values()) {
-      all.add(
-          source(
-              name + ways.suffix,
+  private static void addPartitions(List<RandomFaultGenerator> generators, String name, Side side) {
+    for (Directions directions : Directions.values()) {
+      generators.add(
+          recurring(
+              name + directions.suffix,
               FaultKind.PARTITION,
               (targets, node, at, lasts, random) -> {
                 int count = side.of(targets.servers(), random);
-                Direction direction = ways.draw(random);
+                Direction direction = directions.draw(random);
                 return new Fault.Partition(
-                    at, lasts, some(count, targets.servers(), random), direction);
+                    at, lasts, randomNodes(count, targets.servers(), random), direction);
               }));
     }
   }
 
-  private static void crashes(
-      List<RandomFaultGenerator> all, String name, FaultKind kind, Disk disk) {
+  private static void addCrashes(
+      List<RandomFaultGenerator> generators, String name, FaultKind kind, Disk disk) {
     Drawing drawing = (targets, node, at, lasts, random) -> new Fault.Crash(at, lasts, node, disk);
-    all.add(source(name, kind, drawing));
-    all.add(source("crash:" + disk.name().toLowerCase(Locale.ROOT), kind, drawing));
+    generators.add(recurring(name, kind, drawing));
+    generators.add(recurring("crash:" + disk.name().toLowerCase(Locale.ROOT), kind, drawing));
   }
 
   private static Fault partition(
       FaultTargets targets, int node, long at, long lasts, SplitMix64 random) {
     int nodes = targets.servers();
-    int side =
+    int sideSize =
         switch (random.below(3)) {
           case 0 -> 1;
           case 1 -> Math.max(1, nodes / 2);
           default -> anySide(nodes, random);
         };
+    // Two of three partitions block both directions.
     Direction direction = random.below(3) > 0 ? Direction.BOTH : Directions.ONE_WAY.draw(random);
-    return new Fault.Partition(at, lasts, some(side, nodes, random), direction);
+    return new Fault.Partition(at, lasts, randomNodes(sideSize, nodes, random), direction);
   }
 
   private static int anySide(int nodes, SplitMix64 random) {
@@ -166,25 +169,26 @@ public record RandomFaultGenerator(
     return new Fault.Site(at, lasts, targets.sites().get(site), targets.at(site), direction);
   }
 
-  private static Fault step(long at, int node, long most, SplitMix64 random) {
-    return new Fault.Clock(at, node, random.between(-most, most), 0);
+  private static Fault step(long at, int node, long maxStep, SplitMix64 random) {
+    return new Fault.Clock(at, node, random.between(-maxStep, maxStep), 0);
   }
 
   private static Fault drift(long at, int node, SplitMix64 random) {
     return new Fault.Clock(at, node, 0, (int) random.between(-DRIFT_PPM_MAX, DRIFT_PPM_MAX));
   }
 
-  private static List<Integer> some(int count, int nodes, SplitMix64 random) {
-    int[] all = new int[nodes];
+  private static List<Integer> randomNodes(int count, int nodes, SplitMix64 random) {
+    int[] shuffled = new int[nodes];
     for (int i = 0; i < nodes; i++) {
-      all[i] = i;
+      shuffled[i] = i;
     }
-    random.shuffle(all);
-    List<Integer> some = new ArrayList<>();
+    random.shuffle(shuffled);
+    List<Integer> chosen = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      some.add(all[i]);
+      chosen.add(shuffled[i]);
     }
-    return count == nodes ? some : some.stream().sorted().toList();
+    // All nodes form a ring, whose random order matters; a side of a partition is only a set.
+    return count == nodes ? chosen : chosen.stream().sorted().toList();
   }
 
   /** Which way a cut can be asked to go. */

@@ -11,12 +11,12 @@ import java.util.function.Predicate;
  * debugging alone only finds a local minimum.
  */
 public final class ScheduleShrinker {
-  private final Predicate<FaultSchedule> goesWrong;
+  private final Predicate<FaultSchedule> fails;
   private final int runsMax;
   private int runs;
 
-  private ScheduleShrinker(Predicate<FaultSchedule> goesWrong, int runsMax) {
-    this.goesWrong = goesWrong;
+  private ScheduleShrinker(Predicate<FaultSchedule> fails, int runsMax) {
+    this.fails = fails;
     this.runsMax = runsMax;
   }
 
@@ -29,77 +29,79 @@ public final class ScheduleShrinker {
   public record Result(FaultSchedule schedule, boolean isFewest, int runs) {}
 
   /** Minimizes a failing schedule. */
-  public static Result of(FaultSchedule schedule, Predicate<FaultSchedule> goesWrong, int runsMax) {
-    ScheduleShrinker search = new ScheduleShrinker(goesWrong, runsMax);
-    List<Fault> small = search.delta(schedule.faults());
-    List<Fault> fewest = search.breadthFirst(schedule.faults(), small);
+  public static Result of(FaultSchedule schedule, Predicate<FaultSchedule> fails, int runsMax) {
+    ScheduleShrinker search = new ScheduleShrinker(fails, runsMax);
+    List<Fault> locallyMinimal = search.deltaDebug(schedule.faults());
+    List<Fault> fewest = search.breadthFirst(schedule.faults(), locallyMinimal);
     return new Result(new FaultSchedule(fewest), search.runs < runsMax, search.runs);
   }
 
-  private boolean wrong(List<Fault> faults) {
+  private boolean failsWithinBudget(List<Fault> faults) {
     if (runs >= runsMax) {
       return false;
     }
     runs++;
-    return goesWrong.test(new FaultSchedule(faults));
+    return fails.test(new FaultSchedule(faults));
   }
 
-  private List<Fault> delta(List<Fault> all) {
-    List<Fault> now = all;
-    int parts = 2;
-    while (now.size() > 1 && runs < runsMax) {
-      List<Fault> smaller = withoutOne(now, Math.min(parts, now.size()));
-      if (smaller.size() < now.size()) {
-        parts = Math.max(2, Math.min(parts, now.size()) - 1);
-        now = smaller;
-      } else if (parts >= now.size()) {
-        return now;
+  private List<Fault> deltaDebug(List<Fault> faults) {
+    List<Fault> current = faults;
+    int chunkCount = 2;
+    while (current.size() > 1 && runs < runsMax) {
+      List<Fault> smaller = smallerFailingSubset(current, Math.min(chunkCount, current.size()));
+      if (smaller.size() < current.size()) {
+        chunkCount = Math.max(2, Math.min(chunkCount, current.size()) - 1);
+        current = smaller;
+      } else if (chunkCount >= current.size()) {
+        return current;
       } else {
-        parts *= 2;
+        chunkCount *= 2;
       }
     }
-    return now;
+    return current;
   }
 
   /** A failing subset that omits one chunk or consists of one chunk; otherwise the input. */
-  private List<Fault> withoutOne(List<Fault> now, int parts) {
-    for (int part = 0; part < parts; part++) {
-      int from = now.size() * part / parts;
-      int to = now.size() * (part + 1) / parts;
-      List<Fault> alone = now.subList(from, to);
-      if (parts == 2 && wrong(alone)) {
-        return List.copyOf(alone);
+  private List<Fault> smallerFailingSubset(List<Fault> faults, int chunkCount) {
+    for (int chunk = 0; chunk < chunkCount; chunk++) {
+      int from = faults.size() * chunk / chunkCount;
+      int to = faults.size() * (chunk + 1) / chunkCount;
+      List<Fault> chunkFaults = faults.subList(from, to);
+      if (chunkCount == 2 && failsWithinBudget(chunkFaults)) {
+        return List.copyOf(chunkFaults);
       }
-      List<Fault> rest = new ArrayList<>(now.subList(0, from));
-      rest.addAll(now.subList(to, now.size()));
-      if (wrong(rest)) {
+      List<Fault> rest = new ArrayList<>(faults.subList(0, from));
+      rest.addAll(faults.subList(to, faults.size()));
+      if (failsWithinBudget(rest)) {
         return rest;
       }
     }
-    return now;
+    return faults;
   }
 
-  private List<Fault> breadthFirst(List<Fault> all, List<Fault> found) {
-    for (int size = 0; size < found.size(); size++) {
-      Optional<List<Fault>> fewer = chosen(all, 0, size, List.of());
-      if (fewer.isPresent()) {
-        return fewer.get();
+  private List<Fault> breadthFirst(List<Fault> faults, List<Fault> bestSoFar) {
+    for (int size = 0; size < bestSoFar.size(); size++) {
+      Optional<List<Fault>> smallerSubset = firstFailingSubset(faults, 0, size, List.of());
+      if (smallerSubset.isPresent()) {
+        return smallerSubset.get();
       }
     }
-    return found;
+    return bestSoFar;
   }
 
   /** The first selection of this many more faults that goes wrong. */
-  private Optional<List<Fault>> chosen(List<Fault> all, int from, int more, List<Fault> before) {
-    if (more == 0) {
-      return wrong(before) ? Optional.of(before) : Optional.empty();
+  private Optional<List<Fault>> firstFailingSubset(
+      List<Fault> faults, int from, int remainingCount, List<Fault> selected) {
+    if (remainingCount == 0) {
+      return failsWithinBudget(selected) ? Optional.of(selected) : Optional.empty();
     }
-    for (int i = from; i + more <= all.size() && runs < runsMax; i++) {
-      List<Fault> with = new ArrayList<>(before);
-      with.add(all.get(i));
-      Optional<List<Fault>> found = chosen(all, i + 1, more - 1, with);
-      if (found.isPresent()) {
-        return found;
+    for (int i = from; i + remainingCount <= faults.size() && runs < runsMax; i++) {
+      List<Fault> extended = new ArrayList<>(selected);
+      extended.add(faults.get(i));
+      Optional<List<Fault>> failingSubset =
+          firstFailingSubset(faults, i + 1, remainingCount - 1, extended);
+      if (failingSubset.isPresent()) {
+        return failingSubset;
       }
     }
     return Optional.empty();

@@ -51,12 +51,12 @@ public final class ClientJournal {
     return times[i];
   }
 
-  /** Who made it. */
+  /** The client of entry {@code i}. */
   public int client(int i) {
     return clients[i];
   }
 
-  /** What it says. */
+  /** Which kind of invocation or response entry {@code i} is. */
   public Edge edge(int i) {
     return edges[i];
   }

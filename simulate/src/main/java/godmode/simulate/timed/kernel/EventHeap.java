@@ -13,7 +13,13 @@ public final class EventHeap {
   private static final int SLOT_BITS = 24;
 
   private long[] times = new long[64];
+
+  /**
+   * For each event, its sequence number above {@link #SLOT_BITS} bits with its slot, so that tags
+   * compare in insertion order.
+   */
   private long[] tags = new long[64];
+
   private int size;
   private long sequence;
 
@@ -38,18 +44,19 @@ public final class EventHeap {
       tags = Arrays.copyOf(tags, 2 * size);
     }
     long tag = sequence++ << SLOT_BITS | slot;
-    int at = size++;
-    while (at > 0) {
-      int parent = (at - 1) >> 2;
+    int index = size++;
+    while (index > 0) {
+      // Each node has four children.
+      int parent = (index - 1) >> 2;
       if (times[parent] <= time) { // the same time: the parent came first
         break;
       }
-      times[at] = times[parent];
-      tags[at] = tags[parent];
-      at = parent;
+      times[index] = times[parent];
+      tags[index] = tags[parent];
+      index = parent;
     }
-    times[at] = time;
-    tags[at] = tag;
+    times[index] = time;
+    tags[index] = tag;
   }
 
   /** Removes the next event and returns its slot. The heap must not be empty. */
@@ -63,26 +70,26 @@ public final class EventHeap {
   }
 
   private void sink(long time, long tag) {
-    int at = 0;
-    int child = 1;
-    while (child < size) {
-      int least = child;
-      int end = Math.min(child + 4, size);
-      for (int other = child + 1; other < end; other++) {
-        if (isBefore(times[other], tags[other], times[least], tags[least])) {
-          least = other;
+    int index = 0;
+    int firstChild = 1;
+    while (firstChild < size) {
+      int earliestChild = firstChild;
+      int end = Math.min(firstChild + 4, size);
+      for (int sibling = firstChild + 1; sibling < end; sibling++) {
+        if (isBefore(times[sibling], tags[sibling], times[earliestChild], tags[earliestChild])) {
+          earliestChild = sibling;
         }
       }
-      if (!isBefore(times[least], tags[least], time, tag)) {
+      if (!isBefore(times[earliestChild], tags[earliestChild], time, tag)) {
         break;
       }
-      times[at] = times[least];
-      tags[at] = tags[least];
-      at = least;
-      child = 4 * at + 1;
+      times[index] = times[earliestChild];
+      tags[index] = tags[earliestChild];
+      index = earliestChild;
+      firstChild = 4 * index + 1;
     }
-    times[at] = time;
-    tags[at] = tag;
+    times[index] = time;
+    tags[index] = tag;
   }
 
   private static boolean isBefore(long time, long tag, long otherTime, long otherTag) {

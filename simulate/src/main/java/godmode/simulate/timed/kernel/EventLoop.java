@@ -19,21 +19,28 @@ public final class EventLoop<M> {
   private static final int FAULT_ENDS = 3;
   private static final int NODE_BITS = 14;
   private static final int NODE_MASK = (1 << NODE_BITS) - 1;
-  private static final int SERVERS_STREAM = 2;
+
+  /** The random stream of node 0. Each node has its own, and the network has stream 1. */
+  private static final int FIRST_NODE_STREAM = 2;
 
   private final EventHeap queue = new EventHeap();
-  private long[] particulars = new long[64];
+
+  /** The waiting events by slot, as {@link #pack} encodes them. */
+  private long[] packedEvents = new long[64];
+
+  /** The message or fault of each slot. A timer has no payload, so the loop itself stands in. */
   private Object[] payloads = new Object[64];
-  private int[] free = new int[64];
+
+  private int[] freeSlots = new int[64];
   private int freeCount;
 
   private final List<SimulatedNode<?, M>> nodes = new ArrayList<>();
-  private final SplitMix64[] chances;
+  private final SplitMix64[] randomByNode;
   private final Network network;
   private final FaultInjector<M> faults;
   private final Observer<M> observer;
   private final ClientJournal journal = new ClientJournal();
-  private final SharedOutbox<M> effects = new SharedOutbox<>(this);
+  private final SharedOutbox<M> outbox = new SharedOutbox<>(this);
 
   private long now;
   private long events;
@@ -52,21 +59,21 @@ public final class EventLoop<M> {
     }
     SplitMix64 random = new SplitMix64(seed);
     this.network = new Network(count, cluster.conditions(), random.split(1));
-    this.chances = new SplitMix64[count];
+    this.randomByNode = new SplitMix64[count];
     this.observer = observer;
     this.faults = new FaultInjector<>(nodes, network, cluster.servers());
-    for (int slot = particulars.length - 1; slot >= 0; slot--) {
-      free[freeCount++] = slot;
+    for (int slot = packedEvents.length - 1; slot >= 0; slot--) {
+      freeSlots[freeCount++] = slot;
     }
     for (Fault fault : schedule.faults()) {
-      put(fault.at(), pack(FAULT_BEGINS, 0, 0, 0), fault);
+      enqueue(fault.at(), pack(FAULT_BEGINS, 0, 0, 0), fault);
     }
     for (int i = 0; i < count; i++) {
-      chances[i] = random.split(SERVERS_STREAM + i);
-      effects.self = i;
+      randomByNode[i] = random.split(FIRST_NODE_STREAM + i);
+      outbox.self = i;
       nodes.add(new SimulatedNode<>(i, cluster.nodes().get(i)));
-      nodes.get(i).start(effects);
-      settle(nodes.get(i));
+      nodes.get(i).start(outbox);
+      flushIfRequested(nodes.get(i));
     }
   }
 
@@ -119,81 +126,83 @@ public final class EventLoop<M> {
     }
     now = queue.time();
     int slot = queue.take();
-    long what = particulars[slot];
+    long packedEvent = packedEvents[slot];
     Object payload = payloads[slot];
     payloads[slot] = null;
-    free[freeCount++] = slot;
-    happen(what, payload);
+    freeSlots[freeCount++] = slot;
+    dispatch(packedEvent, payload);
     return true;
   }
 
-  private void happen(long what, Object payload) {
-    int kind = (int) (what >>> 60);
-    int first = (int) (what >>> 46) & NODE_MASK;
-    int to = (int) (what >>> 32) & NODE_MASK;
+  private void dispatch(long packedEvent, Object payload) {
+    int kind = (int) (packedEvent >>> 60);
+    int senderOrTimer = (int) (packedEvent >>> 46) & NODE_MASK;
+    int to = (int) (packedEvent >>> 32) & NODE_MASK;
     if (kind == DELIVER) {
       @SuppressWarnings("unchecked") // what was sent
       M message = (M) payload;
-      deliver(what, first, to, message);
+      deliver(packedEvent, senderOrTimer, to, message);
     } else if (kind == TIMER) {
-      expire(what, first, to, (int) what);
+      expire(packedEvent, senderOrTimer, to, (int) packedEvent);
     } else {
       fault((Fault) payload, kind == FAULT_BEGINS);
     }
   }
 
-  private void deliver(long what, int from, int to, M message) {
+  private void deliver(long packedEvent, int from, int to, M message) {
     SimulatedNode<?, M> node = nodes.get(to);
+    // A paused node gets the message when it resumes.
     if (node.pausedUntil > now && node.isUp) {
-      put(node.pausedUntil, what, message);
+      enqueue(node.pausedUntil, packedEvent, message);
       return;
     }
-    count(what);
+    addToTrace(packedEvent);
     if (!node.isUp || network.isCut(from, to)) {
       observer.dropped(now, from, to, message);
       return;
     }
     observer.received(now, from, to, message);
     Object before = state(node);
-    effects.self = to;
-    node.receive(from, message, effects);
-    settle(node);
+    outbox.self = to;
+    node.receive(from, message, outbox);
+    flushIfRequested(node);
     observer.stepped(now, to, before, state(node));
   }
 
-  private void expire(long what, int timer, int self, int generation) {
+  private void expire(long packedEvent, int timer, int self, int generation) {
     SimulatedNode<?, M> node = nodes.get(self);
+    // The timer of a paused node fires when it resumes.
     if (node.pausedUntil > now && node.isUp) {
-      put(node.pausedUntil, what, this);
+      enqueue(node.pausedUntil, packedEvent, this);
       return;
     }
     if (!node.fires(timer, generation)) {
       return;
     }
-    count(pack(TIMER, timer, self, 0));
+    addToTrace(pack(TIMER, timer, self, 0));
     observer.fired(now, self, timer);
     Object before = state(node);
-    effects.self = self;
-    node.expire(timer, effects);
-    settle(node);
+    outbox.self = self;
+    node.expire(timer, outbox);
+    flushIfRequested(node);
     observer.stepped(now, self, before, state(node));
   }
 
   private void fault(Fault fault, boolean begins) {
-    count(pack(begins ? FAULT_BEGINS : FAULT_ENDS, 0, fault.nodes().get(0), 0));
+    addToTrace(pack(begins ? FAULT_BEGINS : FAULT_ENDS, 0, fault.nodes().get(0), 0));
     observer.fault(now, fault, begins);
     if (begins) {
       faults.begin(fault, now);
       if (fault.lasts() > 0) {
-        put(now + fault.lasts(), pack(FAULT_ENDS, 0, 0, 0), fault);
+        enqueue(now + fault.lasts(), pack(FAULT_ENDS, 0, 0, 0), fault);
       }
       return;
     }
     if (fault instanceof Fault.Crash crash) {
-      effects.self = crash.node();
-      if (faults.restart(crash, effects)) {
+      outbox.self = crash.node();
+      if (faults.restart(crash, outbox)) {
         SimulatedNode<?, M> node = nodes.get(crash.node());
-        settle(node);
+        flushIfRequested(node);
         observer.restarted(now, crash.node(), state(node));
       }
       return;
@@ -201,35 +210,35 @@ public final class EventLoop<M> {
     faults.end(fault);
   }
 
-  private void settle(SimulatedNode<?, M> node) {
-    if (effects.flushes) {
+  private void flushIfRequested(SimulatedNode<?, M> node) {
+    if (outbox.flushes) {
       node.flushed();
-      effects.flushes = false;
+      outbox.flushes = false;
     }
   }
 
-  private void count(long what) {
+  private void addToTrace(long packedEvent) {
     events++;
-    trace = SplitMix64.mix(trace ^ now ^ what);
+    trace = SplitMix64.mix(trace ^ now ^ packedEvent);
   }
 
   void send(int from, int to, M message) {
-    long arrives = network.arrival(now, from, to);
-    observer.sent(now, from, to, message, arrives);
-    if (arrives != Network.NEVER) {
-      put(arrives, pack(DELIVER, from, to, 0), message);
-      long again = network.again(now, from, to);
-      if (again != Network.NEVER) {
-        observer.sent(now, from, to, message, again);
-        put(again, pack(DELIVER, from, to, 0), message);
+    long arrivalTime = network.arrival(now, from, to);
+    observer.sent(now, from, to, message, arrivalTime);
+    if (arrivalTime != Network.NEVER) {
+      enqueue(arrivalTime, pack(DELIVER, from, to, 0), message);
+      long duplicateArrivalTime = network.again(now, from, to);
+      if (duplicateArrivalTime != Network.NEVER) {
+        observer.sent(now, from, to, message, duplicateArrivalTime);
+        enqueue(duplicateArrivalTime, pack(DELIVER, from, to, 0), message);
       }
     }
   }
 
-  void arm(int self, int timer, long least, long most) {
-    long delay = least == most ? least : chances[self].between(least, most);
+  void arm(int self, int timer, long minDelay, long maxDelay) {
+    long delay = minDelay == maxDelay ? minDelay : randomByNode[self].between(minDelay, maxDelay);
     SimulatedNode<?, M> node = node(self);
-    put(now + node.inTruth(delay), pack(TIMER, timer, self, node.arm(timer)), this);
+    enqueue(now + node.inTruth(delay), pack(TIMER, timer, self, node.arm(timer)), this);
   }
 
   void disarm(int self, int timer) {
@@ -241,7 +250,7 @@ public final class EventLoop<M> {
   }
 
   int draw(int self, int bound) {
-    return chances[self].below(bound);
+    return randomByNode[self].below(bound);
   }
 
   void record(int self, ClientJournal.Edge edge, int item, int value) {
@@ -252,30 +261,34 @@ public final class EventLoop<M> {
     return nodes.get(self);
   }
 
-  private static long pack(int kind, int first, int to, int number) {
-    return (long) kind << 60 | (long) first << 46 | (long) to << 32 | number;
+  /**
+   * Encodes an event, from the high bits: its kind (4 bits), the sender or timer (14), the
+   * receiving node (14), and a timer's generation (32).
+   */
+  private static long pack(int kind, int senderOrTimer, int to, int generation) {
+    return (long) kind << 60 | (long) senderOrTimer << 46 | (long) to << 32 | generation;
   }
 
-  private void put(long time, long what, Object payload) {
+  private void enqueue(long time, long packedEvent, Object payload) {
     if (freeCount == 0) {
       grow();
     }
-    int slot = free[--freeCount];
-    particulars[slot] = what;
+    int slot = freeSlots[--freeCount];
+    packedEvents[slot] = packedEvent;
     payloads[slot] = payload;
     queue.add(time, slot);
   }
 
   private void grow() {
-    int old = particulars.length;
-    if (old * 2 > EventHeap.SLOTS_MAX) {
-      throw new IllegalStateException("more than " + old + " events wait at once");
+    int oldCapacity = packedEvents.length;
+    if (oldCapacity * 2 > EventHeap.SLOTS_MAX) {
+      throw new IllegalStateException("more than " + oldCapacity + " events wait at once");
     }
-    particulars = Arrays.copyOf(particulars, 2 * old);
-    payloads = Arrays.copyOf(payloads, 2 * old);
-    free = new int[2 * old];
-    for (int slot = 2 * old - 1; slot >= old; slot--) {
-      free[freeCount++] = slot;
+    packedEvents = Arrays.copyOf(packedEvents, 2 * oldCapacity);
+    payloads = Arrays.copyOf(payloads, 2 * oldCapacity);
+    freeSlots = new int[2 * oldCapacity];
+    for (int slot = 2 * oldCapacity - 1; slot >= oldCapacity; slot--) {
+      freeSlots[freeCount++] = slot;
     }
   }
 }

@@ -11,7 +11,9 @@ final class FaultInjector<M> {
   private final List<SimulatedNode<?, M>> nodes;
   private final Network network;
   private final int servers;
-  private final Map<Integer, Fault> stopped = new HashMap<>();
+
+  /** The crash that has stopped each node that is down. */
+  private final Map<Integer, Fault> crashesByNode = new HashMap<>();
 
   FaultInjector(List<SimulatedNode<?, M>> nodes, Network network, int servers) {
     this.nodes = nodes;
@@ -20,19 +22,20 @@ final class FaultInjector<M> {
   }
 
   void begin(Fault fault, long now) {
-    int among = among(fault);
+    int nodeCount = affectedNodeCount(fault);
     for (int node : fault.nodes()) {
-      if (node < 0 || node >= among) {
+      if (node < 0 || node >= nodeCount) {
         throw new IllegalArgumentException(
-            "a fault strikes node " + (node + 1) + "; there are " + among);
+            "a fault strikes node " + (node + 1) + "; there are " + nodeCount);
       }
     }
-    for (int link : fault.cuts(among)) {
-      network.cut(link / among, link % among);
+    // A link is encoded as from * nodeCount + to.
+    for (int link : fault.cuts(nodeCount)) {
+      network.cut(link / nodeCount, link % nodeCount);
     }
     if (fault instanceof Fault.Crash crash && nodes.get(crash.node()).isUp) {
       nodes.get(crash.node()).stop();
-      stopped.put(crash.node(), crash);
+      crashesByNode.put(crash.node(), crash);
     } else if (fault instanceof Fault.Pause pause) {
       SimulatedNode<?, M> node = nodes.get(pause.node());
       node.pausedUntil = Math.max(node.pausedUntil, now + pause.lasts());
@@ -44,23 +47,23 @@ final class FaultInjector<M> {
   }
 
   void end(Fault fault) {
-    int among = among(fault);
-    for (int link : fault.cuts(among)) {
-      network.heal(link / among, link % among);
+    int nodeCount = affectedNodeCount(fault);
+    for (int link : fault.cuts(nodeCount)) {
+      network.heal(link / nodeCount, link % nodeCount);
     }
   }
 
   /** The number of nodes that a fault can affect. */
-  private int among(Fault fault) {
+  private int affectedNodeCount(Fault fault) {
     return fault instanceof Fault.Site ? nodes.size() : servers;
   }
 
   /** Starts a node again; false where it was another crash that stopped it. */
   boolean restart(Fault.Crash crash, Outbox<M> out) {
-    if (!crash.equals(stopped.get(crash.node()))) {
+    if (!crash.equals(crashesByNode.get(crash.node()))) {
       return false;
     }
-    stopped.remove(crash.node());
+    crashesByNode.remove(crash.node());
     SimulatedNode<?, M> node = nodes.get(crash.node());
     switch (crash.disk()) {
       case KEPT -> node.restart(out);

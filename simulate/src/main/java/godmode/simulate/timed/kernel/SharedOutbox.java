@@ -2,37 +2,41 @@ package godmode.simulate.timed.kernel;
 
 /** A single outbox that all nodes reuse, so that a step allocates none. */
 final class SharedOutbox<M> implements Outbox<M> {
-  private final EventLoop<M> kernel;
+  private final EventLoop<M> eventLoop;
+
+  /** The node whose step is running; the event loop sets it before each step. */
   int self;
+
+  /** Whether the running step has asked for a flush. */
   boolean flushes;
 
-  SharedOutbox(EventLoop<M> kernel) {
-    this.kernel = kernel;
+  SharedOutbox(EventLoop<M> eventLoop) {
+    this.eventLoop = eventLoop;
   }
 
   @Override
   public void send(int to, M message) {
-    kernel.send(self, to, message);
+    eventLoop.send(self, to, message);
   }
 
   @Override
   public void setTimer(int timer, long least, long most) {
-    kernel.arm(self, timer, least, most);
+    eventLoop.arm(self, timer, least, most);
   }
 
   @Override
   public void cancelTimer(int timer) {
-    kernel.disarm(self, timer);
+    eventLoop.disarm(self, timer);
   }
 
   @Override
   public long clock() {
-    return kernel.clock(self);
+    return eventLoop.clock(self);
   }
 
   @Override
   public int random(int bound) {
-    return kernel.draw(self, bound);
+    return eventLoop.draw(self, bound);
   }
 
   @Override
@@ -42,6 +46,6 @@ final class SharedOutbox<M> implements Outbox<M> {
 
   @Override
   public void record(ClientJournal.Edge edge, int item, int value) {
-    kernel.record(self, edge, item, value);
+    eventLoop.record(self, edge, item, value);
   }
 }

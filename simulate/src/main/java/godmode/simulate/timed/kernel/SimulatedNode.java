@@ -11,17 +11,21 @@ final class SimulatedNode<S, M> {
   final int self;
   private final Protocol<S, M> protocol;
   private @Nullable S state;
-  private @Nullable S flushed;
+  private @Nullable S flushedState;
 
   boolean isUp = true;
   long pausedUntil;
 
-  private int[] armed = new int[4];
-  private int generations;
+  /** The generation with which each timer was armed; 0 if it is not armed. */
+  private int[] generationByTimer = new int[4];
 
-  private long clockAt;
-  private long clockShows;
-  private int drift;
+  private int lastGeneration;
+
+  /** The real time at which the clock was last set. */
+  private long clockSetAt;
+
+  private long clockValueWhenSet;
+  private int driftPpm;
 
   SimulatedNode(int self, Protocol<S, M> protocol) {
     this.self = self;
@@ -35,7 +39,7 @@ final class SimulatedNode<S, M> {
   /** Starts as if it had never been there. */
   void start(Outbox<M> out) {
     isUp = true;
-    flushed = null;
+    flushedState = null;
     state = protocol.start(self, out);
   }
 
@@ -47,14 +51,17 @@ final class SimulatedNode<S, M> {
     state = protocol.expire(state(), timer, out);
   }
 
-  /** What the step has asked for is done when its state is known. */
+  /**
+   * Records the current state as flushed. It is called after the step that asked for the flush,
+   * when the new state is known.
+   */
   void flushed() {
-    flushed = state;
+    flushedState = state;
   }
 
   void stop() {
     isUp = false;
-    Arrays.fill(armed, 0);
+    Arrays.fill(generationByTimer, 0);
   }
 
   /** Comes back with everything it wrote. */
@@ -65,54 +72,60 @@ final class SimulatedNode<S, M> {
 
   /** Comes back with what was flushed; as new where nothing was. */
   void restartFlushed(Outbox<M> out) {
-    if (flushed == null) {
+    if (flushedState == null) {
       start(out);
     } else {
       isUp = true;
-      state = protocol.restart(flushed, self, out);
+      state = protocol.restart(flushedState, self, out);
     }
   }
 
   /** Arms a timer, and returns a generation number that distinguishes it from earlier ones. */
   int arm(int timer) {
-    if (timer >= armed.length) {
-      armed = Arrays.copyOf(armed, Math.max(timer + 1, 2 * armed.length));
+    if (timer >= generationByTimer.length) {
+      generationByTimer =
+          Arrays.copyOf(generationByTimer, Math.max(timer + 1, 2 * generationByTimer.length));
     }
-    armed[timer] = ++generations;
-    return generations;
+    generationByTimer[timer] = ++lastGeneration;
+    return lastGeneration;
   }
 
   void disarm(int timer) {
-    if (timer < armed.length) {
-      armed[timer] = 0;
+    if (timer < generationByTimer.length) {
+      generationByTimer[timer] = 0;
     }
   }
 
   /** Whether the timer is still the one that was armed; it is not armed any more afterwards. */
   boolean fires(int timer, int generation) {
-    boolean fires = isUp && armed[timer] == generation;
+    boolean fires = isUp && generationByTimer[timer] == generation;
     if (fires) {
-      armed[timer] = 0;
+      generationByTimer[timer] = 0;
     }
     return fires;
   }
 
   long clock(long now) {
-    return clockShows + elapsed(now - clockAt);
+    return clockValueWhenSet + elapsed(now - clockSetAt);
   }
 
-  private long elapsed(long real) {
-    return drift == 0 ? real : real + real / MILLION * drift + real % MILLION * drift / MILLION;
+  private long elapsed(long realNanos) {
+    // The drift is applied to quotient and remainder separately, so that it cannot overflow.
+    return driftPpm == 0
+        ? realNanos
+        : realNanos + realNanos / MILLION * driftPpm + realNanos % MILLION * driftPpm / MILLION;
   }
 
   /** Converts a duration on this node's clock to real time. */
-  long inTruth(long byClock) {
-    return drift == 0 ? byClock : (long) (byClock * (MILLION / (double) (MILLION + drift)));
+  long inTruth(long clockNanos) {
+    return driftPpm == 0
+        ? clockNanos
+        : (long) (clockNanos * (MILLION / (double) (MILLION + driftPpm)));
   }
 
   void setClock(long now, long step, int newDrift) {
-    clockShows = clock(now) + step;
-    clockAt = now;
-    drift = newDrift;
+    clockValueWhenSet = clock(now) + step;
+    clockSetAt = now;
+    driftPpm = newDrift;
   }
 }

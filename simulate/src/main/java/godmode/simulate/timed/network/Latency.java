@@ -16,7 +16,7 @@ public sealed interface Latency {
   /** Always the same. */
   record Constant(long nanos) implements Latency {
     public Constant {
-      positive(nanos);
+      requireNonNegative(nanos);
     }
 
     @Override
@@ -33,7 +33,7 @@ public sealed interface Latency {
   /** Anything from one to the other. */
   record Uniform(long least, long most) implements Latency {
     public Uniform {
-      positive(least);
+      requireNonNegative(least);
       if (most < least) {
         throw new IllegalArgumentException("a latency from " + least + " to " + most);
       }
@@ -53,8 +53,8 @@ public sealed interface Latency {
   /** At least so much, and then exponentially distributed. */
   record Exponential(long least, long mean) implements Latency {
     public Exponential {
-      positive(least);
-      positive(mean);
+      requireNonNegative(least);
+      requireNonNegative(mean);
     }
 
     @Override
@@ -75,7 +75,8 @@ public sealed interface Latency {
    */
   record LogNormal(long median, double sigma) implements Latency {
     public LogNormal {
-      positive(median);
+      requireNonNegative(median);
+      // The negated form also rejects NaN.
       if (!(sigma >= 0 && sigma <= 4)) {
         throw new IllegalArgumentException("sigma " + sigma + " is not between 0 and 4");
       }
@@ -87,7 +88,7 @@ public sealed interface Latency {
     }
   }
 
-  private static void positive(long nanos) {
+  private static void requireNonNegative(long nanos) {
     if (nanos < 0) {
       throw new IllegalArgumentException("a latency of " + nanos + " ns");
     }

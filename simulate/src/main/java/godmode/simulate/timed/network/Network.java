@@ -9,18 +9,24 @@ public final class Network {
   /** In place of a time: it never arrives. */
   public static final long NEVER = -1;
 
-  private static final int OVERTAKEN_TIMES = 10;
+  /** A reordered message takes up to this many times its latency. */
+  private static final int REORDERED_DELAY_FACTOR = 10;
 
   private final int nodes;
-  private final Latency[] latency;
+
+  /** This array and the following ones are indexed by link: {@code from * nodes + to}. */
+  private final Latency[] latencyByLink;
+
   private final NetworkConditions conditions;
   private final SplitMix64 random;
-  private final short[] cuts;
-  private final long[] clogged;
-  private final long[] last;
+  private final short[] cutCounts;
+  private final long[] cloggedUntil;
+  private final long[] lastArrival;
 
   /**
-   * @param nodes clients included
+   * Creates a network without cuts.
+   *
+   * @param nodes the number of nodes, including clients
    */
   public Network(int nodes, NetworkConditions conditions, SplitMix64 random) {
     if (conditions.latency().size() != nodes) {
@@ -30,28 +36,29 @@ public final class Network {
     this.nodes = nodes;
     this.conditions = conditions;
     this.random = random;
-    this.latency = conditions.latency().stream().flatMap(List::stream).toArray(Latency[]::new);
-    this.cuts = new short[nodes * nodes];
-    this.clogged = new long[nodes * nodes];
-    this.last = new long[conditions.inOrder() ? nodes * nodes : 0];
-    Arrays.fill(clogged, NEVER);
+    this.latencyByLink =
+        conditions.latency().stream().flatMap(List::stream).toArray(Latency[]::new);
+    this.cutCounts = new short[nodes * nodes];
+    this.cloggedUntil = new long[nodes * nodes];
+    this.lastArrival = new long[conditions.inOrder() ? nodes * nodes : 0];
+    Arrays.fill(cloggedUntil, NEVER);
   }
 
   /** Whether nothing passes from one to the other now. */
   public boolean isCut(int from, int to) {
-    return cuts[from * nodes + to] > 0;
+    return cutCounts[from * nodes + to] > 0;
   }
 
   /** When a message that is sent now arrives; {@link #NEVER} if it does not. */
   public long arrival(long now, int from, int to) {
     int link = from * nodes + to;
-    if (cuts[link] > 0 || random.withProbability(conditions.loss())) {
+    if (cutCounts[link] > 0 || random.withProbability(conditions.loss())) {
       return NEVER;
     }
     return delivered(now, link);
   }
 
-  /** When the second copy of a message arrives; {@link #NEVER} as a rule. */
+  /** When a duplicate of a message arrives; {@link #NEVER} for the many that are not duplicated. */
   public long again(long now, int from, int to) {
     return random.withProbability(conditions.duplication())
         ? delivered(now, from * nodes + to)
@@ -59,35 +66,35 @@ public final class Network {
   }
 
   private long delivered(long now, int link) {
-    long delay = latency[link].draw(random);
-    boolean overtaken = random.withProbability(conditions.reordering());
-    if (overtaken) {
-      delay += random.between(0, (OVERTAKEN_TIMES - 1) * delay);
+    long delay = latencyByLink[link].draw(random);
+    boolean isReordered = random.withProbability(conditions.reordering());
+    if (isReordered) {
+      delay += random.between(0, (REORDERED_DELAY_FACTOR - 1) * delay);
     }
-    long arrives = now + delay;
-    if (clogged[link] > now) {
-      arrives = Math.max(arrives, clogged[link]);
+    long arrivalTime = now + delay;
+    if (cloggedUntil[link] > now) {
+      arrivalTime = Math.max(arrivalTime, cloggedUntil[link]);
     }
-    if (conditions.inOrder() && !overtaken) {
-      arrives = Math.max(arrives, last[link]);
-      last[link] = arrives;
+    if (conditions.inOrder() && !isReordered) {
+      arrivalTime = Math.max(arrivalTime, lastArrival[link]);
+      lastArrival[link] = arrivalTime;
     }
-    return arrives;
+    return arrivalTime;
   }
 
   /** Blocks a link until it is healed as many times as it was cut. */
   public void cut(int from, int to) {
-    cuts[from * nodes + to]++;
+    cutCounts[from * nodes + to]++;
   }
 
   /** Undoes one cut. */
   public void heal(int from, int to) {
-    cuts[from * nodes + to]--;
+    cutCounts[from * nodes + to]--;
   }
 
   /** Holds what is sent until then; nothing is lost. */
   public void clog(int from, int to, long until) {
     int link = from * nodes + to;
-    clogged[link] = Math.max(clogged[link], until);
+    cloggedUntil[link] = Math.max(cloggedUntil[link], until);
   }
 }

@@ -17,9 +17,9 @@ public record NetworkConditions(
     List<List<Latency>> latency, int loss, int duplication, int reordering, boolean inOrder) {
   public NetworkConditions {
     latency = latency.stream().map(List::copyOf).toList();
-    part("loss", loss);
-    part("duplication", duplication);
-    part("reordering", reordering);
+    requireValidRate("loss", loss);
+    requireValidRate("duplication", duplication);
+    requireValidRate("reordering", reordering);
   }
 
   /** The same latency everywhere, and nothing lost. */
@@ -55,10 +55,10 @@ public record NetworkConditions(
     return new NetworkConditions(latency, loss, duplication, reordering, true);
   }
 
-  private static void part(String what, int partsPerMillion) {
+  private static void requireValidRate(String name, int partsPerMillion) {
     if (partsPerMillion < 0 || partsPerMillion > SplitMix64.MILLION) {
       throw new IllegalArgumentException(
-          what + " of " + partsPerMillion + " parts per million; it lies between 0 and 1000000");
+          name + " of " + partsPerMillion + " parts per million; it lies between 0 and 1000000");
     }
   }
 }

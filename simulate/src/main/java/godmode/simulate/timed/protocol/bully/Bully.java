@@ -20,8 +20,8 @@ public record Bully(int nodes, long heartbeat, long timeout, boolean isMeek)
   /** No node. */
   public static final int NOBODY = -1;
 
-  private static final int HEARTBEAT = 0;
-  private static final int PATIENCE = 1;
+  private static final int HEARTBEAT_TIMER = 0;
+  private static final int ELECTION_TIMER = 1;
 
   /**
    * The state of a node. Nothing is on its disk.
@@ -38,7 +38,7 @@ public record Bully(int nodes, long heartbeat, long timeout, boolean isMeek)
 
   @Override
   public State start(int self, Outbox<BullyMessage> out) {
-    out.setTimer(PATIENCE, timeout, 2 * timeout);
+    out.setTimer(ELECTION_TIMER, timeout, 2 * timeout);
     return new State(self, NOBODY, false);
   }
 
@@ -47,12 +47,12 @@ public record Bully(int nodes, long heartbeat, long timeout, boolean isMeek)
     return start(self, out);
   }
 
-  private State ask(int self, Outbox<BullyMessage> out) {
+  private State startElection(int self, Outbox<BullyMessage> out) {
     for (int higher = self + 1; higher < nodes; higher++) {
       out.send(higher, new Elect());
     }
-    out.cancelTimer(HEARTBEAT);
-    out.setTimer(PATIENCE, timeout, timeout);
+    out.cancelTimer(HEARTBEAT_TIMER);
+    out.setTimer(ELECTION_TIMER, timeout, timeout);
     return new State(self, NOBODY, true);
   }
 
@@ -62,7 +62,7 @@ public record Bully(int nodes, long heartbeat, long timeout, boolean isMeek)
         out.send(other, new Leader());
       }
     }
-    out.setTimer(HEARTBEAT, heartbeat, heartbeat);
+    out.setTimer(HEARTBEAT_TIMER, heartbeat, heartbeat);
     return new State(self, self, false);
   }
 
@@ -70,18 +70,20 @@ public record Bully(int nodes, long heartbeat, long timeout, boolean isMeek)
   public State receive(State state, int from, BullyMessage message, Outbox<BullyMessage> out) {
     if (message instanceof Elect) {
       out.send(from, new Alive());
-      return state.isAsking || state.isLeader() ? state : ask(state.self, out);
+      return state.isAsking || state.isLeader() ? state : startElection(state.self, out);
     }
     if (message instanceof Alive) {
-      out.setTimer(PATIENCE, 2 * timeout, 3 * timeout);
+      // A higher node takes over, so this one waits long enough for that election to end.
+      out.setTimer(ELECTION_TIMER, 2 * timeout, 3 * timeout);
       return new State(state.self, state.leader, false);
     }
     if (message instanceof Leader) {
+      // A node challenges a leader that is lower than itself.
       if (from < state.self && !isMeek) {
-        return state.isAsking || state.isLeader() ? state : ask(state.self, out);
+        return state.isAsking || state.isLeader() ? state : startElection(state.self, out);
       }
-      out.cancelTimer(HEARTBEAT);
-      out.setTimer(PATIENCE, timeout, 2 * timeout);
+      out.cancelTimer(HEARTBEAT_TIMER);
+      out.setTimer(ELECTION_TIMER, timeout, 2 * timeout);
       return new State(state.self, from, false);
     }
     return state;
@@ -89,12 +91,13 @@ public record Bully(int nodes, long heartbeat, long timeout, boolean isMeek)
 
   @Override
   public State expire(State state, int timer, Outbox<BullyMessage> out) {
-    if (timer == HEARTBEAT) {
+    if (timer == HEARTBEAT_TIMER) {
       return state.isLeader() ? lead(state.self, out) : state;
     }
     if (state.isLeader()) {
       return state;
     }
-    return state.isAsking ? lead(state.self, out) : ask(state.self, out);
+    // No higher node has answered in time, or the leader has gone silent.
+    return state.isAsking ? lead(state.self, out) : startElection(state.self, out);
   }
 }

@@ -23,8 +23,10 @@ public final class ElectionExperiment implements Experiment {
   /** Once faults have ended, all running nodes follow the highest running node. */
   public static final String AGREEMENT = "every member follows the highest running member";
 
+  /** How long the run continues after the last fault, so that the nodes can agree. */
   private static final long QUIET = 10 * ExperimentPlan.SECOND;
-  private static final ProtocolMetadata CARD =
+
+  private static final ProtocolMetadata METADATA =
       new ProtocolMetadata(
           "election",
           "the highest running member leads (bully algorithm)",
@@ -38,16 +40,16 @@ public final class ElectionExperiment implements Experiment {
 
   @Override
   public ProtocolMetadata metadata() {
-    return CARD;
+    return METADATA;
   }
 
   @Override
   public Optional<String> describeChange(
       ProtocolRunConfiguration configuration, Object before, Object after) {
-    if (before instanceof Bully.State was
-        && after instanceof Bully.State is
-        && was.isLeader() != is.isLeader()) {
-      return Optional.of(is.isLeader() ? "leads" : "is no longer leader");
+    if (before instanceof Bully.State oldState
+        && after instanceof Bully.State newState
+        && oldState.isLeader() != newState.isLeader()) {
+      return Optional.of(newState.isLeader() ? "leads" : "is no longer leader");
     }
     return Optional.empty();
   }
@@ -55,40 +57,40 @@ public final class ElectionExperiment implements Experiment {
   /** Adds up for how long there were two leaders, and none. */
   private static final class Leaders extends InvariantChecks<BullyMessage> {
     private final BitSet leading = new BitSet();
-    private long since;
-    private long none;
-    private long several;
-    private long changes;
+    private long lastChangeTime;
+    private long nanosWithoutLeader;
+    private long nanosWithSeveralLeaders;
+    private long electionCount;
 
-    private void until(long now) {
-      none += leading.isEmpty() ? now - since : 0;
-      several += leading.cardinality() > 1 ? now - since : 0;
-      since = now;
+    private void accountTimeUntil(long now) {
+      nanosWithoutLeader += leading.isEmpty() ? now - lastChangeTime : 0;
+      nanosWithSeveralLeaders += leading.cardinality() > 1 ? now - lastChangeTime : 0;
+      lastChangeTime = now;
     }
 
     @Override
     public void stepped(long now, int node, Object before, Object after) {
-      if (after instanceof Bully.State is && leading.get(node) != is.isLeader()) {
-        until(now);
-        leading.set(node, is.isLeader());
-        changes += is.isLeader() ? 1 : 0;
+      if (after instanceof Bully.State newState && leading.get(node) != newState.isLeader()) {
+        accountTimeUntil(now);
+        leading.set(node, newState.isLeader());
+        electionCount += newState.isLeader() ? 1 : 0;
       }
     }
 
     @Override
     public void fault(long now, Fault fault, boolean begins) {
       if (fault instanceof Fault.Crash crash && begins) {
-        until(now);
+        accountTimeUntil(now);
         leading.clear(crash.node());
       }
     }
 
     void measure(long end) {
-      until(end);
+      accountTimeUntil(end);
       measures()
-          .add(Metric.time("time without a leader"), none)
-          .add(Metric.time("time with several leaders"), several)
-          .add(Metric.count("elections"), changes);
+          .add(Metric.time("time without a leader"), nanosWithoutLeader)
+          .add(Metric.time("time with several leaders"), nanosWithSeveralLeaders)
+          .add(Metric.count("elections"), electionCount);
     }
   }
 
@@ -106,25 +108,25 @@ public final class ElectionExperiment implements Experiment {
         PreparedRun.equal(configuration.nodes(), bully),
         leaders,
         QUIET,
-        ending -> {
+        finalChecks -> {
           leaders.measure(configuration.duration() + QUIET);
-          judge(configuration, ending);
+          judge(configuration, finalChecks);
         });
   }
 
   private static void judge(
-      ProtocolRunConfiguration configuration, EndOfRunChecks<BullyMessage> ending) {
+      ProtocolRunConfiguration configuration, EndOfRunChecks<BullyMessage> finalChecks) {
     int highest = configuration.nodes() - 1;
-    while (highest >= 0 && !ending.isUp(highest)) {
+    while (highest >= 0 && !finalChecks.isUp(highest)) {
       highest--;
     }
     int leader = highest;
-    ending.running(Bully.State.class).entrySet().stream()
-        .filter(one -> one.getValue().leader() != leader)
+    finalChecks.running(Bully.State.class).entrySet().stream()
+        .filter(nodeAndState -> nodeAndState.getValue().leader() != leader)
         .findFirst()
         .ifPresent(
             stray ->
-                ending.violated(
+                finalChecks.violated(
                     AGREEMENT,
                     configuration.name(stray.getKey())
                         + " does not follow "

@@ -30,11 +30,13 @@ public final class CommitExperiment implements Experiment {
    */
   public static final String ENDED = "every transaction ends";
 
+  /** How long the run continues after the last fault, so that transactions can end. */
   private static final long QUIET = 10 * ExperimentPlan.SECOND;
+
   private static final String FORGETFUL = "forgetful-coordinator";
   private static final String IMPATIENT = "impatient";
   private static final String NO_FLUSH = "no-flush";
-  private static final ProtocolMetadata CARD =
+  private static final ProtocolMetadata METADATA =
       new ProtocolMetadata(
           "2pc",
           "transactions over several databases with a coordinator",
@@ -54,18 +56,18 @@ public final class CommitExperiment implements Experiment {
 
   @Override
   public ProtocolMetadata metadata() {
-    return CARD;
+    return METADATA;
   }
 
   @Override
   public Optional<String> describeChange(
       ProtocolRunConfiguration configuration, Object before, Object after) {
-    if (before instanceof Participant.State was
-        && after instanceof Participant.State is
-        && is.ended().size() > was.ended().size()) {
-      for (Map.Entry<Integer, Boolean> one : is.ended().entrySet()) {
-        if (!was.ended().containsKey(one.getKey())) {
-          return Optional.of((one.getValue() ? "commits " : "aborts ") + one.getKey());
+    if (before instanceof Participant.State oldState
+        && after instanceof Participant.State newState
+        && newState.ended().size() > oldState.ended().size()) {
+      for (Map.Entry<Integer, Boolean> outcome : newState.ended().entrySet()) {
+        if (!oldState.ended().containsKey(outcome.getKey())) {
+          return Optional.of((outcome.getValue() ? "commits " : "aborts ") + outcome.getKey());
         }
       }
     }
@@ -73,27 +75,28 @@ public final class CommitExperiment implements Experiment {
   }
 
   private static final class Decisions extends InvariantChecks<CommitMessage> {
-    private final Map<Integer, Boolean> ended = new HashMap<>();
+    private final Map<Integer, Boolean> isCommittedByTransaction = new HashMap<>();
 
     List<Map.Entry<Integer, Boolean>> commits() {
-      return ended.entrySet().stream().filter(Map.Entry::getValue).toList();
+      return isCommittedByTransaction.entrySet().stream().filter(Map.Entry::getValue).toList();
     }
 
     @Override
     public void stepped(long now, int node, Object before, Object after) {
-      if (!(before instanceof Participant.State was)
-          || !(after instanceof Participant.State is)
-          || was.ended().size() == is.ended().size()) {
+      if (!(before instanceof Participant.State oldState)
+          || !(after instanceof Participant.State newState)
+          || oldState.ended().size() == newState.ended().size()) {
         return;
       }
-      for (Map.Entry<Integer, Boolean> one : is.ended().entrySet()) {
-        Boolean other = ended.putIfAbsent(one.getKey(), one.getValue());
-        if (other != null && !other.equals(one.getValue())) {
+      for (Map.Entry<Integer, Boolean> outcome : newState.ended().entrySet()) {
+        Boolean earlierOutcome =
+            isCommittedByTransaction.putIfAbsent(outcome.getKey(), outcome.getValue());
+        if (earlierOutcome != null && !earlierOutcome.equals(outcome.getValue())) {
           violated(
               ATOMIC,
               now,
               "transaction "
-                  + one.getKey()
+                  + outcome.getKey()
                   + " is committed by one database and aborted by another");
           return;
         }
@@ -104,10 +107,14 @@ public final class CommitExperiment implements Experiment {
   @Override
   public PreparedRun<?> createRun(ProtocolRunConfiguration configuration) {
     long patience = configuration.number("patience");
-    long asks = configuration.number("asks-every");
-    long between = configuration.number("between");
-    int refusals = configuration.count("refusals-one-in");
-    if (configuration.nodes() < 2 || patience < 1 || asks < 1 || between < 1 || refusals < 1) {
+    long askInterval = configuration.number("asks-every");
+    long transactionInterval = configuration.number("between");
+    int refusalsOneIn = configuration.count("refusals-one-in");
+    if (configuration.nodes() < 2
+        || patience < 1
+        || askInterval < 1
+        || transactionInterval < 1
+        || refusalsOneIn < 1) {
       throw new IllegalArgumentException(
           "it takes a coordinator and one database, and every number above 0");
     }
@@ -117,40 +124,49 @@ public final class CommitExperiment implements Experiment {
         new Coordinator(
             databases,
             patience,
-            between,
+            transactionInterval,
             configuration.duration(),
             !configuration.lacks(FORGETFUL)));
     nodes.addAll(
         PreparedRun.equal(
             databases,
             new Participant(
-                refusals, asks, !configuration.lacks(IMPATIENT), !configuration.lacks(NO_FLUSH))));
+                refusalsOneIn,
+                askInterval,
+                !configuration.lacks(IMPATIENT),
+                !configuration.lacks(NO_FLUSH))));
     Decisions decisions = new Decisions();
     return new PreparedRun<>(
-        nodes, decisions, QUIET, ending -> judge(configuration, decisions, ending));
+        nodes, decisions, QUIET, finalChecks -> judge(configuration, decisions, finalChecks));
   }
 
   private static void judge(
       ProtocolRunConfiguration configuration,
       Decisions decisions,
-      EndOfRunChecks<CommitMessage> ending) {
-    ending
+      EndOfRunChecks<CommitMessage> finalChecks) {
+    finalChecks
         .states(Participant.State.class)
         .forEach(
             (node, state) -> {
-              state.waits().forEach(w -> ending.measures().add(Metric.time("time in doubt"), w));
-              if (ending.isUp(node) && !state.prepared().isEmpty()) {
-                ending.violated(ENDED, configuration.name(node) + " is prepared and waits");
+              state
+                  .waits()
+                  .forEach(
+                      nanos -> finalChecks.measures().add(Metric.time("time in doubt"), nanos));
+              if (finalChecks.isUp(node) && !state.prepared().isEmpty()) {
+                finalChecks.violated(ENDED, configuration.name(node) + " is prepared and waits");
               }
-              if (ending.isUp(node) && !state.ended().entrySet().containsAll(decisions.commits())) {
-                ending.violated(
+              if (finalChecks.isUp(node)
+                  && !state.ended().entrySet().containsAll(decisions.commits())) {
+                finalChecks.violated(
                     ENDED, configuration.name(node) + " lacks a transaction that others committed");
               }
             });
     long committed = decisions.commits().size();
-    ending
+    finalChecks
         .measures()
         .add(Metric.count("transactions committed"), committed)
-        .add(Metric.count("transactions aborted"), decisions.ended.size() - committed);
+        .add(
+            Metric.count("transactions aborted"),
+            decisions.isCommittedByTransaction.size() - committed);
   }
 }
