@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One rule or one fault on one store, planned but not run.
+ * A planned test of one rule or one fault against real servers that are configured like one store
+ * of the repository.
  *
  * @param name the rule, or the fault of the failure table
  * @param version the store's version in the repository
@@ -21,7 +22,7 @@ public record Experiment(
     Optional<String> version,
     Plan plan) {
 
-  /** What is to be done. */
+  /** Either a {@link Trial} to run, or the reason why that is {@link Impossible}. */
   public sealed interface Plan {}
 
   /** Nothing can be run. */
@@ -39,7 +40,7 @@ public record Experiment(
   public sealed interface Expectation {}
 
   /**
-   * A rule's harm.
+   * The expectation that the harm of a rule occurs.
    *
    * @param isReported whether the review has such a finding
    * @param fixed the setup after the finding's fix; empty if that changes no allowed setting
@@ -47,6 +48,6 @@ public record Experiment(
   public record OfRule(Harm harm, boolean isReported, Optional<Setup> fixed)
       implements Expectation {}
 
-  /** A cell of the failure table. */
+  /** The expectation that a fault has the outcome that the failure table predicts. */
   public record OfFault(FailureOutcome outcome) implements Expectation {}
 }

@@ -7,7 +7,10 @@ import godmode.reproduce.Experiment.OfRule;
 import godmode.reproduce.scenario.Claim.Harm;
 import java.util.Optional;
 
-/** Compares what was seen with what the analysis says. */
+/**
+ * The verdict of an experiment on real servers, from comparing what was observed with what the
+ * analysis predicts.
+ */
 public record Judgement(Verdict verdict, String reason) {
 
   /** How the servers did, compared with a cell of the failure table. */
@@ -23,22 +26,25 @@ public record Judgement(Verdict verdict, String reason) {
      * was predicted.
      */
     public static Agreement of(FailureOutcome expected, Observation observation) {
-      int writes =
+      // A positive comparison means worse than predicted; the values of Writes are ordered by harm.
+      int writesComparison =
           expected.writes() == Writes.UNKNOWN
               ? 0
               : observation.writes().compareTo(expected.writes());
-      int loss =
+      int lossComparison =
           expected.loss() == Loss.UNKNOWN
               ? 0
               : Boolean.compare(observation.lost() > 0, expected.loss() != Loss.NONE);
-      if (writes > 0 || loss > 0) {
+      if (writesComparison > 0 || lossComparison > 0) {
         return WORSE;
       }
       if (expected.isPartlyUnknown()) {
         return UNKNOWN;
       }
       // "Recent" means that writes may be lost; whether they are is a race.
-      return writes < 0 || (loss < 0 && expected.loss() == Loss.ALL) ? BETTER : SAME;
+      return writesComparison < 0 || (lossComparison < 0 && expected.loss() == Loss.ALL)
+          ? BETTER
+          : SAME;
     }
   }
 
@@ -61,30 +67,35 @@ public record Judgement(Verdict verdict, String reason) {
     };
   }
 
+  /**
+   * Judges a rule by the run with the repository's settings, and by the run with the fix, if any.
+   */
   static Judgement of(OfRule expected, Observation configured, Optional<Observation> fixed) {
     Harm harm = expected.harm();
-    String before = describe(harm, configured);
+    String withoutFixText = describe(harm, configured);
     if (!configured.shows(harm)) {
-      return new Judgement(Verdict.NOT_REPRODUCED, before);
+      return new Judgement(Verdict.NOT_REPRODUCED, withoutFixText);
     }
     if (fixed.isEmpty()) {
       return new Judgement(
           Verdict.REPRODUCED,
-          before
+          withoutFixText
               + (expected.isReported()
                   ? "; the fix cannot be tried here"
                   : "; the review does not report this rule here, so there is no fix to try"));
     }
-    Observation after = fixed.get();
-    boolean stops = after.writes() == Writes.STOP && configured.writes() != Writes.STOP;
-    String with = "; with the fix, " + describe(harm, after);
-    if (stops) {
-      with += ", but writes stop";
-    } else if (after.lost() > 0 && harm != Harm.LOSS) {
-      with += ", but " + lost(after);
+    Observation withFix = fixed.get();
+    // A fix that trades the harm for an outage is not complete.
+    boolean fixStopsWrites = withFix.writes() == Writes.STOP && configured.writes() != Writes.STOP;
+    String withFixText = "; with the fix, " + describe(harm, withFix);
+    if (fixStopsWrites) {
+      withFixText += ", but writes stop";
+    } else if (withFix.lost() > 0 && harm != Harm.LOSS) {
+      withFixText += ", but " + lost(withFix);
     }
     return new Judgement(
-        after.shows(harm) || stops ? Verdict.FIX_INCOMPLETE : Verdict.REPRODUCED, before + with);
+        withFix.shows(harm) || fixStopsWrites ? Verdict.FIX_INCOMPLETE : Verdict.REPRODUCED,
+        withoutFixText + withFixText);
   }
 
   private static String describe(Harm harm, Observation observation) {

@@ -29,17 +29,20 @@ public final class Planner {
   private final Review review;
   private final List<Located> stores = new ArrayList<>();
 
+  /** A store with the design of the environment that it runs in. */
   private record Located(Design design, Store store) {}
 
   /**
-   * @param only the one store to consider
+   * Collects the stores whose product is known.
+   *
+   * @param onlyStore the one store to consider
    */
-  public Planner(Review review, Optional<String> only) {
+  public Planner(Review review, Optional<String> onlyStore) {
     this.review = review;
     for (Design design : review.designs()) {
       design.clusters().stream()
           .filter(cluster -> cluster.technology().isPresent())
-          .filter(cluster -> only.map(cluster.id()::equals).orElse(true))
+          .filter(cluster -> onlyStore.map(cluster.id()::equals).orElse(true))
           .forEach(cluster -> stores.add(new Located(design, new Store(design, cluster))));
     }
   }
@@ -57,14 +60,16 @@ public final class Planner {
     List<Finding> findings = new ArrayList<>(review.findings());
     review.accepted().forEach(accepted -> findings.add(accepted.finding()));
     List<Experiment> reported = new ArrayList<>();
-    for (Located it : stores) {
-      Store store = it.store();
+    for (Located located : stores) {
+      Store store = located.store();
       findings.stream()
           .filter(finding -> finding.rule().equals(rule))
-          .filter(finding -> finding.environments().contains(it.design().environment()))
+          .filter(finding -> finding.environments().contains(located.design().environment()))
           .filter(finding -> store.concerns(finding.component(), finding.subject()))
+          // A finding about a client counts only for those of its stores that can show the rule.
           .filter(finding -> finding.component().equals(store.id()) || hasScenario(store, rule))
           .findFirst()
+          // A store gets one experiment, even if several environments have the finding.
           .filter(finding -> reported.stream().noneMatch(other -> other.store().equals(store.id())))
           .ifPresent(finding -> reported.add(forRule(rule, store, Optional.of(finding))));
     }
@@ -77,11 +82,11 @@ public final class Planner {
   }
 
   /** One experiment for each cell of the failure table, or for each cell of one column. */
-  public List<Experiment> forRows(Optional<Fault> only) {
+  public List<Experiment> forRows(Optional<Fault> onlyFault) {
     List<Experiment> experiments = new ArrayList<>();
     for (Store store : firstOfEach()) {
       for (FailureOutcome outcome : store.analysis().outcomes()) {
-        if (only.map(outcome.fault()::equals).orElse(true)) {
+        if (onlyFault.map(outcome.fault()::equals).orElse(true)) {
           experiments.add(
               experiment(outcome.fault().toString(), store, it -> forCell(store, it, outcome)));
         }
@@ -112,21 +117,23 @@ public final class Planner {
           Optional<Claim> claim = product.claim(rule, setup);
           Optional<Scenario> scenario = claim.flatMap(it -> product.scenario(it.scenario(), setup));
           if (claim.isEmpty() || scenario.isEmpty()) {
-            return none(
+            return noScenario(
                 "no scenario shows this rule on "
                     + (product.shows(rule) ? "this setup" : "this product"));
           }
-          Setup tested = setup.changed(scenario.get().overrides());
+          Setup testedSetup = setup.changed(scenario.get().overrides());
+          // A fix that changes no setting of the test cannot be tried.
           Optional<Setup> fixed =
               finding
-                  .map(it -> fixed(tested, claim.get(), it.remedy()))
-                  .filter(it -> !it.since(tested).isEmpty());
+                  .map(it -> applyFix(testedSetup, claim.get(), it.remedy()))
+                  .filter(it -> !it.since(testedSetup).isEmpty());
           OfRule expected = new OfRule(claim.get().harm(), finding.isPresent(), fixed);
-          return check(new Trial(scenario.get(), tested, reading.ignored(), expected));
+          return checkFeasible(new Trial(scenario.get(), testedSetup, reading.ignored(), expected));
         });
   }
 
-  private static Setup fixed(Setup setup, Claim claim, Fix fix) {
+  /** Applies the changes of the claim, and those changes of the fix that the test can set. */
+  private static Setup applyFix(Setup setup, Claim claim, Fix fix) {
     Setup fixed = setup.changed(claim.fix());
     for (Fix.Change change : fix.changes()) {
       for (Setting setting : setup.product().settings()) {
@@ -140,23 +147,26 @@ public final class Planner {
 
   private static Plan forCell(Store store, Product product, FailureOutcome outcome) {
     if (List.of(Fault.NODE, Fault.ZONE, Fault.MAINTENANCE).contains(outcome.fault())) {
-      return none("local processes have no nodes, zones or scheduler");
+      return noScenario("local processes have no nodes, zones or scheduler");
     }
     Store.Reading reading = store.read(product, "");
     return product
         .scenario(outcome.fault(), reading.setup())
-        .map(it -> check(new Trial(it, reading.setup(), reading.ignored(), new OfFault(outcome))))
-        .orElse(none("the failover depends on a manager that is not run here"));
+        .map(
+            it ->
+                checkFeasible(
+                    new Trial(it, reading.setup(), reading.ignored(), new OfFault(outcome))))
+        .orElse(noScenario("the failover depends on a manager that is not run here"));
   }
 
-  private static Plan check(Trial trial) {
+  private static Plan checkFeasible(Trial trial) {
     if (!Network.canCut() && trial.scenario().steps().stream().anyMatch(Step::isPartition)) {
-      return none("partitions need Linux");
+      return noScenario("partitions need Linux");
     }
-    return trial.setup().product().obstacle(trial.setup()).map(Planner::none).orElse(trial);
+    return trial.setup().product().obstacle(trial.setup()).map(Planner::noScenario).orElse(trial);
   }
 
-  private static Plan none(String reason) {
+  private static Plan noScenario(String reason) {
     return new Impossible(Verdict.NO_SCENARIO, reason);
   }
 
@@ -166,7 +176,7 @@ public final class Planner {
       plan =
           store
               .obstacle()
-              .map(Planner::none)
+              .map(Planner::noScenario)
               .orElseGet(() -> planning.apply(store.product().orElseThrow()));
     } catch (Inconclusive unknown) {
       plan = new Impossible(Verdict.INCONCLUSIVE, String.valueOf(unknown.getMessage()));

@@ -15,10 +15,11 @@ public final class ReproducedVersions {
   /** The section for the page of a rule; empty if the rule was never reproduced. */
   public static String section(String rule) throws IOException {
     List<String> servers;
-    try (InputStream in = ReproducedVersions.class.getClassLoader().getResourceAsStream(FILE)) {
+    try (InputStream stream = ReproducedVersions.class.getClassLoader().getResourceAsStream(FILE)) {
       servers =
-          new String(Objects.requireNonNull(in, FILE).readAllBytes(), StandardCharsets.UTF_8)
+          new String(Objects.requireNonNull(stream, FILE).readAllBytes(), StandardCharsets.UTF_8)
               .lines()
+              // The columns are the rule, the server and its version.
               .map(line -> line.split("\t", -1))
               .filter(columns -> columns[0].equals(rule))
               .map(columns -> columns[1] + " " + columns[2])

@@ -38,6 +38,7 @@ public record Result(
 
   /** Whether the repository names a version that the server does not have. */
   public boolean versionDiffers() {
+    // With the dots, 3.9 covers 3.9.1, and 3.1 does not cover 3.10.
     return server.isPresent()
         && experiment.version().isPresent()
         && !(server.get().version() + ".").startsWith(experiment.version().get() + ".");

@@ -15,8 +15,8 @@ public final class ResultJson {
 
   public static String of(List<Result> results) {
     ObjectNode document = JsonNodeFactory.instance.objectNode();
-    ArrayNode array = document.putArray("results");
-    results.forEach(result -> write(result, array.addObject()));
+    ArrayNode resultsJson = document.putArray("results");
+    results.forEach(result -> write(result, resultsJson.addObject()));
     return document.toPrettyString() + "\n";
   }
 

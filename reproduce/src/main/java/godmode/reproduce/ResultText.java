@@ -10,24 +10,33 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A result as lines for a terminal. The caller escapes them: they name parts of the repository. */
+/**
+ * Formats the result of an experiment as lines for a terminal. The caller must escape them, because
+ * they contain names from the repository.
+ */
 public final class ResultText {
-  private static final String ROW = "  %-14s %12s %6s %8s";
+  private static final String ROW_FORMAT = "  %-14s %12s %6s %8s";
 
   private ResultText() {}
 
   public static List<String> of(Result result) {
     Experiment experiment = result.experiment();
     List<String> lines = new ArrayList<>();
-    String where =
+    String environmentSuffix =
         experiment.environment().equals("default") ? "" : " in " + experiment.environment();
-    lines.add(experiment.name() + " on " + experiment.store() + where + ": " + result.verdict());
+    lines.add(
+        experiment.name()
+            + " on "
+            + experiment.store()
+            + environmentSuffix
+            + ": "
+            + result.verdict());
     lines.add("  " + result.reason());
     if (experiment.plan() instanceof Trial trial && result.configured().isPresent()) {
       lines.add("");
       describe(result, trial, lines);
       lines.add("");
-      lines.add(ROW.formatted("", "acknowledged", "lost", "refused"));
+      lines.add(ROW_FORMAT.formatted("", "acknowledged", "lost", "refused"));
       lines.add(row(Runner.CONFIGURED, result.configured().get()));
       result.fixed().ifPresent(observation -> lines.add(row(Runner.FIXED, observation)));
       timeline(Runner.CONFIGURED, result.configured().get(), lines);
@@ -42,22 +51,26 @@ public final class ResultText {
   }
 
   private static void describe(Result result, Trial trial, List<String> lines) {
-    String repository =
+    String versionNote =
         result
             .experiment()
             .version()
             .map(
-                it ->
+                version ->
                     result.versionDiffers()
-                        ? "; the repository uses " + it + ", which may behave differently"
+                        ? "; the repository uses " + version + ", which may behave differently"
                         : ", as in the repository")
             .orElse("; the repository names no version");
     result
         .server()
-        .ifPresent(it -> lines.add("  server:   " + it.name() + " " + it.version() + repository));
-    Map<String, String> settings = trial.setup().since(new Setup(trial.setup().product()));
-    settings.keySet().removeAll(trial.scenario().overrides().keySet());
-    lines.add("  settings: " + (settings.isEmpty() ? "the defaults" : join(settings)));
+        .ifPresent(it -> lines.add("  server:   " + it.name() + " " + it.version() + versionNote));
+    Map<String, String> nonDefaultSettings =
+        trial.setup().since(new Setup(trial.setup().product()));
+    // The scenario's own overrides are listed as adjustments instead.
+    nonDefaultSettings.keySet().removeAll(trial.scenario().overrides().keySet());
+    lines.add(
+        "  settings: "
+            + (nonDefaultSettings.isEmpty() ? "the defaults" : join(nonDefaultSettings)));
     trial.ignored().forEach(problem -> lines.add("  not used: " + problem));
     if (!result.adjustments().isEmpty()) {
       lines.add("  adjusted: " + String.join(", ", result.adjustments()));
@@ -75,7 +88,7 @@ public final class ResultText {
   }
 
   private static String row(String run, Observation observation) {
-    return ROW.formatted(
+    return ROW_FORMAT.formatted(
         run, observation.acknowledged(), observation.lost(), observation.refused());
   }
 

@@ -24,11 +24,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Carries out one scenario on one new cluster. */
+/**
+ * Carries out one scenario on a new local cluster: it starts the servers, writes, injects the
+ * faults, and reads the data back.
+ */
 final class Run {
   /** How much longer to wait where writes should resume, so that a busy machine raises no alarm. */
-  private static final int BENEFIT_OF_DOUBT = 4;
+  private static final int WAIT_FACTOR = 4;
 
+  /** The most that a slow start adds to each wait. */
   private static final int LONGEST_ALLOWANCE_SECONDS = 30;
 
   private final Driver.Context context;
@@ -38,11 +42,16 @@ final class Run {
   private final Workload workload;
   private final Consumer<Event> progress;
   private final List<Event> timeline = new ArrayList<>();
-  private final long start = System.nanoTime();
+  private final long startNanos = System.nanoTime();
   private Setup setup;
+
+  /** How long to wait for a failover before writes count as stopped. */
   private Duration patience = Duration.ZERO;
+
+  /** The same wait, but longer if the analysis says that writes resume. */
   private Duration patienceToResume = Duration.ZERO;
-  private Writes writes = Writes.CONTINUE;
+
+  private Writes worstWrites = Writes.CONTINUE;
 
   Run(Driver.Context context, Driver driver, Scenario scenario, Consumer<Event> progress) {
     this.context = context;
@@ -55,6 +64,8 @@ final class Run {
   }
 
   /**
+   * Runs the scenario.
+   *
    * @param fix is applied to the running cluster, after the healthy writes
    * @param expectsStop whether the analysis says that writes stop
    */
@@ -66,7 +77,7 @@ final class Run {
     if (!workload.writeBatch(
         driver.members(),
         Load.RECORDS,
-        driver.patience().plus(startup).multipliedBy(BENEFIT_OF_DOUBT))) {
+        driver.patience().plus(startup).multipliedBy(WAIT_FACTOR))) {
       throw new Inconclusive("the healthy cluster refuses writes: " + workload.lastRefusal());
     }
     workload.resetRefused();
@@ -79,7 +90,7 @@ final class Run {
       log("fix applied to the running cluster");
     }
     patience = driver.patience().plus(startup);
-    patienceToResume = expectsStop ? patience : patience.multipliedBy(BENEFIT_OF_DOUBT);
+    patienceToResume = expectsStop ? patience : patience.multipliedBy(WAIT_FACTOR);
     for (Step step : scenario.steps()) {
       take(step);
     }
@@ -117,12 +128,14 @@ final class Run {
   }
 
   private void startAll() throws IOException {
-    List<Node> running = network.nodes().stream().filter(Node::isRunning).toList();
+    List<Node> alreadyRunning = network.nodes().stream().filter(Node::isRunning).toList();
     driver.disconnect();
     driver.start();
     driver.settle();
     checkListeners();
-    log(names(network.nodes().stream().filter(it -> !running.contains(it)).toList()) + " started");
+    log(
+        names(network.nodes().stream().filter(it -> !alreadyRunning.contains(it)).toList())
+            + " started");
   }
 
   private void checkListeners() throws IOException {
@@ -131,12 +144,12 @@ final class Run {
     }
   }
 
-  private boolean writeBatch(List<Node> members, String where, Duration wait) {
+  private boolean writeBatch(List<Node> members, String logPrefix, Duration wait) {
     int refusedBefore = workload.refused();
     boolean isAccepted = workload.writeBatch(members, scenario.load(), wait);
     int refused = workload.refused() - refusedBefore;
     log(
-        where
+        logPrefix
             + (isAccepted
                 ? Workload.BATCH
                     + " writes acknowledged"
@@ -161,11 +174,11 @@ final class Run {
   private void writeBothSides() {
     List<Node> isolated = driver.members().stream().filter(network::isIsolated).toList();
     List<Node> others = driver.members().stream().filter(it -> !isolated.contains(it)).toList();
-    int before = workload.acknowledged();
+    int acknowledgedBefore = workload.acknowledged();
     boolean isFenced = workload.writeUntilRefused(isolated, scenario.load(), patience);
     log(
         "isolated side: "
-            + (workload.acknowledged() - before)
+            + (workload.acknowledged() - acknowledgedBefore)
             + " writes acknowledged"
             + (isFenced ? ", then " + workload.lastRefusal() : ", and it accepts more"));
     // If the isolated side went on, the others have already had their time for a failover.
@@ -180,8 +193,9 @@ final class Run {
     }
   }
 
+  /** Keeps the worst state of the writes that any step has seen. */
   private void observe(Writes state) {
-    writes = state.compareTo(writes) > 0 ? state : writes;
+    worstWrites = state.compareTo(worstWrites) > 0 ? state : worstWrites;
   }
 
   private void kill(List<Node> nodes) {
@@ -189,16 +203,20 @@ final class Run {
     log(names(nodes) + " killed");
   }
 
+  /**
+   * Kills the running members and restarts the stopped ones, to see whether a stale member leads.
+   */
   private void swapMembers() throws IOException {
     List<Node> stale = driver.members().stream().filter(it -> !it.isRunning()).toList();
     kill(driver.members().stream().filter(Node::isRunning).toList());
     for (Node member : stale) {
       member.restart();
     }
-    boolean leads = new Deadline(patience).isMet(() -> stale.contains(driver.leader()));
-    log(names(stale) + " started; " + (leads ? leader() : "no member") + " leads");
+    boolean staleMemberLeads = new Deadline(patience).isMet(() -> stale.contains(driver.leader()));
+    log(names(stale) + " started; " + (staleMemberLeads ? leader() : "no member") + " leads");
   }
 
+  /** Stops nodes as if their containers were replaced, which deletes data that has no volume. */
   private void replace(List<Node> nodes) throws IOException {
     driver.disconnect();
     Node.stop(nodes);
@@ -210,11 +228,12 @@ final class Run {
     log(names(nodes) + " stopped" + (setup.isOn("volume") ? "" : "; no volume keeps the data"));
   }
 
-  private void cut(int size) throws IOException {
+  /** Isolates so many members, the leader first, with the voters on their machines. */
+  private void cut(int memberCount) throws IOException {
     Node leader = leader();
     List<Node> side =
         Stream.concat(Stream.of(leader), followers(leader))
-            .limit(size)
+            .limit(memberCount)
             .flatMap(member -> driver.machineOf(member).stream())
             .toList();
     network.cut(side);
@@ -222,9 +241,9 @@ final class Run {
   }
 
   private Node leader() {
-    List<Node> found = new ArrayList<>();
-    Deadline.await("a member leads", () -> found.add(driver.leader()));
-    return found.get(0);
+    List<Node> result = new ArrayList<>();
+    Deadline.await("a member leads", () -> result.add(driver.leader()));
+    return result.get(0);
   }
 
   private Stream<Node> followers(Node leader) {
@@ -232,17 +251,18 @@ final class Run {
   }
 
   private Observation readBack() {
-    Set<Integer> found = new HashSet<>();
+    Set<Integer> storedIds = new HashSet<>();
     Deadline.await(
         "the data can be read",
         () -> {
-          found.addAll(driver.read());
+          storedIds.addAll(driver.read());
           return true;
         });
-    List<Integer> expected = workload.durable();
-    int lost = (int) expected.stream().filter(id -> !found.contains(id)).count();
-    log("read back: " + lost + " of " + expected.size() + " acknowledged writes are missing");
-    return new Observation(workload.acknowledged(), lost, workload.refused(), writes, timeline);
+    List<Integer> expectedIds = workload.durable();
+    int lost = (int) expectedIds.stream().filter(id -> !storedIds.contains(id)).count();
+    log("read back: " + lost + " of " + expectedIds.size() + " acknowledged writes are missing");
+    return new Observation(
+        workload.acknowledged(), lost, workload.refused(), worstWrites, timeline);
   }
 
   private static String names(List<Node> nodes) {
@@ -250,7 +270,7 @@ final class Run {
   }
 
   private Duration elapsed() {
-    return Duration.ofNanos(System.nanoTime() - start);
+    return Duration.ofNanos(System.nanoTime() - startNanos);
   }
 
   private void log(String text) {

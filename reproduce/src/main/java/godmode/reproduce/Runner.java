@@ -55,8 +55,10 @@ public final class Runner {
               ? new Judgement(impossible.verdict(), impossible.reason())
               : runner.judge((Trial) experiment.plan(), programs);
     } catch (Inconclusive | IOException failure) {
-      String stage = runner.configured.isPresent() ? "the harm occurred, but with the fix: " : "";
-      judgement = new Judgement(Verdict.INCONCLUSIVE, stage + failure.getMessage());
+      // If the first run completed, it showed the harm, or there would have been no second run.
+      String stagePrefix =
+          runner.configured.isPresent() ? "the harm occurred, but with the fix: " : "";
+      judgement = new Judgement(Verdict.INCONCLUSIVE, stagePrefix + failure.getMessage());
     }
     return new Result(
         experiment,
@@ -98,7 +100,7 @@ public final class Runner {
 
   private Observation perform(Trial trial, Optional<Setup> fix, boolean expectsStop)
       throws IOException {
-    String name = fix.isPresent() ? FIXED : CONFIGURED;
+    String runName = fix.isPresent() ? FIXED : CONFIGURED;
     try (Sandbox sandbox = new Sandbox();
         Network network = new Network(sandbox)) {
       Driver.Context context =
@@ -106,7 +108,7 @@ public final class Runner {
       Driver driver = server.orElseThrow().driver().apply(context);
       adjustments.addAll(driver.adjustments());
       try {
-        return new Run(context, driver, trial.scenario(), event -> progress.accept(name, event))
+        return new Run(context, driver, trial.scenario(), event -> progress.accept(runName, event))
             .perform(fix, expectsStop);
       } finally {
         driver.disconnect();

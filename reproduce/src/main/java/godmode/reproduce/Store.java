@@ -27,7 +27,9 @@ import java.util.stream.Stream;
 
 /** A store of a repository. It is the only way from the repository's facts to a {@link Setup}. */
 final class Store {
-  private static final String MODEL = "model.";
+
+  /** Marks the name of a value that the failure model computes, such as {@code model.members}. */
+  private static final String MODEL_PREFIX = "model.";
 
   /** Stands for a value that is set but cannot be read; no setting allows it. */
   private static final String UNREADABLE = "?";
@@ -37,6 +39,8 @@ final class Store {
   private final StoreAnalysis analysis;
 
   /**
+   * The settings that were read for a test.
+   *
    * @param ignored why values of the repository were replaced by defaults
    */
   record Reading(Setup setup, List<String> ignored) {}
@@ -79,13 +83,16 @@ final class Store {
     if (cluster.fact(Attributes.ORCHESTRATOR).value().equals(Optional.of(Orchestrator.MANAGED))) {
       return Optional.of("a managed service cannot be run locally");
     }
-    return analysis.members().matches(n -> n > 1)
+    return analysis.members().matches(count -> count > 1)
             && analysis.replication().family().is(ReplicationFamily.SINGLE_NODE)
         ? Optional.of("its instances do not form a cluster")
         : Optional.empty();
   }
 
-  /** Whether a finding with this component and subject can be about this store. */
+  /**
+   * Whether a finding with this component and subject can be about this store: it is the store's
+   * own, or that of a client, unless its subject is another link.
+   */
   boolean concerns(String component, String subject) {
     return component.equals(id())
         || (design.cluster(component).isEmpty()
@@ -106,16 +113,16 @@ final class Store {
     List<RuleSubject> sources = new ArrayList<>();
     Stream.<RuleSubject>concat(design.channels().stream(), design.linksTo(id()).stream())
         .filter(
-            it ->
-                it.id().equals(subject)
-                    && (it instanceof MessageChannel || it instanceof DependencyLink))
+            candidate ->
+                candidate.id().equals(subject)
+                    && (candidate instanceof MessageChannel || candidate instanceof DependencyLink))
         .forEach(sources::add);
     sources.add(cluster);
     Setup setup = new Setup(product);
     List<String> ignored = new ArrayList<>();
     for (Setting setting : product.settings()) {
       Optional<String> text =
-          setting.facts().stream().flatMap(name -> text(name, sources).stream()).findFirst();
+          setting.facts().stream().flatMap(name -> valueText(name, sources).stream()).findFirst();
       Optional<String> value = text.flatMap(setting::parse);
       String problem =
           setting.key()
@@ -124,6 +131,7 @@ final class Store {
                   : " is not " + setting.allowed());
       if (value.isPresent()) {
         setup = setup.with(setting.key(), value.get());
+        // Any other setting can fall back to its default, but the size of the cluster cannot.
       } else if (setting.key().equals("members")) {
         throw new Inconclusive("the number of " + problem);
       } else if (text.isPresent()) {
@@ -136,9 +144,9 @@ final class Store {
     return new Reading(setup, ignored);
   }
 
-  private Optional<String> text(String name, List<RuleSubject> sources) {
-    if (name.startsWith(MODEL)) {
-      return computed(name.substring(MODEL.length())).map(Object::toString);
+  private Optional<String> valueText(String name, List<RuleSubject> sources) {
+    if (name.startsWith(MODEL_PREFIX)) {
+      return modelValue(name.substring(MODEL_PREFIX.length())).map(Object::toString);
     }
     Attribute<?> attribute =
         Attributes.named(name).orElseGet(() -> Attribute.setting(technology(), name));
@@ -155,11 +163,12 @@ final class Store {
   /** Where members differ, the first one counts: files define the primary first. */
   private static String text(Fact<?> fact) {
     return fact.match(
-        known -> known.known().toString(),
+        knownFact -> knownFact.known().toString(),
         disputed -> disputed.sides().get(0).known().toString(),
         unknown -> UNREADABLE);
   }
 
+  /** Returns the weakest acknowledgment that any client of the store asks for. */
   private Optional<String> weakestClient() {
     return design.linksTo(id()).stream()
         .flatMap(link -> link.fact(Attributes.ACKNOWLEDGED_BY).value().stream())
@@ -167,7 +176,7 @@ final class Store {
         .map(Object::toString);
   }
 
-  private Optional<?> computed(String name) {
+  private Optional<?> modelValue(String name) {
     Replication replication = analysis.replication();
     return switch (name) {
       case "members" -> orUnreadable(analysis.members());
@@ -175,7 +184,11 @@ final class Store {
       case "voters" -> replication.voters().value();
       case "dedicated-voters" -> Optional.of(replication.dedicatedVoters());
       case "failover" ->
-          replication.automaticFailover().value().map(on -> on ? "automatic" : "manual");
+          replication
+              .automaticFailover()
+              .value()
+              .map(isAutomatic -> isAutomatic ? "automatic" : "manual");
+      // Both numbers include the primary, which is no replica.
       case "synchronous-replicas" ->
           replication
               .acknowledgments()
@@ -184,7 +197,7 @@ final class Store {
       case "sharded" -> cluster.fact(Attributes.SHARDS).value().map(shards -> shards > 1);
       case "volume" -> hasVolume();
       case "pooled-connections" -> Optional.of(pooledConnections());
-      default -> throw new IllegalArgumentException(MODEL + name);
+      default -> throw new IllegalArgumentException(MODEL_PREFIX + name);
     };
   }
 

@@ -12,16 +12,18 @@ import java.util.Optional;
 
 /** A client that follows a failover, and remembers which of its writes were acknowledged. */
 final class Workload {
+
+  /** The number of writes in a batch. */
   static final int BATCH = 100;
 
-  private static final Duration AFTER_REFUSAL = Duration.ofMillis(200);
+  private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofMillis(200);
 
   private final Driver driver;
-  private final List<Integer> durable = new ArrayList<>();
-  private Optional<Node> preferred = Optional.empty();
+  private final List<Integer> durableIds = new ArrayList<>();
+  private Optional<Node> lastAcceptingMember = Optional.empty();
   private int nextId;
-  private int acknowledged;
-  private int refused;
+  private int acknowledgedCount;
+  private int refusedCount;
   private String lastRefusal = "";
 
   Workload(Driver driver) {
@@ -31,16 +33,16 @@ final class Workload {
   /** Offers one write to each running member in turn, until one acknowledges it. */
   boolean write(List<Node> members, Load load) {
     int id = nextId++;
-    List<Node> order = new ArrayList<>(members.stream().filter(Node::isRunning).toList());
-    preferred.filter(order::remove).ifPresent(node -> order.add(0, node));
+    List<Node> membersToTry = new ArrayList<>(members.stream().filter(Node::isRunning).toList());
+    lastAcceptingMember.filter(membersToTry::remove).ifPresent(node -> membersToTry.add(0, node));
     List<String> refusals = new ArrayList<>();
-    for (Node member : order) {
+    for (Node member : membersToTry) {
       try {
         driver.write(member, load, id);
-        preferred = Optional.of(member);
-        acknowledged++;
+        lastAcceptingMember = Optional.of(member);
+        acknowledgedCount++;
         if (load.isReadBack()) {
-          durable.add(id);
+          durableIds.add(id);
         }
         Deadline.pause(load.pace());
         return true;
@@ -48,27 +50,28 @@ final class Workload {
         refusals.add(String.valueOf(refusal.getMessage()));
       }
     }
-    refused++;
+    refusedCount++;
+    // A follower's redirection says nothing about why the write failed.
     lastRefusal =
         refusals.stream()
             .filter(reason -> !reason.equals(Driver.NOT_THE_LEADER))
             .findFirst()
-            .orElse(order.isEmpty() ? "no member is running" : "no member leads");
+            .orElse(membersToTry.isEmpty() ? "no member is running" : "no member leads");
     return false;
   }
 
   /** Writes a batch. Returns false if no write is acknowledged for the length of the patience. */
   boolean writeBatch(List<Node> members, Load load, Duration patience) {
     Deadline deadline = new Deadline(patience);
-    int left = BATCH;
-    while (left > 0) {
+    int remaining = BATCH;
+    while (remaining > 0) {
       if (write(members, load)) {
-        left--;
+        remaining--;
         deadline = new Deadline(patience);
       } else if (deadline.hasPassed()) {
         return false;
       } else {
-        Deadline.pause(AFTER_REFUSAL);
+        Deadline.pause(PAUSE_AFTER_REFUSAL);
       }
     }
     return true;
@@ -79,29 +82,29 @@ final class Workload {
    */
   boolean writeUntilRefused(List<Node> members, Load load, Duration patience) {
     Deadline deadline = new Deadline(patience);
-    int inRow = 0;
-    while (inRow < 2 && !deadline.hasPassed()) {
-      inRow = write(members, load) ? 0 : inRow + 1;
+    int consecutiveRefusals = 0;
+    while (consecutiveRefusals < 2 && !deadline.hasPassed()) {
+      consecutiveRefusals = write(members, load) ? 0 : consecutiveRefusals + 1;
     }
-    return inRow == 2;
+    return consecutiveRefusals == 2;
   }
 
   /** Forgets the refusals of a cluster that was still starting. */
   void resetRefused() {
-    refused = 0;
+    refusedCount = 0;
   }
 
   /** The acknowledged writes that a read must find, the oldest first. */
   List<Integer> durable() {
-    return List.copyOf(durable);
+    return List.copyOf(durableIds);
   }
 
   int acknowledged() {
-    return acknowledged;
+    return acknowledgedCount;
   }
 
   int refused() {
-    return refused;
+    return refusedCount;
   }
 
   String lastRefusal() {

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** One client connection for each member, opened on demand and dropped when it fails. */
 final class Connections<C extends Connections.Client> {
-  private final Map<Node, C> open = new HashMap<>();
+  private final Map<Node, C> clientsByNode = new HashMap<>();
   private final Request<Node, C> connect;
 
   interface Client extends AutoCloseable {
@@ -23,17 +23,18 @@ final class Connections<C extends Connections.Client> {
     this.connect = connect;
   }
 
+  /** Sends a request to a node. After a failure, the next request opens a new connection. */
   <R> R use(Node node, Request<C, R> request) throws IOException {
     if (!node.isRunning()) {
       throw new IOException(node + " is down");
     }
-    C client = open.remove(node);
+    C client = clientsByNode.remove(node);
     if (client == null) {
       client = connect.send(node);
     }
     try {
       R answer = request.send(client);
-      open.put(node, client);
+      clientsByNode.put(node, client);
       return answer;
     } catch (IOException failure) {
       client.close();
@@ -42,7 +43,7 @@ final class Connections<C extends Connections.Client> {
   }
 
   void close() {
-    open.values().forEach(Client::close);
-    open.clear();
+    clientsByNode.values().forEach(Client::close);
+    clientsByNode.clear();
   }
 }

@@ -98,6 +98,7 @@ public abstract class Driver {
   }
 
   static Duration timeout(Load load) {
+    // Only plain records measure availability; other loads are slower and get more time.
     return load == Load.RECORDS ? WRITE_TIMEOUT : QUERY_TIMEOUT;
   }
 }

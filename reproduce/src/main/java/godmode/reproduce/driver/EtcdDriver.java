@@ -29,15 +29,18 @@ import java.util.stream.Collectors;
 /** etcd, through its JSON gateway. */
 final class EtcdDriver extends Driver {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final String LARGE = encode("x".repeat(100_000));
 
-  /** The keys that start with a digit. */
-  private static final Map<String, Object> RECORDS =
-      Map.of("key", encode("0"), "range_end", encode(":"), "keys_only", true);
+  /** A value that fills the storage quota quickly when it is overwritten repeatedly. */
+  private static final String LARGE_VALUE = base64("x".repeat(100_000));
+
+  /** A range request for the keys that start with a digit; the colon follows 9 in ASCII. */
+  private static final Map<String, Object> ALL_RECORDS_REQUEST =
+      Map.of("key", base64("0"), "range_end", base64(":"), "keys_only", true);
 
   private final Path program;
   private final List<Peer> peers = new ArrayList<>();
 
+  /** A member with its peer URLs. It advertises a proxy, through which its traffic can be cut. */
   private record Peer(Node node, String listens, String advertises) {}
 
   EtcdDriver(Context context, Path program) {
@@ -67,9 +70,9 @@ final class EtcdDriver extends Driver {
     return peer;
   }
 
-  private void launch(Peer peer, String state) throws IOException {
+  private void launch(Peer peer, String clusterState) throws IOException {
     Node node = peer.node();
-    String cluster =
+    String initialCluster =
         peers.stream()
             .map(it -> it.node().name() + "=" + it.advertises())
             .collect(Collectors.joining(","));
@@ -82,8 +85,8 @@ final class EtcdDriver extends Driver {
             "--advertise-client-urls=" + url(node.port()),
             "--listen-peer-urls=" + peer.listens(),
             "--initial-advertise-peer-urls=" + peer.advertises(),
-            "--initial-cluster=" + cluster,
-            "--initial-cluster-state=" + state,
+            "--initial-cluster=" + initialCluster,
+            "--initial-cluster-state=" + clusterState,
             "--quota-backend-bytes=" + (16 << 20),
             "--auto-compaction-retention=" + (compacts(setup) ? "1s" : "0")));
   }
@@ -101,13 +104,18 @@ final class EtcdDriver extends Driver {
 
   @Override
   public Duration patience() {
+    // A single member holds no election, so there is less to wait for.
     return Duration.ofSeconds(setup.members() == 1 ? 3 : 12);
   }
 
   @Override
   boolean isSettled() throws IOException {
     for (Node member : members) {
-      post(member, "kv/range", RECORDS, WRITE_TIMEOUT); // linearizable, so it waits for the log
+      post(
+          member,
+          "kv/range",
+          ALL_RECORDS_REQUEST,
+          WRITE_TIMEOUT); // linearizable, so it waits for the log
     }
     return true;
   }
@@ -127,15 +135,16 @@ final class EtcdDriver extends Driver {
   public void write(Node member, Load load, int id) throws IOException {
     Map<String, Object> put =
         load == Load.OVERWRITES
-            ? Map.of("key", encode("large"), "value", LARGE)
-            : Map.of("key", encode(Integer.toString(id)));
+            ? Map.of("key", base64("large"), "value", LARGE_VALUE)
+            : Map.of("key", base64(Integer.toString(id)));
     post(member, "kv/put", put, timeout(load));
   }
 
   @Override
   public Set<Integer> read() throws IOException {
     Set<Integer> ids = new HashSet<>();
-    for (JsonNode entry : post(leader(), "kv/range", RECORDS, QUERY_TIMEOUT).path("kvs")) {
+    for (JsonNode entry :
+        post(leader(), "kv/range", ALL_RECORDS_REQUEST, QUERY_TIMEOUT).path("kvs")) {
       byte[] key = Base64.getDecoder().decode(entry.path("key").asText());
       ids.add(Integer.valueOf(new String(key, UTF_8)));
     }
@@ -144,6 +153,7 @@ final class EtcdDriver extends Driver {
 
   @Override
   void migrate(Setup earlier) throws IOException {
+    // The members restart one at a time, so that the cluster keeps its quorum.
     if (compacts(earlier) != compacts(setup)) {
       for (Peer peer : peers) {
         Node.stop(List.of(peer.node()));
@@ -198,12 +208,12 @@ final class EtcdDriver extends Driver {
     http.setReadTimeout((int) timeout.toMillis());
     http.setInstanceFollowRedirects(false);
     http.setDoOutput(true);
-    try (OutputStream out = http.getOutputStream()) {
-      out.write(JSON.writeValueAsBytes(body));
+    try (OutputStream requestBody = http.getOutputStream()) {
+      requestBody.write(JSON.writeValueAsBytes(body));
     }
     boolean isAccepted = http.getResponseCode() == HttpURLConnection.HTTP_OK;
-    try (InputStream in = isAccepted ? http.getInputStream() : http.getErrorStream()) {
-      JsonNode answer = in == null ? JSON.missingNode() : JSON.readTree(in);
+    try (InputStream responseBody = isAccepted ? http.getInputStream() : http.getErrorStream()) {
+      JsonNode answer = responseBody == null ? JSON.missingNode() : JSON.readTree(responseBody);
       if (!isAccepted) {
         throw new IOException(answer.path("message").asText("HTTP " + http.getResponseCode()));
       }
@@ -215,7 +225,7 @@ final class EtcdDriver extends Driver {
     return "http://" + HOST + ":" + port;
   }
 
-  private static String encode(String text) {
+  private static String base64(String text) {
     return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
   }
 

@@ -14,15 +14,22 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** A producer and an admin client that bootstrap from one broker. All topics have one partition. */
+/**
+ * A producer and an admin client that bootstrap from one broker. They call Kafka's classes by
+ * reflection through {@link KafkaLibrary}, so their objects have the type Object. All topics have
+ * one partition.
+ */
 final class KafkaClient implements Connections.Client {
-  private static final String STRINGS = "org.apache.kafka.common.serialization.String";
-  private static final String TIMEOUT = Long.toString(Driver.WRITE_TIMEOUT.toMillis());
+
+  /** The start of the class names of the serializer and the deserializer for strings. */
+  private static final String STRING_CODEC_PREFIX = "org.apache.kafka.common.serialization.String";
+
+  private static final String TIMEOUT_MILLIS = Long.toString(Driver.WRITE_TIMEOUT.toMillis());
 
   private final KafkaLibrary kafka;
   private final int port;
   private final String acks;
-  private final Map<String, Object> open = new HashMap<>();
+  private final Map<String, Object> clientsByKind = new HashMap<>();
 
   /** The ids of the brokers that lead, hold and are in sync with a partition; -1 for no leader. */
   record Partition(int leader, List<Integer> replicas, List<Integer> inSync) {}
@@ -49,14 +56,14 @@ final class KafkaClient implements Connections.Client {
             "clients.consumer.KafkaConsumer",
             settings(
                 Map.of(
-                    "key.deserializer", STRINGS + "Deserializer",
-                    "value.deserializer", STRINGS + "Deserializer",
+                    "key.deserializer", STRING_CODEC_PREFIX + "Deserializer",
+                    "value.deserializer", STRING_CODEC_PREFIX + "Deserializer",
                     "auto.offset.reset", "earliest")));
     try {
       Object partition = partitionOf(topic);
       kafka.call(consumer, "assign", List.of(partition));
-      Map<?, ?> ends = (Map<?, ?>) kafka.call(consumer, "endOffsets", List.of(partition));
-      long end = (Long) Objects.requireNonNull(ends.get(partition));
+      Map<?, ?> endOffsets = (Map<?, ?>) kafka.call(consumer, "endOffsets", List.of(partition));
+      long endOffset = (Long) Objects.requireNonNull(endOffsets.get(partition));
       Set<Integer> ids = new HashSet<>();
       Deadline.await(
           "all records are read",
@@ -65,7 +72,7 @@ final class KafkaClient implements Connections.Client {
                 (Iterable<?>) kafka.call(consumer, "poll", Duration.ofSeconds(1))) {
               ids.add(Integer.valueOf((String) kafka.call(record, "value")));
             }
-            return (Long) kafka.call(consumer, "position", partition) >= end;
+            return (Long) kafka.call(consumer, "position", partition) >= endOffset;
           });
       return ids;
     } finally {
@@ -75,36 +82,38 @@ final class KafkaClient implements Connections.Client {
 
   Object commit(String topic, long offset) throws IOException {
     Object position = kafka.create("clients.consumer.OffsetAndMetadata", offset);
-    return all("alterConsumerGroupOffsets", "group", Map.of(partitionOf(topic), position));
+    return adminRequest("alterConsumerGroupOffsets", "group", Map.of(partitionOf(topic), position));
   }
 
   /** Creates a topic with the default replication factor. */
   Object createTopic(String topic) throws IOException {
     Object request =
         kafka.create("clients.admin.NewTopic", topic, Optional.of(1), Optional.empty());
-    return all("createTopics", List.of(request));
+    return adminRequest("createTopics", List.of(request));
   }
 
   Object createTopic(String topic, List<Integer> replicas) throws IOException {
     Object request = kafka.create("clients.admin.NewTopic", topic, Map.of(0, replicas));
-    return all("createTopics", List.of(request));
+    return adminRequest("createTopics", List.of(request));
   }
 
   Object reassign(String topic, List<Integer> replicas) throws IOException {
     Object target = kafka.create("clients.admin.NewPartitionReassignment", replicas);
-    return all("alterPartitionReassignments", Map.of(partitionOf(topic), Optional.of(target)));
+    return adminRequest(
+        "alterPartitionReassignments", Map.of(partitionOf(topic), Optional.of(target)));
   }
 
   /** Does what {@code kafka-configs.sh --entity-type brokers --entity-default} does. */
   Object setClusterDefault(String key, String value) throws IOException {
-    Object brokers = kafka.callStatic("common.config.ConfigResource$Type", "valueOf", "BROKER");
+    Object brokerType = kafka.callStatic("common.config.ConfigResource$Type", "valueOf", "BROKER");
     Object operation =
         kafka.create(
             "clients.admin.AlterConfigOp",
             kafka.create("clients.admin.ConfigEntry", key, value),
             kafka.callStatic("clients.admin.AlterConfigOp$OpType", "valueOf", "SET"));
-    Object resource = kafka.create("common.config.ConfigResource", brokers, "");
-    return all("incrementalAlterConfigs", Map.of(resource, List.of(operation)));
+    // An empty name stands for all brokers.
+    Object resource = kafka.create("common.config.ConfigResource", brokerType, "");
+    return adminRequest("incrementalAlterConfigs", Map.of(resource, List.of(operation)));
   }
 
   int brokers() throws IOException {
@@ -142,6 +151,7 @@ final class KafkaClient implements Connections.Client {
   }
 
   private int idOf(Object node) throws IOException {
+    // KafkaLibrary returns an empty string in place of null.
     return node.equals("") ? -1 : (Integer) kafka.call(node, "id");
   }
 
@@ -149,29 +159,31 @@ final class KafkaClient implements Connections.Client {
     return kafka.create("common.TopicPartition", topic, 0);
   }
 
-  private Object all(String request, Object... arguments) throws IOException {
+  /** Sends a request of the admin client, and waits for all parts of its result. */
+  private Object adminRequest(String request, Object... arguments) throws IOException {
     return kafka.await(kafka.call(kafka.call(admin(), request, arguments), "all"));
   }
 
   private Object admin() throws IOException {
-    Object admin = open.get("admin");
+    Object admin = clientsByKind.get("admin");
     if (admin == null) {
-      Map<String, String> own = Map.of("default.api.timeout.ms", TIMEOUT);
-      admin = kafka.callStatic("clients.admin.Admin", "create", settings(own));
-      open.put("admin", admin);
+      Map<String, String> clientSettings = Map.of("default.api.timeout.ms", TIMEOUT_MILLIS);
+      admin = kafka.callStatic("clients.admin.Admin", "create", settings(clientSettings));
+      clientsByKind.put("admin", admin);
     }
     return admin;
   }
 
   private Object producer() throws IOException {
-    Object producer = open.get("producer");
+    Object producer = clientsByKind.get("producer");
     if (producer == null) {
-      Map<String, String> own =
+      // Without retries and batching, every refusal reaches the test at once.
+      Map<String, String> clientSettings =
           Map.of(
               "key.serializer",
-              STRINGS + "Serializer",
+              STRING_CODEC_PREFIX + "Serializer",
               "value.serializer",
-              STRINGS + "Serializer",
+              STRING_CODEC_PREFIX + "Serializer",
               "acks",
               acks,
               "retries",
@@ -181,25 +193,25 @@ final class KafkaClient implements Connections.Client {
               "enable.idempotence",
               "false",
               "max.block.ms",
-              TIMEOUT,
+              TIMEOUT_MILLIS,
               "delivery.timeout.ms",
-              TIMEOUT);
-      producer = kafka.create("clients.producer.KafkaProducer", settings(own));
-      open.put("producer", producer);
+              TIMEOUT_MILLIS);
+      producer = kafka.create("clients.producer.KafkaProducer", settings(clientSettings));
+      clientsByKind.put("producer", producer);
     }
     return producer;
   }
 
-  private Map<String, Object> settings(Map<String, String> own) {
-    Map<String, Object> settings = new HashMap<>(own);
+  private Map<String, Object> settings(Map<String, String> clientSettings) {
+    Map<String, Object> settings = new HashMap<>(clientSettings);
     settings.put("bootstrap.servers", Sandbox.HOST + ":" + port);
-    settings.put("request.timeout.ms", TIMEOUT);
+    settings.put("request.timeout.ms", TIMEOUT_MILLIS);
     return settings;
   }
 
   @Override
   public void close() {
-    for (Object client : open.values()) {
+    for (Object client : clientsByKind.values()) {
       try {
         kafka.call(client, "close", Duration.ofMillis(1));
       } catch (IOException ignored) {

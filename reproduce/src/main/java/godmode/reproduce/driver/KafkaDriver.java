@@ -18,14 +18,17 @@ import java.util.stream.Stream;
 /** Kafka in KRaft mode, with one topic of one partition that the first broker leads. */
 final class KafkaDriver extends Driver {
   private static final String TOPIC = "records";
-  private static final String OFFSETS = "__consumer_offsets";
-  private static final String FACTOR = "default.replication.factor";
-  private static final String OFFSETS_FACTOR = "offsets.topic.replication.factor";
+  private static final String OFFSETS_TOPIC = "__consumer_offsets";
+  private static final String FACTOR_KEY = "default.replication.factor";
+  private static final String OFFSETS_FACTOR_KEY = "offsets.topic.replication.factor";
 
-  /** In the order in which it is safe to change them. */
-  private static final List<String> DYNAMIC =
+  /**
+   * The settings that running brokers can change, in the order in which it is safe to change them.
+   */
+  private static final List<String> DYNAMIC_SETTINGS =
       List.of("unclean.leader.election.enable", "min.insync.replicas");
 
+  /** The producer's acks for each acknowledgment level other than all. */
   private static final Map<String, String> ACKS = Map.of("leader", "1", "none", "0");
 
   private final KafkaNodes nodes;
@@ -46,33 +49,38 @@ final class KafkaDriver extends Driver {
 
   @Override
   public void start() throws IOException {
-    int voters = setup.number("controllers");
-    boolean isApart = voters == 0 || voters > setup.members() || setup.isOn("separate-controllers");
+    int voterCount = setup.number("controllers");
+    boolean hasSeparateControllers =
+        voterCount == 0 || voterCount > setup.members() || setup.isOn("separate-controllers");
     // The quorum is static, so brokers that join later do not vote.
-    int combined = members.isEmpty() && !isApart ? voters : 0;
-    while (members.isEmpty() && isApart && controllers.size() < Math.max(1, voters)) {
+    int combinedNodeCount = members.isEmpty() && !hasSeparateControllers ? voterCount : 0;
+    while (members.isEmpty()
+        && hasSeparateControllers
+        && controllers.size() < Math.max(1, voterCount)) {
       controllers.add(nodes.addController(controllers.size()));
     }
     while (members.size() < setup.members()) {
-      members.add(nodes.addBroker(members.size() + 1, members.size() < combined));
+      members.add(nodes.addBroker(members.size() + 1, members.size() < combinedNodeCount));
     }
     nodes.start(setup);
-    Deadline.await("all brokers are registered", () -> ask(KafkaClient::brokers) == members.size());
+    Deadline.await(
+        "all brokers are registered",
+        () -> onRunningBroker(KafkaClient::brokers) == members.size());
     Deadline.await(
         "the topic exists",
         () -> {
           if (describe(TOPIC).isEmpty()) {
-            ask(client -> client.createTopic(TOPIC, replicas(List.of(), FACTOR)));
+            onRunningBroker(client -> client.createTopic(TOPIC, replicas(List.of(), FACTOR_KEY)));
           }
           return true;
         });
   }
 
   /** The current replicas, and further brokers up to the factor that a setting gives. */
-  private List<Integer> replicas(List<Integer> current, String factor) {
+  private List<Integer> replicas(List<Integer> current, String factorKey) {
     return Stream.concat(current.stream(), IntStream.rangeClosed(1, members.size()).boxed())
         .distinct()
-        .limit(setup.number(factor))
+        .limit(setup.number(factorKey))
         .toList();
   }
 
@@ -102,13 +110,16 @@ final class KafkaDriver extends Driver {
   }
 
   private static boolean isInSync(Partition partition) {
+    // Broker ids start at 1.
     return partition.leader() > 0 && partition.inSync().size() == partition.replicas().size();
   }
 
   @Override
   public Node leader() throws IOException {
     int id =
-        describe(load == Load.OFFSET_COMMITS ? OFFSETS : TOPIC).map(Partition::leader).orElse(-1);
+        describe(load == Load.OFFSET_COMMITS ? OFFSETS_TOPIC : TOPIC)
+            .map(Partition::leader)
+            .orElse(-1);
     if (id < 1) {
       throw new IOException("no broker leads");
     }
@@ -134,32 +145,34 @@ final class KafkaDriver extends Driver {
 
   @Override
   public Set<Integer> read() throws IOException {
-    return ask(client -> client.consume(TOPIC));
+    return onRunningBroker(client -> client.consume(TOPIC));
   }
 
   @Override
   void migrate(Setup earlier) throws IOException {
-    boolean hasOffsets =
-        load == Load.OFFSET_COMMITS && earlier.number(OFFSETS_FACTOR) <= earlier.members();
-    boolean isBelowMinimum = earlier.number(OFFSETS_FACTOR) < earlier.number("min.insync.replicas");
+    boolean canCreateOffsetsTopic =
+        load == Load.OFFSET_COMMITS && earlier.number(OFFSETS_FACTOR_KEY) <= earlier.members();
+    boolean isBelowMinimum =
+        earlier.number(OFFSETS_FACTOR_KEY) < earlier.number("min.insync.replicas");
     Map<String, String> changed = setup.since(earlier);
-    if (hasOffsets && !isBelowMinimum) {
+    // A commit creates the offsets topic with the old factor, so that the fix has to migrate it.
+    if (canCreateOffsetsTopic && !isBelowMinimum) {
       retry("the offsets topic exists", client -> client.commit(TOPIC, 0));
-    } else if (load == Load.OFFSET_COMMITS && changed.containsKey(OFFSETS_FACTOR)) {
+    } else if (load == Load.OFFSET_COMMITS && changed.containsKey(OFFSETS_FACTOR_KEY)) {
       Node.stop(members); // brokers read this setting only when they start
     }
     disconnect();
     start();
-    replicate(TOPIC, FACTOR);
-    replicate(OFFSETS, OFFSETS_FACTOR);
-    for (String key : DYNAMIC) {
+    replicate(TOPIC, FACTOR_KEY);
+    replicate(OFFSETS_TOPIC, OFFSETS_FACTOR_KEY);
+    for (String key : DYNAMIC_SETTINGS) {
       if (changed.containsKey(key)) {
         retry(key + " is changed", client -> client.setClusterDefault(key, setup.value(key)));
       }
     }
   }
 
-  private void replicate(String topic, String factor) {
+  private void replicate(String topic, String factorKey) {
     Deadline.await(
         topic + " has its replicas",
         () -> {
@@ -167,31 +180,31 @@ final class KafkaDriver extends Driver {
           if (partition.isEmpty()) {
             return true;
           }
-          List<Integer> wanted = replicas(partition.get().replicas(), factor);
+          List<Integer> wanted = replicas(partition.get().replicas(), factorKey);
           if (wanted.size() > partition.get().replicas().size()) {
-            ask(client -> client.reassign(topic, wanted));
+            onRunningBroker(client -> client.reassign(topic, wanted));
             return false;
           }
           return isInSync(partition.get());
         });
   }
 
-  private void retry(String what, Connections.Request<KafkaClient, ?> request) {
+  private void retry(String goal, Connections.Request<KafkaClient, ?> request) {
     Deadline.await(
-        what,
+        goal,
         () -> {
-          ask(request);
+          onRunningBroker(request);
           return true;
         });
   }
 
   private Optional<Partition> describe(String topic) throws IOException {
-    return ask(client -> client.describe(topic));
+    return onRunningBroker(client -> client.describe(topic));
   }
 
-  private <R> R ask(Connections.Request<KafkaClient, R> request) throws IOException {
-    Node running = members.stream().filter(Node::isRunning).findFirst().orElse(members.get(0));
-    return clients.use(running, request);
+  private <R> R onRunningBroker(Connections.Request<KafkaClient, R> request) throws IOException {
+    Node broker = members.stream().filter(Node::isRunning).findFirst().orElse(members.get(0));
+    return clients.use(broker, request);
   }
 
   @Override

@@ -19,9 +19,17 @@ import java.util.stream.Stream;
 record KafkaJars(String version, List<Path> files) {
   private static final String DEFAULT_VERSION = "3.9.1";
   private static final VersionRange WITH_KRAFT = VersionRange.of(">=3.3");
-  private static final Pattern SERVER =
+
+  /** Matches the server's jar, such as {@code kafka_2.13-3.9.1.jar}; group 1 is Kafka's version. */
+  private static final Pattern SERVER_JAR =
       Pattern.compile("kafka_2\\.1\\d-(\\d+\\.\\d+\\.\\d+)\\.jar");
+
+  /**
+   * Matches an image tag such as {@code 3.7.1-debian-12}; the groups are {@code 3.7} and {@code
+   * .1}.
+   */
   private static final Pattern RELEASE = Pattern.compile("(\\d\\.\\d{1,2})(\\.\\d{1,2})?(?!\\d).*");
+
   private static final int DOWNLOAD_MINUTES = 10;
   private static final String POM =
       """
@@ -50,10 +58,10 @@ record KafkaJars(String version, List<Path> files) {
     if (!Files.isDirectory(folder)) {
       return Optional.empty();
     }
-    try (Stream<Path> all = Files.list(folder)) {
-      List<Path> jars = all.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+    try (Stream<Path> entries = Files.list(folder)) {
+      List<Path> jars = entries.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
       return jars.stream()
-          .map(jar -> SERVER.matcher(jar.getFileName().toString()))
+          .map(jar -> SERVER_JAR.matcher(jar.getFileName().toString()))
           .filter(Matcher::matches)
           .findFirst()
           .map(server -> new KafkaJars(server.group(1), jars));
@@ -72,10 +80,11 @@ record KafkaJars(String version, List<Path> files) {
     // Maven runs here and not in the repository, whose .mvn folder could load code.
     WorkFolder temporary = new WorkFolder(Files.createDirectories(folder.getParent()));
     temporary.removeAbandoned(unused -> {});
-    Path work = temporary.path();
-    Files.createDirectory(work.resolve(".mvn"));
-    Files.writeString(work.resolve("pom.xml"), POM.formatted(release));
-    Path log = work.resolve("log");
+    Path workDirectory = temporary.path();
+    // An own .mvn folder keeps Maven from looking for one in the parent folders.
+    Files.createDirectory(workDirectory.resolve(".mvn"));
+    Files.writeString(workDirectory.resolve("pom.xml"), POM.formatted(release));
+    Path log = workDirectory.resolve("log");
     Process process =
         new ProcessBuilder(
                 maven.toString(),
@@ -84,7 +93,7 @@ record KafkaJars(String version, List<Path> files) {
                 "--strict-checksums",
                 "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies",
                 "-DoutputDirectory=jars")
-            .directory(work.toFile())
+            .directory(workDirectory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
@@ -94,8 +103,9 @@ record KafkaJars(String version, List<Path> files) {
         throw new Inconclusive(
             "Maven could not download Kafka " + release + ": " + firstError(log));
       }
+      // Another run may have downloaded the same release in the meantime.
       if (!Files.exists(folder)) {
-        Files.move(work.resolve("jars"), folder, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(workDirectory.resolve("jars"), folder, StandardCopyOption.ATOMIC_MOVE);
       }
       return in(folder).orElseThrow(() -> new Inconclusive(folder + " is damaged; delete it"));
     } catch (InterruptedException interrupted) {

@@ -34,13 +34,14 @@ final class KafkaLibrary {
   }
 
   /** Calls a constructor; the name is relative to {@code org.apache.kafka}. */
-  Object create(String type, Object... arguments) throws IOException {
-    Constructor<?> constructor = select(type(type).getConstructors(), PACKAGE + type, arguments);
+  Object create(String typeName, Object... arguments) throws IOException {
+    Constructor<?> constructor =
+        select(loadClass(typeName).getConstructors(), PACKAGE + typeName, arguments);
     return invoke(() -> constructor.newInstance(arguments));
   }
 
-  Object callStatic(String type, String name, Object... arguments) throws IOException {
-    Method method = select(type(type).getMethods(), name, arguments);
+  Object callStatic(String typeName, String name, Object... arguments) throws IOException {
+    Method method = select(loadClass(typeName).getMethods(), name, arguments);
     return invoke(() -> method.invoke(null, arguments));
   }
 
@@ -95,7 +96,7 @@ final class KafkaLibrary {
     return new IOException(cause.getClass().getSimpleName() + ": " + message, cause);
   }
 
-  private Class<?> type(String name) throws IOException {
+  private Class<?> loadClass(String name) throws IOException {
     try {
       return loader.loadClass(PACKAGE + name);
     } catch (ClassNotFoundException missing) {

@@ -22,11 +22,13 @@ final class KafkaNodes {
   /** A broker that is silent for so long loses its partitions. Kafka's default is 9 s. */
   static final Duration SESSION_TIMEOUT = Duration.ofSeconds(5);
 
+  /** Any fixed id will do; Kafka wants 16 bytes in Base64. */
   private static final String CLUSTER_ID = "Z29kbW9kZS1yZXByb2R1Yw";
 
   /** These versions tell each other where their controller listens; earlier ones refuse that. */
   private static final VersionRange ADVERTISES_CONTROLLERS = VersionRange.of(">=3.9");
 
+  /** High enough not to collide with the ids of brokers, which start at 1. */
   private static final int FIRST_CONTROLLER_ID = 101;
 
   private final Sandbox sandbox;
@@ -34,8 +36,10 @@ final class KafkaNodes {
   private final KafkaJars jars;
   private final List<Roles> nodes = new ArrayList<>();
 
+  /** A port, and the port of the proxy in front of it, through which its traffic can be cut. */
   private record Listener(int port, int proxy) {}
 
+  /** A node with the listener of each role that it has. */
   private record Roles(
       Node node, int id, Optional<Listener> broker, Optional<Listener> controller) {}
 
@@ -73,15 +77,16 @@ final class KafkaNodes {
         sandbox.copy(jar, libs);
       }
     }
-    List<Roles> down = nodes.stream().filter(it -> !it.node().isRunning()).toList();
-    for (Roles roles : down) {
-      Path file = sandbox.write(roles.node().name() + ".properties", properties(roles, setup));
+    List<Roles> stoppedNodes = nodes.stream().filter(it -> !it.node().isRunning()).toList();
+    for (Roles roles : stoppedNodes) {
+      Path propertiesFile =
+          sandbox.write(roles.node().name() + ".properties", properties(roles, setup));
       if (!Files.exists(roles.node().data())) {
-        format(roles, file);
+        format(roles, propertiesFile);
       }
-      roles.node().start(java("kafka.Kafka", file.toString()));
+      roles.node().start(javaCommand("kafka.Kafka", propertiesFile.toString()));
     }
-    down.forEach(roles -> roles.node().awaitListening());
+    stoppedNodes.forEach(roles -> roles.node().awaitListening());
   }
 
   /** The storage tool takes seconds, so it runs once, and every node gets a copy of its output. */
@@ -90,7 +95,8 @@ final class KafkaNodes {
     if (!Files.exists(template)) {
       sandbox.run(
           "kafka-storage",
-          java("kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", settings.toString()));
+          javaCommand(
+              "kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", settings.toString()));
       Files.move(roles.node().data(), template);
     }
     String name = roles.node().name();
@@ -102,18 +108,18 @@ final class KafkaNodes {
   }
 
   private List<String> properties(Roles roles, Setup setup) {
-    List<String> names = new ArrayList<>();
+    List<String> roleNames = new ArrayList<>();
     List<String> listeners = new ArrayList<>();
     List<String> advertised = new ArrayList<>();
     if (roles.broker().isPresent()) {
-      names.add("broker");
+      roleNames.add("broker");
       listeners.add(url("CLIENT", roles.node().port()));
       advertised.add(url("CLIENT", roles.node().port()));
       listeners.add(url("PEER", roles.broker().get().port()));
       advertised.add(url("PEER", roles.broker().get().proxy()));
     }
     if (roles.controller().isPresent()) {
-      names.add("controller");
+      roleNames.add("controller");
       listeners.add(url("CONTROLLER", roles.controller().get().port()));
       if (ADVERTISES_CONTROLLERS.includes(jars.version())) {
         advertised.add(url("CONTROLLER", roles.controller().get().proxy()));
@@ -122,17 +128,22 @@ final class KafkaNodes {
     String voters =
         nodes.stream()
             .flatMap(
-                it -> it.controller().map(on -> it.id() + "@" + HOST + ":" + on.proxy()).stream())
+                member ->
+                    member
+                        .controller()
+                        .map(listener -> member.id() + "@" + HOST + ":" + listener.proxy())
+                        .stream())
             .collect(Collectors.joining(","));
     List<String> lines = new ArrayList<>();
     setup.passed().forEach((key, value) -> lines.add(key + "=" + value));
     if (!advertised.isEmpty()) {
       lines.add("advertised.listeners=" + String.join(",", advertised));
     }
+    // The small buffers and thread counts let several brokers share one machine.
     lines.addAll(
         List.of(
             "node.id=" + roles.id(),
-            "process.roles=" + String.join(",", names),
+            "process.roles=" + String.join(",", roleNames),
             "listeners=" + String.join(",", listeners),
             "listener.security.protocol.map=CLIENT:PLAINTEXT,PEER:PLAINTEXT,CONTROLLER:PLAINTEXT",
             "inter.broker.listener.name=PEER",
@@ -154,7 +165,8 @@ final class KafkaNodes {
     return listener + "://" + HOST + ":" + port;
   }
 
-  private List<String> java(String... mainAndArguments) {
+  /** Returns the command for a JVM, tuned for a quick start and little memory. */
+  private List<String> javaCommand(String... mainAndArguments) {
     return Stream.concat(
             Stream.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
