@@ -52,12 +52,22 @@ import java.util.stream.Stream;
  * reason, or <i>wrong</i>.
  */
 public final class ReaderFidelity {
+
+  /** A repository is given up for this round after the tool has refused so many of its inputs. */
+  private static final int REFUSALS_MAX = 12;
+
+  private static final int DIFFERENCES_SHOWN = 8;
+
+  /** Longer values of a ConfigMap are not compared. */
+  private static final int VALUE_LENGTH_MAX = 300;
+
   private static final int PER_REPOSITORY = 3;
 
   /** A value that the reader does not know, and says so. */
   private static final String UNREAD = "(unread)";
 
-  private static final Pattern HASH = Pattern.compile("-[2456789bcdfghkmt]{10}$");
+  /** Matches the content hash that Kustomize appends to the name of a ConfigMap or Secret. */
+  private static final Pattern HASH_SUFFIX = Pattern.compile("-[2456789bcdfghkmt]{10}$");
 
   /** Something to read: a chart, an overlay or a project. */
   private record Input(String kind, Path checkout, String folder, List<String> files) {
@@ -71,10 +81,11 @@ public final class ReaderFidelity {
   private record Reading(
       Map<String, String> facts, Map<String, String> renamed, List<ReadProblem> problems) {
     /** References to objects that an overlay renames are read by the names in the base. */
-    boolean says(String real, String ours) {
-      return real.equals(ours)
+    boolean agrees(String toolValue, String readerValue) {
+      return toolValue.equals(readerValue)
           || renamed.entrySet().stream()
-              .anyMatch(name -> real.replace(name.getKey(), name.getValue()).equals(ours));
+              .anyMatch(
+                  name -> toolValue.replace(name.getKey(), name.getValue()).equals(readerValue));
     }
   }
 
@@ -89,95 +100,104 @@ public final class ReaderFidelity {
   }
 
   public static void main(String[] args) throws Exception {
-    List<String> words = new ArrayList<>(List.of(args));
-    boolean verbose = words.remove("-v");
-    if (words.size() < 3) {
+    List<String> arguments = new ArrayList<>(List.of(args));
+    boolean verbose = arguments.remove("-v");
+    if (arguments.size() < 3) {
       System.err.println(
           "use: dev/run ReaderFidelity CHECKOUTS NUMBER SEED [KIND] [-v]\n"
               + "  or dev/run ReaderFidelity stores CHECKOUTS WORK [OWNER/NAME…]");
       System.exit(2);
     }
-    if (words.get(0).equals("stores")) {
-      List<String> only = words.subList(3, words.size());
-      System.exit(StoreComparison.run(Path.of(words.get(1)), Path.of(words.get(2)), only) ? 0 : 1);
+    if (arguments.get(0).equals("stores")) {
+      List<String> repositoryNames = arguments.subList(3, arguments.size());
+      System.exit(
+          StoreComparison.run(Path.of(arguments.get(1)), Path.of(arguments.get(2)), repositoryNames)
+              ? 0
+              : 1);
     }
     ReaderFidelity fidelity = new ReaderFidelity(verbose);
     List<String> kinds =
-        words.size() > 3 ? words.subList(3, words.size()) : List.of("helm", "kustomize", "compose");
+        arguments.size() > 3
+            ? arguments.subList(3, arguments.size())
+            : List.of("helm", "kustomize", "compose");
     System.out.println("| kind | drawn | equal | unread, with a reason | wrong | right |");
     System.out.println("|---|--:|--:|--:|--:|--:|");
     for (String kind : kinds) {
       fidelity.score(
           kind,
-          Path.of(words.get(0)),
-          Integer.parseInt(words.get(1)),
-          Long.parseLong(words.get(2)));
+          Path.of(arguments.get(0)),
+          Integer.parseInt(arguments.get(1)),
+          Long.parseLong(arguments.get(2)));
     }
   }
 
-  private void score(String kind, Path checkouts, int number, long seed) throws Exception {
+  private void score(String kind, Path checkouts, int sampleSize, long seed) throws Exception {
     List<Path> repositories;
-    try (Stream<Path> all = Files.list(checkouts)) {
-      repositories = new ArrayList<>(all.filter(path -> Files.isDirectory(path)).sorted().toList());
+    try (Stream<Path> entries = Files.list(checkouts)) {
+      repositories =
+          new ArrayList<>(entries.filter(path -> Files.isDirectory(path)).sorted().toList());
     }
     Random random = new Random(seed);
     Collections.shuffle(repositories, random);
-    int equal = 0;
-    int unread = 0;
-    int wrong = 0;
+    int equalCount = 0;
+    int unreadCount = 0;
+    int wrongCount = 0;
+    // Each round takes one input from each repository, so that large ones do not dominate.
     for (int round = 0; round < PER_REPOSITORY; round++) {
       for (Path repository : repositories) {
-        if (equal + unread + wrong >= number) {
+        if (equalCount + unreadCount + wrongCount >= sampleSize) {
           break;
         }
         List<Input> inputs = new ArrayList<>(inputs(kind, repository));
         Collections.shuffle(
             inputs, new Random(seed + repository.getFileName().toString().hashCode()));
-        int skipped = 0;
+        int refusedCount = 0;
         for (Input input : inputs) {
-          Optional<Map<String, String>> right = tool(input);
-          if (right.isEmpty() || right.get().isEmpty()) {
+          Optional<Map<String, String>> toolFacts = runTool(input);
+          if (toolFacts.isEmpty() || toolFacts.get().isEmpty()) {
             if (verbose) {
               System.out.println("  refused " + input);
             }
-            if (++skipped > 12) {
+            if (++refusedCount > REFUSALS_MAX) {
               break;
             }
             continue;
           }
-          if (!drawn.add(input)) {
+          if (!drawnInputs.add(input)) {
             continue;
           }
           List<String> differences = new ArrayList<>();
-          boolean known = compare(input, right.get(), differences);
+          boolean isAllReported = compare(input, toolFacts.get(), differences);
           if (differences.isEmpty()) {
-            equal++;
-          } else if (known) {
-            unread++;
+            equalCount++;
+          } else if (isAllReported) {
+            unreadCount++;
           } else {
-            wrong++;
+            wrongCount++;
           }
           if (verbose && !differences.isEmpty()) {
-            System.out.println((known ? "  unread " : "  WRONG ") + input);
-            differences.stream().limit(8).forEach(line -> System.out.println("      " + line));
+            System.out.println((isAllReported ? "  unread " : "  WRONG ") + input);
+            differences.stream()
+                .limit(DIFFERENCES_SHOWN)
+                .forEach(line -> System.out.println("      " + line));
           }
           break;
         }
       }
     }
-    int all = equal + unread + wrong;
+    int total = equalCount + unreadCount + wrongCount;
     System.out.printf(
         Locale.ROOT,
         "| %s | %d | %d | %d | %d | %.1f %% |%n",
         kind,
-        all,
-        equal,
-        unread,
-        wrong,
-        all == 0 ? 0 : 100.0 * (equal + unread) / all);
+        total,
+        equalCount,
+        unreadCount,
+        wrongCount,
+        total == 0 ? 0 : 100.0 * (equalCount + unreadCount) / total);
   }
 
-  private final Set<Input> drawn = new HashSet<>();
+  private final Set<Input> drawnInputs = new HashSet<>();
 
   private DirectorySnapshot snapshot(Path checkout) {
     return snapshots.computeIfAbsent(
@@ -192,12 +212,12 @@ public final class ReaderFidelity {
   }
 
   private HelmCharts charts(Path checkout) {
-    return charts.computeIfAbsent(checkout, path -> HelmCharts.of(snapshot(path), all -> true));
+    return charts.computeIfAbsent(checkout, path -> HelmCharts.of(snapshot(path), unused -> true));
   }
 
   private Kustomizations kustomizations(Path checkout) {
     return kustomizations.computeIfAbsent(
-        checkout, path -> Kustomizations.of(snapshot(path), all -> true));
+        checkout, path -> Kustomizations.of(snapshot(path), unused -> true));
   }
 
   private List<ComposeProject> projects(Path checkout) {
@@ -225,21 +245,23 @@ public final class ReaderFidelity {
                           checkout,
                           project.folder(),
                           project.files().stream()
-                              .filter(file -> !isTakenIn(file, project, checkout))
+                              .filter(file -> !isIncluded(file, project, checkout))
                               .toList()))
               .toList();
     };
   }
 
   /** Whether another file of the project asks for one, by {@code include} or {@code extends}. */
-  private static boolean isTakenIn(String file, ComposeProject project, Path checkout) {
-    Pattern name =
+  private static boolean isIncluded(String file, ComposeProject project, Path checkout) {
+    // Matches the file's name outside of a comment.
+    Pattern mentionOfFile =
         Pattern.compile("(?m)^[^#\\n]*" + Pattern.quote(file.substring(file.lastIndexOf('/') + 1)));
     for (String other : project.files()) {
       try {
+        // The first file is the project's main file, which is always passed to the tool.
         if (!file.equals(project.files().get(0))
             && !file.equals(other)
-            && name.matcher(Files.readString(checkout.resolve(other))).find()) {
+            && mentionOfFile.matcher(Files.readString(checkout.resolve(other))).find()) {
           return true;
         }
       } catch (IOException e) {
@@ -249,45 +271,49 @@ public final class ReaderFidelity {
     return false;
   }
 
-  /** Whether all that differs is reported as unread. */
-  private boolean compare(Input input, Map<String, String> right, List<String> differences) {
-    Reading read = read(input);
-    Set<String> keys = new HashSet<>(right.keySet());
-    keys.addAll(read.facts().keySet());
-    boolean known = true;
+  /**
+   * Adds the differences to a list, and returns whether the reader reports all of them as unread.
+   */
+  private boolean compare(Input input, Map<String, String> toolFacts, List<String> differences) {
+    Reading reading = read(input);
+    Set<String> keys = new HashSet<>(toolFacts.keySet());
+    keys.addAll(reading.facts().keySet());
+    boolean isAllReported = true;
     for (String key : keys.stream().sorted().toList()) {
-      String real = right.getOrDefault(key, "(nothing)");
-      String ours = read.facts().getOrDefault(key, "(nothing)");
-      if (!read.says(real, ours)) {
+      String toolValue = toolFacts.getOrDefault(key, "(nothing)");
+      String readerValue = reading.facts().getOrDefault(key, "(nothing)");
+      if (!reading.agrees(toolValue, readerValue)) {
         boolean isUnread =
-            ours.contains(UNREAD) || (ours.equals("(nothing)") && !read.problems().isEmpty());
-        known &= isUnread;
+            readerValue.contains(UNREAD)
+                || (readerValue.equals("(nothing)") && !reading.problems().isEmpty());
+        isAllReported &= isUnread;
         // What is wrong is printed before what is unread.
-        differences.add(isUnread ? differences.size() : 0, key + ": " + real + ", read as " + ours);
+        differences.add(
+            isUnread ? differences.size() : 0, key + ": " + toolValue + ", read as " + readerValue);
       }
     }
-    if (!differences.isEmpty() && !read.problems().isEmpty()) {
-      differences.add(0, "reported: " + read.problems().get(0));
+    if (!differences.isEmpty() && !reading.problems().isEmpty()) {
+      differences.add(0, "reported: " + reading.problems().get(0));
     }
-    return known;
+    return isAllReported;
   }
 
   private Reading read(Input input) {
     if (input.kind().equals("helm")) {
       RenderedChart chart =
           charts(input.checkout()).rendered().stream()
-              .filter(each -> each.folder().equals(input.folder()))
+              .filter(candidate -> candidate.folder().equals(input.folder()))
               .findFirst()
               .orElseThrow();
       return new Reading(
-          objects(chart.documents(), root -> root.text("metadata.name").orElse("")),
+          objectFacts(chart.documents(), root -> root.text("metadata.name").orElse("")),
           Map.of(),
-          below(charts(input.checkout()).problems(), input.folder()));
+          problemsIn(charts(input.checkout()).problems(), input.folder()));
     }
     if (input.kind().equals("kustomize")) {
       KustomizeOutput built =
           kustomizations(input.checkout()).built().stream()
-              .filter(each -> each.folder().equals(input.folder()))
+              .filter(candidate -> candidate.folder().equals(input.folder()))
               .findFirst()
               .orElseThrow();
       Map<ConfigNode, String> names = new HashMap<>();
@@ -297,12 +323,12 @@ public final class ReaderFidelity {
         renamed.put(object.deployedName(), object.root().text("metadata.name").orElse(""));
       }
       List<ReadProblem> problems =
-          new ArrayList<>(below(kustomizations(input.checkout()).problems(), input.folder()));
+          new ArrayList<>(problemsIn(kustomizations(input.checkout()).problems(), input.folder()));
       for (String base : built.bases()) {
-        problems.addAll(below(kustomizations(input.checkout()).problems(), base));
+        problems.addAll(problemsIn(kustomizations(input.checkout()).problems(), base));
       }
       return new Reading(
-          objects(
+          objectFacts(
               built.objects().stream().map(KustomizedObject::root).toList(),
               root -> names.getOrDefault(root, "")),
           renamed,
@@ -310,9 +336,9 @@ public final class ReaderFidelity {
     }
     ComposeProject project =
         projects(input.checkout()).stream()
-            .filter(each -> each.folder().equals(input.folder()))
-            .filter(each -> each.files().containsAll(input.files()))
-            .min(Comparator.comparingInt(each -> each.files().size()))
+            .filter(candidate -> candidate.folder().equals(input.folder()))
+            .filter(candidate -> candidate.files().containsAll(input.files()))
+            .min(Comparator.comparingInt(candidate -> candidate.files().size()))
             .orElseThrow();
     return new Reading(
         services(project, input),
@@ -320,7 +346,7 @@ public final class ReaderFidelity {
         project.problems());
   }
 
-  private static List<ReadProblem> below(Collection<ReadProblem> problems, String folder) {
+  private static List<ReadProblem> problemsIn(Collection<ReadProblem> problems, String folder) {
     return problems.stream()
         .filter(problem -> folder.isEmpty() || problem.at().file().startsWith(folder + "/"))
         .toList();
@@ -328,13 +354,14 @@ public final class ReaderFidelity {
 
   // ---- what the tools say
 
-  private Optional<Map<String, String>> tool(Input input) throws Exception {
+  /** Returns the facts in the real tool's output; empty if the tool refuses the input. */
+  private Optional<Map<String, String>> runTool(Input input) throws Exception {
     Path folder = input.checkout().resolve(input.folder());
     return switch (input.kind()) {
       case "helm" -> helm(input, folder);
       case "kustomize" ->
           run(folder, "kustomize", "build", "--load-restrictor", "LoadRestrictionsNone", ".")
-              .map(text -> objects(roots(text), root -> root.text("metadata.name").orElse("")));
+              .map(text -> objectFacts(roots(text), root -> root.text("metadata.name").orElse("")));
       default -> compose(input, folder);
     };
   }
@@ -353,7 +380,8 @@ public final class ReaderFidelity {
         run(Path.of("."), "rm", "-rf", copy.toString());
       }
     }
-    return text.map(all -> objects(roots(all), root -> root.text("metadata.name").orElse("")));
+    return text.map(
+        output -> objectFacts(roots(output), root -> root.text("metadata.name").orElse("")));
   }
 
   private static Optional<String> template(Path chart) throws Exception {
@@ -370,9 +398,9 @@ public final class ReaderFidelity {
 
   private static Optional<Map<String, String>> compose(Input input, Path folder) throws Exception {
     List<String> command = new ArrayList<>(List.of("docker-compose"));
-    Path example = folder.resolve(".env.example");
-    if (!Files.exists(folder.resolve(".env")) && Files.exists(example)) {
-      command.addAll(List.of("--env-file", example.toString()));
+    Path exampleEnvFile = folder.resolve(".env.example");
+    if (!Files.exists(folder.resolve(".env")) && Files.exists(exampleEnvFile)) {
+      command.addAll(List.of("--env-file", exampleEnvFile.toString()));
     }
     for (String file : input.files()) {
       command.addAll(List.of("-f", input.checkout().resolve(file).toString()));
@@ -385,10 +413,10 @@ public final class ReaderFidelity {
               Map<String, String> facts = new TreeMap<>();
               for (ConfigNode root : roots(text)) {
                 for (ConfigNode.Entry service : entries(root.at("services"))) {
-                  ComposeService read =
+                  ComposeService composeService =
                       new ComposeService(
                           service.key(), service.keyPlace(), service.value(), List.of(), Map.of());
-                  service(read, input.checkout(), facts);
+                  addServiceFacts(composeService, input.checkout(), facts);
                 }
               }
               return facts;
@@ -405,25 +433,27 @@ public final class ReaderFidelity {
     String of(ConfigNode root);
   }
 
-  private static Map<String, String> objects(List<ConfigNode> roots, Name deployed) {
+  private static Map<String, String> objectFacts(List<ConfigNode> roots, Name deployedName) {
     Map<String, String> facts = new TreeMap<>();
     for (ConfigNode root : roots) {
       String kind = root.text("kind").orElse("");
       if (kind.endsWith("List") && root.at("items").isPresent()) {
-        facts.putAll(objects(root.at("items").orElseThrow().items(), deployed));
+        facts.putAll(objectFacts(root.at("items").orElseThrow().items(), deployedName));
         continue;
       }
       boolean isTest =
           root.get("metadata.annotations")
-              .flatMap(notes -> notes.text("helm.sh/hook"))
+              .flatMap(annotations -> annotations.text("helm.sh/hook"))
               .filter(hook -> hook.startsWith("test"))
               .isPresent();
+      // Helm runs with --skip-tests, and CRDs describe no workload.
       if (kind.isEmpty() || isTest || kind.equals("CustomResourceDefinition")) {
         continue;
       }
-      boolean hashed = kind.equals("ConfigMap") || kind.equals("Secret");
-      String name = deployed.of(root);
-      String key = kind + " " + (hashed ? HASH.matcher(name).replaceFirst("") : name);
+      boolean mayHaveHashSuffix = kind.equals("ConfigMap") || kind.equals("Secret");
+      String name = deployedName.of(root);
+      String key =
+          kind + " " + (mayHaveHashSuffix ? HASH_SUFFIX.matcher(name).replaceFirst("") : name);
       facts.put(key, "exists");
       if (kind.equals("Service")) {
         facts.put(key + " ports", list(root.get("spec.ports"), "port", "targetPort"));
@@ -432,10 +462,11 @@ public final class ReaderFidelity {
       if (kind.equals("ConfigMap")) {
         for (ConfigNode.Entry entry : entries(root.at("data"))) {
           String text = text(Optional.of(entry.value())).strip();
-          facts.put(key + " data " + entry.key(), text.length() > 300 ? "(long)" : text);
+          facts.put(
+              key + " data " + entry.key(), text.length() > VALUE_LENGTH_MAX ? "(long)" : text);
         }
       }
-      pod(kind, root).ifPresent(pod -> workload(key, root, pod, facts));
+      pod(kind, root).ifPresent(pod -> addWorkloadFacts(key, root, pod, facts));
     }
     return facts;
   }
@@ -450,23 +481,24 @@ public final class ReaderFidelity {
     };
   }
 
-  private static void workload(
+  private static void addWorkloadFacts(
       String key, ConfigNode root, ConfigNode pod, Map<String, String> facts) {
     facts.put(key + " replicas", text(root.get("spec.replicas")));
     facts.put(key + " volumes", volumes(pod.at("volumes")));
     facts.put(key + " claims", list(root.get("spec.volumeClaimTemplates"), "metadata.name"));
-    for (String list : List.of("initContainers", "containers")) {
-      for (ConfigNode container : items(pod.at(list))) {
-        String one = key + " " + list + " " + text(container.at("name"));
-        facts.put(one + " image", text(container.at("image")));
-        facts.put(one + " ports", list(container.at("ports"), "containerPort"));
-        facts.put(one + " mounts", list(container.at("volumeMounts"), "name", "mountPath"));
+    for (String containerListKey : List.of("initContainers", "containers")) {
+      for (ConfigNode container : items(pod.at(containerListKey))) {
+        String containerKey = key + " " + containerListKey + " " + text(container.at("name"));
+        facts.put(containerKey + " image", text(container.at("image")));
+        facts.put(containerKey + " ports", list(container.at("ports"), "containerPort"));
+        facts.put(
+            containerKey + " mounts", list(container.at("volumeMounts"), "name", "mountPath"));
         for (ConfigNode variable : items(container.at("env"))) {
-          String from =
+          String valueSource =
               variable.at("valueFrom").map(value -> "from " + reference(value)).orElse("");
           facts.put(
-              one + " env " + text(variable.at("name")),
-              from.isEmpty() ? text(variable.at("value")) : from);
+              containerKey + " env " + text(variable.at("name")),
+              valueSource.isEmpty() ? text(variable.at("value")) : valueSource);
         }
       }
     }
@@ -479,7 +511,7 @@ public final class ReaderFidelity {
             entry ->
                 entry.key()
                     + " "
-                    + HASH.matcher(text(entry.value().at("name"))).replaceFirst("")
+                    + HASH_SUFFIX.matcher(text(entry.value().at("name"))).replaceFirst("")
                     + " "
                     + text(entry.value().at("key").or(() -> entry.value().at("fieldPath"))))
         .collect(Collectors.joining(";"));
@@ -532,37 +564,38 @@ public final class ReaderFidelity {
     if (value.isEmpty() || value.get().isNull()) {
       return "";
     }
-    ConfigNode known = value.get();
-    return known.isUnresolved() ? UNREAD : known.isScalar() ? known.written() : known.toString();
+    ConfigNode node = value.get();
+    return node.isUnresolved() ? UNREAD : node.isScalar() ? node.written() : node.toString();
   }
 
   // ---- facts of Compose services
 
   private static Map<String, String> services(ComposeProject project, Input input) {
     Map<String, String> facts = new TreeMap<>();
-    project.services().forEach(service -> service(service, input.checkout(), facts));
+    project.services().forEach(service -> addServiceFacts(service, input.checkout(), facts));
     return facts;
   }
 
-  /** Compose writes whole paths of the host. */
+  /** Returns the source of a mount. A host path is made absolute, as Compose prints it. */
   private static String source(ComposeMount mount, Path checkout) {
-    String written = mount.source().replaceFirst("^~", System.getProperty("user.home"));
-    if (written.contains("$") || mount.target().contains("$")) {
+    String expandedSource = mount.source().replaceFirst("^~", System.getProperty("user.home"));
+    if (expandedSource.contains("$") || mount.target().contains("$")) {
       return UNREAD;
     }
     return mount.type().equals("bind")
-        ? checkout.resolve(mount.folder()).resolve(written).normalize().toString()
+        ? checkout.resolve(mount.folder()).resolve(expandedSource).normalize().toString()
         : mount.source();
   }
 
-  private static void service(ComposeService service, Path checkout, Map<String, String> facts) {
+  private static void addServiceFacts(
+      ComposeService service, Path checkout, Map<String, String> facts) {
     String key = service.name();
     facts.put(key, "exists");
     facts.put(key + " image", text(service.image()));
     facts.put(
         key + " replicas",
         service.replicas().stream()
-            .map(each -> text(Optional.of(each)))
+            .map(replicas -> text(Optional.of(replicas)))
             .distinct()
             .collect(Collectors.joining(",")));
     facts.put(

@@ -12,16 +12,18 @@ import java.util.concurrent.TimeUnit;
 final class RealTools {
   private RealTools() {}
 
-  /** What a program prints; empty if it fails. It has no network. */
+  /**
+   * Runs a command in a network namespace of its own, and returns its output; empty if it fails.
+   */
   static Optional<String> run(Path folder, String... command) throws Exception {
-    List<String> words = new ArrayList<>(List.of("unshare", "--map-root-user", "--net"));
-    words.addAll(List.of(command));
-    Path out = Files.createTempFile("out", ".txt");
+    List<String> isolatedCommand = new ArrayList<>(List.of("unshare", "--map-root-user", "--net"));
+    isolatedCommand.addAll(List.of(command));
+    Path outputFile = Files.createTempFile("out", ".txt");
     try {
       ProcessBuilder builder =
-          new ProcessBuilder(words)
+          new ProcessBuilder(isolatedCommand)
               .directory(folder.toFile())
-              .redirectOutput(out.toFile())
+              .redirectOutput(outputFile.toFile())
               .redirectError(ProcessBuilder.Redirect.DISCARD);
       builder.environment().put("PWD", folder.toString());
       Process process = builder.start();
@@ -30,10 +32,10 @@ final class RealTools {
         return Optional.empty();
       }
       return process.exitValue() == 0
-          ? Optional.of(Files.readString(out, StandardCharsets.UTF_8))
+          ? Optional.of(Files.readString(outputFile, StandardCharsets.UTF_8))
           : Optional.empty();
     } finally {
-      Files.delete(out);
+      Files.delete(outputFile);
     }
   }
 }

@@ -17,8 +17,8 @@ final class ReplacementTables {
     return CATALOG.resolve("replacements").resolve(name + ".tsv");
   }
 
-  static void write(String name, String origin, List<String> rows) throws IOException {
-    List<String> lines = new ArrayList<>(List.of("# Written by " + origin + "."));
+  static void write(String name, String generator, List<String> rows) throws IOException {
+    List<String> lines = new ArrayList<>(List.of("# Written by " + generator + "."));
     lines.addAll(rows);
     Files.write(file(name), lines);
   }

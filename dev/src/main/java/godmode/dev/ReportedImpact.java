@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 final class ReportedImpact {
   static final String UNKNOWN = "unknown";
 
+  /** Matches {@code GET /orders of shop}; group 1 is the optional method, and group 2 the path. */
   private static final Pattern ROUTE = Pattern.compile("(?:([A-Z]+) )?(/\\S*)(?: of .+)?");
+
+  /** Matches a path parameter in any style: {@code :id}, {@code <id>} or <code>{id}</code>. */
   private static final Pattern PARAMETER = Pattern.compile(":\\w+|<[^>]*>|\\{[^}]*}");
 
   private final List<JsonNode> rows;
@@ -26,20 +29,20 @@ final class ReportedImpact {
    * The effect on the function of the route, or else on the function that stands for the whole
    * service. A function works without each component that is not listed for it.
    */
-  String effect(String service, String route, String down) {
+  String effect(String service, String route, String downComponent) {
     List<String> functions = functionsHandledBy(service);
     return functions.stream()
         .filter(function -> isSameRoute(function, route))
         .findFirst()
         .or(() -> functions.stream().filter(it -> !ROUTE.matcher(it).matches()).findFirst())
-        .map(function -> effect(function, down))
+        .map(function -> effect(function, downComponent))
         .orElse(UNKNOWN);
   }
 
-  private String effect(String function, String down) {
+  private String effect(String function, String downComponent) {
     return rows.stream()
         .filter(row -> Json.text(row, "function").equals(function))
-        .filter(row -> Json.text(row, "component").equals(down))
+        .filter(row -> Json.text(row, "component").equals(downComponent))
         .map(row -> Json.text(row, "effect"))
         .findFirst()
         .orElse("works");
@@ -57,6 +60,7 @@ final class ReportedImpact {
   private static boolean isSameRoute(String function, String route) {
     Matcher computed = ROUTE.matcher(withoutParameterNames(function));
     Matcher called = ROUTE.matcher(withoutParameterNames(route));
+    // A function without an HTTP method accepts all.
     return computed.matches()
         && called.matches()
         && computed.group(2).equals(called.group(2))

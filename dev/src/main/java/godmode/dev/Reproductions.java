@@ -19,16 +19,16 @@ public final class Reproductions {
 
   public static void main(String[] args)
       throws IOException, InterruptedException, ExecutionException {
-    List<Experiment> round = new ArrayList<>();
+    List<Experiment> experiments = new ArrayList<>();
     for (String folder : List.of(args).subList(2, args.length)) {
       List<Experiment> planned = plan(Path.of(folder));
       if (planned.isEmpty()) {
         throw new IllegalArgumentException(folder + " has no store for its rule");
       }
-      round.addAll(planned);
+      experiments.addAll(planned);
     }
     Experiments.run(
-        Collections.nCopies(Integer.parseInt(args[0]), round).stream()
+        Collections.nCopies(Integer.parseInt(args[0]), experiments).stream()
             .flatMap(List::stream)
             .toList(),
         Integer.parseInt(args[1]),

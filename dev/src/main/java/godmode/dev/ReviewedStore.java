@@ -34,7 +34,7 @@ record ReviewedStore(StoreAnalysis analysis, Component component, Set<String> un
 
   static List<ReviewedStore> in(RepositorySnapshot snapshot) {
     List<Evidence> evidence = DetectorRunner.run(snapshot, CATALOG);
-    Map<SourceLocation, List<Evidence>> byPlace =
+    Map<SourceLocation, List<Evidence>> clusterEvidenceByLocation =
         evidence.stream()
             .filter(it -> it.source().platform() == SourceFileKind.CLUSTER)
             .collect(Collectors.groupingBy(Evidence::at));
@@ -49,7 +49,8 @@ record ReviewedStore(StoreAnalysis analysis, Component component, Set<String> un
       boolean isDeployed = component.presence() == ExistenceEvidenceKind.DEPLOYED;
       List<Evidence.Source> sources =
           component.detectionSites().stream()
-              .flatMap(site -> byPlace.getOrDefault(site.at(), List.of()).stream())
+              .flatMap(
+                  site -> clusterEvidenceByLocation.getOrDefault(site.at(), List.of()).stream())
               .filter(it -> !isDeployed || deploys(it.claim()))
               .map(Evidence::source)
               .toList();
@@ -58,6 +59,7 @@ record ReviewedStore(StoreAnalysis analysis, Component component, Set<String> un
       Set<String> units =
           sources.stream()
               .filter(source -> isMoved || source.environment().selects(environment))
+              // A unit is named like "UNIT in ENVIRONMENT", and only its first part is compared.
               .map(source -> source.unit().replaceFirst(" in .*", ""))
               .collect(Collectors.toSet());
       if (!units.isEmpty()) {
@@ -82,15 +84,18 @@ record ReviewedStore(StoreAnalysis analysis, Component component, Set<String> un
     return component.technology().orElse("application");
   }
 
-  /** How well the names of two stores agree. Charts and overlays add prefixes and suffixes. */
+  /**
+   * Scores how well the names of two stores agree: the share of common words, because charts and
+   * overlays add prefixes and suffixes, plus 1 if the ids are equal.
+   */
   double likeness(ReviewedStore other) {
     double best = 0;
-    for (String own : component.names()) {
-      for (String theirs : other.component.names()) {
-        List<String> words = List.of(own.split("\\W+", -1));
-        List<String> others = List.of(theirs.split("\\W+", -1));
-        double shared = words.stream().filter(others::contains).count();
-        best = Math.max(best, shared / Math.max(words.size(), others.size()));
+    for (String ownName : component.names()) {
+      for (String otherName : other.component.names()) {
+        List<String> words = List.of(ownName.split("\\W+", -1));
+        List<String> otherWords = List.of(otherName.split("\\W+", -1));
+        double sharedWords = words.stream().filter(otherWords::contains).count();
+        best = Math.max(best, sharedWords / Math.max(words.size(), otherWords.size()));
       }
     }
     return best + (component.id().equals(other.component.id()) ? 1 : 0);

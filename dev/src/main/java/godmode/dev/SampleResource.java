@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Valid configurations of one resource type, with several values for each argument of its schema.
- * Values start as guesses and are corrected from the provider's error messages.
+ * Generates valid configurations of one Terraform resource type, with several values for each
+ * argument of its schema. Values start as guesses, and are corrected from the provider's error
+ * messages. A "seed" gives the values that cannot be guessed.
  */
 final class SampleResource {
   /** One attribute of the schema, at any depth. */
@@ -30,7 +31,9 @@ final class SampleResource {
     boolean isEnumeration;
 
     private boolean isSeeded;
-    private int guess;
+
+    /** The index of the candidate values that are tried; it grows with each refusal. */
+    private int guessIndex;
 
     /** Other arguments that must be set (true) or left out (false) beside this one. */
     private final Map<String, Boolean> companions = new LinkedHashMap<>();
@@ -43,6 +46,7 @@ final class SampleResource {
     /** The type of its value or of its items. */
     String scalarType() {
       JsonNode type = schema.path("type");
+      // The schema writes a collection as a pair, such as ["list", "string"].
       return (type.isArray() ? type.path(1) : type).asText("object");
     }
 
@@ -54,18 +58,28 @@ final class SampleResource {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final Set<String> NOT_ARGUMENTS = Set.of("id", "tags_all", "timeouts");
   private static final int ENUMERATION_MAX = 12;
-  private static final Pattern ALLOWED =
+
+  /** Matches a provider's list of values, as in {@code to be one of [a b]}; group 1 is the list. */
+  private static final Pattern ALLOWED_VALUES =
       Pattern.compile("(?:be one of:?|Valid Values:|valid values are:?) \\[([^]]+)]");
+
+  /** Matches {@code in the range (1 - 35)}; the groups are the minimum and the optional maximum. */
   private static final Pattern RANGE =
       Pattern.compile(
           "(?:in the range \\(|at least \\(?|between )(\\d+)(?:\\.0+)?(?: (?:-|and) (\\d+))?");
-  private static final Pattern PATH = Pattern.compile("[a-z]\\w*(\\.\\w+)*");
+
+  /** Matches a word of a message that may name an argument, such as {@code backup.0.days}. */
+  private static final Pattern ARGUMENT_PATH = Pattern.compile("[a-z]\\w*(\\.\\w+)*");
+
   private static final Pattern CONFLICT = Pattern.compile("conflicts with ([\\w.]+)");
-  private static final Pattern GROUP = Pattern.compile("(all|only one|one) of `([\\w.,]+)`");
+
+  /** Matches {@code only one of `a,b`}; the groups are the quantifier and the arguments. */
+  private static final Pattern ARGUMENT_GROUP =
+      Pattern.compile("(all|only one|one) of `([\\w.,]+)`");
 
   final String type;
   final Map<String, Argument> arguments = new LinkedHashMap<>();
-  private final Map<String, JsonNode> blocks = new HashMap<>();
+  private final Map<String, JsonNode> blockSchemasByPrefix = new HashMap<>();
   private final JsonNode seed;
   private final JsonNode guesses;
 
@@ -84,7 +98,7 @@ final class SampleResource {
   }
 
   private void collect(String prefix, JsonNode block) {
-    blocks.put(prefix, block);
+    blockSchemasByPrefix.put(prefix, block);
     for (Map.Entry<String, JsonNode> entry : block.path("attributes").properties()) {
       JsonNode schema = entry.getValue();
       Argument argument = new Argument(prefix + entry.getKey(), schema);
@@ -110,6 +124,7 @@ final class SampleResource {
     List<List<JsonNode>> candidates = new ArrayList<>();
     switch (argument.scalarType()) {
       case "bool" -> candidates.add(List.of(NODES.booleanNode(false), NODES.booleanNode(true)));
+      // Pairs of several magnitudes, so that one of them is likely to be in the allowed range.
       case "number" ->
           Stream.of(1, 10, 128, 1024).forEach(low -> candidates.add(numbers(low, 2L * low)));
       case "string" -> {
@@ -121,8 +136,8 @@ final class SampleResource {
       }
       default -> {}
     }
-    return argument.guess < candidates.size()
-        ? shaped(argument, candidates.get(argument.guess))
+    return argument.guessIndex < candidates.size()
+        ? shaped(argument, candidates.get(argument.guessIndex))
         : List.of();
   }
 
@@ -135,13 +150,13 @@ final class SampleResource {
     if (!argument.isCollection()) {
       return items;
     }
-    List<JsonNode> two = items.subList(0, Math.min(2, items.size()));
+    List<JsonNode> firstTwo = items.subList(0, Math.min(2, items.size()));
     if (argument.schema.path("type").path(0).asText().equals("map")) {
-      return two.stream().<JsonNode>map(item -> NODES.objectNode().set("key", item)).toList();
+      return firstTwo.stream().<JsonNode>map(item -> NODES.objectNode().set("key", item)).toList();
     }
     List<JsonNode> shaped = new ArrayList<>();
-    two.forEach(item -> shaped.add(NODES.arrayNode().add(item)));
-    shaped.add(NODES.arrayNode().addAll(two));
+    firstTwo.forEach(item -> shaped.add(NODES.arrayNode().add(item)));
+    shaped.add(NODES.arrayNode().addAll(firstTwo));
     return shaped;
   }
 
@@ -169,8 +184,8 @@ final class SampleResource {
   /** The required arguments and those of the seed. */
   ObjectNode base() {
     ObjectNode body = NODES.objectNode();
-    fill(body, "");
-    seed.path("base").properties().forEach(one -> set(body, one.getKey(), one.getValue()));
+    addRequired(body, "");
+    seed.path("base").properties().forEach(entry -> set(body, entry.getKey(), entry.getValue()));
     return body;
   }
 
@@ -188,14 +203,20 @@ final class SampleResource {
     for (Map.Entry<String, JsonNode> context : seed.path("with").properties()) {
       if ((argument.path + ".").startsWith(context.getKey() + ".")
           || context.getKey().equals(argument.path + "=" + value.asText())) {
-        context.getValue().properties().forEach(one -> set(body, one.getKey(), one.getValue()));
+        context
+            .getValue()
+            .properties()
+            .forEach(entry -> set(body, entry.getKey(), entry.getValue()));
       }
     }
     set(body, argument.path, value);
     return body;
   }
 
-  /** The same without the block around an argument; empty if the base needs that block. */
+  /**
+   * Returns a configuration like {@link #with}, but without the block around the argument; empty if
+   * the base needs that block.
+   */
   Optional<ObjectNode> withoutBlock(Argument argument) {
     ObjectNode base = base();
     for (int dot = argument.path.indexOf('.'); dot > 0; dot = argument.path.indexOf('.', dot + 1)) {
@@ -209,13 +230,13 @@ final class SampleResource {
     return Optional.empty();
   }
 
-  /** Where a dotted path lies in a configuration or a state. */
+  /** Returns the JSON pointer for a dotted path. Every block is an array with one item. */
   static String pointer(String path) {
     return "/" + path.replace(".", "/0/");
   }
 
-  private void fill(ObjectNode body, String prefix) {
-    JsonNode block = blocks.getOrDefault(prefix, NODES.missingNode());
+  private void addRequired(ObjectNode body, String prefix) {
+    JsonNode block = blockSchemasByPrefix.getOrDefault(prefix, NODES.missingNode());
     for (Map.Entry<String, JsonNode> attribute : block.path("attributes").properties()) {
       Argument argument = arguments.get(prefix + attribute.getKey());
       if (argument != null && argument.schema.path("required").asBoolean()) {
@@ -224,14 +245,15 @@ final class SampleResource {
     }
     for (Map.Entry<String, JsonNode> nested : block.path("block_types").properties()) {
       if (nested.getValue().path("min_items").asInt() > 0) {
-        fill(body.putArray(nested.getKey()).addObject(), prefix + nested.getKey() + ".");
+        addRequired(body.putArray(nested.getKey()).addObject(), prefix + nested.getKey() + ".");
       }
     }
   }
 
   private void add(ObjectNode body, String path) {
     Argument argument = arguments.get(path);
-    if (blocks.containsKey(path + ".")) {
+    if (blockSchemasByPrefix.containsKey(path + ".")) {
+      // Any name below the block makes blockOf create it.
       blockOf(body, path + ".any");
     } else if (argument != null
         && body.at(pointer(path)).isMissingNode()
@@ -250,6 +272,7 @@ final class SampleResource {
     }
   }
 
+  /** Returns the block that holds an argument, and creates missing blocks on the way. */
   private ObjectNode blockOf(ObjectNode body, String path) {
     ObjectNode block = body;
     String prefix = "";
@@ -257,7 +280,7 @@ final class SampleResource {
     for (int i = 0; i < names.length - 1; i++) {
       prefix += names[i] + ".";
       if (!block.has(names[i])) {
-        fill(block.putArray(names[i]).addObject(), prefix);
+        addRequired(block.putArray(names[i]).addObject(), prefix);
       }
       block = (ObjectNode) ((ArrayNode) block.get(names[i])).get(0);
     }
@@ -272,20 +295,22 @@ final class SampleResource {
   void learn(Argument tried, OfflineTofu.Problem problem, Set<Argument> corrected) {
     String message = problem.message();
     Matcher conflict = CONFLICT.matcher(message);
-    Matcher group = GROUP.matcher(message);
+    Matcher group = ARGUMENT_GROUP.matcher(message);
     if (conflict.find()) {
-      exclude(tried, List.of(plain(conflict.group(1))));
+      exclude(tried, List.of(withoutIndexes(conflict.group(1))));
     } else if (group.find()) {
-      List<String> paths = Stream.of(plain(group.group(2)).split(",", -1)).toList();
+      List<String> paths = Stream.of(withoutIndexes(group.group(2)).split(",", -1)).toList();
       switch (group.group(1)) {
         case "all" -> paths.forEach(path -> tried.companions.put(path, true));
         case "one" -> tried.companions.put(paths.get(0), true);
         default -> exclude(tried, paths);
       }
     } else {
-      Argument wrong = culprit(tried, problem).orElse(tried);
-      if (!wrong.isSeeded && !wrong.isEnumeration && corrected.add(wrong)) {
-        correct(wrong, message);
+      Argument refusedArgument = culprit(tried, problem).orElse(tried);
+      if (!refusedArgument.isSeeded
+          && !refusedArgument.isEnumeration
+          && corrected.add(refusedArgument)) {
+        correct(refusedArgument, message);
       }
     }
   }
@@ -293,16 +318,17 @@ final class SampleResource {
   /** An error within a block may be reported at the block, and name the argument in its text. */
   private Optional<Argument> culprit(Argument tried, OfflineTofu.Problem problem) {
     String block = tried.path.substring(0, tried.path.lastIndexOf('.') + 1);
-    Stream<String> named =
-        PATH.matcher(problem.message())
+    Stream<String> mentionedPaths =
+        ARGUMENT_PATH
+            .matcher(problem.message())
             .results()
-            .map(word -> plain(word.group()))
+            .map(word -> withoutIndexes(word.group()))
             .flatMap(
                 path ->
                     Stream.concat(
                         Stream.of(problem.argument() + "." + path, block + path, path),
                         below(problem.argument(), path)));
-    return Stream.concat(Stream.of(problem.argument()), named)
+    return Stream.concat(Stream.of(problem.argument()), mentionedPaths)
         .flatMap(path -> Stream.ofNullable(arguments.get(path)))
         .findFirst();
   }
@@ -312,22 +338,25 @@ final class SampleResource {
         .filter(it -> !block.isEmpty() && it.startsWith(block + ".") && it.endsWith("." + name));
   }
 
+  /** Leaves out conflicting arguments, except the tried one and the blocks around it. */
   private static void exclude(Argument tried, List<String> paths) {
     paths.stream()
         .filter(path -> !(tried.path + ".").startsWith(path + "."))
         .forEach(path -> tried.companions.put(path, false));
   }
 
-  private static String plain(String path) {
+  /** Removes the indexes from a path: {@code backup.0.days} becomes {@code backup.days}. */
+  private static String withoutIndexes(String path) {
     return path.replaceAll("\\.\\d+(?=[.,]|$)", "");
   }
 
   private void correct(Argument argument, String message) {
-    Matcher allowed = ALLOWED.matcher(message);
+    Matcher allowed = ALLOWED_VALUES.matcher(message);
     Matcher range = RANGE.matcher(message);
     boolean isNumber = argument.scalarType().equals("number");
     if (allowed.find()) {
       argument.isEnumeration = true;
+      // Providers print the list either as "a" "b" or as a, b.
       argument.values =
           shaped(
               argument,
@@ -338,12 +367,14 @@ final class SampleResource {
                   .limit(ENUMERATION_MAX)
                   .map(word -> isNumber ? Json.read(word) : NODES.textNode(word))
                   .toList());
-    } else if (isNumber && argument.guess++ == 0 && range.find()) {
+      // A stated range is used at the first refusal only; later ones move on to the next guess.
+    } else if (isNumber && argument.guessIndex++ == 0 && range.find()) {
       long low = Math.max(1, Long.parseLong(range.group(1)));
       long high = range.group(2) == null ? 2 * low : Long.parseLong(range.group(2));
       argument.values = shaped(argument, numbers(low, Math.min(2 * low, high)));
     } else {
-      argument.guess += isNumber ? 0 : 1;
+      // For a number, the condition above has already advanced the index.
+      argument.guessIndex += isNumber ? 0 : 1;
       argument.values = guess(argument);
     }
   }

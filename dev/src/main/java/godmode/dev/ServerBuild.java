@@ -18,7 +18,9 @@ import java.util.stream.Stream;
  * that has no database yet.
  */
 abstract class ServerBuild {
-  private static final String MARK = "kept_item";
+
+  /** The name of the table, key or other item that is written, and looked for after a restart. */
+  private static final String MARKER = "kept_item";
 
   final Sandbox sandbox;
   final Path home;
@@ -64,10 +66,10 @@ abstract class ServerBuild {
 
   /** Whether the server comes up and answers. */
   final boolean start(Path volume) throws IOException {
-    List<String> written =
+    List<String> resolvedSettings =
         settings.stream().map(it -> it.replace("{volume}", volume.toString())).toList();
-    List<String> options = written.stream().filter(it -> !isVariable(it)).toList();
-    List<String> variables = written.stream().filter(ServerBuild::isVariable).toList();
+    List<String> options = resolvedSettings.stream().filter(it -> !isVariable(it)).toList();
+    List<String> variables = resolvedSettings.stream().filter(ServerBuild::isVariable).toList();
     try {
       Server server =
           sandbox.start("the server", concat(command(volume, options, variables), options));
@@ -76,6 +78,7 @@ abstract class ServerBuild {
       Deadline.await("the server answers or exits", () -> !server.isAlive() || answers());
       return server.isAlive();
     } catch (Inconclusive failure) {
+      // Only a server that refuses its data is an answer; other failures are errors of the test.
       if (!String.valueOf(failure.getMessage()).matches("(the server exited|initdb failed).*")) {
         throw failure;
       }
@@ -94,7 +97,7 @@ abstract class ServerBuild {
   }
 
   final boolean hasData() throws IOException {
-    return contents().contains(MARK);
+    return contents().contains(MARKER);
   }
 
   final void stop() {
@@ -121,6 +124,7 @@ abstract class ServerBuild {
     @Override
     List<String> command(Path volume, List<String> options, List<String> variables)
         throws IOException {
+      // The only variable of a PostgreSQL build is PGDATA.
       Path data = Path.of(variables.get(0).substring("PGDATA=".length()));
       if (!Files.exists(data.resolve("PG_VERSION"))) {
         sandbox.run("initdb", line("initdb", "--no-sync -U postgres -D", data));
@@ -135,7 +139,7 @@ abstract class ServerBuild {
 
     @Override
     void write() throws IOException {
-      query("create table " + MARK + " as select 1 as id");
+      query("create table " + MARKER + " as select 1 as id");
     }
 
     @Override
@@ -172,7 +176,7 @@ abstract class ServerBuild {
 
     @Override
     void write() throws IOException {
-      query("create database " + MARK + "; create table " + MARK + ".t as select 1 as id");
+      query("create database " + MARKER + "; create table " + MARKER + ".t as select 1 as id");
     }
 
     @Override
@@ -207,7 +211,7 @@ abstract class ServerBuild {
 
     @Override
     void write() throws IOException {
-      call("insert", Map.of("$db", "shop", "documents", List.of(Map.of("_id", MARK))));
+      call("insert", Map.of("$db", "shop", "documents", List.of(Map.of("_id", MARKER))));
     }
 
     @Override
@@ -226,13 +230,14 @@ abstract class ServerBuild {
       return line("redis-server", "--dir", volume, "--bind", Sandbox.HOST, "--port", port);
     }
 
-    private String call(String words) throws IOException {
-      return sandbox.run("redis-cli", line("redis-cli", "-e -h", Sandbox.HOST, "-p", port, words));
+    private String call(String command) throws IOException {
+      return sandbox.run(
+          "redis-cli", line("redis-cli", "-e -h", Sandbox.HOST, "-p", port, command));
     }
 
     @Override
     void write() throws IOException {
-      call("set " + MARK + " 1");
+      call("set " + MARKER + " 1");
     }
 
     @Override
@@ -245,7 +250,9 @@ abstract class ServerBuild {
     private static final String ERLANG_OPTIONS =
         "+S 1 +sbwt none -start_epmd false -kernel inet_dist_use_interface {127,0,0,1}";
 
+    /** The port of epmd, Erlang's port mapper, through which rabbitmqctl finds the server. */
     private final int mapperPort;
+
     private List<String> environment = List.of();
 
     Rabbit(Sandbox sandbox, Path home, List<String> settings) throws IOException {
@@ -286,7 +293,7 @@ abstract class ServerBuild {
 
     @Override
     void write() throws IOException {
-      sandbox.run("rabbitmqctl", concat(script("rabbitmqctl"), List.of("add_vhost", MARK)));
+      sandbox.run("rabbitmqctl", concat(script("rabbitmqctl"), List.of("add_vhost", MARKER)));
     }
 
     @Override

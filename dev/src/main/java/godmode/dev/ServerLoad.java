@@ -24,6 +24,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 class ServerLoad {
   private static final String SKILL = "skills/arch-distributed";
+
+  /** Each request has a path, a body and the expected status. */
   private static final List<String[]> REQUESTS =
       List.of(
           new String[] {
@@ -36,36 +38,45 @@ class ServerLoad {
           new String[] {SKILL, "{\"topic\":", "400"},
           new String[] {"none", "{}", "404"},
           new String[] {"simulate", "{\"name\":\"lock\",\"runs\":2}", "200"});
-  private static final int SMALL = 3;
 
-  private static final Map<String, AtomicInteger> counts = new TreeMap<>();
-  private static final ConcurrentLinkedQueue<Long> small = new ConcurrentLinkedQueue<>();
+  /** The first so many requests are small analyses, whose latency is measured. */
+  private static final int SMALL_REQUEST_COUNT = 3;
+
+  private static final Map<String, AtomicInteger> countsByOutcome = new TreeMap<>();
+  private static final ConcurrentLinkedQueue<Long> latencyNanos = new ConcurrentLinkedQueue<>();
   private static volatile boolean stopping;
 
   public static void main(String[] args) throws Exception {
     int port = Integer.parseInt(args[0]);
     long pid = Long.parseLong(args[1]);
-    long end = System.nanoTime() + Duration.ofMinutes(Integer.parseInt(args[2])).toNanos();
-    long pause = 1_000 / Integer.parseInt(args[3]);
+    long endNanos = System.nanoTime() + Duration.ofMinutes(Integer.parseInt(args[2])).toNanos();
+    long pauseMillis = 1_000 / Integer.parseInt(args[3]);
     for (String name : List.of("as expected", "busy", "unexpected", "lost", "refused at the end")) {
-      counts.put(name, new AtomicInteger());
+      countsByOutcome.put(name, new AtomicInteger());
     }
     HttpClient client = HttpClient.newHttpClient();
     Random random = new Random(1);
-    long report = System.nanoTime();
-    long warm = report + (end - report) / 10;
-    while (System.nanoTime() < end) {
-      int which = random.nextInt(REQUESTS.size());
-      send(client, port, REQUESTS.get(which), which < SMALL && System.nanoTime() > warm);
+    long nextReportNanos = System.nanoTime();
+    // The first tenth of the run is warm-up, and is not measured.
+    long warmUpEndNanos = nextReportNanos + (endNanos - nextReportNanos) / 10;
+    while (System.nanoTime() < endNanos) {
+      int requestIndex = random.nextInt(REQUESTS.size());
+      send(
+          client,
+          port,
+          REQUESTS.get(requestIndex),
+          requestIndex < SMALL_REQUEST_COUNT && System.nanoTime() > warmUpEndNanos);
+      // One request in a hundred is joined by a client that hangs.
       if (random.nextInt(100) == 0) {
         hang(port);
       }
-      Thread.sleep(pause);
-      if (System.nanoTime() > report) {
-        report += Duration.ofMinutes(1).toNanos();
-        System.out.println(counts + " resident " + memory(pid));
+      Thread.sleep(pauseMillis);
+      if (System.nanoTime() > nextReportNanos) {
+        nextReportNanos += Duration.ofMinutes(1).toNanos();
+        System.out.println(countsByOutcome + " resident " + memory(pid));
       }
     }
+    // Simulations are slow, so these are still running when the server is told to stop.
     for (int i = 0; i < 16; i++) {
       send(client, port, REQUESTS.get(REQUESTS.size() - 1), false);
     }
@@ -75,18 +86,18 @@ class ServerLoad {
     server.destroy();
     server.onExit().get();
     Thread.sleep(1_000);
-    List<Long> times = new ArrayList<>(small);
+    List<Long> times = new ArrayList<>(latencyNanos);
     Collections.sort(times);
-    System.out.println(counts);
-    for (double part : new double[] {0.5, 0.9, 0.99, 1}) {
-      long nanos = times.get((int) Math.ceil(times.size() * part) - 1);
-      System.out.printf("small analyses, %.0f %%: %.1f ms%n", part * 100, nanos / 1e6);
+    System.out.println(countsByOutcome);
+    for (double quantile : new double[] {0.5, 0.9, 0.99, 1}) {
+      long nanos = times.get((int) Math.ceil(times.size() * quantile) - 1);
+      System.out.printf("small analyses, %.0f %%: %.1f ms%n", quantile * 100, nanos / 1e6);
     }
   }
 
-  private static void send(HttpClient client, int port, String[] request, boolean timed) {
+  private static void send(HttpClient client, int port, String[] request, boolean isTimed) {
     long start = System.nanoTime();
-    boolean late = stopping;
+    boolean isSentAfterStop = stopping;
     var unused =
         client
             .sendAsync(
@@ -98,18 +109,20 @@ class ServerLoad {
                 BodyHandlers.ofString())
             .whenComplete(
                 (response, failure) -> {
-                  if (timed) {
-                    small.add(System.nanoTime() - start);
+                  if (isTimed) {
+                    latencyNanos.add(System.nanoTime() - start);
                   }
-                  String end =
+                  String outcome =
                       failure != null
-                          ? late ? "refused at the end" : "lost"
+                          ? isSentAfterStop ? "refused at the end" : "lost"
                           : request[2].equals("" + response.statusCode())
                               ? "as expected"
                               : List.of(429, 503).contains(response.statusCode())
                                   ? "busy"
                                   : "unexpected";
-                  counts.computeIfAbsent(end, name -> new AtomicInteger()).incrementAndGet();
+                  countsByOutcome
+                      .computeIfAbsent(outcome, name -> new AtomicInteger())
+                      .incrementAndGet();
                 });
   }
 
@@ -120,8 +133,11 @@ class ServerLoad {
             () -> {
               try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 String head = "POST /api/v1/explain HTTP/1.1\r\nHost: localhost\r\n";
-                String more = "Content-Type: application/json\r\nContent-Length: 9\r\n\r\n{";
-                socket.getOutputStream().write((head + more).getBytes(StandardCharsets.UTF_8));
+                String restOfRequest =
+                    "Content-Type: application/json\r\nContent-Length: 9\r\n\r\n{";
+                socket
+                    .getOutputStream()
+                    .write((head + restOfRequest).getBytes(StandardCharsets.UTF_8));
                 socket.getInputStream().read();
               } catch (java.io.IOException closed) {
                 return;

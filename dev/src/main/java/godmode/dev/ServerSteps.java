@@ -32,6 +32,8 @@ public final class ServerSteps {
       Table.Row row = rows.get(i);
       if (row.get("answer").isEmpty()) {
         String answer = answer(Path.of(args[0]), row);
+        // The first line is the header, and the answer follows the four columns that describe the
+        // step.
         lines.set(i + 1, String.join("\t", row.cells().subList(0, 4)) + "\t" + answer);
         System.out.println(lines.get(i + 1));
         Files.write(TABLE, lines);
@@ -42,27 +44,28 @@ public final class ServerSteps {
   private static String answer(Path builds, Table.Row row) throws IOException {
     try (Sandbox sandbox = new Sandbox()) {
       Path volume = sandbox.directory("volume");
-      ServerBuild old =
+      ServerBuild oldBuild =
           ServerBuild.of(sandbox, builds.resolve(row.get("before")), row.words("settings-before"));
-      ServerBuild current =
+      ServerBuild newBuild =
           ServerBuild.of(sandbox, builds.resolve(row.get("after")), row.words("settings-after"));
-      if (!old.start(volume)) {
+      if (!oldBuild.start(volume)) {
         throw new IllegalStateException(row.get("before") + " does not start without data");
       }
-      old.write();
-      old.stop();
-      if (!current.start(volume)) {
+      oldBuild.write();
+      oldBuild.stop();
+      if (!newBuild.start(volume)) {
         // The data is only to blame if the same server starts without it.
-        if (!current.start(sandbox.directory("empty"))) {
+        if (!newBuild.start(sandbox.directory("empty"))) {
           throw new IllegalStateException(row.get("after") + " does not start without data");
         }
         return "does-not-start";
       }
-      if (current.hasData()) {
+      if (newBuild.hasData()) {
         return SAFE;
       }
-      current.stop();
-      return old.start(volume) && old.hasData() ? "starts-empty" : "destroys";
+      newBuild.stop();
+      // The old build tells whether the data is only hidden from the new one, or gone.
+      return oldBuild.start(volume) && oldBuild.hasData() ? "starts-empty" : "destroys";
     }
   }
 }

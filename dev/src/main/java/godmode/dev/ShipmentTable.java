@@ -38,11 +38,11 @@ final class ShipmentTable {
       END $$;
       """;
 
-  private static final String AT_WORK =
+  private static final String TRIGGER_ON_SHIPMENT =
       "CREATE TRIGGER hold BEFORE INSERT ON shipments FOR EACH ROW EXECUTE FUNCTION hold()";
 
   /** A deferred trigger runs inside the commit. */
-  private static final String AT_COMMIT =
+  private static final String TRIGGER_ON_ORDER_COMMIT =
       "CREATE CONSTRAINT TRIGGER hold AFTER INSERT ON orders INITIALLY DEFERRED"
           + " FOR EACH ROW EXECUTE FUNCTION hold()";
 
@@ -58,7 +58,7 @@ final class ShipmentTable {
                 .formatted(user, sandbox.password())
             + form.schema()
             + GATE
-            + (form.storesOrders() ? AT_COMMIT : AT_WORK),
+            + (form.storesOrders() ? TRIGGER_ON_ORDER_COMMIT : TRIGGER_ON_SHIPMENT),
         TIMEOUT);
     url =
         "postgres://%s:%s@%s:%d/postgres?sslmode=disable"
@@ -67,22 +67,22 @@ final class ShipmentTable {
 
   /** Starts Debian's PostgreSQL 15, and returns its port. */
   static int startServer(Sandbox sandbox) throws IOException {
-    String programs = "/usr/lib/postgresql/15/bin/";
-    String data = sandbox.path("postgres").toString();
+    String binFolder = "/usr/lib/postgresql/15/bin/";
+    String dataFolder = sandbox.path("postgres").toString();
     int port = sandbox.port();
     sandbox.run(
         "initdb",
         List.of(
-            programs + "initdb",
-            "--pgdata=" + data,
+            binFolder + "initdb",
+            "--pgdata=" + dataFolder,
             "--username=" + SUPERUSER,
             "--auth=password",
             "--pwfile=" + sandbox.write("password", List.of(sandbox.password())),
             "--no-sync"));
     List<String> command =
         List.of(
-            programs + "postgres",
-            "-D" + data,
+            binFolder + "postgres",
+            "-D" + dataFolder,
             "--listen_addresses=" + Sandbox.HOST,
             "--port=" + port,
             "--unix_socket_directories=",
@@ -104,14 +104,15 @@ final class ShipmentTable {
   }
 
   /** The first attempt to insert this order will wait. */
-  void hold(int order) throws IOException {
+  void hold(int orderId) throws IOException {
     client.query(
         "SELECT setval('attempts', 1, false); UPDATE gate SET verdict = 'hold', order_id = "
-            + order,
+            + orderId,
         TIMEOUT);
   }
 
   boolean isHolding() throws IOException {
+    // PostgreSQL prints true as "t".
     return client.query("SELECT is_called FROM attempts", TIMEOUT).equals(List.of("t"));
   }
 
@@ -124,7 +125,7 @@ final class ShipmentTable {
     client.query("UPDATE gate SET verdict = 'fail'", TIMEOUT);
   }
 
-  /** The order of each row. */
+  /** Returns the order id of each shipment. */
   List<Integer> orders() throws IOException {
     return ordersIn("shipments");
   }

@@ -18,20 +18,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * A real scheduler and controller manager, with nodes that exist only as objects. This class acts
- * as their kubelets: it renews leases, reports pods as ready, and finishes their deletion.
+ * A Kubernetes cluster with a real scheduler and controller manager, and with nodes that exist only
+ * as objects. This class acts as their kubelets: it renews leases, reports pods as ready, and
+ * finishes their deletion.
  */
 final class SimulatedCluster implements AutoCloseable {
   static final List<String> ZONES = List.of("a", "b", "c");
   static final int NODES_PER_ZONE = 2;
+
+  /** Pods with this image never become ready. */
   static final String BROKEN_IMAGE = "registry.example.org/app:broken";
+
   static final List<String> NODES =
       ZONES.stream()
-          .flatMap(zone -> IntStream.range(0, NODES_PER_ZONE).mapToObj(n -> zone + "-" + n))
+          .flatMap(zone -> IntStream.range(0, NODES_PER_ZONE).mapToObj(index -> zone + "-" + index))
           .toList();
 
   private static final String PODS = "/api/v1/namespaces/default/pods";
   private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  /** The format with microseconds that the renewTime of a Lease requires. */
   private static final DateTimeFormatter MICROS =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
@@ -49,7 +55,7 @@ final class SimulatedCluster implements AutoCloseable {
   }
 
   private final ApiServer server = new ApiServer();
-  private final Set<String> dead = ConcurrentHashMap.newKeySet();
+  private final Set<String> deadNodes = ConcurrentHashMap.newKeySet();
   private final ScheduledExecutorService heartbeats = Executors.newSingleThreadScheduledExecutor();
 
   SimulatedCluster() throws IOException {}
@@ -86,22 +92,22 @@ final class SimulatedCluster implements AutoCloseable {
   }
 
   void apply(JsonNode object) throws IOException, InterruptedException {
-    HttpResponse<String> answer = server.apply(object, false);
-    if (answer.statusCode() >= 300) {
-      throw new IllegalStateException(answer.body());
+    HttpResponse<String> response = server.apply(object, false);
+    if (response.statusCode() >= 300) {
+      throw new IllegalStateException(response.body());
     }
   }
 
   /** The kubelets of these nodes fall silent. */
   void kill(List<String> nodes) {
-    dead.addAll(nodes);
+    deadNodes.addAll(nodes);
   }
 
   void revive() throws IOException, InterruptedException {
-    for (String node : dead) {
+    for (String node : deadNodes) {
       reportReady(node);
     }
-    dead.clear();
+    deadNodes.clear();
   }
 
   void cordon(String node, boolean isCordoned) throws IOException, InterruptedException {
@@ -115,19 +121,20 @@ final class SimulatedCluster implements AutoCloseable {
                 + pod.name()
                 + "'}}")
             .toString();
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         server.send("POST", PODS + "/" + pod.name() + "/eviction", "application/json", eviction);
-    if (answer.statusCode() != 201 && answer.statusCode() != 429) {
-      throw new IllegalStateException(answer.body());
+    // 201 means evicted, and 429 means that a disruption budget refused.
+    if (response.statusCode() != 201 && response.statusCode() != 429) {
+      throw new IllegalStateException(response.body());
     }
   }
 
   List<JsonNode> list(String path) throws IOException, InterruptedException {
-    HttpResponse<String> answer = server.send("GET", path, "application/json", "");
-    if (answer.statusCode() != 200) {
-      throw new IllegalStateException(answer.body());
+    HttpResponse<String> response = server.send("GET", path, "application/json", "");
+    if (response.statusCode() != 200) {
+      throw new IllegalStateException(response.body());
     }
-    return Json.list(Json.read(answer.body()), "items");
+    return Json.list(Json.read(response.body()), "items");
   }
 
   List<Pod> pods() throws IOException, InterruptedException {
@@ -152,7 +159,7 @@ final class SimulatedCluster implements AutoCloseable {
   List<Pod> runKubelets() throws IOException, InterruptedException {
     List<Pod> pods = pods();
     for (Pod pod : pods) {
-      if (pod.node().isEmpty() || dead.contains(pod.node())) {
+      if (pod.node().isEmpty() || deadNodes.contains(pod.node())) {
         continue;
       }
       // Either request fails if a controller has deleted the pod meanwhile, which is as good.
@@ -173,21 +180,21 @@ final class SimulatedCluster implements AutoCloseable {
   }
 
   /** Waits until a condition holds. */
-  static void await(String what, Callable<Boolean> condition) throws Exception {
+  static void await(String goal, Callable<Boolean> condition) throws Exception {
     long start = System.nanoTime();
     while (!condition.call()) {
       if (System.nanoTime() - start > PATIENCE.toNanos()) {
-        throw new IllegalStateException("timed out waiting until " + what);
+        throw new IllegalStateException("timed out waiting until " + goal);
       }
       Thread.sleep(2000);
     }
   }
 
   private void reportReady(String node) throws IOException, InterruptedException {
-    String size = "{'cpu': '64', 'memory': '256Gi', 'pods': '1000'}";
+    String capacity = "{'cpu': '64', 'memory': '256Gi', 'pods': '1000'}";
     String status =
         "{'status': {'capacity': %1$s, 'allocatable': %1$s, 'conditions': [{'type': 'Ready', 'status': 'True', 'lastHeartbeatTime': '%2$s', 'lastTransitionTime': '%2$s'}]}}";
-    server.patch(node(node), "/status", json(status.formatted(size, now())).toString());
+    server.patch(node(node), "/status", json(status.formatted(capacity, now())).toString());
   }
 
   private void renewLeases() {
@@ -195,7 +202,7 @@ final class SimulatedCluster implements AutoCloseable {
         "{'apiVersion': 'coordination.k8s.io/v1', 'kind': 'Lease', 'metadata': {'name': '%1$s', 'namespace': 'kube-node-lease'}, 'spec': {'holderIdentity': '%1$s', 'renewTime': '%2$s'}}";
     try {
       for (String node : NODES) {
-        if (!dead.contains(node)) {
+        if (!deadNodes.contains(node)) {
           server.apply(json(lease.formatted(node, now())), false);
         }
       }
@@ -214,6 +221,7 @@ final class SimulatedCluster implements AutoCloseable {
     return json("{'apiVersion': 'v1', 'kind': 'Node', 'metadata': {'name': '" + name + "'}}");
   }
 
+  /** Parses JSON that is written with single quotes. */
   private static JsonNode json(String text) {
     return Json.read(text.replace('\'', '"'));
   }

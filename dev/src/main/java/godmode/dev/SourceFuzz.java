@@ -32,9 +32,16 @@ import java.util.stream.Stream;
  * long, and keeps the first input of each kind in {@code target/source-fuzz}.
  */
 public final class SourceFuzz {
+
+  /** Matches a word, a quoted string, or any other single character. */
   private static final Pattern TOKEN = Pattern.compile("\\w+|\"[^\"\\n]*\"|'[^'\\n]*'|\\S");
+
+  /** Matches a word or a quoted string. */
   private static final Pattern WORD = Pattern.compile("\\w+|\"[^\"\\n]*\"|'[^'\\n]*'");
+
+  /** Matches an innermost pair of parentheses with its content. */
   private static final Pattern ARGUMENTS = Pattern.compile("\\([^()]*\\)");
+
   private static final Pattern LINE = Pattern.compile(".+\\n");
   private static final List<String> ODD_WORDS =
       List.of(
@@ -63,8 +70,8 @@ public final class SourceFuzz {
       DetectorRunner.onClassPath().stream()
           .filter(detector -> detector.getClass().getName().startsWith("godmode.handlers."))
           .toList();
-  private final Set<String> defects = new HashSet<>();
-  private int parsed;
+  private final Set<String> seenDefects = new HashSet<>();
+  private int validCount;
 
   private SourceFuzz(long seed) {
     this.random = new Random(seed);
@@ -82,14 +89,15 @@ public final class SourceFuzz {
       fuzz.damageAndReview(fuzz.pick(examples));
     }
     System.out.printf(
-        "%d damaged files, %d still valid, %d defects%n", count, fuzz.parsed, fuzz.defects.size());
-    System.exit(fuzz.defects.isEmpty() ? 0 : 1);
+        "%d damaged files, %d still valid, %d defects%n",
+        count, fuzz.validCount, fuzz.seenDefects.size());
+    System.exit(fuzz.seenDefects.isEmpty() ? 0 : 1);
   }
 
   private static Map<String, String> read(Path folder) throws IOException {
     Map<String, String> files = new TreeMap<>();
-    try (Stream<Path> all = Files.walk(folder)) {
-      for (Path file : all.filter(Files::isRegularFile).toList()) {
+    try (Stream<Path> paths = Files.walk(folder)) {
+      for (Path file : paths.filter(Files::isRegularFile).toList()) {
         files.put(folder.relativize(file).toString(), Files.readString(file));
       }
     }
@@ -111,7 +119,7 @@ public final class SourceFuzz {
     long start = System.nanoTime();
     try {
       Parser.parse(path, text);
-      parsed++;
+      validCount++;
       MemorySnapshot snapshot = new MemorySnapshot();
       for (Map.Entry<String, String> file : files.entrySet()) {
         snapshot = snapshot.with(file.getKey(), file.getValue());
@@ -130,24 +138,25 @@ public final class SourceFuzz {
 
   /** Most edits keep the file valid, because an invalid file never reaches the tracer. */
   private String damage(String text) {
-    Pattern unit = pick(List.of(TOKEN, WORD, WORD, ARGUMENTS, LINE));
-    List<MatchResult> parts = unit.matcher(text).results().toList();
+    Pattern unitPattern = pick(List.of(TOKEN, WORD, WORD, ARGUMENTS, LINE));
+    List<MatchResult> parts = unitPattern.matcher(text).results().toList();
     if (parts.isEmpty()) {
       return text;
     }
     MatchResult part = pick(parts);
-    String other = pick(parts).group();
+    String otherPart = pick(parts).group();
     String replacement;
-    if (unit.equals(WORD)) {
-      replacement = random.nextBoolean() ? other : pick(ODD_WORDS);
-    } else if (unit.equals(ARGUMENTS)) {
-      replacement = pick(List.of("", "()", other, part.group() + other));
+    if (unitPattern.equals(WORD)) {
+      replacement = random.nextBoolean() ? otherPart : pick(ODD_WORDS);
+    } else if (unitPattern.equals(ARGUMENTS)) {
+      replacement = pick(List.of("", "()", otherPart, part.group() + otherPart));
     } else {
-      replacement = pick(List.of("", other, part.group() + other));
+      replacement = pick(List.of("", otherPart, part.group() + otherPart));
     }
     return text.substring(0, part.start()) + replacement + text.substring(part.end());
   }
 
+  /** Identifies a defect by its exception and its top two frames, so that repeats are kept once. */
   private static String describe(Throwable defect) {
     Throwable cause = defect.getCause() == null ? defect : defect.getCause();
     return cause.getClass().getName()
@@ -159,8 +168,8 @@ public final class SourceFuzz {
   }
 
   private void keep(String defect, Map<String, String> files) throws IOException {
-    if (defects.add(defect)) {
-      Path folder = Path.of("target/source-fuzz", String.valueOf(defects.size()));
+    if (seenDefects.add(defect)) {
+      Path folder = Path.of("target/source-fuzz", String.valueOf(seenDefects.size()));
       for (Map.Entry<String, String> file : files.entrySet()) {
         Path copy = folder.resolve(file.getKey());
         Files.createDirectories(copy.getParent());
