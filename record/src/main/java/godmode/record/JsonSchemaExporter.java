@@ -20,19 +20,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Exports the schemas of user-written files as JSON Schema (draft 2020-12), for editors. A field
- * may be empty: then it says nothing yet.
+ * Exports the schemas of user-written files as JSON Schema (draft 2020-12), for editors. Most
+ * fields allow null, because users may leave them empty. A {@link Spot} is one position in a file's
+ * schema: a value, a list or a group of fields.
  */
 public final class JsonSchemaExporter {
+
+  /** Matches a duration such as {@code 5s} or {@code 10 min}. */
   private static final String DURATION = "^[0-9]{1,12} *(ms|s|m|min|h|d)$";
 
-  /** What answers may say besides values. */
-  private static final String NOT_KNOWN = "{\"const\": " + string(Reply.DONT_KNOW) + "}";
+  /**
+   * The schema of the answer {@code dont-know}, which an answers file may give instead of a value.
+   */
+  private static final String NOT_KNOWN = "{\"const\": " + jsonString(Reply.DONT_KNOW) + "}";
 
-  private final boolean answers;
+  private final boolean isForAnswers;
 
-  private JsonSchemaExporter(boolean answers) {
-    this.answers = answers;
+  private JsonSchemaExporter(boolean isForAnswers) {
+    this.isForAnswers = isForAnswers;
   }
 
   /** The schema as a document; the same bytes each time. */
@@ -41,7 +46,10 @@ public final class JsonSchemaExporter {
         .document("godmode design record", DesignRecordSchema.shape());
   }
 
-  /** The schema of an answers file: any part of a record, and that nobody knows. */
+  /**
+   * Returns the schema of an answers file, which may hold any part of a design record, and {@code
+   * dont-know}.
+   */
   public static String ofAnswers() {
     return new JsonSchemaExporter(true).document("godmode answers", DesignRecordSchema.shape());
   }
@@ -57,14 +65,14 @@ public final class JsonSchemaExporter {
 
   /** The schema of {@code .godmode/accepted.yaml}; the same bytes each time. */
   public static String ofAccepted() {
-    Spot spot = AcceptedFindingsFile.shape().root().items().orElseThrow();
+    Spot itemSpot = AcceptedFindingsFile.shape().root().items().orElseThrow();
     return Stream.concat(
                 head("godmode accepted findings").stream(),
                 Stream.of(
                     "\"type\": [\"array\", \"null\"]",
                     "\"items\": "
                         + new JsonSchemaExporter(false)
-                            .object(spot, "  ", List.of(), "\"object\"")))
+                            .object(itemSpot, "  ", List.of(), "\"object\"")))
             .map(member -> "  " + member)
             .collect(Collectors.joining(",\n", "{\n", "\n}"))
         + "\n";
@@ -73,64 +81,72 @@ public final class JsonSchemaExporter {
   private static List<String> head(String title) {
     return List.of(
         "\"$schema\": \"https://json-schema.org/draft/2020-12/schema\"",
-        "\"title\": " + string(title));
+        "\"title\": " + jsonString(title));
   }
 
-  private String of(Spot spot, String margin) {
+  private String schemaOf(Spot spot, String indent) {
     if (spot.row().isPresent()) {
       FileSchema.Row row = spot.row().get();
-      String description = "{\"description\": " + string(row.meaning()) + ", ";
-      String value = value(row.schema(), margin);
+      String description = "{\"description\": " + jsonString(row.meaning()) + ", ";
+      String value = value(row.schema(), indent);
       return mayBeUnknown(row)
           ? description + "\"anyOf\": [{" + value + "}, " + NOT_KNOWN + "]}"
           : description + value + "}";
     }
     if (spot.items().isPresent()) {
-      Spot each = spot.items().get();
+      Spot itemSpot = spot.items().get();
       return "{\"type\": [\"array\", \"null\"], \"items\": "
-          + (each.row().isPresent()
-              ? of(each, margin)
-              : object(each, margin, List.of(), "\"object\""))
+          + (itemSpot.row().isPresent()
+              ? schemaOf(itemSpot, indent)
+              : object(itemSpot, indent, List.of(), "\"object\""))
           + "}";
     }
-    return object(spot, margin, List.of(), "[\"object\", \"null\"]");
+    return object(spot, indent, List.of(), "[\"object\", \"null\"]");
   }
 
-  /** CAP is always known, and so is what only the program writes. */
+  /**
+   * Whether a field accepts {@code dont-know}. The CAP decisions must be made, and the schema
+   * version, the name and the {@code decided} section are written by godmode.
+   */
   private boolean mayBeUnknown(FileSchema.Row row) {
-    return answers
+    return isForAnswers
         && !row.path().matches("schema|system\\.name|decided\\..*|data\\.\\*\\.(reads|partition)");
   }
 
-  private String object(Spot spot, String margin, List<String> head, String type) {
-    String inner = margin + "  ";
+  private String object(Spot spot, String indent, List<String> head, String type) {
+    String innerIndent = indent + "  ";
     List<String> members = new ArrayList<>(head);
     members.add("\"type\": " + type);
     if (!spot.keys().isEmpty()) {
       List<String> fields = new ArrayList<>();
       for (Map.Entry<String, Spot> key : spot.keys().entrySet()) {
-        String field = of(key.getValue(), inner + "  ");
-        boolean names = answers && DesignRecordSchema.isEntries(key.getKey()) && margin.isEmpty();
-        String either = names ? "{\"anyOf\": [" + field + ", " + NOT_KNOWN + "]}" : field;
-        fields.add(inner + "  " + string(key.getKey()) + ": " + either);
+        String field = schemaOf(key.getValue(), innerIndent + "  ");
+        // An empty indent marks the top level, where a whole section of entries may be unknown.
+        boolean acceptsUnknown =
+            isForAnswers && DesignRecordSchema.isEntries(key.getKey()) && indent.isEmpty();
+        String fieldSchema =
+            acceptsUnknown ? "{\"anyOf\": [" + field + ", " + NOT_KNOWN + "]}" : field;
+        fields.add(innerIndent + "  " + jsonString(key.getKey()) + ": " + fieldSchema);
       }
-      members.add("\"properties\": {\n" + String.join(",\n", fields) + "\n" + inner + "}");
+      members.add("\"properties\": {\n" + String.join(",\n", fields) + "\n" + innerIndent + "}");
     }
-    if (!spot.required().isEmpty() && !(answers && margin.isEmpty())) {
+    // An answers file is partial, so it needs none of the top-level fields.
+    if (!spot.required().isEmpty() && !(isForAnswers && indent.isEmpty())) {
       members.add(
           "\"required\": "
               + spot.required().stream()
-                  .map(JsonSchemaExporter::string)
+                  .map(JsonSchemaExporter::jsonString)
                   .collect(Collectors.joining(", ", "[", "]")));
     }
     members.add(
-        "\"additionalProperties\": " + spot.any().map(each -> of(each, inner)).orElse("false"));
+        "\"additionalProperties\": "
+            + spot.any().map(entrySpot -> schemaOf(entrySpot, innerIndent)).orElse("false"));
     return members.stream()
-        .map(member -> inner + member)
-        .collect(Collectors.joining(",\n", "{\n", "\n" + margin + "}"));
+        .map(member -> innerIndent + member)
+        .collect(Collectors.joining(",\n", "{\n", "\n" + indent + "}"));
   }
 
-  private static String value(ValueSchema schema, String margin) {
+  private static String value(ValueSchema schema, String indent) {
     if (schema instanceof Version version) {
       return "\"const\": " + version.number();
     }
@@ -139,66 +155,69 @@ public final class JsonSchemaExporter {
           .formatted(number.min(), number.max());
     }
     if (schema instanceof OneOf oneOf) {
-      return choices(oneOf.choices(), List.of("{\"type\": \"null\"}"), margin);
+      return choices(oneOf.choices(), List.of("{\"type\": \"null\"}"), indent);
     }
     if (schema instanceof Reads) {
-      String bound =
+      String boundAsMapping =
           "{\"type\": \"object\", \"properties\": {\"stale-at-most\": {\"type\": \"string\","
               + " \"pattern\": "
-              + string(DURATION)
+              + jsonString(DURATION)
               + "}}, \"required\": [\"stale-at-most\"], \"additionalProperties\": false}";
-      String inline =
+      String boundAsText =
           "{\"type\": \"string\", \"pattern\": "
-              + string("^stale-at-most +[0-9]{1,12} *(ms|s|m|min|h|d)$")
+              + jsonString("^stale-at-most +[0-9]{1,12} *(ms|s|m|min|h|d)$")
               + "}";
-      List<AnswerChoice> words =
+      // The name of the data class does not matter here, so "x" stands for any.
+      List<AnswerChoice> plainChoices =
           DesignRecordSchema.choices("data.x.reads").stream()
               .filter(choice -> !choice.value().equals("stale-at-most"))
               .toList();
-      return choices(words, List.of(bound, inline, "{\"type\": \"null\"}"), margin);
+      return choices(
+          plainChoices, List.of(boundAsMapping, boundAsText, "{\"type\": \"null\"}"), indent);
     }
     if (schema instanceof TextList || schema instanceof PathPatterns) {
       return "\"type\": [\"array\", \"null\"], \"items\": {\"type\": [\"string\", \"number\"]},"
           + " \"uniqueItems\": true";
     }
-    return text(schema);
+    return textSchema(schema);
   }
 
-  private static String text(ValueSchema schema) {
-    String string = "\"type\": [\"string\", \"null\"]";
+  private static String textSchema(ValueSchema schema) {
+    String stringType = "\"type\": [\"string\", \"null\"]";
     if (schema instanceof Duration) {
-      return string + ", \"pattern\": " + string(DURATION);
+      return stringType + ", \"pattern\": " + jsonString(DURATION);
     }
     if (schema instanceof Percentage) {
-      return string + ", \"pattern\": " + string("^[0-9]{1,3}(\\.[0-9]{1,9})? *%$");
+      return stringType + ", \"pattern\": " + jsonString("^[0-9]{1,3}(\\.[0-9]{1,9})? *%$");
     }
     if (schema instanceof Day) {
-      return string + ", \"format\": \"date\"";
+      return stringType + ", \"format\": \"date\"";
     }
     if (schema instanceof Quantity quantity) {
       String pattern = quantity.form().pattern().replace("\\d", "[0-9]").replace("\\s", " ");
-      return string + ", \"pattern\": " + string("^" + pattern + "$");
+      return stringType + ", \"pattern\": " + jsonString("^" + pattern + "$");
     }
     return "\"type\": [\"string\", \"number\", \"boolean\", \"null\"]";
   }
 
-  private static String choices(List<AnswerChoice> choices, List<String> others, String margin) {
-    List<String> all = new ArrayList<>();
+  private static String choices(
+      List<AnswerChoice> choices, List<String> otherSchemas, String indent) {
+    List<String> alternatives = new ArrayList<>();
     for (AnswerChoice choice : choices) {
-      all.add(
+      alternatives.add(
           "{\"const\": "
-              + (choice.value().matches("true|false") ? choice.value() : string(choice.value()))
+              + (choice.value().matches("true|false") ? choice.value() : jsonString(choice.value()))
               + ", \"description\": "
-              + string(choice.label())
+              + jsonString(choice.label())
               + "}");
     }
-    all.addAll(others);
-    return all.stream()
-        .map(one -> margin + "  " + one)
-        .collect(Collectors.joining(",\n", "\"oneOf\": [\n", "\n" + margin + "]"));
+    alternatives.addAll(otherSchemas);
+    return alternatives.stream()
+        .map(alternative -> indent + "  " + alternative)
+        .collect(Collectors.joining(",\n", "\"oneOf\": [\n", "\n" + indent + "]"));
   }
 
-  private static String string(String text) {
+  private static String jsonString(String text) {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 }

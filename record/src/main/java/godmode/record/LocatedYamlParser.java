@@ -26,10 +26,11 @@ import org.yaml.snakeyaml.reader.ReaderException;
  * anchors, no tags, one document, and limited size and depth.
  */
 final class LocatedYamlParser {
-  /** Characters of one file. */
+
+  /** The maximum number of characters in a file. */
   static final int CHARS_MAX = 5_000_000;
 
-  /** Mappings and lists within each other. */
+  /** The maximum depth of nested mappings and lists. */
   static final int NESTING_MAX = 32;
 
   /** Matches merge conflict markers. */
@@ -59,16 +60,17 @@ final class LocatedYamlParser {
           "an unresolved merge conflict begins here; keep one side, or both, and remove the lines"
               + " with <<<<<<<, ======= and >>>>>>>");
     }
-    String yaml = file.endsWith(".json") ? asYaml(text) : text;
+    String yamlText = file.endsWith(".json") ? asYaml(text) : text;
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(CHARS_MAX);
+    // The library's limit is one higher, so that scan reports the nesting first, with its location.
     options.setNestingDepthLimit(NESTING_MAX + 1);
     try {
-      Optional<Tree> refused = scan(file, yaml, options);
+      Optional<Tree> refused = scan(file, yamlText, options);
       return refused.orElseGet(
           () ->
               new Tree(
-                  Optional.ofNullable(new Yaml(options).compose(new StringReader(yaml))),
+                  Optional.ofNullable(new Yaml(options).compose(new StringReader(yamlText))),
                   List.of()));
     } catch (MarkedYAMLException malformed) {
       Mark mark = malformed.getProblemMark();
@@ -80,11 +82,13 @@ final class LocatedYamlParser {
               + "; check indentation, quotes and brackets here and in the line before");
     } catch (ReaderException unprintable) {
       int line =
-          1 + (int) yaml.chars().limit(unprintable.getPosition()).filter(c -> c == '\n').count();
+          1
+              + (int)
+                  yamlText.chars().limit(unprintable.getPosition()).filter(c -> c == '\n').count();
       return refused(
           new SourceLocation(file, line, 1), "this line holds a control character; take it out");
-    } catch (YAMLException other) {
-      return refused(SourceLocation.startOf(file), "this is no valid YAML: " + other.getMessage());
+    } catch (YAMLException e) {
+      return refused(SourceLocation.startOf(file), "this is no valid YAML: " + e.getMessage());
     }
   }
 
@@ -114,15 +118,15 @@ final class LocatedYamlParser {
   /** Scans for unsupported constructs before building a tree. */
   private static Optional<Tree> scan(String file, String yaml, LoaderOptions options) {
     int depth = 0;
-    int documents = 0;
+    int documentCount = 0;
     for (Event event : new Yaml(options).parse(new StringReader(yaml))) {
-      Optional<String> refusal = refusal(event);
+      Optional<String> refusal = unsupportedConstruct(event);
       if (event instanceof CollectionStartEvent && ++depth > NESTING_MAX) {
         refusal =
             Optional.of("more than " + NESTING_MAX + " levels are nested here; nothing needs that");
       } else if (event instanceof CollectionEndEvent) {
         depth--;
-      } else if (event instanceof DocumentStartEvent && ++documents > 1) {
+      } else if (event instanceof DocumentStartEvent && ++documentCount > 1) {
         refusal = Optional.of("a second document begins here; keep one document in the file");
       }
       if (refusal.isPresent()) {
@@ -132,17 +136,17 @@ final class LocatedYamlParser {
     return Optional.empty();
   }
 
-  private static Optional<String> refusal(Event event) {
-    boolean anchored =
+  private static Optional<String> unsupportedConstruct(Event event) {
+    boolean usesAnchor =
         event instanceof AliasEvent
             || (event instanceof NodeEvent node && node.getAnchor() != null);
-    if (anchored) {
+    if (usesAnchor) {
       return Optional.of("anchors and aliases are not read here; write the value out");
     }
-    boolean tagged =
+    boolean hasTag =
         (event instanceof ScalarEvent scalar && scalar.getTag() != null)
             || (event instanceof CollectionStartEvent start && start.getTag() != null);
-    return tagged
+    return hasTag
         ? Optional.of("tags are not read here; leave out what begins with '!'")
         : Optional.empty();
   }

@@ -44,8 +44,8 @@ public record LocatedYamlTree(
   public static ReadResult read(String file, String text) {
     LocatedYamlParser.Tree tree = LocatedYamlParser.read(file, text);
     List<ValidationError> problems = new ArrayList<>(tree.problems());
-    Optional<LocatedYamlTree> plain = tree.root().map(root -> of(file, root, problems));
-    return new ReadResult(problems.isEmpty() ? plain : Optional.empty(), problems);
+    Optional<LocatedYamlTree> converted = tree.root().map(root -> of(file, root, problems));
+    return new ReadResult(problems.isEmpty() ? converted : Optional.empty(), problems);
   }
 
   private static LocatedYamlTree of(String file, Node node, List<ValidationError> problems) {

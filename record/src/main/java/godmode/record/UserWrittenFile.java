@@ -34,6 +34,7 @@ public record UserWrittenFile(String text, List<ValidationError> problems) {
   public static UserWrittenFile read(Path path, String file) throws IOException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(path)) {
+      // One extra byte reveals that the file is too large, without reading all of it.
       bytes = in.readNBytes(BYTES_MAX + 1);
     }
     if (bytes.length > BYTES_MAX) {
@@ -50,10 +51,11 @@ public record UserWrittenFile(String text, List<ValidationError> problems) {
    */
   public static UserWrittenFile decode(byte[] bytes, String file) {
     Charset charset = hasUtf16Mark(bytes) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-    CharBuffer out = CharBuffer.allocate(bytes.length);
-    CoderResult result = charset.newDecoder().decode(ByteBuffer.wrap(bytes), out, true);
-    String text = out.flip().toString();
+    CharBuffer decoded = CharBuffer.allocate(bytes.length);
+    CoderResult result = charset.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true);
+    String text = decoded.flip().toString();
     if (result.isError()) {
+      // Decoding stops at the bad byte, so the text so far gives its line.
       int line = 1 + (int) text.chars().filter(c -> c == '\n').count();
       return refused(
           new SourceLocation(file, line, 1),
@@ -69,6 +71,7 @@ public record UserWrittenFile(String text, List<ValidationError> problems) {
 
   private static boolean hasUtf16Mark(byte[] bytes) {
     int mark = bytes.length < 2 ? 0 : Short.toUnsignedInt(ByteBuffer.wrap(bytes).getShort());
+    // These are the little-endian and big-endian byte order marks.
     return mark == 0xFFFE || mark == 0xFEFF;
   }
 

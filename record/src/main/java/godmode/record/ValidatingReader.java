@@ -30,29 +30,40 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** Reads a text against a schema, and collects all errors instead of stopping at the first. */
+/**
+ * Reads a YAML or JSON text against a schema, and collects all errors instead of stopping at the
+ * first. A {@link Spot} is one position in the schema. A path names a field, as in {@code
+ * data.orders.reads}.
+ */
 final class ValidatingReader {
-  /** Problems of one file; more would not be read by anybody. */
+
+  /** The maximum number of problems that are reported for one file. */
   static final int PROBLEMS_MAX = 100;
 
-  private static final Pattern ITEM = Pattern.compile("(\\d{1,6})(?=\\.|$)");
+  /** Matches the index at the start of a path such as {@code 0.rule}. */
+  private static final Pattern LEADING_ITEM_INDEX = Pattern.compile("(\\d{1,6})(?=\\.|$)");
 
   private final String file;
   private final FileSchema schema;
-  private final boolean whole;
-  private final boolean mayNotKnow;
+  private final boolean isCompleteFile;
+  private final boolean allowsDontKnow;
   private final Map<String, DeclaredValues.Declared> declared = new LinkedHashMap<>();
   private final List<ValidationError> problems = new ArrayList<>();
-  private final Map<String, SourceLocation> notKnown = new LinkedHashMap<>();
+  private final Map<String, SourceLocation> dontKnowLocations = new LinkedHashMap<>();
 
-  private ValidatingReader(String file, FileSchema schema, boolean whole, boolean mayNotKnow) {
+  private ValidatingReader(
+      String file, FileSchema schema, boolean isCompleteFile, boolean allowsDontKnow) {
     this.file = file;
     this.schema = schema;
-    this.whole = whole;
-    this.mayNotKnow = mayNotKnow;
+    this.isCompleteFile = isCompleteFile;
+    this.allowsDontKnow = allowsDontKnow;
   }
 
-  /** What a text declares, and everything that is wrong with it. */
+  /**
+   * The values that a text declares, and its errors.
+   *
+   * @param notKnown the location of each {@code dont-know} answer, by path
+   */
   record Read(
       DeclaredValues declarations,
       List<ValidationError> problems,
@@ -61,25 +72,28 @@ final class ValidatingReader {
   /**
    * Reads a text.
    *
-   * @param whole whether the fields that a whole file must have at its top are required
+   * @param isCompleteFile whether the fields that a whole file must have at its top are required
    */
-  static Read read(String file, String text, FileSchema schema, boolean whole) {
-    return read(file, text, schema, whole, false);
+  static Read read(String file, String text, FileSchema schema, boolean isCompleteFile) {
+    return read(file, text, schema, isCompleteFile, false);
   }
 
-  /** The same; where nobody need know, {@code dont-know} is an answer for every field. */
-  static Read read(String file, String text, FileSchema schema, boolean whole, boolean mayNotKnow) {
+  /**
+   * Reads a text, optionally accepting {@code dont-know} for every field, as an answers file does.
+   */
+  static Read read(
+      String file, String text, FileSchema schema, boolean isCompleteFile, boolean allowsDontKnow) {
     LocatedYamlParser.Tree tree = LocatedYamlParser.read(file, text);
-    ValidatingReader reader = new ValidatingReader(file, schema, whole, mayNotKnow);
+    ValidatingReader reader = new ValidatingReader(file, schema, isCompleteFile, allowsDontKnow);
     reader.problems.addAll(tree.problems());
     if (tree.root().isPresent() && !isNull(tree.root().get())) {
-      reader.group(tree.root().get(), schema.root(), "");
-    } else if (tree.problems().isEmpty() && whole) {
-      reader.missing(schema.root(), Set.of(), SourceLocation.startOf(file), "");
+      reader.readGroup(tree.root().get(), schema.root(), "");
+    } else if (tree.problems().isEmpty() && isCompleteFile) {
+      reader.reportMissingFields(schema.root(), Set.of(), SourceLocation.startOf(file), "");
     }
     List<ValidationError> problems =
         reader.problems.stream().sorted(Comparator.comparing(ValidationError::at)).toList();
-    return new Read(DeclaredValues.of(reader.declared), problems, reader.notKnown);
+    return new Read(DeclaredValues.of(reader.declared), problems, reader.dontKnowLocations);
   }
 
   /** Whether a node says nothing: {@code null}, {@code ~}, or nothing at all. */
@@ -87,208 +101,246 @@ final class ValidatingReader {
     return YamlEditor.isNull(node);
   }
 
-  private void spot(Node node, Spot spot, String path) {
+  private void readNode(Node node, Spot spot, String path) {
     if (isNull(node)) {
       return;
     }
-    if (mayNotKnow
-        && node instanceof ScalarNode given
-        && Reply.isNotKnown(given.getValue())
+    if (allowsDontKnow
+        && node instanceof ScalarNode scalar
+        && Reply.isNotKnown(scalar.getValue())
         && DesignRecordSchema.isField(path)) {
-      notKnown.put(path, LocatedYamlParser.place(file, node.getStartMark()));
+      dontKnowLocations.put(path, LocatedYamlParser.place(file, node.getStartMark()));
       return;
     }
     if (spot.kind().isPresent()) {
-      value(node, spot.kind().get(), path);
+      readValue(node, spot.kind().get(), path);
     } else {
-      group(node, spot, path);
+      readGroup(node, spot, path);
     }
   }
 
-  private void group(Node node, Spot spot, String path) {
-    none(node, path);
+  private void readGroup(Node node, Spot spot, String path) {
+    declareIfEmpty(node, path);
     if (spot.items().isPresent()) {
-      items(node, spot.items().get(), path);
+      readItems(node, spot.items().get(), path);
     } else if (node instanceof MappingNode mapping) {
-      mapping(mapping, spot, path);
+      readMapping(mapping, spot, path);
     } else {
-      problem(
+      reportProblem(
           node,
           path,
-          field(path) + " is " + what(node) + "; write fields below it, as in " + example(spot));
-    }
-  }
-
-  /** An empty collection of entries says that there are none. */
-  private void none(Node node, String path) {
-    boolean empty =
-        (node instanceof MappingNode mapping && mapping.getValue().isEmpty())
-            || (node instanceof SequenceNode list && list.getValue().isEmpty());
-    if (empty && DesignRecordSchema.isEntries(path)) {
-      declare(node, path, "");
-    }
-  }
-
-  private void items(Node node, Spot spot, String path) {
-    if (!(node instanceof SequenceNode list)) {
-      problem(
-          node, path, field(path) + " is " + what(node) + "; write a list, each item with '- '");
-      return;
-    }
-    int index = 0;
-    for (Node item : list.getValue()) {
-      String below = DesignRecordKey.below(path, Integer.toString(index++));
-      spot.kind()
-          .ifPresentOrElse(schema -> value(item, schema, below), () -> group(item, spot, below));
-    }
-  }
-
-  private void mapping(MappingNode mapping, Spot spot, String path) {
-    Set<String> seen = new HashSet<>();
-    for (NodeTuple tuple : mapping.getValue()) {
-      if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-        problem(
-            tuple.getKeyNode(), path, "a key is " + what(tuple.getKeyNode()) + "; write a name");
-        continue;
-      }
-      String name = key.getValue();
-      boolean fixed = spot.keys().containsKey(name);
-      String below = DesignRecordKey.below(path, fixed ? name : DesignRecordKey.key(name));
-      if (!seen.add(name)) {
-        problem(key, below, shown(below) + " is written twice; keep one of them");
-      } else if (spot.below(name).isEmpty()) {
-        problem(key, below, unknown(name, spot, path));
-      } else if (!fixed && new ValueSchema.Text().fix(name).isPresent()) {
-        problem(
-            key, below, "a name below " + field(path) + " is empty or not printable; write a name");
-      } else {
-        spot(tuple.getValueNode(), spot.below(name).get(), below);
-        nameOnly(tuple.getValueNode(), spot, name, below);
-      }
-    }
-    if (whole || !path.isEmpty()) {
-      missing(spot, seen, LocatedYamlParser.place(file, mapping.getStartMark()), path);
+          field(path)
+              + " is "
+              + describeNode(node)
+              + "; write fields below it, as in "
+              + example(spot));
     }
   }
 
   /**
-   * An entry without fields is still an entry; in answers only if it is written as {@code {}},
-   * because a template whose fields are all comments leaves names without values.
+   * An empty section of entries declares that there are none, which differs from leaving it out.
    */
-  private void nameOnly(Node value, Spot parent, String name, String path) {
-    boolean entry = !parent.keys().containsKey(name) && parent.any().flatMap(Spot::kind).isEmpty();
-    boolean empty =
-        (isNull(value) && !mayNotKnow)
+  private void declareIfEmpty(Node node, String path) {
+    boolean isEmpty =
+        (node instanceof MappingNode mapping && mapping.getValue().isEmpty())
+            || (node instanceof SequenceNode list && list.getValue().isEmpty());
+    if (isEmpty && DesignRecordSchema.isEntries(path)) {
+      declare(node, path, "");
+    }
+  }
+
+  private void readItems(Node node, Spot spot, String path) {
+    if (!(node instanceof SequenceNode list)) {
+      reportProblem(
+          node,
+          path,
+          field(path) + " is " + describeNode(node) + "; write a list, each item with '- '");
+      return;
+    }
+    int index = 0;
+    for (Node item : list.getValue()) {
+      String itemPath = DesignRecordKey.below(path, Integer.toString(index++));
+      spot.kind()
+          .ifPresentOrElse(
+              schema -> readValue(item, schema, itemPath), () -> readGroup(item, spot, itemPath));
+    }
+  }
+
+  private void readMapping(MappingNode mapping, Spot spot, String path) {
+    Set<String> seenNames = new HashSet<>();
+    for (NodeTuple tuple : mapping.getValue()) {
+      if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
+        reportProblem(
+            tuple.getKeyNode(),
+            path,
+            "a key is " + describeNode(tuple.getKeyNode()) + "; write a name");
+        continue;
+      }
+      String name = key.getValue();
+      // Any other key is a name that the user chose, which must be escaped in a path.
+      boolean isSchemaField = spot.keys().containsKey(name);
+      String childPath =
+          DesignRecordKey.below(path, isSchemaField ? name : DesignRecordKey.key(name));
+      if (!seenNames.add(name)) {
+        reportProblem(
+            key, childPath, displayPath(childPath) + " is written twice; keep one of them");
+      } else if (spot.below(name).isEmpty()) {
+        reportProblem(key, childPath, unknownFieldMessage(name, spot, path));
+      } else if (!isSchemaField && new ValueSchema.Text().fix(name).isPresent()) {
+        reportProblem(
+            key,
+            childPath,
+            "a name below " + field(path) + " is empty or not printable; write a name");
+      } else {
+        readNode(tuple.getValueNode(), spot.below(name).get(), childPath);
+        declareEntryWithoutFields(tuple.getValueNode(), spot, name, childPath);
+      }
+    }
+    // A partial file may omit top-level fields, but each group that it has must be complete.
+    if (isCompleteFile || !path.isEmpty()) {
+      reportMissingFields(
+          spot, seenNames, LocatedYamlParser.place(file, mapping.getStartMark()), path);
+    }
+  }
+
+  /**
+   * Declares an entry that has no fields. In answers, it must be written as {@code {}}, because a
+   * template whose fields are all comments also leaves names without values.
+   */
+  private void declareEntryWithoutFields(Node value, Spot parent, String name, String path) {
+    boolean isEntry =
+        !parent.keys().containsKey(name) && parent.any().flatMap(Spot::kind).isEmpty();
+    boolean isEmpty =
+        (isNull(value) && !allowsDontKnow)
             || (value instanceof MappingNode mapping && mapping.getValue().isEmpty());
-    if (entry && empty) {
+    if (isEntry && isEmpty) {
       declare(value, path, "");
     }
   }
 
-  private void missing(Spot spot, Set<String> seen, SourceLocation at, String path) {
+  private void reportMissingFields(
+      Spot spot, Set<String> seenNames, SourceLocation at, String path) {
     for (String name : spot.required()) {
-      if (!seen.contains(name)) {
-        String below = DesignRecordKey.below(path, name);
-        boolean version =
+      if (!seenNames.contains(name)) {
+        String fieldPath = DesignRecordKey.below(path, name);
+        boolean isVersionField =
             spot.keys().get(name) != null
                 && spot.below(name)
                     .flatMap(Spot::kind)
                     .filter(Version.class::isInstance)
                     .isPresent();
-        String add = version ? "add 'schema: " + DesignRecordSchema.VERSION + "'" : "add it";
-        problems.add(new ValidationError(at, below, shown(below) + " is missing; " + add));
+        String advice =
+            isVersionField ? "add 'schema: " + DesignRecordSchema.VERSION + "'" : "add it";
+        problems.add(
+            new ValidationError(at, fieldPath, displayPath(fieldPath) + " is missing; " + advice));
       }
     }
   }
 
-  private void value(Node node, ValueSchema schema, String path) {
+  private void readValue(Node node, ValueSchema schema, String path) {
     if (schema instanceof TextList || schema instanceof PathPatterns) {
-      list(node, schema, path);
+      readList(node, schema, path);
     } else if (schema instanceof Reads && node instanceof MappingNode mapping) {
-      bound(mapping, path);
+      readStalenessBound(mapping, path);
     } else if (node instanceof ScalarNode scalar) {
-      scalar(scalar, schema, path);
+      readScalar(scalar, schema, path);
     } else {
-      problem(
+      reportProblem(
           node,
           path,
-          shown(path) + " is " + what(node) + "; " + schema.fix("").orElse("write one value"));
+          displayPath(path)
+              + " is "
+              + describeNode(node)
+              + "; "
+              + schema.fix("").orElse("write one value"));
     }
   }
 
-  private void scalar(ScalarNode scalar, ValueSchema schema, String path) {
+  private void readScalar(ScalarNode scalar, ValueSchema schema, String path) {
     String text = scalar.getValue();
     Optional<String> fix = schema.fix(schema instanceof ValueSchema.Text ? text.strip() : text);
-    boolean number = schema instanceof WholeNumber || schema instanceof Version;
+    boolean expectsNumber = schema instanceof WholeNumber || schema instanceof Version;
     if (fix.isPresent()) {
-      problem(
-          scalar, path, shown(path) + " is " + ValidationMessages.quote(text) + "; " + fix.get());
-    } else if (number && scalar.getScalarStyle() != ScalarStyle.PLAIN) {
-      problem(scalar, path, shown(path) + " is a text; write " + text + " without quotes");
+      reportProblem(
+          scalar,
+          path,
+          displayPath(path) + " is " + ValidationMessages.quote(text) + "; " + fix.get());
+    } else if (expectsNumber && scalar.getScalarStyle() != ScalarStyle.PLAIN) {
+      reportProblem(
+          scalar, path, displayPath(path) + " is a text; write " + text + " without quotes");
     } else {
       declare(scalar, path, schema instanceof ValueSchema.Text ? text.strip() : text);
     }
   }
 
-  private void list(Node node, ValueSchema schema, String path) {
+  private void readList(Node node, ValueSchema schema, String path) {
     if (!(node instanceof SequenceNode list)) {
-      String shown = node instanceof ScalarNode scalar ? "[" + scalar.getValue() + "]" : "[a, b]";
-      problem(node, path, shown(path) + " is " + what(node) + "; write a list: " + shown);
+      String example = node instanceof ScalarNode scalar ? "[" + scalar.getValue() + "]" : "[a, b]";
+      reportProblem(
+          node,
+          path,
+          displayPath(path) + " is " + describeNode(node) + "; write a list: " + example);
       return;
     }
-    Set<String> seen = new HashSet<>();
+    Set<String> seenItems = new HashSet<>();
     int index = 0;
     for (Node item : list.getValue()) {
-      String below = path + "." + index++;
+      String itemPath = path + "." + index++;
       if (!(item instanceof ScalarNode scalar) || isNull(item)) {
-        problem(item, below, shown(below) + " is " + what(item) + "; write a text");
-      } else if (!seen.add(scalar.getValue())) {
-        problem(
+        reportProblem(
+            item, itemPath, displayPath(itemPath) + " is " + describeNode(item) + "; write a text");
+      } else if (!seenItems.add(scalar.getValue())) {
+        reportProblem(
             item,
-            below,
-            shown(path)
+            itemPath,
+            displayPath(path)
                 + " names "
                 + ValidationMessages.quote(scalar.getValue())
                 + " twice; keep one");
       } else {
-        scalar(scalar, schema instanceof TextList ? new ValueSchema.Text() : schema, below);
+        readScalar(scalar, schema instanceof TextList ? new ValueSchema.Text() : schema, itemPath);
       }
     }
   }
 
-  /** {@code {stale-at-most: 5s}}. */
-  private void bound(MappingNode mapping, String path) {
+  /** Reads a mapping of the form {@code {stale-at-most: 5s}}. */
+  private void readStalenessBound(MappingNode mapping, String path) {
     String fix = "; write latest, any, or {stale-at-most: 5s}";
     if (mapping.getValue().size() != 1
         || !(mapping.getValue().get(0).getKeyNode() instanceof ScalarNode key)
         || !(mapping.getValue().get(0).getValueNode() instanceof ScalarNode bound)
         || !key.getValue().equals(AnswerChoices.STALE)) {
-      problem(mapping, path, shown(path) + " is a mapping with other fields" + fix);
+      reportProblem(mapping, path, displayPath(path) + " is a mapping with other fields" + fix);
       return;
     }
-    Optional<String> wrong = new ValueSchema.Duration().fix(bound.getValue());
-    if (wrong.isPresent()) {
-      String below = path + "." + key.getValue();
-      problem(
+    Optional<String> durationFix = new ValueSchema.Duration().fix(bound.getValue());
+    if (durationFix.isPresent()) {
+      String boundPath = path + "." + key.getValue();
+      reportProblem(
           bound,
-          below,
-          shown(below) + " is " + ValidationMessages.quote(bound.getValue()) + "; " + wrong.get());
+          boundPath,
+          displayPath(boundPath)
+              + " is "
+              + ValidationMessages.quote(bound.getValue())
+              + "; "
+              + durationFix.get());
     } else {
       declare(bound, path, key.getValue() + " " + bound.getValue());
     }
   }
 
-  private String unknown(String name, Spot spot, String path) {
-    String where = path.isEmpty() ? "no section " : shown(path) + " has no field ";
-    String start = path.isEmpty() ? "there is " + where : where;
-    Optional<String> near = ValidationMessages.nearest(name, spot.keys().keySet());
-    if (near.isPresent()) {
-      return start + ValidationMessages.quote(name) + "; did you mean " + near.get() + "?";
+  private String unknownFieldMessage(String name, Spot spot, String path) {
+    String complaint = path.isEmpty() ? "no section " : displayPath(path) + " has no field ";
+    String opening = path.isEmpty() ? "there is " + complaint : complaint;
+    Optional<String> similarName = ValidationMessages.nearest(name, spot.keys().keySet());
+    if (similarName.isPresent()) {
+      return opening + ValidationMessages.quote(name) + "; did you mean " + similarName.get() + "?";
     }
-    Optional<String> home = schema.home(name);
-    return start
+    Optional<String> properSection = schema.home(name);
+    return opening
         + ValidationMessages.quote(name)
-        + home.map(at -> "; it belongs to " + at)
+        + properSection
+            .map(section -> "; it belongs to " + section)
             .orElse("; write one of " + String.join(", ", spot.keys().keySet()));
   }
 
@@ -298,19 +350,19 @@ final class ValidatingReader {
         : "'" + spot.keys().keySet().iterator().next() + ": …'";
   }
 
-  /** How messages call a field; of a file that is a list, its items are counted from 1. */
-  private static String shown(String path) {
-    Matcher item = ITEM.matcher(path);
+  /** Returns a path as messages show it. If the file is a list, its items are counted from 1. */
+  private static String displayPath(String path) {
+    Matcher item = LEADING_ITEM_INDEX.matcher(path);
     return item.lookingAt()
         ? "item " + (Integer.parseInt(item.group(1)) + 1) + item.replaceFirst("")
         : path;
   }
 
   private static String field(String path) {
-    return path.isEmpty() ? "the file" : shown(path);
+    return path.isEmpty() ? "the file" : displayPath(path);
   }
 
-  private static String what(Node node) {
+  private static String describeNode(Node node) {
     if (node instanceof ScalarNode scalar) {
       return isNull(node) ? "empty" : ValidationMessages.quote(scalar.getValue());
     }
@@ -322,7 +374,7 @@ final class ValidatingReader {
     declared.put(path, new DeclaredValues.Declared(text, new FactOrigin.Declared(at)));
   }
 
-  private void problem(Node node, String path, String message) {
+  private void reportProblem(Node node, String path, String message) {
     if (problems.size() < PROBLEMS_MAX) {
       problems.add(
           new ValidationError(LocatedYamlParser.place(file, node.getStartMark()), path, message));

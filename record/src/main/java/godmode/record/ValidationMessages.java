@@ -13,9 +13,9 @@ public final class ValidationMessages {
   /** Quotes a text, truncating it and removing control characters. */
   public static String quote(String text) {
     StringBuilder quoted = new StringBuilder("'");
-    int chars = 0;
+    int count = 0;
     for (int c : text.codePoints().limit(QUOTED_CHARS_MAX + 1L).toArray()) {
-      if (chars++ == QUOTED_CHARS_MAX) {
+      if (count++ == QUOTED_CHARS_MAX) {
         quoted.append('…');
       } else {
         quoted.appendCodePoint(Character.isISOControl(c) ? ' ' : c);
@@ -27,6 +27,7 @@ public final class ValidationMessages {
   /** The closest word, if it is close enough to be a likely typo. */
   public static Optional<String> nearest(String word, Collection<String> words) {
     return words.stream()
+        // A typo has at most two edits, or one for every three letters of a long word.
         .filter(candidate -> distance(word, candidate) <= Math.max(2, candidate.length() / 3))
         .min(
             Comparator.<String>comparingInt(candidate -> distance(word, candidate))
@@ -35,22 +36,24 @@ public final class ValidationMessages {
 
   /** The Levenshtein distance. */
   private static int distance(String a, String b) {
+    // Very long input cannot be a typo, and would take quadratic time.
     if (Math.abs(a.length() - b.length()) > QUOTED_CHARS_MAX) {
       return Integer.MAX_VALUE;
     }
-    int[] row = new int[b.length() + 1];
+    // One row of the usual matrix is kept; "diagonal" is the previous row's value to the left.
+    int[] distances = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) {
-      row[j] = j;
+      distances[j] = j;
     }
     for (int i = 1; i <= a.length(); i++) {
-      int diagonal = row[0];
-      row[0] = i;
+      int diagonal = distances[0];
+      distances[0] = i;
       for (int j = 1; j <= b.length(); j++) {
-        int substituted = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-        diagonal = row[j];
-        row[j] = Math.min(substituted, Math.min(row[j], row[j - 1]) + 1);
+        int substitutionCost = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+        diagonal = distances[j];
+        distances[j] = Math.min(substitutionCost, Math.min(distances[j], distances[j - 1]) + 1);
       }
     }
-    return row[b.length()];
+    return distances[b.length()];
   }
 }

@@ -40,26 +40,28 @@ sealed interface ValueSchema {
       if (values().contains(text)) {
         return Optional.empty();
       }
-      String legal = "write one of " + String.join(", ", values());
+      String advice = "write one of " + String.join(", ", values());
       return Optional.of(
           ValidationMessages.nearest(text, values())
-              .map(meant -> "did you mean " + meant + "? " + legal)
-              .orElse(legal));
+              .map(suggestion -> "did you mean " + suggestion + "? " + advice)
+              .orElse(advice));
     }
   }
 
   /** {@code latest}, {@code any}, or a bound on staleness. */
   record Reads() implements ValueSchema {
+
+    /** Matches {@code stale-at-most 5s}; group 1 is the duration. */
     static final Pattern BOUND = Pattern.compile(Pattern.quote(AnswerChoices.STALE) + "\\s+(.*)");
 
     @Override
     public Optional<String> fix(String text) {
-      boolean bounded =
+      boolean hasValidBound =
           BOUND
               .matcher(text)
               .results()
-              .anyMatch(m -> QuantityWithUnitParser.duration(m.group(1)).isPresent());
-      if (bounded || text.equals("latest") || text.equals("any")) {
+              .anyMatch(match -> QuantityWithUnitParser.duration(match.group(1)).isPresent());
+      if (hasValidBound || text.equals("latest") || text.equals("any")) {
         return Optional.empty();
       }
       return Optional.of("write latest, any, or {stale-at-most: 5s} with a duration");
@@ -74,6 +76,7 @@ sealed interface ValueSchema {
         return Optional.empty();
       }
       return Optional.of(
+          // A bare number only lacks its unit.
           text.matches("\\d{1,12}")
               ? "write " + text + "ms, or another unit: s, m, h, d"
               : "write a whole number and its unit: 20ms, 5s, 10m, 1h, 2d");
@@ -82,24 +85,32 @@ sealed interface ValueSchema {
 
   /** A percentage. */
   record Percentage() implements ValueSchema {
+
+    /** Matches a percentage such as {@code 99.95%}. */
     private static final Pattern FORM = Pattern.compile("\\d{1,3}(\\.\\d{1,9})?\\s*%");
 
     @Override
     public Optional<String> fix(String text) {
+      // A bare number only lacks its percent sign.
       if (text.matches("\\d{1,3}(\\.\\d{1,9})?")) {
         return Optional.of("write " + text + "%");
       }
       if (!FORM.matcher(text).matches()) {
         return Optional.of("write a percentage: 99.95%");
       }
-      BigDecimal share = new BigDecimal(text.replace("%", "").strip());
-      return share.compareTo(BigDecimal.valueOf(100)) > 0
+      BigDecimal percent = new BigDecimal(text.replace("%", "").strip());
+      return percent.compareTo(BigDecimal.valueOf(100)) > 0
           ? Optional.of("write at most 100%")
           : Optional.empty();
     }
   }
 
-  /** Anything else that has a form and a unit. */
+  /**
+   * Any other quantity with a unit.
+   *
+   * @param name what messages call such a value
+   * @param form matches the valid texts
+   */
   record Quantity(String name, Pattern form, String example) implements ValueSchema {
     @Override
     public Optional<String> fix(String text) {
@@ -131,7 +142,9 @@ sealed interface ValueSchema {
       if (text.isBlank()) {
         return Optional.of("write a text, or leave the field out");
       }
-      boolean unprintable =
+      // The three code points are the line separator, the paragraph separator and the byte order
+      // mark.
+      boolean hasUnprintable =
           text.codePoints()
               .anyMatch(
                   c ->
@@ -140,7 +153,7 @@ sealed interface ValueSchema {
                           || c == 0x2028
                           || c == 0x2029
                           || c == 0xFEFF);
-      if (unprintable) {
+      if (hasUnprintable) {
         return Optional.of("leave out control characters");
       }
       return text.length() > CHARS_MAX
@@ -152,12 +165,12 @@ sealed interface ValueSchema {
   /** Several texts; from a terminal or the command line with commas between them. */
   record TextList() implements ValueSchema {
     static List<String> split(String text) {
-      String inner = text.strip();
-      if (inner.startsWith("[") && inner.endsWith("]")) {
-        inner = inner.substring(1, inner.length() - 1);
+      String content = text.strip();
+      if (content.startsWith("[") && content.endsWith("]")) {
+        content = content.substring(1, content.length() - 1);
       }
       List<String> items = new ArrayList<>();
-      for (String item : inner.split(",", -1)) {
+      for (String item : content.split(",", -1)) {
         items.add(item.strip());
       }
       return items;
@@ -180,9 +193,9 @@ sealed interface ValueSchema {
     @Override
     public Optional<String> fix(String text) {
       List<String> items = TextList.split(text);
-      boolean wellFormed =
+      boolean isWellFormed =
           items.stream().allMatch(it -> item.matcher(it).matches() && new Text().fix(it).isEmpty());
-      return wellFormed && items.stream().distinct().count() == items.size()
+      return isWellFormed && items.stream().distinct().count() == items.size()
           ? Optional.empty()
           : Optional.of("write names with commas between them: " + example);
     }
@@ -221,12 +234,13 @@ sealed interface ValueSchema {
   record FileInside() implements ValueSchema {
     @Override
     public Optional<String> fix(String text) {
-      boolean leaves =
+      // On Windows, a backslash is a separator too, and could lead out of the directory.
+      boolean isInvalid =
           text.startsWith("/")
               || text.contains("\\")
               || List.of(text.split("/", -1)).contains("..")
               || new Text().fix(text).isPresent();
-      return leaves
+      return isInvalid
           ? Optional.of("write a path below the reviewed directory: .godmode/baseline.json")
           : Optional.empty();
     }

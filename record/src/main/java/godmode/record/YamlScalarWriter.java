@@ -11,13 +11,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.yaml.snakeyaml.reader.StreamReader;
 
-/** Values as YAML on one line, in quotes only where YAML or its readers need them. */
+/** Writes values as YAML on one line, in quotes only where YAML or its readers need them. */
 final class YamlScalarWriter {
-  /** Safe in block and flow context: no indicator anywhere that could mean something. */
+
+  /**
+   * Matches text that needs no quotes in block or flow context, because it has no YAML indicator
+   * and no trailing space.
+   */
   private static final Pattern PLAIN =
       Pattern.compile("[\\p{L}\\p{N}/…][\\p{L}\\p{N} ._/%+()<>=;…-]*(?<! )");
 
-  /** Words that YAML 1.1 or 1.2 would take for something that is not a text. */
+  /**
+   * Matches what YAML 1.1 or 1.2 would read as null, a boolean, a number or a date, such as {@code
+   * no}, {@code 0x1f} or {@code 2026-01-31}.
+   */
   private static final Pattern OTHER_TYPE =
       Pattern.compile(
           "(?i)null|true|false|yes|no|on|off|y|n|[-+.]?[0-9][0-9_]*(\\.[0-9_]*)?(e[-+]?[0-9]+)?"
@@ -44,6 +51,7 @@ final class YamlScalarWriter {
     if (schema instanceof Text) {
       return text(text);
     }
+    // The remaining schemas include numbers and booleans, which must stay unquoted.
     return PLAIN.matcher(text).matches() ? text : quoted(text);
   }
 
@@ -52,8 +60,8 @@ final class YamlScalarWriter {
   }
 
   static String text(String text) {
-    boolean plain = PLAIN.matcher(text).matches() && !OTHER_TYPE.matcher(text).matches();
-    return plain ? text : quoted(text);
+    boolean isSafeUnquoted = PLAIN.matcher(text).matches() && !OTHER_TYPE.matcher(text).matches();
+    return isSafeUnquoted ? text : quoted(text);
   }
 
   /** A text that can stand in a comment: on one line, without what YAML refuses to read. */
@@ -62,6 +70,7 @@ final class YamlScalarWriter {
     text.codePoints()
         .forEach(
             c -> {
+              // Tabs and YAML's line breaks are escaped too, because a break would end the comment.
               if (StreamReader.isPrintable(c) && "\n\r\t\u0085\u2028\u2029".indexOf(c) < 0) {
                 comment.appendCodePoint(c);
               } else {
