@@ -33,22 +33,22 @@ public final class AdviceCatalog {
     return new AdviceCatalog(topics);
   }
 
-  private static AdviceTopic topic(String name, Map<String, Object> document) {
+  private static AdviceTopic topic(String topicName, Map<String, Object> document) {
     try {
-      return new YamlSection("", document).as(file -> topic(name, file));
+      return new YamlSection(/* errorPrefix= */ "", document).as(file -> topic(topicName, file));
     } catch (IllegalArgumentException e) {
-      throw new IllegalStateException("advice/" + name + ".yaml: " + e.getMessage(), e);
+      throw new IllegalStateException("advice/" + topicName + ".yaml: " + e.getMessage(), e);
     }
   }
 
-  private static AdviceTopic topic(String name, YamlSection file) {
+  private static AdviceTopic topic(String topicName, YamlSection file) {
     SortedMap<String, Algorithm> algorithms = new TreeMap<>();
     for (Map.Entry<String, Algorithm> algorithm :
         file.listByName("algorithms", AdviceCatalog::algorithm)) {
       algorithms.put(algorithm.getKey(), algorithm.getValue());
     }
     return new AdviceTopic(
-        name,
+        topicName,
         file.text("concept"),
         file.text("simulate"),
         algorithms,
@@ -74,6 +74,7 @@ public final class AdviceCatalog {
         section.textByWord("defaults"),
         section.text("choose"),
         section.text("because"),
+        // "instead-of" maps each rejected alternative to the reason for rejecting it.
         section.orderedTexts("instead-of").entrySet().stream()
             .map(rejected -> new Advice.Alternative(rejected.getKey(), rejected.getValue()))
             .toList());

@@ -49,9 +49,9 @@ public final class BundledCatalog implements CatalogSource {
   }
 
   @Override
-  public Optional<String> limits(String name) {
+  public Optional<String> limits(String fileId) {
     try {
-      return BundledFiles.limits().text(name);
+      return BundledFiles.limits().text(fileId);
     } catch (IOException e) {
       throw new UncheckedIOException("the catalog cannot be read from the class path", e);
     }

@@ -25,7 +25,9 @@ final class BundledFiles {
   /** The URL of a jar's root, such as {@code jar:file:/a.jar!}; the group is the jar's own URL. */
   private static final Pattern JAR_URL = Pattern.compile("^jar:(.*)!$");
 
+  /** The folder relative to the root of the class path, with a trailing slash. */
   private final String folder;
+
   private final String extension;
 
   private BundledFiles(String folder, String extension) {
@@ -119,8 +121,10 @@ final class BundledFiles {
   }
 
   /** As {@link #all}, from this jar or folder of classes. */
-  SortedMap<String, String> in(Path home) throws IOException {
-    return Files.isDirectory(home) ? inFolder(home.resolve(folder)) : inJar(home.toFile());
+  SortedMap<String, String> in(Path jarOrClassFolder) throws IOException {
+    return Files.isDirectory(jarOrClassFolder)
+        ? inFolder(jarOrClassFolder.resolve(folder))
+        : inJar(jarOrClassFolder.toFile());
   }
 
   /**

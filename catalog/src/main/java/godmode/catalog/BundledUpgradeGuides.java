@@ -7,8 +7,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The files in {@code upgrades/}. Each is bound on demand to keep startup fast. */
+/**
+ * Looks up the bundled guides in {@code upgrades/}, which say whether a product's data survives a
+ * change of version or settings. Each is converted on first use to keep startup fast.
+ */
 public final class BundledUpgradeGuides implements UpgradeGuides {
+
+  /** The guides that were already requested; an empty value records that there is none. */
   private final Map<String, Optional<UpgradeGuide>> guidesByTechnology = new HashMap<>();
 
   @Override
@@ -27,7 +32,7 @@ public final class BundledUpgradeGuides implements UpgradeGuides {
       if (document == null) {
         return Optional.empty();
       }
-      return new YamlSection("", document)
+      return new YamlSection(/* errorPrefix= */ "", document)
           .as(
               // A file with "see" only names the product whose guide applies.
               file ->

@@ -31,6 +31,7 @@ public final class Catalog {
   private static final List<String> NEVER_INHERITED =
       List.of("name", "fingerprints", "written-in", "hazards", "more-settings", "lifecycle");
 
+  /** The loaded technologies; null until {@link #load} is first called. */
   private static @Nullable TechnologyLookup catalog;
 
   private Catalog() {}
@@ -76,6 +77,12 @@ public final class Catalog {
                     file -> inFile(file.getKey(), () -> CatalogYaml.read(file.getValue())))));
   }
 
+  /**
+   * Converts all parsed files.
+   *
+   * @param documents the parsed YAML files, by technology id
+   * @param profiles how each technology replicates its data, by technology id
+   */
   private static List<Technology> bind(
       Map<String, Map<String, Object>> documents, Map<String, ReplicationProfile> profiles) {
     List<Technology> technologies = new ArrayList<>();
@@ -111,7 +118,7 @@ public final class Catalog {
     if (baseId != null) {
       TechnologyInheritance.add(documents.getOrDefault(String.valueOf(baseId), Map.of()), merged);
     }
-    return new YamlSection("", merged)
+    return new YamlSection(/* errorPrefix= */ "", merged)
         .as(file -> TechnologyParser.technology(id, file, replication));
   }
 

@@ -45,6 +45,7 @@ final class CatalogYaml {
     return switch (parser.currentToken()) {
       case START_OBJECT -> mapping(parser);
       case START_ARRAY -> sequence(parser);
+      // Scalars stay text, because only the code that reads a key knows its type.
       case VALUE_STRING, VALUE_TRUE, VALUE_FALSE, VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT ->
           parser.getText();
       case NOT_AVAILABLE, END_OBJECT, END_ARRAY, FIELD_NAME, VALUE_EMBEDDED_OBJECT, VALUE_NULL ->

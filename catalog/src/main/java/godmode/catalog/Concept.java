@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * An explanation of one distributed-systems concept.
  *
- * @param id the file name: {@code fencing-token}
- * @param title as its page has it: {@code Fencing token}
- * @param aliases its other names
- * @param page Markdown
+ * @param id the name of its file without the extension, such as {@code fencing-token}
+ * @param title the heading of its page, such as {@code Fencing token}
+ * @param aliases the other names under which users can look it up
+ * @param page the whole explanation, as Markdown
  */
 public record Concept(String id, String title, List<String> aliases, String page) {
   public Concept {

@@ -28,21 +28,26 @@ final class DeclarativeRuleLoader {
   static List<DeclarativeRule> load() {
     try {
       List<DeclarativeRule> rules = new ArrayList<>();
-      PreparsedCatalogFiles.rules().forEach((name, parsed) -> rules.add(rule(name, parsed)));
+      PreparsedCatalogFiles.rules()
+          .forEach((name, frontMatter) -> rules.add(rule(name, frontMatter)));
       return List.copyOf(rules);
     } catch (IOException e) {
       throw new UncheckedIOException("the rules cannot be read from the class path", e);
     }
   }
 
-  /** The front matter of each page, with the body as an additional entry. */
+  /**
+   * Returns the front matter of each page, with the body as an additional entry.
+   *
+   * @param files the text of each page, by the name of its rule
+   */
   static Map<String, Map<String, Object>> parse(SortedMap<String, String> files)
       throws IOException {
-    Map<String, Map<String, Object>> parsed = new TreeMap<>();
+    Map<String, Map<String, Object>> frontMatterByRule = new TreeMap<>();
     for (Map.Entry<String, String> file : files.entrySet()) {
-      parsed.put(file.getKey(), parse(file.getKey(), file.getValue()));
+      frontMatterByRule.put(file.getKey(), parse(file.getKey(), file.getValue()));
     }
-    return parsed;
+    return frontMatterByRule;
   }
 
   private static Map<String, Object> parse(String name, String text) throws IOException {
@@ -71,9 +76,9 @@ final class DeclarativeRuleLoader {
     return rule(name, parse(name, text));
   }
 
-  private static DeclarativeRule rule(String name, Map<String, Object> parsed) {
+  private static DeclarativeRule rule(String name, Map<String, Object> frontMatter) {
     try {
-      return new YamlSection("", parsed).as(section -> rule(name, section));
+      return new YamlSection(/* errorPrefix= */ "", frontMatter).as(section -> rule(name, section));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(name + ".md: " + e.getMessage(), e);
     }
@@ -95,10 +100,10 @@ final class DeclarativeRuleLoader {
   }
 
   /**
-   * Parses one case of a rule. A key that the case omits is read from the rule, where several cases
-   * can share it.
+   * Parses one case of a rule: a set of conditions, and the verdict when they hold. A key that the
+   * case omits is read from the rule, where several cases can share it.
    */
-  private static Case parseCase(YamlSection caseSection, YamlSection rule) {
+  private static Case parseCase(YamlSection caseSection, YamlSection ruleSection) {
     Verdict verdict = Verdict.PROBLEM;
     String message = "";
     // The key that holds the message also names the verdict, as in "problem: ...".
@@ -111,10 +116,11 @@ final class DeclarativeRuleLoader {
     }
     boolean isProblem = verdict == Verdict.PROBLEM;
     Map<String, String> severitiesByKey = new TreeMap<>();
+    // The severity can differ between development and production environments.
     for (String severityKey : List.of("severity", "in-development", "in-production")) {
       caseSection
           .optionalText(severityKey)
-          .or(() -> rule.optionalText(severityKey))
+          .or(() -> ruleSection.optionalText(severityKey))
           .ifPresent(value -> severitiesByKey.put(severityKey, value));
     }
     return new Case(
@@ -123,19 +129,25 @@ final class DeclarativeRuleLoader {
         caseSection.optionalText("assumes"),
         verdict,
         severitiesByKey,
-        message.isEmpty() ? rule.text("problem") : message,
+        // A case that names no verdict is a problem, and uses the message of its rule.
+        message.isEmpty() ? ruleSection.text("problem") : message,
         // Only a problem has a consequence and a fix.
-        isProblem ? textOfCaseOrRule("consequence", caseSection, rule) : "",
-        isProblem ? Optional.of(remedy(caseSection, rule)) : Optional.empty());
+        isProblem ? textOfCaseOrRule("consequence", caseSection, ruleSection) : "",
+        isProblem ? Optional.of(remedy(caseSection, ruleSection)) : Optional.empty());
   }
 
-  /** A case with a fix of its own also states its own safety. */
-  private static DeclarativeFix remedy(YamlSection caseSection, YamlSection rule) {
+  /**
+   * Reads the fix from the case if it has one, and otherwise from the rule. The two are never
+   * mixed.
+   */
+  private static DeclarativeFix remedy(YamlSection caseSection, YamlSection ruleSection) {
+    // "fix" lists the values to set, and "remedy" gives advice in prose; either one makes a fix.
     boolean hasOwnFix = caseSection.keys().contains("fix") || caseSection.keys().contains("remedy");
-    return RemedyParser.remedy(hasOwnFix ? caseSection : rule);
+    return RemedyParser.remedy(hasOwnFix ? caseSection : ruleSection);
   }
 
-  private static String textOfCaseOrRule(String key, YamlSection caseSection, YamlSection rule) {
-    return caseSection.optionalText(key).orElseGet(() -> rule.text(key));
+  private static String textOfCaseOrRule(
+      String key, YamlSection caseSection, YamlSection ruleSection) {
+    return caseSection.optionalText(key).orElseGet(() -> ruleSection.text(key));
   }
 }

@@ -56,6 +56,7 @@ final class HazardParser {
     section.optional(
         "when",
         whenSection -> {
+          // The subject is the setting or fact that the condition tests.
           for (String subject : section.keys("when")) {
             if (whenSection.isMapping(subject)) {
               whenSection.optional(
@@ -82,6 +83,7 @@ final class HazardParser {
 
   private static Operator operator(String subject, String operatorName) {
     for (Operator operator : Operator.values()) {
+      // The YAML files write AT_LEAST as "at-least".
       if (operator.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(operatorName)) {
         return operator;
       }

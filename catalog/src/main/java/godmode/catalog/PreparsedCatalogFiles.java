@@ -22,8 +22,9 @@ final class PreparsedCatalogFiles {
   private static final String UPGRADES = "upgrades";
 
   /**
-   * Files by folder and id. Read when it is first asked for; empty unless the program runs from a
-   * jar.
+   * Holds the preparsed documents by folder and file id, so that they are read on first use. The
+   * map is empty unless the program runs from a jar; the accessors then parse the source files
+   * instead.
    */
   private static final class Jar {
     static final Map<String, Map<String, Map<String, Object>>> FILES = read();
@@ -60,32 +61,32 @@ final class PreparsedCatalogFiles {
 
   /** Technologies by id. */
   static Map<String, Map<String, Object>> technologies() throws IOException {
-    Map<String, Map<String, Object>> parsed = Jar.FILES.get(TECHNOLOGIES);
-    return parsed == null ? Catalog.parse(BundledFiles.technologies().all()) : parsed;
+    Map<String, Map<String, Object>> preparsed = Jar.FILES.get(TECHNOLOGIES);
+    return preparsed == null ? Catalog.parse(BundledFiles.technologies().all()) : preparsed;
   }
 
   /** How products replicate, by family. */
   static Map<String, Map<String, Object>> replication() throws IOException {
-    Map<String, Map<String, Object>> parsed = Jar.FILES.get(REPLICATION);
-    return parsed == null ? Catalog.parse(BundledFiles.replication().all()) : parsed;
+    Map<String, Map<String, Object>> preparsed = Jar.FILES.get(REPLICATION);
+    return preparsed == null ? Catalog.parse(BundledFiles.replication().all()) : preparsed;
   }
 
   /** Heads and pages of rules by name. */
   static Map<String, Map<String, Object>> rules() throws IOException {
-    Map<String, Map<String, Object>> parsed = Jar.FILES.get(RULES);
-    return parsed == null ? DeclarativeRuleLoader.parse(BundledFiles.rules().all()) : parsed;
+    Map<String, Map<String, Object>> preparsed = Jar.FILES.get(RULES);
+    return preparsed == null ? DeclarativeRuleLoader.parse(BundledFiles.rules().all()) : preparsed;
   }
 
   /** Upgrade guides by technology. */
   static Map<String, Map<String, Object>> upgrades() throws IOException {
-    Map<String, Map<String, Object>> parsed = Jar.FILES.get(UPGRADES);
-    return parsed == null ? Catalog.parse(BundledFiles.upgrades().all()) : parsed;
+    Map<String, Map<String, Object>> preparsed = Jar.FILES.get(UPGRADES);
+    return preparsed == null ? Catalog.parse(BundledFiles.upgrades().all()) : preparsed;
   }
 
   /** Recommendations by topic. */
   static Map<String, Map<String, Object>> advice() throws IOException {
-    Map<String, Map<String, Object>> parsed = Jar.FILES.get(ADVICE);
-    return parsed == null ? Catalog.parse(BundledFiles.advice().all()) : parsed;
+    Map<String, Map<String, Object>> preparsed = Jar.FILES.get(ADVICE);
+    return preparsed == null ? Catalog.parse(BundledFiles.advice().all()) : preparsed;
   }
 
   /**

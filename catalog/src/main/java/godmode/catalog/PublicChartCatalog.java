@@ -39,7 +39,10 @@ final class PublicChartCatalog {
     }
   }
 
-  /** Binds the text of a file. */
+  /**
+   * Converts the YAML text of a chart's file, whose top-level keys are publishers such as {@code
+   * bitnami}.
+   */
   static List<PublicChart> read(String name, String text) throws IOException {
     return new TreeMap<>(CatalogYaml.read(text))
         .entrySet().stream()

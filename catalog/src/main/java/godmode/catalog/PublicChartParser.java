@@ -12,8 +12,13 @@ import java.util.TreeMap;
 final class PublicChartParser {
   private PublicChartParser() {}
 
+  /**
+   * Parses one publisher's chart.
+   *
+   * @param description the YAML mapping under the publisher's key, as nested maps and lists
+   */
   static PublicChart chart(String name, String publisher, Object description) {
-    return new YamlSection("", Map.of(publisher, description))
+    return new YamlSection(/* errorPrefix= */ "", Map.of(publisher, description))
         .optional(publisher, section -> chart(name, publisher, section))
         .orElseThrow();
   }
@@ -46,6 +51,7 @@ final class PublicChartParser {
 
   private static PublicChart.Servers servers(YamlSection section) {
     return new PublicChart.Servers(
+        // A layout without "from" applies to every version of the chart.
         section.optionalText("from").map(ChartVersion::of).orElse(ChartVersion.FIRST),
         section.texts("when"),
         section.texts("members"),
@@ -71,6 +77,7 @@ final class PublicChartParser {
     for (String path : section.keys()) {
       defaultsByPath.put(
           path,
+          // A single value applies to every version of the chart.
           section.isMapping(path)
               ? section.textByWord(path).entrySet().stream()
                   .map(

@@ -30,9 +30,9 @@ final class ReplicationProfileParser {
   private ReplicationProfileParser() {}
 
   /**
-   * The profiles by the id of their technology.
+   * Returns the profiles by the id of their technology.
    *
-   * @param files by family
+   * @param files the parsed YAML files, by the name of their family
    */
   static Map<String, ReplicationProfile> byProduct(Map<String, Map<String, Object>> files) {
     Map<String, ReplicationProfile> profiles = new HashMap<>();
@@ -54,17 +54,22 @@ final class ReplicationProfileParser {
   }
 
   private static ReplicationProfile profile(String family, YamlSection entry) {
-    List<Variant> variants = new ArrayList<>(entry.list("variants", it -> variant(it, Map.of())));
+    List<Variant> variants =
+        new ArrayList<>(
+            entry.list("variants", variantSection -> variant(variantSection, Map.of())));
     // The entry itself is the last variant, after those for special conditions or versions.
     variants.add(variant(entry, Map.of(Attributes.REPLICATION_FAMILY.name(), family)));
     Map<String, Setting> settings = new HashMap<>();
     entry
+        // "settings" maps each product-neutral attribute to the product's setting that determines
+        // it.
         .textByWord("settings")
         .forEach(
-            (attribute, key) ->
+            (attribute, settingKey) ->
                 settings.put(
                     attribute,
-                    new Setting(key.replace(PLUS_ONE, ""), key.endsWith(PLUS_ONE) ? 1 : 0)));
+                    new Setting(
+                        settingKey.replace(PLUS_ONE, ""), settingKey.endsWith(PLUS_ONE) ? 1 : 0)));
     List<UnmodelledSetting> unmodelled =
         entry.listByName("unmodelled", ReplicationProfileParser::unmodelled).stream()
             .flatMap(List::stream)
@@ -72,25 +77,42 @@ final class ReplicationProfileParser {
     return new ReplicationProfile(variants, settings, unmodelled, entry.texts("source"));
   }
 
-  private static List<UnmodelledSetting> unmodelled(String keys, YamlSection entry) {
+  /**
+   * Parses settings whose effect on replication the analysis cannot compute. If a repository uses
+   * one, the attributes that it changes become unknown.
+   *
+   * @param settingKeys the keys of the settings that share this entry, separated by commas
+   */
+  private static List<UnmodelledSetting> unmodelled(String settingKeys, YamlSection entry) {
     List<Attribute<?>> affectedAttributes = new ArrayList<>();
     for (String name : entry.texts("changes")) {
       affectedAttributes.add(
           Attributes.named(name)
               .orElseThrow(
-                  () -> new IllegalArgumentException(keys + " changes an unknown fact, " + name)));
+                  () ->
+                      new IllegalArgumentException(
+                          settingKeys + " changes an unknown fact, " + name)));
     }
-    List<String> effectiveValues = entry.texts("if");
+    List<String> valuesWithEffect = entry.texts("if");
     List<String> harmlessValues = entry.texts("unless");
-    Map<String, List<String>> exceptions = entry.textsByWord("except");
-    return Stream.of(keys.split(", ", -1))
+    Map<String, List<String>> cancellingValuesByKey = entry.textsByWord("except");
+    return Stream.of(settingKeys.split(", ", -1))
         .map(
             key ->
                 new UnmodelledSetting(
-                    key, affectedAttributes, effectiveValues, harmlessValues, exceptions))
+                    key,
+                    affectedAttributes,
+                    valuesWithEffect,
+                    harmlessValues,
+                    cancellingValuesByKey))
         .toList();
   }
 
+  /**
+   * Parses the defaults that apply under certain conditions or in certain versions.
+   *
+   * @param impliedDefaults values by attribute name, which apply unless the entry sets its own
+   */
   private static Variant variant(YamlSection entry, Map<String, String> impliedDefaults) {
     Map<String, String> defaults = new HashMap<>(impliedDefaults);
     defaults.putAll(entry.textByWord("defaults"));

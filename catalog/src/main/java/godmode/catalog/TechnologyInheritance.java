@@ -22,10 +22,17 @@ final class TechnologyInheritance {
 
   private TechnologyInheritance() {}
 
-  /** Adds the inherited entries to the document of a technology. */
+  /**
+   * Adds the inherited entries to the parsed YAML file of a technology.
+   *
+   * @param baseDocument the file of the technology that is inherited from
+   * @param document the file of the inheriting technology, which is changed in place
+   */
   static void add(Map<String, Object> baseDocument, Map<String, Object> document) {
+    // Hazards are dangerous combinations of settings, by name; a technology's own ones win.
     Map<String, Object> hazards = new LinkedHashMap<>(mapping(baseDocument.get("hazards")));
     hazards.putAll(mapping(document.get("hazards")));
+    // An empty section is left out, because the key is optional.
     if (!hazards.isEmpty()) {
       document.put("hazards", hazards);
     }
@@ -43,14 +50,15 @@ final class TechnologyInheritance {
     if (!syntax.isEmpty()) {
       document.put("written-in", syntax);
     }
-    List<Object> settings = new ArrayList<>(list(document.get("more-settings")));
+    // "more-settings" is read in addition to "settings", so inherited settings are added there.
+    List<Object> additionalSettings = new ArrayList<>(list(document.get("more-settings")));
     List<Object> declaredKeys =
-        Stream.concat(keys(document.get("settings")), keys(settings)).toList();
+        Stream.concat(keys(document.get("settings")), keys(additionalSettings)).toList();
     // A setting that the technology declares itself overrides the inherited one.
     list(baseDocument.get("settings")).stream()
         .filter(setting -> !declaredKeys.contains(mapping(setting).get("key")))
-        .forEach(settings::add);
-    document.put("more-settings", settings);
+        .forEach(additionalSettings::add);
+    document.put("more-settings", additionalSettings);
   }
 
   private static Stream<Object> keys(@Nullable Object settings) {
@@ -67,6 +75,7 @@ final class TechnologyInheritance {
   }
 
   private static List<Object> list(@Nullable Object value) {
+    // The YAML files may write a list of one element without brackets.
     if (value instanceof List<?> elements) {
       return List.copyOf(elements);
     }

@@ -219,12 +219,13 @@ final class TechnologyParser {
     if (section.isMapping("says")) {
       section.optional(
           "says",
-          saysSection -> {
+          translationsSection -> {
             section
                 .keys("says")
                 .forEach(
                     attribute ->
-                        translationsByAttribute.put(attribute, saysSection.textByWord(attribute)));
+                        translationsByAttribute.put(
+                            attribute, translationsSection.textByWord(attribute)));
             return translationsByAttribute;
           });
     } else {
@@ -249,6 +250,7 @@ final class TechnologyParser {
    * displayed, so it is left out.
    */
   private static List<DocumentedSetting.Default> defaults(YamlSection section) {
+    // A mapping holds a default for each range of versions.
     if (section.isMapping("default")) {
       return section.textByWord("default").entrySet().stream()
           .map(
@@ -293,6 +295,7 @@ final class TechnologyParser {
   private static FaultInjectionStudy analysis(YamlSection section) {
     String address = section.text("address");
     int year = section.number("year").orElseThrow(() -> new IllegalArgumentException("no year"));
+    // A study may be unconfirmed as a whole, or only in the part that this text describes.
     Optional<String> unverifiedPart = section.optionalText("unverified-part");
     boolean isUnverified = section.optionalFlag("unverified").orElse(false);
     return new FaultInjectionStudy(

@@ -55,6 +55,7 @@ final class UpgradeGuideParser {
         entry.textByWord("says"));
   }
 
+  /** Parses a setting that upgrade rules test. Its default is the empty string if it has none. */
   private static UpgradeGuide.Setting setting(String name, YamlSection entry) {
     return new UpgradeGuide.Setting(
         name,
@@ -63,6 +64,7 @@ final class UpgradeGuideParser {
         entry.optionalFlag("secret").orElse(false));
   }
 
+  /** Parses the settings that each kind of proposed edit changes, with their new values. */
   private static Map<EditKind, Map<String, String>> edits(YamlSection entries) {
     Map<EditKind, Map<String, String>> edits = new TreeMap<>();
     for (String kindName : entries.keys()) {
@@ -76,15 +78,17 @@ final class UpgradeGuideParser {
   }
 
   private static UpgradeGuide.Chart chart(YamlSection entry) {
-    NavigableMap<ChartVersion, String> tags = new TreeMap<>();
+    NavigableMap<ChartVersion, String> imageTagsByChartVersion = new TreeMap<>();
     entry
         .textByWord("tags")
-        .forEach((firstChartVersion, tag) -> tags.put(ChartVersion.of(firstChartVersion), tag));
+        .forEach(
+            (firstChartVersion, tag) ->
+                imageTagsByChartVersion.put(ChartVersion.of(firstChartVersion), tag));
     return new UpgradeGuide.Chart(
         entry.text("image"),
         entry.optionalText("image-at").orElse("image.repository"),
         entry.optionalText("tag-at").orElse("image.tag"),
-        tags);
+        imageTagsByChartVersion);
   }
 
   private static UpgradeGuide.Operator operator(YamlSection entry) {
@@ -93,6 +97,7 @@ final class UpgradeGuideParser {
   }
 
   private static UpgradeRule rule(YamlSection entry) {
+    // The effect is the damage that the change causes; "none" marks a safe change.
     Optional<Effect> effect =
         entry.text("effect").equals("none")
             ? Optional.empty()
@@ -122,9 +127,9 @@ final class UpgradeGuideParser {
 
   /** Parses the conditions on the server before ({@code from}) or after ({@code to}) a change. */
   private static UpgradeRule.Side side(YamlSection rule, String key) {
-    Map<String, String> facts = rule.textByWord(key);
+    Map<String, String> requiredValuesByFact = rule.textByWord(key);
     // The version is a range, so it is kept apart from the other facts.
-    Optional<String> versions = Optional.ofNullable(facts.remove(Server.VERSION));
-    return new UpgradeRule.Side(versions.map(VersionRange::of), facts);
+    Optional<String> versions = Optional.ofNullable(requiredValuesByFact.remove(Server.VERSION));
+    return new UpgradeRule.Side(versions.map(VersionRange::of), requiredValuesByFact);
   }
 }

@@ -27,13 +27,13 @@ final class YamlSection {
   /**
    * The prefix of keys in error messages, such as {@code fingerprints.}; empty at the top level.
    */
-  private final String path;
+  private final String errorPrefix;
 
   private final Map<String, ?> values;
   private final Set<String> requestedKeys = new HashSet<>();
 
-  YamlSection(String path, Map<String, ?> values) {
-    this.path = path;
+  YamlSection(String errorPrefix, Map<String, ?> values) {
+    this.errorPrefix = errorPrefix;
     this.values = values;
   }
 
@@ -42,7 +42,7 @@ final class YamlSection {
     T result = reader.apply(this);
     for (String key : values.keySet()) {
       if (!requestedKeys.contains(key)) {
-        throw new IllegalArgumentException("'" + path + key + "' is no key we know");
+        throw new IllegalArgumentException("'" + errorPrefix + key + "' is no key we know");
       }
     }
     return result;
@@ -57,16 +57,18 @@ final class YamlSection {
     if (value == null || value instanceof String) {
       return Optional.ofNullable((String) value);
     }
-    throw new IllegalArgumentException("'" + path + key + "' is not a single value");
+    throw new IllegalArgumentException("'" + errorPrefix + key + "' is not a single value");
   }
 
   /** Several values, or one without brackets; none when the key is absent. */
   List<String> texts(String key) {
     Object value = get(key);
-    return value == null ? List.of() : texts(path + key, value);
+    return value == null ? List.of() : texts(errorPrefix + key, value);
   }
 
-  /** A mapping from words to texts. */
+  /**
+   * Returns the nested mapping under the key, sorted by its own keys; empty if the key is absent.
+   */
   SortedMap<String, String> textByWord(String key) {
     SortedMap<String, String> texts = new TreeMap<>();
     optionalSection(key)
@@ -79,7 +81,7 @@ final class YamlSection {
     return texts;
   }
 
-  /** A mapping from words to several texts. */
+  /** As {@link #textByWord}, for a mapping whose values are lists. */
   SortedMap<String, List<String>> textsByWord(String key) {
     SortedMap<String, List<String>> texts = new TreeMap<>();
     optionalSection(key)
@@ -104,7 +106,8 @@ final class YamlSection {
                     .forEach(
                         entryKey ->
                             texts.put(
-                                constant(type, path + key, entryKey), section.texts(entryKey))));
+                                constant(type, errorPrefix + key, entryKey),
+                                section.texts(entryKey))));
     return texts;
   }
 
@@ -130,7 +133,7 @@ final class YamlSection {
                   case "false" -> false;
                   default ->
                       throw new IllegalArgumentException(
-                          "'" + path + key + "' is '" + text + "'; write true or false");
+                          "'" + errorPrefix + key + "' is '" + text + "'; write true or false");
                 });
   }
 
@@ -139,11 +142,11 @@ final class YamlSection {
    * OBJECT_STORE} and {@code PC/EC} names {@code PC_EC}.
    */
   <E extends Enum<E>> E constant(Class<E> type, String key) {
-    return constant(type, path + key, text(key));
+    return constant(type, errorPrefix + key, text(key));
   }
 
   <E extends Enum<E>> List<E> constants(Class<E> type, String key) {
-    return texts(key).stream().map(word -> constant(type, path + key, word)).toList();
+    return texts(key).stream().map(word -> constant(type, errorPrefix + key, word)).toList();
   }
 
   <T> Optional<T> optional(String key, Function<YamlSection, T> reader) {
@@ -158,7 +161,7 @@ final class YamlSection {
         results.add(section(key, section).as(reader));
       }
     } else if (value != null) {
-      throw new IllegalArgumentException("'" + path + key + "' is not a list");
+      throw new IllegalArgumentException("'" + errorPrefix + key + "' is not a list");
     }
     return results;
   }
@@ -189,7 +192,10 @@ final class YamlSection {
     return texts;
   }
 
-  /** A mapping from names to sections. Each of a section's {@code variants} is read separately. */
+  /**
+   * Reads a mapping from names to sections. A section can list {@code variants}, which are partial
+   * sections that share its other keys; each variant is read separately, under the same name.
+   */
   <T> List<T> listByName(String key, BiFunction<String, YamlSection, T> reader) {
     List<T> results = new ArrayList<>();
     optionalSection(key)
@@ -207,7 +213,10 @@ final class YamlSection {
     return results;
   }
 
-  /** The keys of a variant replace the shared ones, but its conditions are added to theirs. */
+  /**
+   * Expands a section into one complete section per variant. The keys of a variant replace the
+   * shared ones, but its conditions under {@code when} are added to the shared conditions.
+   */
   private static List<?> variants(@Nullable Object value) {
     if (!(value instanceof Map<?, ?> shared
         && shared.get("variants") instanceof List<?> overrides)) {
@@ -224,6 +233,7 @@ final class YamlSection {
     return variants;
   }
 
+  /** Merges two mappings, of which the second wins. An absent one counts as empty. */
   private static Map<Object, Object> merged(@Nullable Object first, @Nullable Object second) {
     Map<Object, Object> mergedEntries = new LinkedHashMap<>();
     for (Object source : Arrays.asList(first, second)) {
@@ -263,12 +273,12 @@ final class YamlSection {
     if (value instanceof Map<?, ?> mapping) {
       Map<String, Object> entries = new TreeMap<>();
       mapping.forEach((entryKey, entryValue) -> entries.put(String.valueOf(entryKey), entryValue));
-      return new YamlSection(path + key + ".", entries);
+      return new YamlSection(errorPrefix + key + ".", entries);
     }
-    throw new IllegalArgumentException("'" + path + key + "' is not a mapping");
+    throw new IllegalArgumentException("'" + errorPrefix + key + "' is not a mapping");
   }
 
-  private static List<String> texts(String path, Object value) {
+  private static List<String> texts(String keyPath, Object value) {
     if (value instanceof String text) {
       return List.of(text);
     }
@@ -276,13 +286,13 @@ final class YamlSection {
     if (value instanceof List<?> elements) {
       for (Object element : elements) {
         if (!(element instanceof String text)) {
-          throw new IllegalArgumentException("'" + path + "' holds more than plain values");
+          throw new IllegalArgumentException("'" + keyPath + "' holds more than plain values");
         }
         texts.add(text);
       }
       return texts;
     }
-    throw new IllegalArgumentException("'" + path + "' is not a list");
+    throw new IllegalArgumentException("'" + keyPath + "' is not a list");
   }
 
   private int number(String key, String text) {
@@ -290,20 +300,20 @@ final class YamlSection {
       return Integer.parseInt(text);
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(
-          "'" + path + key + "' is '" + text + "'; write a whole number", e);
+          "'" + errorPrefix + key + "' is '" + text + "'; write a whole number", e);
     }
   }
 
-  private static <E extends Enum<E>> E constant(Class<E> type, String path, String word) {
+  private static <E extends Enum<E>> E constant(Class<E> type, String keyPath, String word) {
     String name = word.toUpperCase(Locale.ROOT).replace('-', '_').replace('/', '_');
     try {
       return Enum.valueOf(type, name);
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("'" + path + "' is '" + word + "', no word we know", e);
+      throw new IllegalArgumentException("'" + keyPath + "' is '" + word + "', no word we know", e);
     }
   }
 
   private IllegalArgumentException missing(String key) {
-    return new IllegalArgumentException("'" + path + key + "' is missing");
+    return new IllegalArgumentException("'" + errorPrefix + key + "' is missing");
   }
 }
