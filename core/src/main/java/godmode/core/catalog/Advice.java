@@ -7,11 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One row of the table of advice. Its texts may name facts in braces, such as {@code {voters}}.
+ * One row of the table of advice. Its texts may name facts in braces, such as {@code {voters}}. A
+ * fact is a named property of the system under review.
  *
- * @param when the accepted values by fact, of which one must match; {@code *} accepts any known
- *     value
- * @param defaults what the texts say in place of a fact that is unknown
+ * @param when the accepted values by the name of a fact; each fact must have one of its values, and
+ *     {@code *} accepts any known value
+ * @param defaults what the texts say in place of a fact that is unknown, by the name of the fact
  * @param choose what to do, as a clause
  * @param because why, as sentences
  * @param insteadOf the rejected alternatives
@@ -31,7 +32,12 @@ public record Advice(
     insteadOf = List.copyOf(insteadOf);
   }
 
-  /** An alternative, with the argument against it as a clause. */
+  /**
+   * A rejected alternative.
+   *
+   * @param what the option that was rejected
+   * @param why the argument against it, as a clause
+   */
   public record Alternative(String what, String why) {}
 
   /** Whether all its conditions are known and met. */

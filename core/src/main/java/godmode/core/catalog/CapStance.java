@@ -8,6 +8,8 @@ import java.util.Optional;
  *
  * @param stance the class with default settings
  * @param tunableBy the settings that change the class
+ * @param note a free-text remark on the classification
+ * @param provenance the sources of the classification
  */
 public record CapStance(
     CapClass stance, List<String> tunableBy, Optional<String> note, SourceCitations provenance) {

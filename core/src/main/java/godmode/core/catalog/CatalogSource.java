@@ -24,7 +24,11 @@ public interface CatalogSource {
   /** The tables of the arguments that force the replacement of a cloud resource, by name. */
   SortedMap<String, String> replacements();
 
-  /** The YAML file with the time limits and capacities of a program, or their {@code index}. */
+  /**
+   * The text of the YAML file with the time limits and capacities of a program.
+   *
+   * @param name the name of the program's file, or {@code index} for the index of these files
+   */
   Optional<String> limits(String name);
 
   /** The recommendations, by the name of their topic. */

@@ -3,7 +3,15 @@ package godmode.core.catalog;
 import java.util.List;
 import java.util.Optional;
 
-/** The levels a client can choose, for reads, writes and transactions. */
+/**
+ * The consistency levels that a client of a technology can choose. Each kind is absent if the
+ * catalog does not describe it.
+ *
+ * @param read the consistency levels of reads
+ * @param write the consistency levels of writes
+ * @param isolation the isolation levels of transactions
+ * @param provenance the sources of this description
+ */
 public record ConsistencyOptions(
     Optional<Levels> read,
     Optional<Levels> write,

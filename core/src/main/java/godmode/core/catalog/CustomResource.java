@@ -9,10 +9,11 @@ import java.util.TreeMap;
  * A Kubernetes resource through which an operator runs a technology.
  *
  * @param api the API group and version; {@code *} stands for any text without a slash
+ * @param kind the {@code kind} in the manifest, such as {@code Kafka}
  * @param members the path to the number of members, such as {@code spec.replicas}
  * @param membersStandard the default number of members, for a resource without that path
  * @param sets the operator's defaults for settings that the resource omits
- * @param paths other relevant paths in the resource, keyed by their meaning
+ * @param paths other relevant paths in the resource, keyed by what the value at the path means
  */
 public record CustomResource(
     String api,

@@ -36,6 +36,7 @@ public record DeclarativeFix(
     steps = List.copyOf(steps);
     alternatives = List.copyOf(alternatives);
     if (values.isEmpty() && action.isEmpty()) {
+      // The catalog file gives the values under the key 'fix' and the action under 'remedy'.
       throw new IllegalArgumentException("'fix' or 'remedy' is missing");
     }
     if (safety == Safety.NEEDS_STEPS && steps.isEmpty()) {

@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param about the kind of subject: {@code cluster}, {@code service}, {@code workload}, {@code
  *     link}, {@code design}, or a kind of flow
+ * @param title the problem that the rule finds, in one line
  * @param item the id of the checklist item that a finding fails
  * @param since the release that introduced the rule
  * @param answers whether a subject that passes the rule also answers that checklist item
@@ -31,7 +32,8 @@ public record DeclarativeRule(
     String page,
     List<String> checked,
     SourceCitations provenance) {
-  /** The result of a case. */
+
+  /** The result of a case: the subject passes the rule, is outside its scope, or is reported. */
   public enum Verdict {
     HOLDS,
     NOT_APPLICABLE,

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param unit the unit of a number written without one: {@code ms}, {@code s}; empty for plain
  *     numbers
  * @param safe the value that removes the risk
+ * @param risk what can go wrong with the default
  * @param why the explanation of the risk
  * @param versions the versions to which the entry applies; absent if it applies to all supported
  *     ones

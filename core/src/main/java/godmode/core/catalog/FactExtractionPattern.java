@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * user-defined segments, or from a script statement. All patterns are regular expressions in which
  * a dot also matches a line break.
  *
- * @param in the suffixes of the files to extract settings from; empty if the pattern extracts facts
+ * @param in the suffixes of the files whose text is searched; empty if the pattern extracts facts
  *     from settings
  * @param key the pattern for the whole key of a setting; absent if any key qualifies
  * @param value the pattern that is searched in the value of the setting, or in the file

@@ -5,6 +5,7 @@ package godmode.core.catalog;
  *
  * @param target the product and version that were tested
  * @param year the year of publication
+ * @param finding a summary of what the test found
  * @param address the URL of the publication
  */
 public record FaultInjectionStudy(

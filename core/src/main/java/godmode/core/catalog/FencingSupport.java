@@ -8,6 +8,7 @@ import java.util.Optional;
  *
  * @param hasToken whether it hands out such a number
  * @param token a description of the token, or of what to use in its place
+ * @param usableByResource whether an external resource, such as a database, can compare the token
  * @param condition the condition that must hold if {@code usableByResource} is conditional
  * @param how how a resource compares the token
  */

@@ -27,12 +27,17 @@ final class FingerprintPatternIndex {
     /** Of two patterns of one technology, the longer one wins, then the stronger. */
     boolean isMoreSpecificThan(Entry other) {
       int lengthOrder = Integer.compare(glob.literalLength(), other.glob.literalLength());
+      // MatchStrength declares STRONG first, so the smaller constant is the stronger one.
       return lengthOrder != 0 ? lengthOrder > 0 : strength.compareTo(other.strength) < 0;
     }
   }
 
+  /** Compiles a pattern, and thereby decides what its asterisk matches in this kind of text. */
   private final Function<String, Glob> globParser;
+
+  /** The patterns without a wildcard, by the text that they equal. */
   private final Map<String, List<Entry>> entriesByLiteral = new HashMap<>();
+
   private final List<Entry> globEntries = new ArrayList<>();
 
   /** Caches lookups, because the modules of a repository have much in common. */
@@ -73,7 +78,10 @@ final class FingerprintPatternIndex {
     return bestByTechnology.values().stream().map(Entry::match).sorted(STRONG_FIRST).toList();
   }
 
-  /** The match with the longest pattern; none when two technologies share it. */
+  /**
+   * The match with the longest pattern; none if two technologies tie, because the text is then
+   * ambiguous.
+   */
   List<FingerprintMatch> longest(String text) {
     List<FingerprintMatch> matches = find(text);
     int maxLength =

@@ -25,6 +25,7 @@ import java.util.TreeMap;
  * @param urlSchemes address prefixes
  * @param files names of its own configuration files
  * @param weakFiles file names that other products also use
+ * @param resources the Kubernetes custom resources through which operators run it
  * @param javaImports package prefixes, with the last dot
  * @param serverAnnotations simple names that turn a Java application into the technology
  * @param clientAnnotations simple names that use it

@@ -5,6 +5,9 @@ import java.util.List;
 
 /** A pattern in which {@code *} matches any text except the separator, if there is one. */
 final class Glob {
+
+  private static final char NO_SEPARATOR = '\0';
+
   private final String pattern;
 
   /** The texts before, between and after the asterisks: {@code a*b} has {@code a} and {@code b}. */
@@ -13,6 +16,7 @@ final class Glob {
   /** The character that an asterisk does not match; NUL if it matches any text. */
   private final char separator;
 
+  /** Whether the pattern only has to match the beginning of a text. */
   private final boolean allowsSuffix;
 
   private Glob(String pattern, List<String> literalParts, char separator, boolean allowsSuffix) {
@@ -24,17 +28,17 @@ final class Glob {
 
   /** A glob whose asterisk matches any text. */
   static Glob of(String pattern) {
-    return new Glob(pattern, split(pattern), '\0', false);
+    return new Glob(pattern, split(pattern), NO_SEPARATOR, /* allowsSuffix= */ false);
   }
 
   /** As {@link #of}, but the asterisk does not cross a slash. */
   static Glob ofPath(String pattern) {
-    return new Glob(pattern, split(pattern), '/', false);
+    return new Glob(pattern, split(pattern), '/', /* allowsSuffix= */ false);
   }
 
   /** As {@link #of}, and anything may follow. */
   static Glob ofBeginning(String pattern) {
-    return new Glob(pattern, split(pattern), '\0', true);
+    return new Glob(pattern, split(pattern), NO_SEPARATOR, /* allowsSuffix= */ true);
   }
 
   private static List<String> split(String pattern) {
@@ -58,6 +62,7 @@ final class Glob {
     return pattern;
   }
 
+  /** Whether the pattern matches only the text that equals it. */
   boolean literal() {
     return literalParts.size() == 1 && !allowsSuffix;
   }
@@ -70,7 +75,7 @@ final class Glob {
 
   boolean matches(String text) {
     return text.startsWith(literalParts.get(0))
-        && matchesRest(text, literalParts.get(0).length(), 1);
+        && matchesRest(text, literalParts.get(0).length(), /* partIndex= */ 1);
   }
 
   /**
@@ -87,6 +92,7 @@ final class Glob {
           && matchesRest(text, position + literalPart.length(), partIndex + 1)) {
         return true;
       }
+      // The asterisk would have to consume this character next, and it cannot cross a separator.
       if (position < text.length() && text.charAt(position) == separator) {
         return false;
       }

@@ -88,6 +88,8 @@ public record ImageName(List<String> segments, boolean ownerKnown) {
     String prefix = text.substring(0, lastHole + 1);
     boolean isFollowedBySlash = lastHole + 1 < text.length() && text.charAt(lastHole + 1) == '/';
     boolean prefixHasOnlyHoles = prefix.chars().allMatch(c -> c == HOLE || c == '/');
+    // Without a slash after it, a variable must not be part of a name, as in kafka-${SUFFIX} or
+    // ${ORG}inc/kafka.
     return isFollowedBySlash || (prefixHasOnlyHoles && text.indexOf('/', lastHole) < 0);
   }
 
@@ -96,14 +98,16 @@ public record ImageName(List<String> segments, boolean ownerKnown) {
     StringBuilder resolved = new StringBuilder();
     int position = 0;
     while (position < image.length()) {
-      int end;
-      if (image.startsWith("${", position) && (end = closingBraceIndex(image, position + 2)) >= 0) {
-        resolved.append(defaultOrHole(image.substring(position + 2, end)));
-        position = end + 1;
-      } else if (image.startsWith("{{", position) && (end = image.indexOf("}}", position)) >= 0) {
+      int closingIndex;
+      if (image.startsWith("${", position)
+          && (closingIndex = closingBraceIndex(image, position + 2)) >= 0) {
+        resolved.append(defaultOrHole(image.substring(position + 2, closingIndex)));
+        position = closingIndex + 1;
+      } else if (image.startsWith("{{", position)
+          && (closingIndex = image.indexOf("}}", position)) >= 0) {
         // A template expression, such as Helm's {{ .Values.image }}, has no default to use.
         resolved.append(HOLE);
-        position = end + 2;
+        position = closingIndex + 2;
       } else if (image.charAt(position) == '$') {
         position++;
         while (position < image.length()
@@ -124,6 +128,7 @@ public record ImageName(List<String> segments, boolean ownerKnown) {
    */
   private static String defaultOrHole(String expression) {
     int dash = expression.indexOf('-');
+    // A dash introduces a default only after the name of the variable.
     if (dash <= 0) {
       return String.valueOf(HOLE);
     }

@@ -35,7 +35,9 @@ public record ReplicationProfile(
    *
    * @param when accepted values by attribute or setting; {@code *} is any value, {@code >1} any
    *     larger number, {@code !a b} any text that contains neither word
+   * @param versions the product versions to which the variant applies; absent if it applies to all
    * @param defaults values by the name of their attribute
+   * @param traits the special behavior of the product under these conditions
    */
   public record Variant(
       Map<String, List<String>> when,

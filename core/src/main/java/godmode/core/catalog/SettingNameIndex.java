@@ -20,7 +20,10 @@ public final class SettingNameIndex {
 
   private static final String WILDCARD = "*";
 
+  /** The catalog key of each setting, by each of its normalized spellings. */
   private final Map<String, String> keysByName = new HashMap<>();
+
+  /** The catalog keys that end in a wildcard, by the normalized text before the wildcard. */
   private final Map<String, String> keysByNamePrefix = new TreeMap<>();
 
   /**
@@ -37,6 +40,7 @@ public final class SettingNameIndex {
     technology.settings().forEach(setting -> keys.add(setting.key()));
     for (Hazard hazard : technology.hazards()) {
       hazard.when().stream()
+          // A condition on a fact, such as the number of members, does not name a setting.
           .filter(condition -> !condition.isFact())
           .forEach(condition -> keys.add(condition.subject()));
       // A comparison may have another setting as its operand.
@@ -48,7 +52,8 @@ public final class SettingNameIndex {
     technology.replication().stream()
         .flatMap(profile -> profile.variants().stream())
         .flatMap(variant -> variant.when().keySet().stream())
-        // A condition names either an attribute or a setting of the product.
+        // A condition names either a setting of the product or a product-neutral attribute, such as
+        // replication-factor. Only settings belong in this index.
         .filter(name -> Attributes.named(name).isEmpty())
         .forEach(keys::add);
     for (DocumentedSetting setting : technology.settings()) {
@@ -83,6 +88,8 @@ public final class SettingNameIndex {
     String name = normalized(spelling);
     Optional<String> key = lookUp(name);
     boolean isEnvironmentVariable = spelling.equals(spelling.toUpperCase(Locale.ROOT));
+    // A variable carries the product's prefix (KAFKA_), and a key in a file may carry its parent
+    // keys. The first prefix whose removal gives a known setting wins.
     for (String prefix : isEnvironmentVariable ? environmentPrefixes : parentKeyPrefixes) {
       if (key.isEmpty() && name.startsWith(prefix)) {
         key = lookUp(name.substring(prefix.length()));
@@ -91,7 +98,11 @@ public final class SettingNameIndex {
     return key;
   }
 
-  /** The index of the variable pattern that produces a name; lower takes precedence. */
+  /**
+   * The precedence of an environment variable, for settings that several variables set; lower wins.
+   * It is the index of the first prefix that leaves a known setting when it is removed, or the
+   * number of prefixes if none does.
+   */
   public int rank(String variableName) {
     String name = normalized(variableName);
     int rank = 0;

@@ -9,10 +9,25 @@ import java.util.Optional;
  * were not researched are absent, never guessed.
  *
  * @param id a stable, lower-case name, which is also the file name in the catalog
+ * @param name the name as the vendor writes it
  * @param type the type of a component that runs it
  * @param roles what it is used as, the primary use first
  * @param stateful whether a lost member can take data or a quorum with it
+ * @param dataModel what it stores, as free text: {@code JMS queues and topics}
+ * @param fingerprints the images, packages, keys and other names that reveal it in a repository
  * @param quorums one model for each group of voters; empty when nobody votes
+ * @param consensus the protocol by which its members agree
+ * @param cap its default class under the CAP theorem
+ * @param pacelc its class under the PACELC theorem
+ * @param consistency the consistency levels that clients can choose
+ * @param settings the settings that the catalog documents, with their defaults and risks
+ * @param fencing the fencing token that it hands out with a lock, or what to use instead
+ * @param splitBrain what happens in a network partition
+ * @param sharding how it shards its data
+ * @param timings its default timeouts and other durations
+ * @param lifecycle whether it is still maintained or has reached its end of life
+ * @param analyses published tests under injected faults, such as those of Jepsen
+ * @param remarks statements that have no field of their own
  * @param sources general references; single facts name their own
  * @param spelling how its settings are written
  * @param hazards configurations that cause outages or data loss
@@ -90,10 +105,10 @@ public record Technology(
         analyses,
         remarks,
         sources,
-        SettingSyntax.PLAIN,
-        List.of(),
-        List.of(),
-        Optional.empty());
+        /* spelling= */ SettingSyntax.PLAIN,
+        /* hazards= */ List.of(),
+        /* traits= */ List.of(),
+        /* replication= */ Optional.empty());
   }
 
   public Technology {
@@ -116,7 +131,10 @@ public record Technology(
     return roles.get(0);
   }
 
-  /** Whether it only monitors the system. Such a component is never a single point of failure. */
+  /**
+   * Whether it only monitors the system or is an administration console. Requests do not depend on
+   * such a component, so it is never a single point of failure.
+   */
   public boolean isMonitoringOnly() {
     return primaryRole() == TechnologyRole.OBSERVABILITY || primaryRole() == TechnologyRole.ADMIN;
   }

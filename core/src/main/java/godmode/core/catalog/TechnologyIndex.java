@@ -27,7 +27,10 @@ final class TechnologyIndex implements TechnologyLookup {
       List.of("spring.", "quarkus.", "management.", "eureka.", "zuul.");
 
   private final List<Technology> sortedTechnologies;
+
+  /** Loads the descriptions of the Helm charts that have a given name. */
   private final Function<String, List<PublicChart>> chartLoader;
+
   private final Map<String, Technology> technologiesById = new HashMap<>();
   private final FingerprintPatternIndex images = new FingerprintPatternIndex(Glob::ofPath);
 
@@ -41,13 +44,26 @@ final class TechnologyIndex implements TechnologyLookup {
       new EnumMap<>(PackageEcosystem.class);
   private final FingerprintPatternIndex urlSchemes = new FingerprintPatternIndex(Glob::ofBeginning);
   private final FingerprintPatternIndex configurationKeys = new FingerprintPatternIndex(Glob::of);
+
+  /**
+   * Patterns of the form {@code key=value}, for keys that identify a technology only with that
+   * value.
+   */
   private final FingerprintPatternIndex keysWithValue = new FingerprintPatternIndex(Glob::of);
+
+  /** The names of environment variables. */
   private final FingerprintPatternIndex environment = new FingerprintPatternIndex(Glob::of);
+
   private final FingerprintPatternIndex files = new FingerprintPatternIndex(Glob::ofPath);
   private final FingerprintPatternIndex javaImports = new FingerprintPatternIndex(Glob::of);
   private final FingerprintPatternIndex annotations = new FingerprintPatternIndex(Glob::of);
   private final Map<String, List<ResourcePattern>> resourcePatternsByKind = new HashMap<>();
 
+  /**
+   * A Kubernetes custom resource that runs a technology.
+   *
+   * @param api the pattern for the {@code apiVersion} of the resource
+   */
   private record ResourcePattern(Glob api, CustomResourceMatch match) {}
 
   TechnologyIndex(List<Technology> technologies, Function<String, List<PublicChart>> chartLoader) {
@@ -88,7 +104,9 @@ final class TechnologyIndex implements TechnologyLookup {
     List<String> names = new ArrayList<>(technology.fingerprints().bareImages());
     for (String image : technology.fingerprints().images()) {
       String lastSegment = image.substring(image.lastIndexOf('/') + 1);
+      // An official image has no owner, so its name is distinctive by itself.
       boolean namesTechnology = image.equals(lastSegment) || lastSegment.contains(technology.id());
+      // A segment with a wildcard would match unrelated images once the owner is dropped.
       if (namesTechnology && lastSegment.indexOf('*') < 0 && !names.contains(lastSegment)) {
         names.add(lastSegment);
       }
@@ -187,6 +205,7 @@ final class TechnologyIndex implements TechnologyLookup {
     }
     Optional<Technology> match = first(images.longest(name.repository()));
     // A mirror keeps the whole name behind its own folders: mirror/bitnami/kafka, x/library/mongo.
+    // Owner and name must both remain, since acme/redis need not be Redis.
     for (int segmentCount = name.segments().size() - 1;
         match.isEmpty() && segmentCount >= 2;
         segmentCount--) {

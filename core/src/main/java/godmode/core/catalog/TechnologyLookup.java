@@ -12,7 +12,7 @@ public interface TechnologyLookup {
 
   /** Builds an index over the technologies, without charts. */
   static TechnologyLookup of(List<Technology> technologies) {
-    return of(technologies, name -> List.of());
+    return of(technologies, chartName -> List.of());
   }
 
   /** An index over these technologies. Charts are loaded by name on demand. */
