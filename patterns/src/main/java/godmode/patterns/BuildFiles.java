@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The build configuration that generated Java code needs.
  *
  * @param spring whether it is a Spring Boot project, which manages most versions itself
- * @param libraries each once
+ * @param libraries the dependencies, without duplicates
  */
 public record BuildFiles(boolean spring, List<Library> libraries) {
   /** The model for templates. */
@@ -31,8 +31,8 @@ public record BuildFiles(boolean spring, List<Library> libraries) {
     }
 
     /** The version that our own build uses. */
-    public String version(String of) {
-      return Versions.of(of);
+    public String version(String library) {
+      return Versions.of(library);
     }
   }
 
@@ -41,48 +41,53 @@ public record BuildFiles(boolean spring, List<Library> libraries) {
   }
 
   /**
-   * What these patterns need, and their tests.
+   * Returns the dependencies of these patterns and their tests.
    *
-   * @param flavour one of Java
+   * @param flavour plain Java or Spring
    */
   public static BuildFiles of(List<Pattern> patterns, Flavour flavour) {
-    boolean spring = flavour == Flavour.SPRING;
-    Library tests =
+    boolean isSpring = flavour == Flavour.SPRING;
+    Library testLibrary =
         Library.of(
-            spring
+            isSpring
                 ? "org.springframework.boot:spring-boot-starter-test"
                 : "org.junit.jupiter:junit-jupiter",
             Scope.TEST);
-    Stream<Library> needed =
+    Stream<Library> patternLibraries =
         patterns.stream().flatMap(pattern -> pattern.in(flavour).libraries().stream());
     // first, because a test library may bring an older JUnit and the first one wins
-    return new BuildFiles(spring, Stream.concat(Stream.of(tests), needed).distinct().toList());
+    return new BuildFiles(
+        isSpring, Stream.concat(Stream.of(testLibrary), patternLibraries).distinct().toList());
   }
 
   /** The dependencies that a build file does not yet declare. */
-  public BuildFiles missingFrom(String file) {
-    return new BuildFiles(spring, libraries.stream().filter(one -> !names(file, one)).toList());
+  public BuildFiles missingFrom(String buildFileText) {
+    return new BuildFiles(
+        spring, libraries.stream().filter(library -> !mentions(buildFileText, library)).toList());
   }
 
-  private static boolean names(String file, Library library) {
+  private static boolean mentions(String buildFileText, Library library) {
     String artifact = java.util.regex.Pattern.quote(library.artifact());
-    String parts = library.group().equals("org.junit.jupiter") ? "(-api)?" : "";
-    return java.util.regex.Pattern.compile("(?<![\\w.-])" + artifact + parts + "(?![\\w.-])")
-        .matcher(file)
+    // Many projects declare junit-jupiter-api instead of junit-jupiter.
+    String optionalSuffix = library.group().equals("org.junit.jupiter") ? "(-api)?" : "";
+    // Matches the whole artifact name only, so "h2" is not found in "h2-console".
+    return java.util.regex.Pattern.compile(
+            "(?<![\\w.-])" + artifact + optionalSuffix + "(?![\\w.-])")
+        .matcher(buildFileText)
         .find();
   }
 
-  /** The {@code pom.xml} of a project that has nothing but this. */
+  /** Returns the {@code pom.xml} of a new project with only these dependencies. */
   String pom(String packageName, String name) {
-    return filled("pom.xml.ftl", packageName, name);
+    return render("pom.xml.ftl", packageName, name);
   }
 
   /** For {@code <dependencies>} of a {@code pom.xml}. */
   public String maven() {
-    return filled("dependencies.ftl", "", "");
+    return render("dependencies.ftl", "", "");
   }
 
-  private String filled(String template, String packageName, String name) {
+  private String render(String template, String packageName, String name) {
     return new FreemarkerTemplateLoader(BuildFiles.class, XMLOutputFormat.INSTANCE)
         .render("project/" + template, new Facts(this, packageName, name));
   }

@@ -25,7 +25,7 @@ public record CodeGenerator(
   public static final int MEMBERS_MAX = 7;
 
   /** The default number of racks: one for each of three replicas. */
-  private static final int RACKS_STANDARD = 3;
+  private static final int DEFAULT_RACKS = 3;
 
   /** A file, relative to the root of a project, with slashes. */
   public record SourceFile(String path, String text) {}
@@ -39,55 +39,57 @@ public record CodeGenerator(
 
   /** The model for templates. */
   public static final class Facts {
-    private final CodeGenerator code;
+    private final CodeGenerator generator;
 
-    Facts(CodeGenerator code) {
-      this.code = code;
+    Facts(CodeGenerator generator) {
+      this.generator = generator;
     }
 
     /** The package of the file. */
     public String packageName() {
-      return code.packageName;
+      return generator.packageName;
     }
 
     /** How many members a cluster has. */
     public int members() {
-      return code.members;
+      return generator.members;
     }
 
     /** How many failed members it tolerates. */
     public int spare() {
-      return (code.members - 1) / 2;
+      return (generator.members - 1) / 2;
     }
 
     /** The cluster's name; by default that of its technology. */
     public String name(String technology) {
-      return code.name.orElse(technology);
+      return generator.name.orElse(technology);
     }
 
     /** The number of zones; 0 if not specified. */
     public int zones() {
-      return code.zones.count();
+      return generator.zones.count();
     }
 
     /** One non-empty rack per zone, with the members spread as evenly as possible. */
     public List<Rack> racks() {
-      int wanted = zones() == 0 ? RACKS_STANDARD : zones();
-      int racks = Math.min(wanted, members());
-      List<String> names = code.zones.names();
-      return IntStream.range(0, racks)
+      int requestedRacks = zones() == 0 ? DEFAULT_RACKS : zones();
+      int rackCount = Math.min(requestedRacks, members());
+      List<String> names = generator.zones.names();
+      return IntStream.range(0, rackCount)
           .mapToObj(
-              n ->
+              rackIndex ->
                   new Rack(
-                      "rack" + (n + 1),
-                      (members() + racks - 1 - n) / racks,
-                      names.isEmpty() ? "" : names.get(n)))
+                      "rack" + (rackIndex + 1),
+                      // The first racks take the remainder: five members in three racks are 2, 2
+                      // and 1.
+                      (members() + rackCount - 1 - rackIndex) / rackCount,
+                      names.isEmpty() ? "" : names.get(rackIndex)))
           .toList();
     }
 
     /** Whether this mechanism is generated. */
     public boolean kept(String mechanism) {
-      return !code.leftOut.contains(mechanism);
+      return !generator.leftOut.contains(mechanism);
     }
   }
 
@@ -106,7 +108,7 @@ public record CodeGenerator(
     this(packageName, members, Optional.empty(), Zones.ANY, leftOut);
   }
 
-  /** Every mechanism, classes in this package, clusters of so many members. */
+  /** Returns a generator that includes every mechanism. */
   public static CodeGenerator in(String packageName, int members) {
     return new CodeGenerator(packageName, members, Set.of());
   }
@@ -141,11 +143,12 @@ public record CodeGenerator(
   private String folder(Pattern pattern, Flavour flavour, String file) {
     return switch (flavour) {
       case JAVA, SPRING -> {
-        String set = "src/" + (flavour.isTest(file) ? "test/" : "main/");
-        String kind = file.endsWith(".java") ? "java/" : "resources/";
-        yield set + kind + packageName.replace('.', '/') + "/";
+        String sourceSet = "src/" + (flavour.isTest(file) ? "test/" : "main/");
+        String sourceFolder = file.endsWith(".java") ? "java/" : "resources/";
+        yield sourceSet + sourceFolder + packageName.replace('.', '/') + "/";
       }
       case PYTHON -> "";
+      // A Go package name cannot contain hyphens.
       case GO -> pattern.name().replace("-", "") + "/";
       case DEPLOYMENT -> "deploy/" + pattern.name() + "/";
     };

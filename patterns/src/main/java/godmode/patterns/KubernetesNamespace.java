@@ -4,10 +4,17 @@ import java.util.regex.Pattern;
 
 /** The namespace of the resources in a generated file. */
 public record KubernetesNamespace(String name) {
-  private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
 
-  /** Every resource that we generate begins so. */
-  private static final Pattern HEAD =
+  /**
+   * Matches an RFC 1123 label such as {@code shop-prod}, which Kubernetes requires for a namespace.
+   */
+  private static final Pattern DNS_LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
+
+  /**
+   * Matches the {@code metadata:} and {@code name:} lines with which every generated resource
+   * begins.
+   */
+  private static final Pattern METADATA_START =
       Pattern.compile("^(metadata:\n  name: [^\n]+)$", Pattern.MULTILINE);
 
   public KubernetesNamespace {
@@ -18,12 +25,12 @@ public record KubernetesNamespace(String name) {
 
   /** Whether it is a valid Kubernetes namespace name. */
   public static boolean isName(String name) {
-    return LABEL.matcher(name).matches();
+    return DNS_LABEL.matcher(name).matches();
   }
 
   /** Whether a file contains namespaced resources. */
   public static boolean matters(CodeGenerator.SourceFile file) {
-    return HEAD.matcher(file.text()).find();
+    return METADATA_START.matcher(file.text()).find();
   }
 
   /** The file with its resources, and the commands that it mentions, in this namespace. */
@@ -31,8 +38,10 @@ public record KubernetesNamespace(String name) {
     return matters(file)
         ? new CodeGenerator.SourceFile(
             file.path(),
-            HEAD.matcher(file.text())
+            METADATA_START
+                .matcher(file.text())
                 .replaceAll("$1\n  namespace: " + name)
+                // The placeholder is removed first, so that no command gets the option twice.
                 .replace("kubectl -n NAMESPACE", "kubectl")
                 .replace("kubectl ", "kubectl -n " + name + " "))
         : file;

@@ -21,18 +21,19 @@ public final class NewProjectBuildFile {
       case JAVA, SPRING ->
           Optional.of(
               new CodeGenerator.SourceFile(
-                  "pom.xml", BuildFiles.of(patterns, flavour).pom(packageName, name(directory))));
+                  "pom.xml",
+                  BuildFiles.of(patterns, flavour).pom(packageName, projectName(directory))));
       case GO ->
           Optional.of(
               new CodeGenerator.SourceFile(
-                  "go.mod", "module example.com/" + name(directory) + "\n\ngo 1.19\n"));
+                  "go.mod", "module example.com/" + projectName(directory) + "\n\ngo 1.19\n"));
       case PYTHON, DEPLOYMENT -> Optional.empty();
     };
   }
 
-  private static String name(String directory) {
-    String plain = directory.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
-    String name = plain.replaceAll("^-|-$", "");
+  private static String projectName(String directory) {
+    String hyphenated = directory.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+    String name = hyphenated.replaceAll("^-|-$", "");
     return name.isEmpty() ? "patterns" : name;
   }
 }

@@ -9,6 +9,7 @@ import godmode.templates.code.Theme;
  * named after the pattern, and the Spring templates in the subfolder {@code spring}.
  */
 public interface PatternRecipe {
-  /** What is written, and what for. */
+
+  /** Returns the pattern's name, files and safety mechanisms. */
   Pattern pattern();
 }

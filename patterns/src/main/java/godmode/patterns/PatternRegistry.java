@@ -11,7 +11,7 @@ import java.util.ServiceLoader;
 public final class PatternRegistry {
   private PatternRegistry() {}
 
-  /** Every one on the class path, by theme and name. */
+  /** Returns all patterns on the class path, sorted by theme and name. */
   public static List<Pattern> onClassPath() {
     return ServiceLoader.load(PatternRecipe.class).stream()
         .map(recipe -> recipe.get().pattern())
@@ -19,12 +19,12 @@ public final class PatternRegistry {
         .toList();
   }
 
-  /** Those that can be written in this. */
+  /** Returns the patterns that are available in a flavor. */
   public static List<Pattern> in(Flavour flavour) {
-    return onClassPath().stream().filter(each -> each.flavours().contains(flavour)).toList();
+    return onClassPath().stream().filter(pattern -> pattern.flavours().contains(flavour)).toList();
   }
 
-  /** The one of this name. */
+  /** Returns the pattern with this name. */
   public static Optional<Pattern> named(String name) {
     return onClassPath().stream().filter(pattern -> pattern.name().equals(name)).findFirst();
   }

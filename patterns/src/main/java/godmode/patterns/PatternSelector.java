@@ -18,7 +18,9 @@ import java.util.stream.IntStream;
 
 /** Selects the patterns that a design record calls for. */
 public final class PatternSelector {
-  private static final Set<Theme> CHOICES =
+
+  /** The patterns of each of these themes are alternatives, of which a user needs only one. */
+  private static final Set<Theme> THEMES_OF_ALTERNATIVES =
       EnumSet.of(Theme.DEPLOYMENT, Theme.CRDT, Theme.EXPERIMENT);
 
   private final DeclaredValues declared;
@@ -27,7 +29,7 @@ public final class PatternSelector {
     this.declared = declared;
   }
 
-  /** Looks at what people declared. */
+  /** Creates a selector for the values of a design record. */
   public static PatternSelector of(DeclaredValues declared) {
     return new PatternSelector(declared);
   }
@@ -48,7 +50,8 @@ public final class PatternSelector {
     /** Whether the patterns are alternatives. */
     public boolean isChoice() {
       return patterns.size() > 1
-          && patterns.stream().allMatch(one -> CHOICES.contains(one.theme()));
+          && patterns.stream()
+              .allMatch(pattern -> THEMES_OF_ALTERNATIVES.contains(pattern.theme()));
     }
   }
 
@@ -62,61 +65,67 @@ public final class PatternSelector {
   public record Deployed(String name, Optional<String> members, Optional<SourceLocation> at) {}
 
   /**
-   * Every value that asks for one of these patterns, in the order of the record; of a value first
-   * what else follows from it, then each kind of alternatives.
+   * Returns the declared values that call for any of these patterns, in the order of the record. A
+   * value has one entry for its required patterns, and one for each theme of alternatives.
    */
   public List<Followed> followed(List<Pattern> patterns) {
-    List<Followed> found = new ArrayList<>();
+    List<Followed> selections = new ArrayList<>();
     declared
         .all()
         .forEach(
             (path, value) -> {
-              List<Pattern> its =
-                  patterns.stream().filter(one -> isMet(one, path, value.text())).toList();
-              Map<Optional<Theme>, List<Pattern>> kinds =
-                  its.stream()
+              List<Pattern> matchingPatterns =
+                  patterns.stream().filter(pattern -> isMet(pattern, path, value.text())).toList();
+              // The required patterns share the empty key.
+              Map<Optional<Theme>, List<Pattern>> patternsByAlternativeTheme =
+                  matchingPatterns.stream()
                       .collect(
                           Collectors.groupingBy(
-                              one -> Optional.of(one.theme()).filter(CHOICES::contains),
+                              pattern ->
+                                  Optional.of(pattern.theme())
+                                      .filter(THEMES_OF_ALTERNATIVES::contains),
                               LinkedHashMap::new,
                               Collectors.toList()));
-              kinds.values().stream()
-                  .map(some -> new Followed(path, value.text(), value.origin().place(), some))
-                  .forEach(found::add);
+              patternsByAlternativeTheme.values().stream()
+                  .map(group -> new Followed(path, value.text(), value.origin().place(), group))
+                  .forEach(selections::add);
             });
-    return found;
+    return selections;
   }
 
   private static boolean isMet(Pattern pattern, String path, String text) {
     return pattern.decisions().stream()
-        .anyMatch(decision -> isAt(decision.path(), path) && decision.isMetBy(text));
+        .anyMatch(decision -> matchesPath(decision.path(), path) && decision.isMetBy(text));
   }
 
-  private static boolean isAt(String wanted, String path) {
-    List<String> parts = DesignRecordKey.split(wanted);
-    List<String> names = DesignRecordKey.split(path);
-    return parts.size() == names.size()
-        && IntStream.range(0, parts.size())
-            .allMatch(i -> parts.get(i).equals("*") || parts.get(i).equals(names.get(i)));
+  private static boolean matchesPath(String pathPattern, String path) {
+    List<String> patternSegments = DesignRecordKey.split(pathPattern);
+    List<String> pathSegments = DesignRecordKey.split(path);
+    return patternSegments.size() == pathSegments.size()
+        && IntStream.range(0, patternSegments.size())
+            .allMatch(
+                i ->
+                    patternSegments.get(i).equals("*")
+                        || patternSegments.get(i).equals(pathSegments.get(i)));
   }
 
   /** The stores that run what a pattern deploys, in the order of the record. */
   public List<Deployed> deployedBy(Pattern pattern) {
-    List<Deployed> found = new ArrayList<>();
+    List<Deployed> clusters = new ArrayList<>();
     for (String store : declared.keys("stores")) {
       String path = "stores." + DesignRecordKey.key(store);
       Optional<String> technology = declared.text(path + ".technology");
-      if (technology.filter(one -> isMet(pattern, path + ".technology", one)).isPresent()) {
+      if (technology.filter(product -> isMet(pattern, path + ".technology", product)).isPresent()) {
         Optional<DeclaredValues.Declared> nodes =
             declared.at(path + ".nodes").or(() -> declared.at("consensus.members"));
-        found.add(
+        clusters.add(
             new Deployed(
-                label(store),
+                resourceName(store),
                 nodes.map(DeclaredValues.Declared::text),
-                nodes.flatMap(one -> one.origin().place())));
+                nodes.flatMap(count -> count.origin().place())));
       }
     }
-    return found;
+    return clusters;
   }
 
   /** The number of zones that voters are in; 0 if not declared. */
@@ -125,9 +134,11 @@ public final class PatternSelector {
   }
 
   /** Converts a name to a valid resource name. */
-  private static String label(String name) {
-    String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
-    String label = plain.replaceAll("^[^a-z]+|-+$", "");
+  private static String resourceName(String name) {
+    String hyphenated = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+    // The name of a Kubernetes Service must start with a letter, and cannot end with a hyphen.
+    String label = hyphenated.replaceAll("^[^a-z]+|-+$", "");
+    // Kubernetes allows 63 characters, and generated names get suffixes.
     return label.isEmpty() ? "store" : label.substring(0, Math.min(label.length(), 40));
   }
 }

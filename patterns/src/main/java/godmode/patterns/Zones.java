@@ -29,13 +29,15 @@ public record Zones(int count, List<String> names) {
   /** A number, or names with commas; empty if it is neither, or too many. */
   public static Optional<Zones> read(String text) {
     if (text.matches("\\d+")) {
+      // A single digit cannot exceed MAX.
       return text.matches("\\d") ? Optional.of(of(Integer.parseInt(text))) : Optional.empty();
     }
     List<String> names = List.of(text.split(",", -1));
+    // A zone is the value of a Kubernetes node label, such as "eu-west-1a".
     boolean areLabels =
         names.stream().allMatch(name -> name.matches("[A-Za-z0-9]([\\w.-]{0,61}[A-Za-z0-9])?"));
-    boolean differ = new HashSet<>(names).size() == names.size();
-    return areLabels && differ && names.size() <= MAX
+    boolean areDistinct = new HashSet<>(names).size() == names.size();
+    return areLabels && areDistinct && names.size() <= MAX
         ? Optional.of(new Zones(names.size(), names))
         : Optional.empty();
   }
