@@ -129,7 +129,7 @@ final class DataSubjects {
         .with("per-domain", Math.max(1, failures))
         .with("voters", 2 * failures + 1)
         .with("majority", failures + 1)
-        // One replica more than a majority of failures + 1 keeps writes going while one is down.
+        // With min.insync.replicas=2, two replicas must remain after the failures.
         .with("replicas", failures + 2);
   }
 

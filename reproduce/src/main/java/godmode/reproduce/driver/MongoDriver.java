@@ -21,9 +21,14 @@ import java.util.Set;
 
 /** MongoDB: a standalone server, or a replica set with at most one arbiter. */
 final class MongoDriver extends Driver {
-  private static final String SET = "records";
+
+  /** The name of the replica set, the database and the collection. */
+  private static final String NAME = "records";
+
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(5);
-  private static final Map<String, Object> W =
+
+  /** MongoDB's {@code w} for each value of the setting {@code acknowledged-by}. */
+  private static final Map<String, Object> WRITE_CONCERNS =
       Map.of("majority", "majority", "leader", 1, "none", 0);
 
   private final Path program;
@@ -31,7 +36,7 @@ final class MongoDriver extends Driver {
   private final List<Node> arbiters = new ArrayList<>();
 
   /** The entry of each node in the configuration of the replica set. */
-  private final Map<Node, Map<String, Object>> entries = new LinkedHashMap<>();
+  private final Map<Node, Map<String, Object>> memberConfigs = new LinkedHashMap<>();
 
   private final Connections<MongoClient> clients =
       new Connections<>(node -> new MongoClient(node.port()));
@@ -50,12 +55,12 @@ final class MongoDriver extends Driver {
     if (arbiters.size() < setup.number("arbiters")) {
       arbiters.add(add("arbiter", Map.of("arbiterOnly", true)));
     }
-    for (Node node : entries.keySet()) {
+    for (Node node : memberConfigs.keySet()) {
       if (!node.isRunning()) {
         launch(node);
       }
     }
-    entries.keySet().forEach(Node::awaitListening);
+    memberConfigs.keySet().forEach(Node::awaitListening);
     Node first = members.get(0);
     Deadline.await(
         "the replica set is initiated",
@@ -70,7 +75,7 @@ final class MongoDriver extends Driver {
     Map<String, Object> entry = new HashMap<>(options);
     entry.put("_id", network.nodes().size());
     entry.put("host", HOST + ":" + network.proxy(node, node.port()));
-    entries.put(node, entry);
+    memberConfigs.put(node, entry);
     return node;
   }
 
@@ -87,7 +92,7 @@ final class MongoDriver extends Driver {
                 "--setParameter=diagnosticDataCollectionEnabled=false",
                 "--setParameter=shutdownTimeoutMillisForSignaledShutdown=100"));
     if (isReplicaSet) {
-      command.addAll(List.of("--replSet=" + SET, "--oplogSize=50"));
+      command.addAll(List.of("--replSet=" + NAME, "--oplogSize=50"));
     }
     node.start(command);
   }
@@ -95,8 +100,8 @@ final class MongoDriver extends Driver {
   private Map<String, Object> configuration(int version) {
     Map<String, Object> settings =
         Map.of("electionTimeoutMillis", (int) ELECTION_TIMEOUT.toMillis());
-    List<?> all = List.copyOf(entries.values());
-    return Map.of("_id", SET, "version", version, "members", all, "settings", settings);
+    List<?> memberList = List.copyOf(memberConfigs.values());
+    return Map.of("_id", NAME, "version", version, "members", memberList, "settings", settings);
   }
 
   @Override
@@ -114,11 +119,12 @@ final class MongoDriver extends Driver {
   @Override
   boolean isSettled() throws IOException {
     Node leader = leader();
-    JsonNode newest = hello(leader).at("/lastWrite/opTime");
+    JsonNode leaderOpTime = hello(leader).at("/lastWrite/opTime");
     for (Node member : members) {
-      JsonNode own = hello(member);
+      JsonNode status = hello(member);
       if (!member.equals(leader)
-          && !(own.path("secondary").asBoolean() && own.at("/lastWrite/opTime").equals(newest))) {
+          && !(status.path("secondary").asBoolean()
+              && status.at("/lastWrite/opTime").equals(leaderOpTime))) {
         return false;
       }
     }
@@ -143,19 +149,19 @@ final class MongoDriver extends Driver {
   @Override
   public void write(Node member, Load load, int id) throws IOException {
     Map<String, Object> arguments = new HashMap<>();
-    arguments.put("$db", SET);
+    arguments.put("$db", NAME);
     arguments.put("documents", List.of(Map.of("_id", id)));
-    Object w = W.get(setup.value("acknowledged-by"));
-    if (w != null) {
-      arguments.put("writeConcern", Map.of("w", w));
+    Object writeConcern = WRITE_CONCERNS.get(setup.value("acknowledged-by"));
+    if (writeConcern != null) {
+      arguments.put("writeConcern", Map.of("w", writeConcern));
     }
-    clients.use(member, client -> client.call(timeout(load), "insert", SET, arguments));
+    clients.use(member, client -> client.call(timeout(load), "insert", NAME, arguments));
   }
 
   @Override
   public Set<Integer> read() throws IOException {
     Set<Integer> ids = new HashSet<>();
-    call(leader(), "distinct", SET, Map.of("$db", SET, "key", "_id"))
+    call(leader(), "distinct", NAME, Map.of("$db", NAME, "key", "_id"))
         .path("values")
         .forEach(id -> ids.add(id.asInt()));
     return ids;
@@ -164,22 +170,25 @@ final class MongoDriver extends Driver {
   /** Takes the steps that the findings advise. MongoDB allows one change of votes at a time. */
   @Override
   void migrate(Setup earlier) throws IOException {
+    // Removing an arbiter changes the implicit write concern, which MongoDB refuses unless a
+    // default is set.
     if (setup.number("arbiters") < arbiters.size()) {
       Map<String, ?> concern = Map.of("defaultWriteConcern", Map.of("w", 1));
       call(leader(), "setDefaultRWConcern", 1, concern);
     }
     while (members.size() < setup.members()) {
+      // A new member joins without a vote, so that it copies the data before it counts.
       Node node = add("mongo-" + (members.size() + 1), Map.of("votes", 0, "priority", 0));
       members.add(node);
       launch(node);
       node.awaitListening();
       reconfigure();
-      Map<String, Object> entry = Objects.requireNonNull(entries.get(node));
+      Map<String, Object> entry = Objects.requireNonNull(memberConfigs.get(node));
       entry.put("votes", 1);
       reconfigure();
       if (setup.number("arbiters") < arbiters.size()) {
         Node arbiter = arbiters.remove(0);
-        entries.remove(arbiter);
+        memberConfigs.remove(arbiter);
         reconfigure();
         arbiter.kill();
       }

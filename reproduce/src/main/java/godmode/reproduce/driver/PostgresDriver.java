@@ -20,14 +20,17 @@ import java.util.stream.Collectors;
 final class PostgresDriver extends Driver {
   private static final String SUPERUSER = "postgres";
 
-  private final Path programs;
+  private final Path programFolder;
   private final Connections<PostgresClient> clients = new Connections<>(this::connect);
-  private final List<PostgresClient> pooled = new ArrayList<>();
-  private int primaryProxy;
+
+  /** The connections that the load {@code CONNECTIONS} keeps open. */
+  private final List<PostgresClient> heldConnections = new ArrayList<>();
+
+  private int primaryProxyPort;
 
   PostgresDriver(Context context, Path programs) {
     super(context);
-    this.programs = programs;
+    this.programFolder = programs;
   }
 
   @Override
@@ -35,8 +38,8 @@ final class PostgresDriver extends Driver {
     while (members.size() < setup.members()) {
       members.add(network.add("postgres-" + (members.size() + 1)));
     }
-    if (primaryProxy == 0) {
-      primaryProxy = network.proxy(leader(), leader().port());
+    if (primaryProxyPort == 0) {
+      primaryProxyPort = network.proxy(leader(), leader().port());
     }
     for (Node member : members) {
       if (!member.isRunning()) {
@@ -58,6 +61,7 @@ final class PostgresDriver extends Driver {
     member.awaitListening();
     Deadline.await(member + " accepts connections", () -> !admin(member, "select 1").isEmpty());
     if (isEmpty && isPrimary) {
+      // No standby runs yet, so a synchronous commit would wait indefinitely.
       admin(
           member,
           "set synchronous_commit = local; create table records (id int); create user app password '"
@@ -110,12 +114,12 @@ final class PostgresDriver extends Driver {
     lines.add("wal_retrieve_retry_interval = 500ms");
     lines.add(
         "primary_conninfo = 'host=%s port=%d user=%s password=%s'"
-            .formatted(HOST, primaryProxy, SUPERUSER, sandbox.password()));
+            .formatted(HOST, primaryProxyPort, SUPERUSER, sandbox.password()));
     sandbox.write(member.name() + "/postgresql.conf", lines);
   }
 
   private String program(String name) {
-    return programs.resolve(name).toString();
+    return programFolder.resolve(name).toString();
   }
 
   @Override
@@ -130,10 +134,10 @@ final class PostgresDriver extends Driver {
 
   @Override
   boolean isSettled() throws IOException {
-    String upToDate =
+    String upToDateStandbys =
         "select pid from pg_stat_replication"
             + " where state = 'streaming' and replay_lsn >= pg_current_wal_flush_lsn()";
-    return admin(leader(), upToDate).size() == members.size() - 1;
+    return admin(leader(), upToDateStandbys).size() == members.size() - 1;
   }
 
   @Override
@@ -147,7 +151,7 @@ final class PostgresDriver extends Driver {
     if (load == Load.CONNECTIONS) {
       clients.close();
       PostgresClient client = connect(member);
-      pooled.add(client);
+      heldConnections.add(client);
       client.query(insert, QUERY_TIMEOUT);
     } else {
       clients.use(member, client -> client.query(insert, WRITE_TIMEOUT));
@@ -168,10 +172,10 @@ final class PostgresDriver extends Driver {
       configure(member);
       admin(member, "select pg_reload_conf()");
     }
-    List<String> wanted = List.of(setup.value("synchronous_commit"));
+    List<String> expected = List.of(setup.value("synchronous_commit"));
     Deadline.await(
         "the primary has read its settings",
-        () -> admin(leader(), "show synchronous_commit").equals(wanted));
+        () -> admin(leader(), "show synchronous_commit").equals(expected));
     disconnect();
   }
 
@@ -191,7 +195,7 @@ final class PostgresDriver extends Driver {
   @Override
   public void disconnect() {
     clients.close();
-    pooled.forEach(PostgresClient::close);
-    pooled.clear();
+    heldConnections.forEach(PostgresClient::close);
+    heldConnections.clear();
   }
 }

@@ -20,30 +20,35 @@ import java.util.stream.Stream;
 
 /** Finds the servers on this machine: in the given folders, on the PATH, then in the cache. */
 public final class Programs {
+
+  /** Matches {@code 7.2.4} or {@code 16.1} in the output of {@code --version}. */
   private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+(\\.\\d+)?");
+
   private static final Path DEBIAN_POSTGRESQL = Path.of("/usr/lib/postgresql");
 
-  private final List<Path> given;
+  private final List<Path> givenFolders;
   private final SearchPath path;
   private final Path cache;
   private final Predicate<String> consent;
-  private final Map<String, Installation> found = new HashMap<>();
+  private final Map<String, Installation> installationsByKey = new HashMap<>();
 
   /** A product that can be run here. */
   public record Installation(
       String name, String version, Function<Driver.Context, Driver> driver) {}
 
   /**
+   * Creates the search.
+   *
    * @param folders each holds programs or jars, directly or in {@code bin} or {@code libs}
    * @param consent answers whether the download that it is given may happen
    */
   public Programs(List<Path> folders, Path cache, Predicate<String> consent) {
-    this.given =
+    this.givenFolders =
         folders.stream()
             .map(Path::toAbsolutePath)
             .flatMap(it -> Stream.of(it, it.resolve("bin"), it.resolve("libs")))
             .toList();
-    this.path = new SearchPath(given).then(SearchPath.ofProcess().folders());
+    this.path = new SearchPath(givenFolders).then(SearchPath.ofProcess().folders());
     this.cache = cache;
     this.consent = consent;
   }
@@ -64,7 +69,7 @@ public final class Programs {
    */
   public Installation find(String technology, Optional<String> version) throws IOException {
     String key = technology + " " + version.orElse("");
-    Installation installation = found.get(key);
+    Installation installation = installationsByKey.get(key);
     if (installation == null) {
       installation =
           switch (technology) {
@@ -76,23 +81,24 @@ public final class Programs {
             case "postgresql", "patroni" -> postgresql(version.orElse(""));
             default -> throw new IllegalArgumentException("no driver for " + technology);
           };
-      found.put(key, installation);
+      installationsByKey.put(key, installation);
     }
     return installation;
   }
 
-  private Installation redis(String wanted, String compatible) throws IOException {
+  private Installation redis(String preferred, String compatible) throws IOException {
     Path program =
-        path.find(wanted)
+        path.find(preferred)
             .or(() -> path.find(compatible))
-            .orElseThrow(() -> missing(wanted, wanted, wanted.replace("-server", "")));
+            .orElseThrow(() -> missing(preferred, preferred, preferred.replace("-server", "")));
     String name = program.endsWith("valkey-server") ? "Valkey" : "Redis";
-    return new Installation(name, versionOf(program), on -> new RedisDriver(on, program));
+    return new Installation(name, versionOf(program), context -> new RedisDriver(context, program));
   }
 
   private Installation etcd() throws IOException {
     Path program = path.find("etcd").orElseThrow(() -> missing("etcd", "etcd-server", "etcd"));
-    return new Installation("etcd", versionOf(program), on -> new EtcdDriver(on, program));
+    return new Installation(
+        "etcd", versionOf(program), context -> new EtcdDriver(context, program));
   }
 
   private Installation mongodb() throws IOException {
@@ -102,11 +108,13 @@ public final class Programs {
                 () ->
                     new Inconclusive(
                         "mongod is not installed; run 'conda install -c conda-forge mongodb', or use --programs"));
-    return new Installation("MongoDB", versionOf(program), on -> new MongoDriver(on, program));
+    return new Installation(
+        "MongoDB", versionOf(program), context -> new MongoDriver(context, program));
   }
 
   private Installation postgresql(String version) throws IOException {
-    List<Path> debian = new ArrayList<>();
+    // Debian keeps each major version off the PATH; the repository's version is preferred.
+    List<Path> debianFolders = new ArrayList<>();
     if (Files.isDirectory(DEBIAN_POSTGRESQL)) {
       String major = version.replaceFirst("\\D.*", "");
       try (Stream<Path> majors = Files.list(DEBIAN_POSTGRESQL)) {
@@ -114,21 +122,22 @@ public final class Programs {
             .sorted(
                 Comparator.comparing((Path it) -> !it.getFileName().toString().equals(major))
                     .thenComparing(Comparator.reverseOrder()))
-            .forEach(it -> debian.add(it.resolve("bin")));
+            .forEach(it -> debianFolders.add(it.resolve("bin")));
       }
     }
     Path program =
-        path.then(debian)
+        path.then(debianFolders)
             .find("postgres")
             .orElseThrow(() -> missing("postgres", "postgresql", "postgresql"))
             .toRealPath();
     Path folder = program.resolveSibling("");
-    return new Installation("PostgreSQL", versionOf(program), on -> new PostgresDriver(on, folder));
+    return new Installation(
+        "PostgreSQL", versionOf(program), context -> new PostgresDriver(context, folder));
   }
 
   private Installation kafka(String release) throws IOException {
     Path cached = cache.resolve("kafka-" + release);
-    for (Path folder : Stream.concat(given.stream(), Stream.of(cached)).toList()) {
+    for (Path folder : Stream.concat(givenFolders.stream(), Stream.of(cached)).toList()) {
       Optional<KafkaJars> jars = KafkaJars.in(folder);
       if (jars.isPresent()) {
         return kafka(jars.get());
@@ -145,7 +154,8 @@ public final class Programs {
 
   private static Installation kafka(KafkaJars jars) throws IOException {
     KafkaLibrary library = new KafkaLibrary(jars.files());
-    return new Installation("Kafka", jars.version(), on -> new KafkaDriver(on, jars, library));
+    return new Installation(
+        "Kafka", jars.version(), context -> new KafkaDriver(context, jars, library));
   }
 
   private static String versionOf(Path program) throws IOException {
@@ -157,9 +167,10 @@ public final class Programs {
     }
   }
 
-  private static Inconclusive missing(String program, String debian, String homebrew) {
+  private static Inconclusive missing(
+      String program, String debianPackage, String homebrewPackage) {
     return new Inconclusive(
         "%s is not installed; run 'apt-get install %s' or 'brew install %s', or use --programs"
-            .formatted(program, debian, homebrew));
+            .formatted(program, debianPackage, homebrewPackage));
   }
 }

@@ -51,10 +51,11 @@ final class RedisClient extends TcpClient {
   private void readInto(List<String> reply) throws IOException {
     byte type = in.readByte();
     String line = line();
+    // The first byte marks an error (-), an array (*) or a string with a length ($; -1 is null).
     switch (type) {
       case '-' -> throw new IOException(line);
       case '*' -> {
-        for (int left = Integer.parseInt(line); left > 0; left--) {
+        for (int remaining = Integer.parseInt(line); remaining > 0; remaining--) {
           readInto(reply);
         }
       }

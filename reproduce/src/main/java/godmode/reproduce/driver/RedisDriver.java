@@ -20,17 +20,17 @@ import java.util.stream.Collectors;
 
 /** Redis or Valkey: a primary, its replicas and Sentinels. */
 final class RedisDriver extends Driver {
-  private static final String GROUP = "primary";
-  private static final String LARGE = "x".repeat(8192);
+  private static final String MONITORED_NAME = "primary";
+  private static final String LARGE_VALUE = "x".repeat(8192);
 
   private final Path program;
   private final List<Node> sentinels = new ArrayList<>();
-  private final Map<Node, Integer> proxies = new HashMap<>();
+  private final Map<Node, Integer> proxyPorts = new HashMap<>();
   private final Connections<RedisClient> clients =
       new Connections<>(node -> new RedisClient(node.port(), sandbox.password()));
 
   /** The index of the member that was last seen as primary. */
-  private int primary;
+  private int primaryIndex;
 
   RedisDriver(Context context, Path program) {
     super(context);
@@ -58,13 +58,13 @@ final class RedisDriver extends Driver {
   private void grow(List<Node> nodes, String prefix, int size) throws IOException {
     while (nodes.size() < size) {
       Node node = network.add(prefix + (nodes.size() + 1));
-      proxies.put(node, network.proxy(node, node.port()));
+      proxyPorts.put(node, network.proxy(node, node.port()));
       nodes.add(node);
     }
   }
 
-  private void launch(Node node, List<String> own, List<String> options) throws IOException {
-    List<String> lines = new ArrayList<>(own);
+  private void launch(Node node, List<String> roleLines, List<String> options) throws IOException {
+    List<String> lines = new ArrayList<>(roleLines);
     lines.add("bind " + HOST);
     lines.add("port " + node.port());
     lines.add("dir \"" + sandbox.directory(node.name()) + "\"");
@@ -86,25 +86,25 @@ final class RedisDriver extends Driver {
     lines.add("masterauth " + sandbox.password());
     lines.add("replica-announce-ip " + HOST);
     lines.add("replica-announce-port " + proxy(member));
-    if (members.indexOf(member) != primary) {
-      lines.add("replicaof " + HOST + " " + proxy(members.get(primary)));
+    if (members.indexOf(member) != primaryIndex) {
+      lines.add("replicaof " + HOST + " " + proxy(members.get(primaryIndex)));
     }
     return lines;
   }
 
   private List<String> sentinelLines(Node sentinel) {
-    String address = HOST + " " + proxy(members.get(primary));
+    String address = HOST + " " + proxy(members.get(primaryIndex));
     return List.of(
-        "sentinel monitor " + GROUP + " " + address + " " + setup.value("sentinel-quorum"),
-        "sentinel auth-pass " + GROUP + " " + sandbox.password(),
-        "sentinel down-after-milliseconds " + GROUP + " 3000",
-        "sentinel failover-timeout " + GROUP + " 4000",
+        "sentinel monitor " + MONITORED_NAME + " " + address + " " + setup.value("sentinel-quorum"),
+        "sentinel auth-pass " + MONITORED_NAME + " " + sandbox.password(),
+        "sentinel down-after-milliseconds " + MONITORED_NAME + " 3000",
+        "sentinel failover-timeout " + MONITORED_NAME + " 4000",
         "sentinel announce-ip " + HOST,
         "sentinel announce-port " + proxy(sentinel));
   }
 
   private int proxy(Node node) {
-    return Objects.requireNonNull(proxies.get(node));
+    return Objects.requireNonNull(proxyPorts.get(node));
   }
 
   @Override
@@ -132,13 +132,16 @@ final class RedisDriver extends Driver {
       return false;
     }
     for (Node sentinel : sentinels) {
-      List<String> self = call(sentinel, "SENTINEL", "MASTER", GROUP);
-      List<String> peers = new ArrayList<>(call(sentinel, "SENTINEL", "SENTINELS", GROUP));
+      List<String> primaryFields = call(sentinel, "SENTINEL", "MASTER", MONITORED_NAME);
+      List<String> peers = new ArrayList<>(call(sentinel, "SENTINEL", "SENTINELS", MONITORED_NAME));
       // A Sentinel can keep the last vote of a peer long after the failover.
       peers.replaceAll(flags -> flags.replace(",master_down", ""));
-      peers.addAll(call(sentinel, "SENTINEL", "SLAVES", GROUP));
-      if (!self.get(self.indexOf("flags") + 1).equals("master")
-          || !self.get(self.indexOf("port") + 1).equals("" + proxy(members.get(primary)))
+      peers.addAll(call(sentinel, "SENTINEL", "SLAVES", MONITORED_NAME));
+      // The replies list names and values in turn, so a value follows its name.
+      if (!primaryFields.get(primaryFields.indexOf("flags") + 1).equals("master")
+          || !primaryFields
+              .get(primaryFields.indexOf("port") + 1)
+              .equals("" + proxy(members.get(primaryIndex)))
           || Collections.frequency(peers, "sentinel") < sentinels.size() - 1
           || Collections.frequency(peers, "slave") < members.size() - 1) {
         return false;
@@ -148,21 +151,21 @@ final class RedisDriver extends Driver {
   }
 
   private boolean replicasFollow() throws IOException {
-    Map<String, String> leading = info(leader());
+    Map<String, String> primaryInfo = info(leader());
     for (Node member : members) {
-      Map<String, String> own = info(member);
+      Map<String, String> memberInfo = info(member);
       boolean follows =
-          "up".equals(own.get("master_link_status"))
-              && Objects.equals(own.get("master_replid"), leading.get("master_replid"))
-              && offset(own) >= offset(leading);
+          "up".equals(memberInfo.get("master_link_status"))
+              && Objects.equals(memberInfo.get("master_replid"), primaryInfo.get("master_replid"))
+              && offset(memberInfo) >= offset(primaryInfo);
       boolean isSaving =
-          "1".equals(own.get("aof_rewrite_in_progress"))
-              || "1".equals(own.get("aof_rewrite_scheduled"));
-      if (isSaving || (!follows && members.indexOf(member) != primary)) {
+          "1".equals(memberInfo.get("aof_rewrite_in_progress"))
+              || "1".equals(memberInfo.get("aof_rewrite_scheduled"));
+      if (isSaving || (!follows && members.indexOf(member) != primaryIndex)) {
         return false;
       }
     }
-    return "0".equals(leading.get("loading"));
+    return "0".equals(primaryInfo.get("loading"));
   }
 
   private static long offset(Map<String, String> info) {
@@ -173,7 +176,7 @@ final class RedisDriver extends Driver {
   public Node leader() throws IOException {
     for (Node member : members) {
       if (member.isRunning() && "master".equals(info(member).get("role"))) {
-        primary = members.indexOf(member);
+        primaryIndex = members.indexOf(member);
         return member;
       }
     }
@@ -202,8 +205,8 @@ final class RedisDriver extends Driver {
     String key = Integer.toString(id);
     String[] command =
         switch (load) {
-          case LARGE_KEYS -> new String[] {"SET", key, LARGE};
-          case EXPIRING_KEYS -> new String[] {"SET", key, LARGE, "EX", "3600"};
+          case LARGE_KEYS -> new String[] {"SET", key, LARGE_VALUE};
+          case EXPIRING_KEYS -> new String[] {"SET", key, LARGE_VALUE, "EX", "3600"};
           default -> new String[] {"SET", key, "x"};
         };
     clients.use(member, client -> client.call(timeout(load), command));
@@ -224,7 +227,7 @@ final class RedisDriver extends Driver {
       }
     }
     for (Node sentinel : sentinels) {
-      call(sentinel, "SENTINEL", "SET", GROUP, "quorum", setup.value("sentinel-quorum"));
+      call(sentinel, "SENTINEL", "SET", MONITORED_NAME, "quorum", setup.value("sentinel-quorum"));
     }
   }
 

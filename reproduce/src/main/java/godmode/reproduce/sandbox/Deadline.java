@@ -10,7 +10,7 @@ public final class Deadline {
 
   private static final long LONGEST_POLL_MILLIS = 700;
 
-  private final long end;
+  private final long endNanos;
   private String lastError = "";
 
   /** A question to a server. A failure to answer counts as "not yet". */
@@ -20,29 +20,29 @@ public final class Deadline {
   }
 
   public Deadline(Duration length) {
-    this.end = System.nanoTime() + length.toNanos();
+    this.endNanos = System.nanoTime() + length.toNanos();
   }
 
   public boolean hasPassed() {
-    return System.nanoTime() - end > 0;
+    return System.nanoTime() - endNanos > 0;
   }
 
   /**
    * Waits until a condition holds.
    *
-   * @param what completes "timed out waiting until"
+   * @param description completes "timed out waiting until"
    * @throws Inconclusive if it does not hold in time
    */
-  public static void await(String what, Condition condition) {
+  public static void await(String description, Condition condition) {
     Deadline deadline = new Deadline(GENEROUS);
     if (!deadline.isMet(condition)) {
-      throw new Inconclusive("timed out waiting until " + what + deadline.lastError);
+      throw new Inconclusive("timed out waiting until " + description + deadline.lastError);
     }
   }
 
   /** Waits until a condition holds. Returns false if the deadline passes first. */
   public boolean isMet(Condition condition) {
-    long millis = 30;
+    long pollMillis = 30;
     while (!hasPassed()) {
       try {
         if (condition.holds()) {
@@ -51,8 +51,8 @@ public final class Deadline {
       } catch (IOException notYet) {
         lastError = " (" + notYet.getMessage() + ")";
       }
-      pause(Duration.ofMillis(millis));
-      millis = Math.min(LONGEST_POLL_MILLIS, millis * 3 / 2);
+      pause(Duration.ofMillis(pollMillis));
+      pollMillis = Math.min(LONGEST_POLL_MILLIS, pollMillis * 3 / 2);
     }
     return false;
   }

@@ -74,10 +74,10 @@ public final class Network implements AutoCloseable {
    * it is slow; one answer serves all connections that are open.
    */
   private synchronized void findCallers() throws IOException {
-    List<Connection> fresh = connections.stream().filter(it -> !it.isLookedUp).toList();
-    if (!fresh.isEmpty()) {
+    List<Connection> unidentified = connections.stream().filter(it -> !it.isLookedUp).toList();
+    if (!unidentified.isEmpty()) {
       Map<Sockets.Ports, Node> callers = sandbox.sockets().callers(nodes);
-      for (Connection connection : fresh) {
+      for (Connection connection : unidentified) {
         Socket socket = connection.incoming;
         connection.caller =
             Optional.ofNullable(
@@ -142,6 +142,7 @@ public final class Network implements AutoCloseable {
       if (!isLookedUp) {
         findCallers();
       }
+      // A connection whose caller is unknown is taken to cross the partition.
       if (caller.filter(it -> side.contains(it) == side.contains(target)).isPresent()) {
         return false;
       }

@@ -29,22 +29,26 @@ public final class Sandbox implements AutoCloseable {
   /** The only address that servers listen on. */
   public static final String HOST = "127.0.0.1";
 
-  private static final int NOBODY = 65534;
+  /** The user and group id of "nobody", as which servers run if this process is root. */
+  private static final int NOBODY_ID = 65534;
 
   /**
    * Below the ports of outgoing connections, so that a port stays free while its server is down.
    */
   private static final int FIRST_PORT = 10_000;
 
-  private static final int PORTS = 22_000;
+  private static final int PORT_COUNT = 22_000;
 
   private final SecureRandom random = new SecureRandom();
   private final WorkFolder work;
   private final Path folder;
   private final boolean isRoot;
+
+  /** The programs and options that are put before each command. */
   private final List<String> launcher = new ArrayList<>();
+
   private final List<Server> servers = new ArrayList<>();
-  private final Set<Integer> ports = new HashSet<>();
+  private final Set<Integer> usedPorts = new HashSet<>();
   private final Thread owner = Thread.currentThread();
   private final Thread hook = new Thread(this::abort, "sandbox");
   private final Sockets sockets = new Sockets(this);
@@ -72,7 +76,7 @@ public final class Sandbox implements AutoCloseable {
     setpriv.ifPresent(
         it -> launcher.addAll(List.of(it.toString(), "--no-new-privs", "--pdeathsig=KILL")));
     if (isRoot) {
-      launcher.addAll(List.of("--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups"));
+      launcher.addAll(List.of("--reuid=" + NOBODY_ID, "--regid=" + NOBODY_ID, "--clear-groups"));
     }
     try {
       Runtime.getRuntime().addShutdownHook(hook);
@@ -80,7 +84,7 @@ public final class Sandbox implements AutoCloseable {
       work.close();
       throw new Inconclusive("interrupted", shuttingDown);
     }
-    own(folder);
+    giveToServerUser(folder);
     work.removeAbandoned(this::removeOldSegments);
   }
 
@@ -92,8 +96,8 @@ public final class Sandbox implements AutoCloseable {
     }
   }
 
-  private void removeSegments(Path of, boolean isOld) throws IOException {
-    for (String id : SharedMemory.of(of, isOld)) {
+  private void removeSegments(Path runFolder, boolean isOld) throws IOException {
+    for (String id : SharedMemory.of(runFolder, isOld)) {
       outputOf("ipcrm", List.of("-m", id));
     }
   }
@@ -111,13 +115,13 @@ public final class Sandbox implements AutoCloseable {
   /** Creates a folder that servers can write to. */
   public synchronized Path directory(String name) throws IOException {
     requireOpen();
-    return own(Files.createDirectories(path(name)));
+    return giveToServerUser(Files.createDirectories(path(name)));
   }
 
   /** Writes a file that servers can read and change. */
   public synchronized Path write(String name, List<String> lines) throws IOException {
     requireOpen();
-    return own(
+    return giveToServerUser(
         Files.write(
             path(name),
             lines,
@@ -129,14 +133,14 @@ public final class Sandbox implements AutoCloseable {
   /** Copies a file that servers could not read where it is. */
   public synchronized void copy(Path file, Path directory) throws IOException {
     requireOpen();
-    own(Files.copy(file, directory.resolve(file.getFileName())));
+    giveToServerUser(Files.copy(file, directory.resolve(file.getFileName())));
   }
 
   /** Deletes a folder with its content. */
   public static void delete(Path root) throws IOException {
     if (Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
-      try (Stream<Path> all = Files.walk(root)) {
-        for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+      try (Stream<Path> paths = Files.walk(root)) {
+        for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
           Files.deleteIfExists(path);
         }
       }
@@ -145,19 +149,19 @@ public final class Sandbox implements AutoCloseable {
 
   /** A free port that this sandbox has not used before. */
   public synchronized int port() throws IOException {
-    IOException taken = new IOException("no free port on " + HOST);
+    IOException noFreePort = new IOException("no free port on " + HOST);
     for (int attempt = 0; attempt < 100; attempt++) {
-      int port = FIRST_PORT + random.nextInt(PORTS);
-      if (ports.add(port)) {
+      int port = FIRST_PORT + random.nextInt(PORT_COUNT);
+      if (usedPorts.add(port)) {
         try (ServerSocket probe = new ServerSocket()) {
           probe.bind(address(port));
           return port;
         } catch (IOException inUse) {
-          taken.addSuppressed(inUse);
+          noFreePort.addSuppressed(inUse);
         }
       }
     }
-    throw taken;
+    throw noFreePort;
   }
 
   public static InetSocketAddress address(int port) throws IOException {
@@ -193,6 +197,7 @@ public final class Sandbox implements AutoCloseable {
             .orElseThrow(() -> new Inconclusive(program + " is not installed"));
     List<String> command = Stream.concat(Stream.of(file.toString()), arguments.stream()).toList();
     Server started = start(program, command);
+    // Waits for the end of the program, whose exit code does not matter.
     boolean unused = started.succeeds();
     return Files.readString(started.log());
   }
@@ -264,9 +269,9 @@ public final class Sandbox implements AutoCloseable {
     }
   }
 
-  private Path own(Path path) throws IOException {
+  private Path giveToServerUser(Path path) throws IOException {
     if (isRoot) {
-      Files.setAttribute(path, "unix:uid", NOBODY, LinkOption.NOFOLLOW_LINKS);
+      Files.setAttribute(path, "unix:uid", NOBODY_ID, LinkOption.NOFOLLOW_LINKS);
     }
     return path;
   }
@@ -296,6 +301,7 @@ public final class Sandbox implements AutoCloseable {
     if (isClosed) {
       return;
     }
+    // The waits below would fail at once if the thread stayed interrupted.
     boolean wasInterrupted = Thread.interrupted();
     try {
       tools.forEach(Server::abort);

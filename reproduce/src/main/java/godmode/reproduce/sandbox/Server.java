@@ -17,7 +17,7 @@ public final class Server {
 
   private static final Duration CHILDREN_GRACE = Duration.ofSeconds(10);
 
-  private static final int LOG_TAIL = 600;
+  private static final int LOG_TAIL_BYTES = 600;
 
   private final String name;
   private final Process process;
@@ -100,16 +100,16 @@ public final class Server {
   }
 
   /** Reports a failure of this process with the end of its log. */
-  public Inconclusive failure(String what) {
+  public Inconclusive failure(String event) {
     String tail;
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
-      byte[] bytes = new byte[(int) Math.min(LOG_TAIL, file.length())];
+      byte[] bytes = new byte[(int) Math.min(LOG_TAIL_BYTES, file.length())];
       file.seek(file.length() - bytes.length);
       file.readFully(bytes);
       tail = new String(bytes, StandardCharsets.UTF_8).strip().replaceAll("\\s+", " ");
     } catch (IOException unreadable) {
       tail = "";
     }
-    return new Inconclusive(name + " " + what + (tail.isEmpty() ? "" : "; its log ends: " + tail));
+    return new Inconclusive(name + " " + event + (tail.isEmpty() ? "" : "; its log ends: " + tail));
   }
 }

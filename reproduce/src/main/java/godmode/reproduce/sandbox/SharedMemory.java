@@ -32,6 +32,7 @@ final class SharedMemory {
                 ? Files.readAllLines(file)
                 : List.of();
         if (lines.size() > SEGMENT_LINE && lines.get(SEGMENT_LINE).matches(" *\\d+ +\\d+")) {
+          // The line holds the key and then the id, as in "  5432001     32768".
           String id = lines.get(SEGMENT_LINE).replaceFirst(".* ", "");
           // A server in single-user mode, as during initdb, writes its process id negated.
           if (Files.exists(SEGMENTS) ? wasCreatedBy(id, lines.get(0).replace("-", "")) : !isOld) {
@@ -43,9 +44,9 @@ final class SharedMemory {
     return ids;
   }
 
-  private static boolean wasCreatedBy(String id, String process) throws IOException {
+  private static boolean wasCreatedBy(String id, String pid) throws IOException {
     return Files.readAllLines(SEGMENTS).stream()
         .map(line -> line.strip().split(" +", -1))
-        .anyMatch(columns -> columns[1].equals(id) && columns[4].equals(process));
+        .anyMatch(columns -> columns[1].equals(id) && columns[4].equals(pid));
   }
 }

@@ -21,8 +21,16 @@ final class Sockets {
   private static final Path TABLE = Path.of("/proc/net/tcp");
   private static final Path TABLE_6 = Path.of("/proc/net/tcp6");
   private static final Pattern SPACES = Pattern.compile(" +");
+
+  /**
+   * Matches the target of a file descriptor, such as {@code socket:[12345]}; group 1 is the inode.
+   */
   private static final Pattern INODE = Pattern.compile("socket:\\[(\\d+)]");
+
+  /** Matches lsof's line {@code n127.0.0.1:6379}; the groups are the address and the port. */
   private static final Pattern LSOF_NAME = Pattern.compile("(?m)^n(.*):(\\d+)$");
+
+  /** The state of a listening socket in /proc/net/tcp. */
   private static final String LISTEN = "0A";
 
   /** 127.0.0.1, the same mapped to IPv6, and ::1, as a little-endian kernel prints them. */
@@ -79,15 +87,15 @@ final class Sockets {
 
   /** Which node holds the calling end of each connection. */
   Map<Ports, Node> callers(List<Node> nodes) throws IOException {
-    Map<String, Node> owners = new HashMap<>();
+    Map<String, Node> nodesByInode = new HashMap<>();
     for (Node node : nodes) {
       for (Server server : node.server().stream().toList()) {
-        inodes(server).forEach(inode -> owners.put(inode, node));
+        inodes(server).forEach(inode -> nodesByInode.put(inode, node));
       }
     }
     Map<Ports, Node> callers = new HashMap<>();
     for (Row row : rows()) {
-      Node owner = owners.get(row.inode());
+      Node owner = nodesByInode.get(row.inode());
       if (owner != null) {
         callers.put(new Ports(row.port(), row.remotePort()), owner);
       }
@@ -136,6 +144,8 @@ final class Sockets {
     List<Row> rows = new ArrayList<>();
     for (Path table : List.of(TABLE, TABLE_6)) {
       List<String> lines = Files.exists(table) ? Files.readAllLines(table) : List.of("");
+      // After the header, column 1 is the local address, 2 the remote one, 3 the state and 9 the
+      // inode.
       for (String line : lines.subList(1, lines.size())) {
         String[] columns = SPACES.split(line.strip(), -1);
         String address = columns[1].substring(0, columns[1].indexOf(':'));
@@ -146,6 +156,7 @@ final class Sockets {
   }
 
   private static int port(String address) {
+    // The kernel prints "ADDRESS:PORT" in hexadecimal.
     return Integer.parseInt(address.substring(address.indexOf(':') + 1), 16);
   }
 }

@@ -27,7 +27,7 @@ public final class WorkFolder implements AutoCloseable {
   private static final String RECORD = "godmode-processes";
 
   /** Closing any channel of a file drops the lock, so this process never opens its own again. */
-  private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
+  private static final Set<Path> OWN_FOLDERS = ConcurrentHashMap.newKeySet();
 
   private final Path path;
 
@@ -39,7 +39,7 @@ public final class WorkFolder implements AutoCloseable {
     path =
         Files.createTempDirectory(
             parent.toAbsolutePath().normalize(), PREFIX + ProcessHandle.current().pid() + "-");
-    OWN.add(path);
+    OWN_FOLDERS.add(path);
     // The record gets its name only when it is locked, so that it never looks abandoned.
     Path unnamed = path.resolve(RECORD + ".new");
     record = new RandomAccessFile(unnamed.toFile(), "rw");
@@ -71,7 +71,9 @@ public final class WorkFolder implements AutoCloseable {
   public void removeAbandoned(Consumer<Path> beforeDeleting) {
     try (Stream<Path> siblings = Files.list(path.resolve("..").normalize())) {
       siblings
-          .filter(it -> String.valueOf(it.getFileName()).startsWith(PREFIX) && !OWN.contains(it))
+          .filter(
+              it ->
+                  String.valueOf(it.getFileName()).startsWith(PREFIX) && !OWN_FOLDERS.contains(it))
           .forEach(it -> removeIfAbandoned(it, beforeDeleting));
     } catch (IOException | UncheckedIOException unreadable) {
       // The folder for temporary files need not be readable.
@@ -81,17 +83,19 @@ public final class WorkFolder implements AutoCloseable {
   private void removeIfAbandoned(Path folder, Consumer<Path> beforeDeleting) {
     Path file = folder.resolve(RECORD);
     try {
+      // The folder for temporary files is shared, so links and other users' files are not trusted.
       if (!Files.isDirectory(folder, NOFOLLOW_LINKS)
           || !Files.isRegularFile(file, NOFOLLOW_LINKS)
           || !Files.getOwner(file, NOFOLLOW_LINKS).equals(Files.getOwner(path.resolve(RECORD)))
           || !Files.getOwner(folder, NOFOLLOW_LINKS).equals(Files.getOwner(path))) {
         return;
       }
-      try (FileChannel other =
+      try (FileChannel otherRecord =
           FileChannel.open(
               file, StandardOpenOption.READ, StandardOpenOption.WRITE, NOFOLLOW_LINKS)) {
-        if (other.tryLock() != null) {
-          byte[] processes = Channels.newInputStream(other).readAllBytes();
+        // The lock is free only if the run that made the folder has ended.
+        if (otherRecord.tryLock() != null) {
+          byte[] processes = Channels.newInputStream(otherRecord).readAllBytes();
           new String(processes, StandardCharsets.US_ASCII).lines().forEach(WorkFolder::end);
           beforeDeleting.accept(folder);
           Sandbox.delete(folder);
@@ -103,6 +107,7 @@ public final class WorkFolder implements AutoCloseable {
   }
 
   private static void end(String identity) {
+    // Matches "1234 2025-01-01T…"; a process whose start time was unknown is left alone.
     if (identity.matches("\\d{1,18} \\d.*")) {
       ProcessHandle.of(Long.parseLong(identity.substring(0, identity.indexOf(' '))))
           .filter(it -> identity(it).equals(identity))
@@ -114,6 +119,6 @@ public final class WorkFolder implements AutoCloseable {
   public void close() throws IOException {
     Sandbox.delete(path);
     record.close();
-    OWN.remove(path);
+    OWN_FOLDERS.remove(path);
   }
 }

@@ -28,7 +28,8 @@ final class ProductFiles {
       Mapping file =
           new Mapping(new Yaml(new SafeConstructor(new LoaderOptions())).<Map<?, ?>>load(in));
       Map<String, Map<String, String>> unsupported = new LinkedHashMap<>();
-      file.mappings("unsupported").forEach(it -> unsupported.put(it.text("why"), it.map("when")));
+      file.mappings("unsupported")
+          .forEach(entry -> unsupported.put(entry.text("why"), entry.map("when")));
       return new Product(
           id,
           file.texts("technologies"),
@@ -94,8 +95,8 @@ final class ProductFiles {
 
     Map<String, String> map(String key) {
       Map<String, String> map = new LinkedHashMap<>();
-      if (entries.get(key) instanceof Map<?, ?> given) {
-        given.forEach((name, value) -> map.put(name.toString(), value.toString()));
+      if (entries.get(key) instanceof Map<?, ?> mapping) {
+        mapping.forEach((name, value) -> map.put(name.toString(), value.toString()));
       }
       return Collections.unmodifiableMap(map);
     }

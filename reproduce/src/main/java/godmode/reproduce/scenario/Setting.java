@@ -17,9 +17,16 @@ import java.util.regex.Pattern;
  */
 public record Setting(
     String key, List<String> facts, String type, String standard, boolean isPassed) {
+
+  /** Matches the type {@code 1..7}; the groups are the bounds. */
   private static final Pattern RANGE = Pattern.compile("(\\d+)\\.\\.(\\d+)");
+
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+
+  /** Matches a quantity such as {@code 256mb} or {@code 3600 1}. */
   private static final Pattern QUANTITY = Pattern.compile("\\d[\\w ]{0,60}");
+
+  /** Matches {@code 0}, {@code 0mb} and the empty text. */
   private static final Pattern ZERO = Pattern.compile("(0+[a-z]*)?");
 
   public Setting {
@@ -37,8 +44,8 @@ public record Setting(
       return Optional.of(value)
           .filter(NUMBER.asMatchPredicate())
           .map(Integer::parseInt)
-          .filter(n -> n >= Integer.parseInt(range.group(1)))
-          .filter(n -> n <= Integer.parseInt(range.group(2)))
+          .filter(number -> number >= Integer.parseInt(range.group(1)))
+          .filter(number -> number <= Integer.parseInt(range.group(2)))
           .map(String::valueOf);
     }
     if (type.equals("nonzero")) {

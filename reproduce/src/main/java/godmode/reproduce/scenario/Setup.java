@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
  * A typed value for each allowed setting of a product. Drivers see nothing else of a repository.
  */
 public final class Setup {
+
+  /** Matches {@code members+1}; group 1 is the setting, and group 2 the optional offset. */
   private static final Pattern TERM = Pattern.compile("([a-z][a-z._-]*[a-z])([+-]\\d+)?");
 
   private final Product product;
