@@ -15,10 +15,11 @@ public enum Flavour {
   /** A file to deploy, in no language; our own review is its test. */
   DEPLOYMENT("");
 
-  private final String test;
+  /** The start (in Python) or the end (otherwise) of the name of a test file. */
+  private final String testFileAffix;
 
-  Flavour(String test) {
-    this.test = test;
+  Flavour(String testFileAffix) {
+    this.testFileAffix = testFileAffix;
   }
 
   /** Its name on the command line. */
@@ -38,6 +39,7 @@ public enum Flavour {
 
   /** Whether a file of this name is a test. */
   public boolean isTest(String file) {
-    return isCode() && (this == PYTHON ? file.startsWith(test) : file.endsWith(test));
+    return isCode()
+        && (this == PYTHON ? file.startsWith(testFileAffix) : file.endsWith(testFileAffix));
   }
 }

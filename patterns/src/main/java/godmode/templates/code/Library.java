@@ -9,7 +9,7 @@ import java.util.Set;
  * @param artifact as Maven names it
  */
 public record Library(String group, String artifact, Scope scope) {
-  private static final Set<String> SPRING_BOOT =
+  private static final Set<String> GROUPS_MANAGED_BY_SPRING_BOOT =
       Set.of(
           "com.fasterxml.jackson.core",
           "com.h2database",
@@ -25,7 +25,7 @@ public record Library(String group, String artifact, Scope scope) {
     return new Library(parts[0], parts[1], scope);
   }
 
-  /** As people name it. */
+  /** Returns its coordinates as {@code group:artifact}. */
   public String name() {
     return group + ":" + artifact;
   }
@@ -37,6 +37,6 @@ public record Library(String group, String artifact, Scope scope) {
 
   /** Whether Spring Boot manages its version. */
   public boolean comesWithSpringBoot() {
-    return SPRING_BOOT.contains(group);
+    return GROUPS_MANAGED_BY_SPRING_BOOT.contains(group);
   }
 }

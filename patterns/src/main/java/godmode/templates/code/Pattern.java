@@ -46,10 +46,11 @@ public record Pattern(
   }
 
   /**
-   * A part of the code that the pattern's guarantee depends on.
+   * A part of the generated code on which the pattern's guarantee depends.
    *
-   * @param name as in {@code it.kept("…")} in the templates
-   * @param without what happens without it, as a clause; the findings, where it is deployed
+   * @param name the key that templates test with {@code it.kept("…")}
+   * @param without what happens if it is omitted, as a clause; for a deployment, the rules that
+   *     then report a finding
    */
   public record Mechanism(String name, String without) {}
 
@@ -67,6 +68,8 @@ public record Pattern(
     /** Whether this text is that value. */
     public boolean isMetBy(String text) {
       return within
+          // Whole words are compared, so "postgres" does not match "postgresql"; a hyphen belongs
+          // to its word.
           ? List.of(text.toLowerCase(Locale.ROOT).split("[^a-z0-9-]+", -1)).contains(value)
           : text.equals(value);
     }
@@ -88,9 +91,9 @@ public record Pattern(
   }
 
   /** A copy with these aliases. */
-  public Pattern called(String... others) {
+  public Pattern called(String... newAliases) {
     return new Pattern(
-        theme, name, List.of(others), about, variants, mechanisms, decisions, caution);
+        theme, name, List.of(newAliases), about, variants, mechanisms, decisions, caution);
   }
 
   /** Whether the word is its name or an alias. */
@@ -117,9 +120,9 @@ public record Pattern(
    * @param libraries each as {@code group:artifact}
    */
   public Pattern needing(Flavour flavour, Scope scope, String... libraries) {
-    List<Library> all = new ArrayList<>(in(flavour).libraries());
-    Stream.of(libraries).map(name -> Library.of(name, scope)).forEach(all::add);
-    return with(flavour, new Variant(in(flavour).files(), all));
+    List<Library> extendedLibraries = new ArrayList<>(in(flavour).libraries());
+    Stream.of(libraries).map(name -> Library.of(name, scope)).forEach(extendedLibraries::add);
+    return with(flavour, new Variant(in(flavour).files(), extendedLibraries));
   }
 
   /** A copy with a warning for its users. */
@@ -129,17 +132,19 @@ public record Pattern(
   }
 
   private Pattern with(Flavour flavour, Variant variant) {
-    Map<Flavour, Variant> all = new EnumMap<>(Flavour.class);
-    all.putAll(variants);
-    all.put(flavour, variant);
-    return new Pattern(theme, name, aliases, about, all, mechanisms, decisions, caution);
+    Map<Flavour, Variant> extendedVariants = new EnumMap<>(Flavour.class);
+    extendedVariants.putAll(variants);
+    extendedVariants.put(flavour, variant);
+    return new Pattern(
+        theme, name, aliases, about, extendedVariants, mechanisms, decisions, caution);
   }
 
   /** A copy with one more mechanism, and the consequence of omitting it. */
-  public Pattern without(String mechanism, String happens) {
-    List<Mechanism> all = new ArrayList<>(mechanisms);
-    all.add(new Mechanism(mechanism, happens));
-    return new Pattern(theme, name, aliases, about, variants, all, decisions, caution);
+  public Pattern without(String mechanism, String consequence) {
+    List<Mechanism> extendedMechanisms = new ArrayList<>(mechanisms);
+    extendedMechanisms.add(new Mechanism(mechanism, consequence));
+    return new Pattern(
+        theme, name, aliases, about, variants, extendedMechanisms, decisions, caution);
   }
 
   /** A copy that is selected by one of these values at a path of the design record. */
@@ -157,12 +162,13 @@ public record Pattern(
     return after(TECHNOLOGY, technologies);
   }
 
-  private Pattern after(String path, boolean within, String... values) {
-    List<Decision> all = new ArrayList<>(decisions);
+  private Pattern after(String path, boolean matchesWord, String... values) {
+    List<Decision> extendedDecisions = new ArrayList<>(decisions);
     for (String value : values) {
-      all.add(new Decision(path, value, within));
+      extendedDecisions.add(new Decision(path, value, matchesWord));
     }
-    return new Pattern(theme, name, aliases, about, variants, mechanisms, all, caution);
+    return new Pattern(
+        theme, name, aliases, about, variants, mechanisms, extendedDecisions, caution);
   }
 
   /**

@@ -11,10 +11,10 @@ public enum Scope {
   /** For its tests only. */
   TEST("testImplementation");
 
-  private final String gradle;
+  private final String gradleConfiguration;
 
   Scope(String gradle) {
-    this.gradle = gradle;
+    this.gradleConfiguration = gradle;
   }
 
   /** As Maven writes it. */
@@ -24,6 +24,6 @@ public enum Scope {
 
   /** As Gradle writes it. */
   public String gradle() {
-    return gradle;
+    return gradleConfiguration;
   }
 }

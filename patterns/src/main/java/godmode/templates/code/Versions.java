@@ -7,7 +7,7 @@ import java.util.Properties;
 
 /** The library versions for generated code, from a file that Maven fills in during our build. */
 public final class Versions {
-  private static final Properties ALL = read();
+  private static final Properties VERSIONS_BY_NAME = read();
 
   private Versions() {}
 
@@ -17,7 +17,7 @@ public final class Versions {
    * @throws IllegalArgumentException if our build has none
    */
   public static String of(String name) {
-    String version = ALL.getProperty(name);
+    String version = VERSIONS_BY_NAME.getProperty(name);
     if (version == null) {
       throw new IllegalArgumentException("versions.properties has no " + name);
     }
@@ -25,15 +25,15 @@ public final class Versions {
   }
 
   private static Properties read() {
-    Properties all = new Properties();
+    Properties versions = new Properties();
     try (InputStream in = Versions.class.getResourceAsStream("versions.properties")) {
       if (in == null) {
         throw new IllegalStateException("versions.properties is missing");
       }
-      all.load(in);
+      versions.load(in);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
-    return all;
+    return versions;
   }
 }
