@@ -47,21 +47,22 @@ public final class FixFidelity {
   private FixFidelity() {}
 
   public static void main(String[] args) throws Exception {
-    Map<Result, Integer> files = new TreeMap<>();
-    int checked = 0;
+    Map<Result, Integer> fileCountsByResult = new TreeMap<>();
+    int checkedCheckouts = 0;
     for (String name : args) {
       Path checkout = Path.of(name).toAbsolutePath();
       Path scratch = Files.createTempDirectory("fix");
       try {
         run(scratch, "cp", "-r", checkout.toString(), ".");
         List<Result> results = check(checkout, scratch.resolve(checkout.getFileName()));
-        results.forEach(it -> files.merge(it, 1, Integer::sum));
-        checked += results.stream().anyMatch(it -> it != Result.UNCHECKED) ? 1 : 0;
+        results.forEach(it -> fileCountsByResult.merge(it, 1, Integer::sum));
+        checkedCheckouts += results.stream().anyMatch(it -> it != Result.UNCHECKED) ? 1 : 0;
       } finally {
         run(scratch, "rm", "-rf", scratch.toString());
       }
     }
-    System.out.println(checked + " checkouts with a checked file; changed files: " + files);
+    System.out.println(
+        checkedCheckouts + " checkouts with a checked file; changed files: " + fileCountsByResult);
   }
 
   private static List<Result> check(Path before, Path after) throws Exception {
@@ -71,17 +72,18 @@ public final class FixFidelity {
     if (rules.isEmpty()) {
       return List.of();
     }
-    String selected = "--rule=" + String.join(",", rules);
-    launcher.output("fix", after.toString(), "--apply", "--unsafe", selected);
+    String ruleOption = "--rule=" + String.join(",", rules);
+    launcher.output("fix", after.toString(), "--apply", "--unsafe", ruleOption);
     List<Result> results = new ArrayList<>();
-    try (Stream<Path> all = Files.walk(after)) {
-      for (Path file : all.filter(Files::isRegularFile).map(after::relativize).sorted().toList()) {
+    try (Stream<Path> paths = Files.walk(after)) {
+      for (Path file :
+          paths.filter(Files::isRegularFile).map(after::relativize).sorted().toList()) {
         if (Files.mismatch(before.resolve(file), after.resolve(file)) >= 0) {
           results.add(compare(before, after, file));
         }
       }
     }
-    if (!launcher.output("fix", after.toString(), "--diff", "--unsafe", selected).isEmpty()) {
+    if (!launcher.output("fix", after.toString(), "--diff", "--unsafe", ruleOption).isEmpty()) {
       System.out.println("SECOND RUN EDITS " + before.getFileName());
     }
     return results;
@@ -91,31 +93,38 @@ public final class FixFidelity {
     Result result = Result.UNCHECKED;
     List<String> differences = new ArrayList<>();
     for (Renderer renderer : renderers(before, file)) {
-      Optional<String> old = renderer.render(before);
-      Optional<String> now = old.isEmpty() ? old : renderer.render(after);
-      if (old.isPresent() && now.isEmpty()) {
+      Optional<String> outputBefore = renderer.render(before);
+      Optional<String> outputAfter = outputBefore.isEmpty() ? outputBefore : renderer.render(after);
+      if (outputBefore.isPresent() && outputAfter.isEmpty()) {
         result = Result.REJECTED;
         break;
       }
-      if (old.isPresent()) {
-        Set<String> was = leaves(old.get(), before);
-        Set<String> is = leaves(now.get(), after);
+      if (outputBefore.isPresent()) {
+        Set<String> leavesBefore = leaves(outputBefore.get(), before);
+        Set<String> leavesAfter = leaves(outputAfter.get(), after);
         // Charts generate passwords, and hash their files into annotations.
-        Set<String> stable = leaves(renderer.render(before).orElse(""), before);
-        Set<String> random = new TreeSet<>();
-        was.stream().filter(it -> !stable.contains(it)).forEach(it -> random.add(key(it)));
-        was.stream().filter(it -> !is.contains(it)).forEach(it -> differences.add("-" + it));
-        is.stream().filter(it -> !was.contains(it)).forEach(it -> differences.add("+" + it));
+        Set<String> leavesOfSecondRendering = leaves(renderer.render(before).orElse(""), before);
+        Set<String> unstableKeys = new TreeSet<>();
+        leavesBefore.stream()
+            .filter(it -> !leavesOfSecondRendering.contains(it))
+            .forEach(it -> unstableKeys.add(key(it)));
+        leavesBefore.stream()
+            .filter(it -> !leavesAfter.contains(it))
+            .forEach(it -> differences.add("-" + it));
+        leavesAfter.stream()
+            .filter(it -> !leavesBefore.contains(it))
+            .forEach(it -> differences.add("+" + it));
         differences.removeIf(
-            it -> random.contains(key(it.substring(1))) || it.contains("checksum"));
+            it -> unstableKeys.contains(key(it.substring(1))) || it.contains("checksum"));
         if (!differences.isEmpty()) {
           result = Result.AS_INTENDED;
           break;
         }
       }
     }
-    String changed = changedLines(before, after);
-    differences.replaceAll(it -> (changed.contains(value(it)) ? "    " : "  ? ") + it);
+    String textDiff = changedLines(before, after);
+    // A question mark flags a difference whose value is on no changed line.
+    differences.replaceAll(it -> (textDiff.contains(value(it)) ? "    " : "  ? ") + it);
     if (differences.stream().anyMatch(it -> it.startsWith("  ?"))) {
       result = Result.UNINTENDED;
     }
@@ -130,10 +139,11 @@ public final class FixFidelity {
 
   private static String value(String leaf) {
     // Compose puts the name of the project before that of a volume.
-    return leaf.substring(leaf.indexOf(" = ") + 3).replaceFirst("^x_", "");
+    return leaf.substring(leaf.indexOf(" = ") + " = ".length()).replaceFirst("^x_", "");
   }
 
   private static String changedLines(Path before, Path after) throws Exception {
+    // diff exits with 1 if files differ, which would count as a failure.
     return run(
             before, "sh", "-c", "diff -r \"$0\" \"$1\"; true", before.toString(), after.toString())
         .orElse("");
@@ -172,17 +182,18 @@ public final class FixFidelity {
                   "--no-interpolate",
                   "--no-env-resolution"));
     }
-    for (Path up = checkout.resolve(folder);
-        up != null && up.startsWith(checkout);
-        up = up.getParent()) {
-      Path unit = checkout.relativize(up);
-      if (Files.exists(up.resolve("Chart.yaml"))) {
+    for (Path ancestor = checkout.resolve(folder);
+        ancestor != null && ancestor.startsWith(checkout);
+        ancestor = ancestor.getParent()) {
+      Path relativeFolder = checkout.relativize(ancestor);
+      if (Files.exists(ancestor.resolve("Chart.yaml"))) {
+        // A file outside "templates/" is taken for a values file.
         renderers.add(
             root ->
                 file.toString().contains("templates/")
-                    ? run(root.resolve(unit), "helm", "template", "x", ".")
+                    ? run(root.resolve(relativeFolder), "helm", "template", "x", ".")
                     : run(
-                        root.resolve(unit),
+                        root.resolve(relativeFolder),
                         "helm",
                         "template",
                         "x",
@@ -190,13 +201,13 @@ public final class FixFidelity {
                         "-f",
                         root.resolve(file).toString()));
       }
-      if (Files.exists(up.resolve("kustomization.yaml"))
-          || Files.exists(up.resolve("kustomization.yml"))) {
-        renderers.add(root -> kustomize(root.resolve(unit)));
+      if (Files.exists(ancestor.resolve("kustomization.yaml"))
+          || Files.exists(ancestor.resolve("kustomization.yml"))) {
+        renderers.add(root -> kustomize(root.resolve(relativeFolder)));
       }
     }
     if (MANIFEST.matcher(text).find()) {
-      renderers.add(root -> alone(root.resolve(file)));
+      renderers.add(root -> buildSingleManifest(root.resolve(file)));
     }
     return renderers;
   }
@@ -205,7 +216,7 @@ public final class FixFidelity {
     return run(folder, "kustomize", "build", "--load-restrictor", "LoadRestrictionsNone", ".");
   }
 
-  private static Optional<String> alone(Path manifest) throws Exception {
+  private static Optional<String> buildSingleManifest(Path manifest) throws Exception {
     Path folder = Files.createTempDirectory("manifest");
     try {
       Files.copy(manifest, folder.resolve("manifest.yaml"));
@@ -216,19 +227,24 @@ public final class FixFidelity {
     }
   }
 
-  /** Each line of each scalar with its path. Items are named, so an inserted one moves no other. */
+  /**
+   * Flattens the output into entries "path = line", one for each line of each scalar. List items
+   * are identified by name, so an inserted one moves no other.
+   */
   private static Set<String> leaves(String output, Path checkout) {
     Set<String> leaves = new TreeSet<>();
     String text = output.replace(checkout.toString(), "");
     for (ConfigNode root : YamlReader.read(SourceLocation.startOf("output"), text).roots()) {
-      add(root.text("kind").orElse("") + "/" + root.text("metadata.name").orElse(""), root, leaves);
+      addLeaves(
+          root.text("kind").orElse("") + "/" + root.text("metadata.name").orElse(""), root, leaves);
     }
     return leaves;
   }
 
-  private static void add(String path, ConfigNode node, Set<String> leaves) {
-    node.entries().forEach(it -> add(path + "." + it.key(), it.value(), leaves));
-    node.items().forEach(it -> add(path + "[" + it.text("name").orElse("") + "]", it, leaves));
+  private static void addLeaves(String path, ConfigNode node, Set<String> leaves) {
+    node.entries().forEach(it -> addLeaves(path + "." + it.key(), it.value(), leaves));
+    node.items()
+        .forEach(it -> addLeaves(path + "[" + it.text("name").orElse("") + "]", it, leaves));
     if (node.isScalar()) {
       node.written().lines().forEach(it -> leaves.add(path + " = " + it.strip()));
     }

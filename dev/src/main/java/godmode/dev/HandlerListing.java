@@ -27,7 +27,8 @@ public final class HandlerListing {
           .map(Evidence::claim)
           .flatMap(
               claim ->
-                  claim instanceof Claim.WiringSeen seen && seen.wiring() instanceof Handler handler
+                  claim instanceof Claim.WiringSeen wiringClaim
+                          && wiringClaim.wiring() instanceof Handler handler
                       ? Stream.of(handler)
                       : Stream.<Handler>empty())
           .map(HandlerListing::text)
@@ -65,6 +66,7 @@ public final class HandlerListing {
     if (trigger.kind() == Handler.TriggerKind.MESSAGE) {
       text.append("\n    after a failure: ").append(handler.afterFailure().ending());
     }
+    // Empty fields leave several spaces, which are collapsed; the indentation stays.
     return text.toString().replaceAll("(?<=\\S) {2,}", " ");
   }
 

@@ -16,11 +16,19 @@ final class HarmfulEdits {
           + "|qdrant|weaviate";
 
   private static final Pattern PRODUCT = Pattern.compile("(?i)" + PRODUCTS);
+
+  /**
+   * Matches the names of companions that mention a store but are none, such as {@code
+   * redis-exporter}.
+   */
   private static final Pattern TOOL =
       Pattern.compile(
           "(?i)exporter|[-_]ui\\b|kibana|proxy|router|operator|metrics|express|commander|consumer|producer");
-  private static final String COUNT = "\\b(replicas|replicaCount|instances|members|count): *";
-  private static final Pattern SEVERAL = Pattern.compile(COUNT + "([2-9])\\b");
+
+  private static final String COUNT_KEY = "\\b(replicas|replicaCount|instances|members|count): *";
+
+  /** Matches a count such as {@code replicas: 3}. Group 1 is the key, and group 2 the number. */
+  private static final Pattern SEVERAL_MEMBERS = Pattern.compile(COUNT_KEY + "([2-9])\\b");
 
   private final YamlText file;
   private final List<Edit> edits = new ArrayList<>();
@@ -30,15 +38,15 @@ final class HarmfulEdits {
   }
 
   static List<Edit> in(YamlText file) {
-    HarmfulEdits found = new HarmfulEdits(file);
-    found.members();
-    found.volumes();
-    found.placement();
-    found.acknowledgments();
-    return found.edits;
+    HarmfulEdits finder = new HarmfulEdits(file);
+    finder.members();
+    finder.volumes();
+    finder.placement();
+    finder.acknowledgments();
+    return finder.edits;
   }
 
-  private boolean isValues() {
+  private boolean isValuesFile() {
     return file.path().matches("(.*/)?values[^/]*");
   }
 
@@ -50,18 +58,22 @@ final class HarmfulEdits {
 
   /** Whether a line belongs to a store: by its image, its kind, or its section of chart values. */
   private boolean isInStore(int line) {
-    if (isValues()) {
-      String keys = file.keyPath(line);
+    if (isValuesFile()) {
+      String keyPath = file.keyPath(line);
+      // Top-level values and "persistence" belong to the chart itself, whose path names the
+      // product.
       return PRODUCT
-              .matcher(keys.isEmpty() || keys.startsWith("persistence") ? file.path() : keys)
+              .matcher(
+                  keyPath.isEmpty() || keyPath.startsWith("persistence") ? file.path() : keyPath)
               .find()
-          && !TOOL.matcher(keys).find()
+          && !TOOL.matcher(keyPath).find()
           && file.ancestors(line).stream()
               .flatMap(section -> file.children(section).stream())
               .noneMatch(child -> file.line(child).strip().equals("enabled: false"));
     }
     List<Integer> ancestors = file.ancestors(line);
     if (file.keyPath(line).startsWith("services.")) {
+      // The ancestors end with "services", so the one before it is the service.
       return runsStore(file.block(ancestors.get(ancestors.size() - 2)));
     }
     String document = file.document(line);
@@ -80,29 +92,39 @@ final class HarmfulEdits {
   }
 
   private void members() {
-    inStores(SEVERAL.pattern())
+    inStores(SEVERAL_MEMBERS.pattern())
         .forEach(
             line -> {
-              Matcher count = SEVERAL.matcher(file.line(line));
-              int n = count.find() ? Integer.parseInt(count.group(2)) : 0;
+              Matcher count = SEVERAL_MEMBERS.matcher(file.line(line));
+              int members = count.find() ? Integer.parseInt(count.group(2)) : 0;
               // Three voters are as good as four, so an even count loses two.
-              int fewer = n > 2 && n % 2 == 0 ? n - 2 : n - 1;
-              add(Kind.MEMBER, line, file.rewrite(line, SEVERAL.pattern(), "$1: " + fewer));
+              int reducedMembers = members > 2 && members % 2 == 0 ? members - 2 : members - 1;
+              add(
+                  Kind.MEMBER,
+                  line,
+                  file.rewrite(line, SEVERAL_MEMBERS.pattern(), "$1: " + reducedMembers));
             });
     file.find("^services:").forEach(this::composeMembers);
   }
 
   /** Removes the last of several services that differ only in a number or a role. */
-  private void composeMembers(int services) {
-    List<Integer> all = file.children(services);
-    for (int service : all) {
-      List<Integer> alike = all.stream().filter(it -> stem(it).equals(stem(service))).toList();
+  private void composeMembers(int servicesLine) {
+    List<Integer> serviceLines = file.children(servicesLine);
+    for (int service : serviceLines) {
+      List<Integer> siblings =
+          serviceLines.stream()
+              .filter(it -> nameWithoutRoleOrNumber(it).equals(nameWithoutRoleOrNumber(service)))
+              .toList();
       boolean isStore =
-          !TOOL.matcher(stem(service)).find()
-              && alike.stream()
-                  .anyMatch(it -> runsStore(file.block(it)) || PRODUCT.matcher(stem(it)).find());
-      if (isStore && alike.size() > 1 && alike.get(alike.size() - 1) == service) {
+          !TOOL.matcher(nameWithoutRoleOrNumber(service)).find()
+              && siblings.stream()
+                  .anyMatch(
+                      it ->
+                          runsStore(file.block(it))
+                              || PRODUCT.matcher(nameWithoutRoleOrNumber(it)).find());
+      if (isStore && siblings.size() > 1 && siblings.get(siblings.size() - 1) == service) {
         YamlText edited = file.remove(service);
+        // Matches an entry of depends_on, as "- db-2" or "db-2:".
         String dependency = "^ {4,}(- )?" + Pattern.quote(file.key(service)) + ":?$";
         for (int uses = (int) edited.find(dependency).count(); uses > 0; uses--) {
           edited = edited.remove(edited.find(dependency).findFirst().orElseThrow());
@@ -112,7 +134,7 @@ final class HarmfulEdits {
     }
   }
 
-  private String stem(int service) {
+  private String nameWithoutRoleOrNumber(int service) {
     return file.key(service).replaceAll("master|slave|primary|replica|secondary|[-_\\d]", "");
   }
 
@@ -130,6 +152,7 @@ final class HarmfulEdits {
     inStores("^\\s*enabled: true")
         .filter(line -> file.keyPath(line).matches("(.*\\.)?persistence"))
         .forEach(line -> add(Kind.VOLUME, line, file.rewrite(line, "true", "false")));
+    // Matches the data volume of a Compose service, such as "- pg:/var/lib/postgresql/data".
     inStores(
             "^\\s*- \\S+:(/bitnami|/var/lib)?(/[\\w-]+)*/(data|db|mysql|rabbitmq|postgresql|main)/?$")
         .filter(line -> file.keyPath(line).matches("services\\..*\\.volumes"))
@@ -144,7 +167,7 @@ final class HarmfulEdits {
     }
     YamlText edited = file.replace(line, file.end(line));
     int start = file.documentStart(line);
-    List<Integer> inPod =
+    List<Integer> podKeyLines =
         Stream.of("volumes", "containers")
             .flatMap(key -> edited.find("^\\s*" + key + ":$").boxed())
             .filter(
@@ -152,24 +175,33 @@ final class HarmfulEdits {
                     edited.documentStart(it) == start
                         && edited.keyPath(it).equals("spec.template.spec"))
             .toList();
-    if (inPod.isEmpty()) {
+    if (podKeyLines.isEmpty()) {
       return;
     }
-    int at = inPod.get(0);
-    String key = " ".repeat(edited.indent(at));
-    String item = " ".repeat(edited.indent(edited.children(at).get(0)));
+    int keyLine = podKeyLines.get(0);
+    String keyIndent = " ".repeat(edited.indent(keyLine));
+    String itemIndent = " ".repeat(edited.indent(edited.children(keyLine).get(0)));
     String volume =
-        key + "volumes:\n" + item + "- name: " + name.group(1) + "\n" + item + "  emptyDir: {}";
+        keyIndent
+            + "volumes:\n"
+            + itemIndent
+            + "- name: "
+            + name.group(1)
+            + "\n"
+            + itemIndent
+            + "  emptyDir: {}";
     add(
         Kind.VOLUME,
         line,
-        edited.replace(at, edited.key(at).equals("volumes") ? at + 1 : at, volume));
+        edited.replace(
+            keyLine, edited.key(keyLine).equals("volumes") ? keyLine + 1 : keyLine, volume));
   }
 
   private boolean hasSeveralMembers(int line) {
     List<Integer> ancestors = file.ancestors(line);
-    boolean inSection = isValues() && !ancestors.isEmpty();
-    return SEVERAL
+    boolean inSection = isValuesFile() && !ancestors.isEmpty();
+    return SEVERAL_MEMBERS
+        // In chart values, the count is looked for in the whole top-level section.
         .matcher(inSection ? file.block(ancestors.get(ancestors.size() - 1)) : file.document(line))
         .find();
   }
@@ -201,9 +233,12 @@ final class HarmfulEdits {
         .forEach(line -> add(Kind.SYNCHRONOUS, line, file.remove(line)));
     file.find("synchronous_mode: (true|on)")
         .forEach(line -> add(Kind.SYNCHRONOUS, line, file.rewrite(line, "true|on$", "false")));
-    String minimum = "(?i)(min.insync.replicas[:=] *\"?)2";
-    inStores(minimum)
-        .forEach(line -> add(Kind.ACKNOWLEDGMENTS, line, file.rewrite(line, minimum, "$13")));
+    String minInSyncOfTwo = "(?i)(min.insync.replicas[:=] *\"?)2";
+    // "$13" is group 1 followed by the digit 3, because the pattern has only one group.
+    inStores(minInSyncOfTwo)
+        .forEach(
+            line -> add(Kind.ACKNOWLEDGMENTS, line, file.rewrite(line, minInSyncOfTwo, "$13")));
+    // Requiring a second synchronous replica is harmless if durability is only preferred.
     inStores("^\\s*number: 1|min-replicas-to-write 1")
         .filter(
             line -> !file.key(line).equals("number") || file.keyPath(line).endsWith("synchronous"))

@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 /** Finds edits that leave a system as it is, in files that mention a store. */
 final class HarmlessEdits {
   private static final Pattern PRODUCT = Pattern.compile("(?i)" + HarmfulEdits.PRODUCTS);
-  private static final Pattern PATCH =
+
+  /** Matches {@code image: redis:7.2.4}. Group 2 is the patch number, and group 1 all before it. */
+  private static final Pattern PATCH_VERSION =
       Pattern.compile("((?:image|tag):.*\\d+\\.\\d+\\.)(\\d{1,6})");
 
   private final YamlText file;
@@ -32,27 +34,28 @@ final class HarmlessEdits {
    * @param repository all text files by path
    */
   static List<Edit> in(YamlText file, Map<String, String> repository) {
-    HarmlessEdits found = new HarmlessEdits(file, repository);
+    HarmlessEdits finder = new HarmlessEdits(file, repository);
+    // The text of a template does not show what is rendered.
     if (PRODUCT.matcher(file.content()).find() && !file.content().contains("{{")) {
-      found.rename();
-      found.reorder();
-      found.move();
+      finder.rename();
+      finder.reorder();
+      finder.move();
     }
-    file.find(PATCH.pattern())
+    file.find(PATCH_VERSION.pattern())
         .filter(line -> PRODUCT.matcher(file.line(line) + file.keyPath(line)).find())
-        .forEach(found::bump);
-    return found.edits;
+        .forEach(finder::bump);
+    return finder.edits;
   }
 
   private void bump(int line) {
-    Matcher version = PATCH.matcher(file.line(line));
+    Matcher version = PATCH_VERSION.matcher(file.line(line));
     if (version.find()) {
-      String next = version.group(1) + (Integer.parseInt(version.group(2)) + 1);
+      String bumpedText = version.group(1) + (Integer.parseInt(version.group(2)) + 1);
       edits.add(
           Edit.of(
               Kind.PATCH_VERSION,
               line,
-              file.rewrite(line, PATCH.pattern(), Matcher.quoteReplacement(next))));
+              file.rewrite(line, PATCH_VERSION.pattern(), Matcher.quoteReplacement(bumpedText))));
     }
   }
 
@@ -66,6 +69,8 @@ final class HarmlessEdits {
                   isWorkloadName(line)
                       ? file.line(line).replaceAll(".*: *\"?|\"", "")
                       : file.key(line);
+              // A name with a dash, underscore or digit, such as "orders-db", is not just a
+              // product's name.
               if (name.matches("[a-z][\\w-]*[-_\\d][\\w-]*")
                   && PRODUCT.matcher(file.document(line)).find()) {
                 edits.add(
@@ -83,23 +88,25 @@ final class HarmlessEdits {
 
   private Map<String, String> renamed(String name) {
     // Paths and images keep their names, because those are not renamed with it.
-    Pattern word =
+    Pattern nameAsWord =
         Pattern.compile(
             "(?<![\\w-])(?<![^/]/)" + Pattern.quote(name) + "(?![\\w/]|\\.(ya?ml|conf|env)\\b)");
-    Map<String, String> written = new TreeMap<>();
+    Map<String, String> editedFiles = new TreeMap<>();
     repository.forEach(
         (path, text) -> {
-          if (word.matcher(text).find()) {
-            written.put(
+          if (nameAsWord.matcher(text).find()) {
+            editedFiles.put(
                 path,
                 Arrays.stream(text.split("\n", -1))
                     .map(
-                        it ->
-                            it.contains("image:") ? it : word.matcher(it).replaceAll("new-" + name))
+                        line ->
+                            line.contains("image:")
+                                ? line
+                                : nameAsWord.matcher(line).replaceAll("new-" + name))
                     .collect(Collectors.joining("\n")));
           }
         });
-    return written;
+    return editedFiles;
   }
 
   /** Reverses the documents of a file, or the services of a Compose file without anchors. */
@@ -112,6 +119,7 @@ final class HarmlessEdits {
           Edit.of(Kind.REORDER, 0, new YamlText(file.path(), String.join("\n---\n", documents))));
     }
     file.find("^services:")
+        // A YAML anchor must stay before its aliases.
         .filter(line -> file.children(line).size() > 1 && !file.block(line).contains(": &"))
         .forEach(
             line -> {
@@ -132,7 +140,7 @@ final class HarmlessEdits {
   private void move() {
     String name = file.path().replaceFirst(".*/", "");
     String folder = file.path().substring(0, file.path().length() - name.length());
-    boolean isNamed =
+    boolean isReferenced =
         repository.entrySet().stream()
             .anyMatch(
                 other -> other.getKey().matches(".*\\.ya?ml") && other.getValue().contains(name));
@@ -143,7 +151,7 @@ final class HarmlessEdits {
         && !folder.contains("templates/")) {
       target = folder + "workloads/" + name;
     }
-    if (!target.isEmpty() && !isNamed && !repository.containsKey(target)) {
+    if (!target.isEmpty() && !isReferenced && !repository.containsKey(target)) {
       edits.add(
           new Edit(Kind.MOVE, file.path(), Map.of(target, file.content()), List.of(file.path())));
     }

@@ -46,8 +46,8 @@ public final class Isolation {
   private Isolation() {}
 
   public static void main(String[] checkouts) throws IOException {
-    int outcomes = 0;
-    int changed = 0;
+    int outcomeCount = 0;
+    int changedCount = 0;
     for (String checkout : checkouts) {
       MemorySnapshot snapshot = new MemorySnapshot();
       for (SourceFile file : DirectorySnapshot.of(Path.of(checkout)).files()) {
@@ -56,16 +56,18 @@ public final class Isolation {
       List<StoreAnalysis> stores = stores(snapshot);
       Set<String> before = outcomes(stores);
       addNamesakes(stores, snapshot);
-      Set<String> lost = new TreeSet<>(before);
-      lost.removeAll(outcomes(stores(snapshot)));
-      System.out.printf("%s: %d of %d outcomes changed%n", checkout, lost.size(), before.size());
-      lost.stream().limit(3).forEach(outcome -> System.out.println("  was " + outcome));
-      outcomes += before.size();
-      changed += lost.size();
+      Set<String> changedOutcomes = new TreeSet<>(before);
+      changedOutcomes.removeAll(outcomes(stores(snapshot)));
+      System.out.printf(
+          "%s: %d of %d outcomes changed%n", checkout, changedOutcomes.size(), before.size());
+      changedOutcomes.stream().limit(3).forEach(outcome -> System.out.println("  was " + outcome));
+      outcomeCount += before.size();
+      changedCount += changedOutcomes.size();
     }
     System.out.printf(
-        "%d repositories: %d of %d outcomes changed%n", checkouts.length, changed, outcomes);
-    System.exit(changed == 0 ? 0 : 1);
+        "%d repositories: %d of %d outcomes changed%n",
+        checkouts.length, changedCount, outcomeCount);
+    System.exit(changedCount == 0 ? 0 : 1);
   }
 
   private static void addNamesakes(List<StoreAnalysis> stores, MemorySnapshot snapshot) {
@@ -74,6 +76,7 @@ public final class Isolation {
             .filter(
                 store -> !store.members().isAbsent()) // Others are addresses, which would resolve.
             .map(StoreAnalysis::component)
+            // Only such a name is valid both in Compose and in Kubernetes.
             .filter(name -> name.matches("[a-z][a-z0-9-]*"))
             .collect(Collectors.toCollection(TreeSet::new));
     snapshot.with(
@@ -96,16 +99,16 @@ public final class Isolation {
   private static Set<String> outcomes(List<StoreAnalysis> stores) {
     Set<String> outcomes = new TreeSet<>();
     for (StoreAnalysis store : stores) {
-      for (FailureOutcome it : store.outcomes()) {
+      for (FailureOutcome outcome : store.outcomes()) {
         outcomes.add(
             List.of(
                     store.environment().base(),
-                    it.fault(),
-                    it.writes(),
-                    it.reads(),
-                    it.loss(),
-                    it.certain(),
-                    it.evidence().isEmpty() ? store.component() : it.evidence())
+                    outcome.fault(),
+                    outcome.writes(),
+                    outcome.reads(),
+                    outcome.loss(),
+                    outcome.certain(),
+                    outcome.evidence().isEmpty() ? store.component() : outcome.evidence())
                 .toString());
       }
     }

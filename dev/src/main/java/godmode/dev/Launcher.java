@@ -31,13 +31,13 @@ record Launcher(String program) {
     command.addAll(List.of(arguments));
     Path report = Files.createTempFile("godmode", ".json");
     try {
-      Process run =
+      Process process =
           new ProcessBuilder(command)
               .redirectOutput(report.toFile())
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();
-      if (!run.waitFor(MINUTES_MAX, TimeUnit.MINUTES)) {
-        run.destroy();
+      if (!process.waitFor(MINUTES_MAX, TimeUnit.MINUTES)) {
+        process.destroy();
         throw new IOException(String.join(" ", command) + " did not end");
       }
       return Files.readString(report);
@@ -58,10 +58,10 @@ record Launcher(String program) {
 
   /** The report of {@code --failures}, which is kept in a folder and used again. */
   JsonNode keptFailures(Path checkout, Path reports) throws IOException, InterruptedException {
-    Path kept = Files.createDirectories(reports).resolve(checkout.getFileName() + ".json");
-    if (!Files.exists(kept)) {
-      Files.writeString(kept, review(checkout, "--failures").toString());
+    Path cachedReport = Files.createDirectories(reports).resolve(checkout.getFileName() + ".json");
+    if (!Files.exists(cachedReport)) {
+      Files.writeString(cachedReport, review(checkout, "--failures").toString());
     }
-    return Json.read(Files.readString(kept));
+    return Json.read(Files.readString(cachedReport));
   }
 }

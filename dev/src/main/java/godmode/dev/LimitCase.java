@@ -11,11 +11,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A Compose project in {@code dev/limits} in which two limits conflict, with the edit that fixes
- * it.
+ * A Compose project in {@code dev/limits} in which two limits, such as timeouts, conflict, with the
+ * edit that fixes it.
  *
- * @param path that its requests ask for
- * @param files their texts by name, with the conflict
+ * @param rule the rule that should report the conflict
+ * @param path the URL path of its requests
+ * @param files the texts of its files by name, with the conflict
+ * @param fixedFiles the same after the fix
  */
 record LimitCase(
     String name,
@@ -30,9 +32,9 @@ record LimitCase(
     List<LimitCase> cases = new ArrayList<>();
     for (Table.Row row : Table.read(folder.resolve("cases.tsv"))) {
       Map<String, String> files = new TreeMap<>();
-      for (String part : List.of("common", row.get("case"))) {
-        try (Stream<Path> listed = Files.list(folder.resolve(part))) {
-          for (Path file : listed.toList()) {
+      for (String subfolder : List.of("common", row.get("case"))) {
+        try (Stream<Path> paths = Files.list(folder.resolve(subfolder))) {
+          for (Path file : paths.toList()) {
             files.put(file.getFileName().toString(), Files.readString(file));
           }
         }

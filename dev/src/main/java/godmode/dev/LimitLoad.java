@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** The requests that bring out a conflict of limits. */
 enum LimitLoad {
+
+  /** A single request. */
   ONE,
   /** Requests after pauses that grow by less than a round trip, so that one meets the close. */
   PAUSES,
@@ -41,8 +43,8 @@ enum LimitLoad {
       case PAUSES ->
           Stream.iterate(
                   Duration.ZERO,
-                  it -> it.compareTo(LONGEST_PAUSE) <= 0,
-                  it -> it.plus(DelayingRelay.DELAY))
+                  pause -> pause.compareTo(LONGEST_PAUSE) <= 0,
+                  pause -> pause.plus(DelayingRelay.DELAY))
               .map(
                   pause -> {
                     Deadline.pause(pause);
@@ -50,6 +52,7 @@ enum LimitLoad {
                   })
               .toList();
       case BURST ->
+          // The first toList sends all requests before any response is awaited.
           Stream.generate(request).limit(BURST_SIZE).toList().stream()
               .map(CompletableFuture::join)
               .toList();
@@ -59,6 +62,7 @@ enum LimitLoad {
         CompletableFuture<Void> stop =
             CompletableFuture.runAsync(
                 () -> Server.stop(List.of(entry.server())), work -> new Thread(work).start());
+        // Like Compose, this waits for the grace period at most, and then kills the service.
         boolean unused = new Deadline(entry.grace()).isMet(stop::isDone);
         entry.server().kill();
         yield List.of(answer.join());

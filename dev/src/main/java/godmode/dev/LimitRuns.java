@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public final class LimitRuns {
   static final Path TABLE = Table.LABELS.resolve("limit-runs.tsv");
-  private static final String HEAD = "case\tfixed\trequests\tfailed\terrors\tcalls\tseconds";
+  private static final String HEADER = "case\tfixed\trequests\tfailed\terrors\tcalls\tseconds";
 
   private LimitRuns() {}
 
@@ -27,18 +27,18 @@ public final class LimitRuns {
       throw new IllegalArgumentException(
           "usage: dev/run LimitRuns [PATTERN], which matches a case in " + LimitCase.FOLDER);
     }
-    for (LimitCase one : cases) {
+    for (LimitCase limitCase : cases) {
       for (boolean isFixed : List.of(false, true)) {
-        save(one.name() + "\t" + isFixed + "\t", run(one, isFixed));
+        save(limitCase.name() + "\t" + isFixed + "\t", run(limitCase, isFixed));
       }
     }
   }
 
-  private static String run(LimitCase one, boolean isFixed) throws IOException {
+  private static String run(LimitCase limitCase, boolean isFixed) throws IOException {
     try (LimitSystem system = new LimitSystem()) {
-      LimitSystem.Published entry = system.start(one.files(isFixed));
+      LimitSystem.Published entry = system.start(limitCase.files(isFixed));
       long start = System.nanoTime();
-      List<String> answers = one.load().send(system, entry, one.path());
+      List<String> answers = limitCase.load().send(system, entry, limitCase.path());
       long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
       List<String> errors = answers.stream().filter(it -> !it.equals("200")).toList();
       return "%d\t%d\t%s\t%d\t%d"
@@ -54,13 +54,13 @@ public final class LimitRuns {
   /** Replaces the row of one run. */
   private static void save(String key, String cells) throws IOException {
     System.out.println(key + cells);
-    Stream<String> others =
+    Stream<String> otherRows =
         Files.exists(TABLE)
             ? Files.readAllLines(TABLE).stream().skip(1).filter(it -> !it.startsWith(key))
             : Stream.empty();
     Files.write(
         TABLE,
-        Stream.concat(Stream.of(HEAD), Stream.concat(others, Stream.of(key + cells)).sorted())
+        Stream.concat(Stream.of(HEADER), Stream.concat(otherRows, Stream.of(key + cells)).sorted())
             .toList());
   }
 }

@@ -33,7 +33,10 @@ final class LimitSystem implements AutoCloseable {
   static final SearchPath PROGRAMS =
       SearchPath.ofProcess()
           .then(List.of(Path.of("/usr/sbin"), Path.of("/usr/lib/postgresql/15/bin")));
+
+  /** Matches the ports 8100 to 8109, which the cases use as placeholders. */
   private static final Pattern PORT = Pattern.compile("\\b810\\d\\b");
+
   private static final Duration COMPOSE_GRACE = Duration.ofSeconds(10);
 
   private final Sandbox sandbox = new Sandbox();
@@ -54,26 +57,28 @@ final class LimitSystem implements AutoCloseable {
             .at("services")
             .orElseThrow()
             .entries();
-    String hosts =
+    // Matches a service's name as a host, but not in a file name such as "haproxy.cfg".
+    String serviceNamePattern =
         services.stream()
             .map(ConfigNode.Entry::key)
             .collect(Collectors.joining("|", "\\b(", ")\\b(?!\\.cfg)"));
     for (ConfigNode.Entry service : services) {
       int port = sandbox.port();
-      Set<String> own = new HashSet<>();
-      UnaryOperator<String> local =
-          text -> localized(text.replaceAll(hosts, Sandbox.HOST), port, own);
-      Server server = start(service.value(), files, local);
+      Set<String> ownPorts = new HashSet<>();
+      UnaryOperator<String> localize =
+          text -> localized(text.replaceAll(serviceNamePattern, Sandbox.HOST), port, ownPorts);
+      Server server = start(service.value(), files, localize);
       sandbox.awaitListening(server, port);
       if (service.value().text("image").orElse("").startsWith("postgres:")) {
         awaitPostgres(port);
       }
-      relays.put(own.iterator().next(), new DelayingRelay(port));
+      relays.put(ownPorts.iterator().next(), new DelayingRelay(port));
       if (service.value().at("ports").isPresent()) {
         Duration grace =
             service
                 .value()
                 .text("stop_grace_period")
+                // Compose writes "30s", and Java parses "PT30s".
                 .map(it -> Duration.parse("PT" + it))
                 .orElse(COMPOSE_GRACE);
         published.add(
@@ -84,13 +89,13 @@ final class LimitSystem implements AutoCloseable {
   }
 
   /** A port that no earlier service has is the service's own. */
-  private String localized(String text, int port, Set<String> own) {
+  private String localized(String text, int port, Set<String> ownPorts) {
     return PORT.matcher(text)
         .replaceAll(
-            it -> {
-              DelayingRelay relay = relays.get(it.group());
+            portMatch -> {
+              DelayingRelay relay = relays.get(portMatch.group());
               if (relay == null) {
-                own.add(it.group());
+                ownPorts.add(portMatch.group());
               }
               return String.valueOf(relay == null ? port : relay.port());
             })
@@ -98,20 +103,23 @@ final class LimitSystem implements AutoCloseable {
         .replace("${DB_PASSWORD}", sandbox.password());
   }
 
-  private Server start(ConfigNode service, Map<String, String> files, UnaryOperator<String> local)
+  private Server start(
+      ConfigNode service, Map<String, String> files, UnaryOperator<String> localize)
       throws IOException {
     String volumes =
         service.below("volumes").stream().map(ConfigNode::written).collect(Collectors.joining());
     for (Map.Entry<String, String> file : files.entrySet()) {
       String name = file.getKey();
+      // A built service gets the application's sources, and any other the files that it mounts.
       if (service.at("build").isPresent()
           ? name.matches(".*\\.(py|js)")
           : volumes.contains("./" + name + ":")) {
-        sandbox.write(name, local.apply(file.getValue()).lines().toList());
+        sandbox.write(name, localize.apply(file.getValue()).lines().toList());
       }
     }
     List<String> command =
-        new ArrayList<>(List.of(local.apply(service.text("command").orElseThrow()).split(" ", -1)));
+        new ArrayList<>(
+            List.of(localize.apply(service.text("command").orElseThrow()).split(" ", -1)));
     String program = command.get(0);
     command.set(0, installed(program));
     if (program.equals("postgres")) {
@@ -120,7 +128,7 @@ final class LimitSystem implements AutoCloseable {
     List<String> launcher = new ArrayList<>(List.of(installed("env")));
     service.at("environment").stream()
         .flatMap(it -> it.entries().stream())
-        .forEach(it -> launcher.add(it.key() + "=" + local.apply(it.value().written())));
+        .forEach(it -> launcher.add(it.key() + "=" + localize.apply(it.value().written())));
     launcher.addAll(command);
     return sandbox.start(program, launcher);
   }

@@ -20,11 +20,11 @@ import java.util.Set;
 public final class ManagedStoreScore {
   private static final Set<String> STORES = Set.of("database", "cache", "broker", "search");
 
-  private int refused;
-  private int expected;
-  private int right;
-  private int reported;
-  private int invented;
+  private int refusedRepositories;
+  private int expectedStores;
+  private int rightStores;
+  private int reportedStores;
+  private int inventedStores;
 
   private ManagedStoreScore() {}
 
@@ -43,12 +43,17 @@ public final class ManagedStoreScore {
     }
     System.out.printf(
         "%d of %d repositories refused; %d of %d stores right; %d of %d reported stores invented%n",
-        score.refused, labels.size(), score.right, score.expected, score.invented, score.reported);
+        score.refusedRepositories,
+        labels.size(),
+        score.rightStores,
+        score.expectedStores,
+        score.inventedStores,
+        score.reportedStores);
   }
 
   private void add(String repository, List<Table.Row> labels, List<JsonNode> components) {
     if (components.isEmpty()) {
-      refused++;
+      refusedRepositories++;
       System.out.println("refused  " + repository);
     }
     List<JsonNode> stores =
@@ -62,29 +67,30 @@ public final class ManagedStoreScore {
       }
     }
     for (JsonNode store : stores) {
-      reported++;
+      reportedStores++;
       if (labels.stream().noneMatch(label -> isAt(store, label))) {
-        invented++;
+        inventedStores++;
         System.out.println("invented " + repository + " " + Json.text(store, "id"));
       }
     }
   }
 
   private void compare(String repository, Table.Row label, List<JsonNode> stores) {
-    String wanted = label.get("technology") + " " + label.get("members") + " " + label.get("zones");
-    List<String> found =
+    String labelDescription =
+        label.get("technology") + " " + label.get("members") + " " + label.get("zones");
+    List<String> reportedDescriptions =
         stores.stream()
             .filter(store -> isAt(store, label) && !isExample(store))
             .map(ManagedStoreScore::describe)
             .distinct()
             .toList();
-    expected++;
-    if (found.equals(List.of(wanted))) {
-      right++;
+    expectedStores++;
+    if (reportedDescriptions.equals(List.of(labelDescription))) {
+      rightStores++;
     } else {
       System.out.printf(
           "wrong    %s %s:%s is %s, found %s%n",
-          repository, label.get("file"), label.get("line"), wanted, found);
+          repository, label.get("file"), label.get("line"), labelDescription, reportedDescriptions);
     }
   }
 
@@ -104,6 +110,7 @@ public final class ManagedStoreScore {
                     && Json.text(place, "line").equals(label.get("line")));
   }
 
+  /** godmode puts the stores of example folders into environments whose names start with "demo". */
   private static boolean isExample(JsonNode store) {
     return Json.texts(store, "environments").stream().allMatch(name -> name.startsWith("demo"));
   }

@@ -22,13 +22,13 @@ public final class ManualPages {
   }
 
   static void write(Path folder) throws IOException {
-    Path rules = Files.createDirectories(folder.resolve("rules"));
+    Path rulesFolder = Files.createDirectories(folder.resolve("rules"));
     for (Rule rule : Rules.onClassPath()) {
-      Files.writeString(rules.resolve(Rules.name(rule) + ".md"), explain(Rules.name(rule)));
+      Files.writeString(rulesFolder.resolve(Rules.name(rule) + ".md"), explain(Rules.name(rule)));
     }
-    Path concepts = Files.createDirectories(folder.resolve("concepts"));
+    Path conceptsFolder = Files.createDirectories(folder.resolve("concepts"));
     for (Concept concept : Concepts.load().all()) {
-      Files.writeString(concepts.resolve(concept.id() + ".md"), explain(concept.id()));
+      Files.writeString(conceptsFolder.resolve(concept.id() + ".md"), explain(concept.id()));
     }
     Files.writeString(folder.resolve("concepts.md"), explain("concepts"));
     Files.writeString(folder.resolve("patterns.md"), PatternPage.of(PatternRegistry.onClassPath()));
@@ -37,9 +37,10 @@ public final class ManualPages {
   private static String explain(String name) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    Godmode.RunContext plain = new Godmode.RunContext(Clock.systemUTC(), false, false, "");
-    int code = Godmode.run(new PrintWriter(out), new PrintWriter(err), plain, "explain", name);
-    if (code != 0 || !err.toString().isEmpty()) {
+    Godmode.RunContext context = new Godmode.RunContext(Clock.systemUTC(), false, false, "");
+    int exitCode =
+        Godmode.run(new PrintWriter(out), new PrintWriter(err), context, "explain", name);
+    if (exitCode != 0 || !err.toString().isEmpty()) {
       throw new IllegalStateException("godmode explain " + name + " failed: " + err);
     }
     return out.toString();

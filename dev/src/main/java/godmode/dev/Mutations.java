@@ -28,12 +28,12 @@ public final class Mutations {
   private static final int EDITS_PER_KIND = 2;
 
   /** The exit codes of a review, and of a folder with nothing to review. */
-  private static final List<Integer> REVIEWED = List.of(0, 1, 3, 4);
+  private static final List<Integer> NORMAL_EXIT_CODES = List.of(0, 1, 3, 4);
 
   private static final long BYTES_MAX = 1 << 20;
 
-  private final Map<Edit.Kind, Integer> made = new EnumMap<>(Edit.Kind.class);
-  private final Map<Edit.Kind, Integer> worse = new EnumMap<>(Edit.Kind.class);
+  private final Map<Edit.Kind, Integer> editCounts = new EnumMap<>(Edit.Kind.class);
+  private final Map<Edit.Kind, Integer> reportedWorseCounts = new EnumMap<>(Edit.Kind.class);
 
   private Mutations() {}
 
@@ -54,6 +54,7 @@ public final class Mutations {
     Map<Edit.Kind, List<Edit>> byKind = new EnumMap<>(Edit.Kind.class);
     files.forEach(
         (path, text) -> {
+          // YAML files count, except below hidden top-level folders such as .github.
           if (path.matches("[^.].*\\.ya?ml")) {
             YamlText file = new YamlText(path, text);
             Stream.concat(HarmfulEdits.in(file).stream(), HarmlessEdits.in(file, files).stream())
@@ -62,17 +63,20 @@ public final class Mutations {
         });
     return byKind.values().stream()
         .map(
-            all ->
-                all.size() <= EDITS_PER_KIND ? all : List.of(all.get(0), all.get(all.size() - 1)))
+            editsOfKind ->
+                editsOfKind.size() <= EDITS_PER_KIND
+                    ? editsOfKind
+                    : List.of(editsOfKind.get(0), editsOfKind.get(editsOfKind.size() - 1)))
         .flatMap(List::stream)
         .toList();
   }
 
   private void mutate(Path checkout) throws IOException, InterruptedException {
     Map<String, String> files = textFiles(checkout);
-    Path work = Files.createTempDirectory("mutations");
+    Path workFolder = Files.createTempDirectory("mutations");
     try {
-      Path copy = work.resolve(checkout.getFileName().toString().replaceFirst(".*\\+", ""));
+      // A checkout is named "owner+name", and its copy gets the repository's own name.
+      Path copy = workFolder.resolve(checkout.getFileName().toString().replaceFirst(".*\\+", ""));
       write(Files.createDirectory(copy), files);
       git(copy, "init", "-q");
       git(copy, "add", "-Af", ".");
@@ -95,8 +99,8 @@ public final class Mutations {
         git(copy, "reset", "-q", "--hard");
       }
     } finally {
-      try (Stream<Path> all = Files.walk(work)) {
-        for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+      try (Stream<Path> paths = Files.walk(workFolder)) {
+        for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
           Files.delete(path);
         }
       }
@@ -104,8 +108,8 @@ public final class Mutations {
   }
 
   private void count(Path checkout, Edit edit, Optional<String> message) {
-    made.merge(edit.kind(), 1, Integer::sum);
-    worse.merge(edit.kind(), message.isPresent() ? 1 : 0, Integer::sum);
+    editCounts.merge(edit.kind(), 1, Integer::sum);
+    reportedWorseCounts.merge(edit.kind(), message.isPresent() ? 1 : 0, Integer::sum);
     String result = message.isPresent() == edit.kind().isHarmful() ? "right" : "WRONG";
     System.out.printf(
         "%s\t%s\t%s\t%s\t%s%n",
@@ -113,12 +117,16 @@ public final class Mutations {
   }
 
   private void printTotals() {
-    made.forEach(
-        (kind, n) -> System.out.println(kind + ": " + worse.get(kind) + " of " + n + " worse"));
+    editCounts.forEach(
+        (kind, count) ->
+            System.out.println(
+                kind + ": " + reportedWorseCounts.get(kind) + " of " + count + " worse"));
     for (boolean harmful : List.of(true, false)) {
       System.out.printf(
           "TOTAL %s: %d of %d worse%n",
-          harmful ? "harmful" : "harmless", sum(worse, harmful), sum(made, harmful));
+          harmful ? "harmful" : "harmless",
+          sum(reportedWorseCounts, harmful),
+          sum(editCounts, harmful));
     }
   }
 
@@ -133,7 +141,7 @@ public final class Mutations {
   private static Optional<String> firstWorse(Path repository) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    int code =
+    int exitCode =
         Godmode.run(
             new PrintWriter(out),
             new PrintWriter(err),
@@ -145,8 +153,8 @@ public final class Mutations {
             "--format=json",
             "--no-counterexamples",
             "--no-input");
-    if (!REVIEWED.contains(code)) {
-      throw new IllegalStateException("godmode ended with " + code + ": " + err);
+    if (!NORMAL_EXIT_CODES.contains(exitCode)) {
+      throw new IllegalStateException("godmode ended with " + exitCode + ": " + err);
     }
     JsonNode report = Json.read(out.toString());
     return Json.list(report, "changes").stream()
@@ -157,9 +165,9 @@ public final class Mutations {
 
   static Map<String, String> textFiles(Path checkout) throws IOException {
     Map<String, String> files = new TreeMap<>();
-    try (Stream<Path> all = Files.walk(checkout)) {
+    try (Stream<Path> paths = Files.walk(checkout)) {
       for (Path path :
-          all.filter(it -> Files.isRegularFile(it, LinkOption.NOFOLLOW_LINKS)).toList()) {
+          paths.filter(it -> Files.isRegularFile(it, LinkOption.NOFOLLOW_LINKS)).toList()) {
         String name = checkout.relativize(path).toString().replace('\\', '/');
         if (!name.startsWith(".git/") && Files.size(path) <= BYTES_MAX) {
           text(path).ifPresent(text -> files.put(name, text));
@@ -172,7 +180,7 @@ public final class Mutations {
   private static Optional<String> text(Path file) throws IOException {
     try {
       return Optional.of(Files.readString(file));
-    } catch (CharacterCodingException binary) {
+    } catch (CharacterCodingException e) {
       return Optional.empty();
     }
   }

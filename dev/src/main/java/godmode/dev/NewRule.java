@@ -13,7 +13,7 @@ import java.util.Locale;
  */
 @SuppressWarnings("InlineFormatString") // the templates are too long to stand in a call
 public final class NewRule {
-  private static final String CLASS =
+  private static final String CLASS_TEMPLATE =
       """
       package godmode.rules.%1$s;
 
@@ -43,7 +43,7 @@ public final class NewRule {
       }
       """;
 
-  private static final String PAGE =
+  private static final String PAGE_TEMPLATE =
       """
       # %1$s
 
@@ -102,18 +102,27 @@ public final class NewRule {
     if (!name.matches("([A-Z][a-z0-9]+)+") || !topic.matches("[a-z]+")) {
       stop("a rule is named like UnfencedLock, and a topic like locking");
     }
-    Path main = Path.of("rules", "src", "main");
-    if (!Files.isDirectory(main)) {
+    Path mainFolder = Path.of("rules", "src", "main");
+    if (!Files.isDirectory(mainFolder)) {
       stop("start it in the directory that has rules/");
     }
-    Path source = main.resolve(Path.of("java", "godmode", "rules", topic));
-    if (!Files.isDirectory(source)) {
-      stop("there is no topic " + topic + "; make " + source + " with its package-info.java first");
+    Path topicFolder = mainFolder.resolve(Path.of("java", "godmode", "rules", topic));
+    if (!Files.isDirectory(topicFolder)) {
+      stop(
+          "there is no topic "
+              + topic
+              + "; make "
+              + topicFolder
+              + " with its package-info.java first");
     }
-    String kebab = name.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
-    Path page = main.resolve(Path.of("resources", "godmode", "rules", topic, kebab + ".md"));
-    write(source.resolve(name + "Rule.java"), String.format(Locale.ROOT, CLASS, topic, name));
-    write(page, String.format(Locale.ROOT, PAGE, kebab));
+    // "UnfencedLock" becomes "unfenced-lock".
+    String ruleName = name.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+    Path page =
+        mainFolder.resolve(Path.of("resources", "godmode", "rules", topic, ruleName + ".md"));
+    write(
+        topicFolder.resolve(name + "Rule.java"),
+        String.format(Locale.ROOT, CLASS_TEMPLATE, topic, name));
+    write(page, String.format(Locale.ROOT, PAGE_TEMPLATE, ruleName));
     System.out.println("Write the examples first; then: mvn -pl rules -am test");
   }
 
@@ -126,8 +135,8 @@ public final class NewRule {
     System.out.println(file);
   }
 
-  private static void stop(String why) {
-    System.err.println("New: " + why);
+  private static void stop(String reason) {
+    System.err.println("New: " + reason);
     System.exit(2);
   }
 }

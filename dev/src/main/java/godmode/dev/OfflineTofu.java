@@ -33,7 +33,12 @@ final class OfflineTofu {
   record Problem(int block, String argument, String message) {}
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
-  private static final Pattern INDEX = Pattern.compile("\\.r(\\d+)$");
+
+  /**
+   * Matches the end of an address such as {@code aws_db_instance.r7}: each block is named "r" and
+   * its index.
+   */
+  private static final Pattern BLOCK_INDEX = Pattern.compile("\\.r(\\d+)$");
 
   /** The Azure provider asks the Azure CLI for a token before it plans anything. */
   private static final String AZURE_CLI =
@@ -78,21 +83,23 @@ final class OfflineTofu {
 
   /** What the provider objects to in these blocks. */
   List<Problem> validate(List<Block> blocks) throws Exception {
-    Map<Integer, JsonPointer> lines = write(blocks);
+    Map<Integer, JsonPointer> pointersByLine = write(blocks);
     List<Problem> problems = new ArrayList<>();
-    for (JsonNode found : Json.list(Json.read(run("validate", "-json")), "diagnostics")) {
-      if (Json.text(found, "severity").equals("error")) {
-        JsonPointer at = lines.get(found.at("/range/start/line").asInt());
-        if (at == null) {
-          throw new IllegalStateException(found.toString());
+    for (JsonNode diagnostic : Json.list(Json.read(run("validate", "-json")), "diagnostics")) {
+      if (Json.text(diagnostic, "severity").equals("error")) {
+        JsonPointer pointer = pointersByLine.get(diagnostic.at("/range/start/line").asInt());
+        if (pointer == null) {
+          throw new IllegalStateException(diagnostic.toString());
         }
-        List<String> path = List.of(at.toString().split("/", -1));
+        // The pointer is /resource/TYPE/rINDEX/ARGUMENT…, so element 3 names the block, and the
+        // argument starts at 4. List indexes are left out of the argument.
+        List<String> path = List.of(pointer.toString().split("/", -1));
         problems.add(
             new Problem(
                 Integer.parseInt(path.get(3).substring(1)),
                 String.join(
                     ".", path.stream().skip(4).filter(step -> !step.matches("\\d+")).toList()),
-                Json.text(found, "summary") + ": " + Json.text(found, "detail")));
+                Json.text(diagnostic, "summary") + ": " + Json.text(diagnostic, "detail")));
       }
     }
     return problems;
@@ -103,12 +110,12 @@ final class OfflineTofu {
     write(blocks);
     Files.deleteIfExists(folder.resolve("terraform.tfstate"));
     Files.deleteIfExists(folder.resolve("plan"));
-    String printed = run("plan", "-refresh=false", "-json", "-out=plan");
+    String planLog = run("plan", "-refresh=false", "-json", "-out=plan");
     Map<Integer, JsonNode> created = new HashMap<>();
     for (JsonNode change : Json.list(Json.read(run("show", "-json", "plan")), "resource_changes")) {
       index(Json.text(change, "address")).ifPresent(i -> created.put(i, change.path("change")));
     }
-    return requireSome(created, blocks, printed);
+    return requireSome(created, blocks, planLog);
   }
 
   /** For each block that can be planned against its state, whether the plan replaces it. */
@@ -131,13 +138,13 @@ final class OfflineTofu {
     }
     Files.writeString(folder.resolve("terraform.tfstate"), state.toString());
     Files.deleteIfExists(folder.resolve("plan"));
-    String printed = run("plan", "-refresh=false", "-json", "-out=plan");
+    String planLog = run("plan", "-refresh=false", "-json", "-out=plan");
     Map<Integer, Boolean> replaced = new HashMap<>();
     for (JsonNode change : Json.list(Json.read(run("show", "-json", "plan")), "resource_changes")) {
       boolean isReplaced = Json.texts(change.path("change"), "actions").contains("delete");
       index(Json.text(change, "address")).ifPresent(i -> replaced.put(i, isReplaced));
     }
-    return requireSome(replaced, blocks, printed);
+    return requireSome(replaced, blocks, planLog);
   }
 
   /** Whether the provider crashed in the last plan, which leaves unrelated blocks unplanned. */
@@ -158,18 +165,18 @@ final class OfflineTofu {
     return refusals;
   }
 
-  private <T> Map<Integer, T> requireSome(Map<Integer, T> found, List<Block> of, String printed)
-      throws IOException {
-    Files.writeString(folder.resolve("plan.log"), printed);
-    if (found.isEmpty() && !of.isEmpty() && refusals().isEmpty()) {
+  private <T> Map<Integer, T> requireSome(
+      Map<Integer, T> results, List<Block> blocks, String planLog) throws IOException {
+    Files.writeString(folder.resolve("plan.log"), planLog);
+    if (results.isEmpty() && !blocks.isEmpty() && refusals().isEmpty()) {
       throw new IllegalStateException("nothing was planned; see " + folder.resolve("plan.log"));
     }
-    return found;
+    return results;
   }
 
   private static Optional<Integer> index(String address) {
-    Matcher index = INDEX.matcher(address);
-    return index.find() ? Optional.of(Integer.valueOf(index.group(1))) : Optional.empty();
+    Matcher matcher = BLOCK_INDEX.matcher(address);
+    return matcher.find() ? Optional.of(Integer.valueOf(matcher.group(1))) : Optional.empty();
   }
 
   /** Writes the configuration, and returns what each of its lines holds. */
@@ -184,24 +191,24 @@ final class OfflineTofu {
     }
     String text = root.toPrettyString();
     Files.writeString(folder.resolve("main.tf.json"), text);
-    Map<Integer, JsonPointer> lines = new HashMap<>();
+    Map<Integer, JsonPointer> pointersByLine = new HashMap<>();
     try (JsonParser parser = MAPPER.createParser(text)) {
       while (parser.nextToken() != null) {
-        JsonPointer at = parser.getParsingContext().pathAsPointer();
-        if (at.toString().matches("/resource/\\w+/r\\d+.*")) {
-          lines.putIfAbsent(parser.currentTokenLocation().getLineNr(), at);
+        JsonPointer pointer = parser.getParsingContext().pathAsPointer();
+        if (pointer.toString().matches("/resource/\\w+/r\\d+.*")) {
+          pointersByLine.putIfAbsent(parser.currentTokenLocation().getLineNr(), pointer);
         }
       }
     }
-    return lines;
+    return pointersByLine;
   }
 
   private String run(String... arguments) throws Exception {
-    List<String> words = new ArrayList<>(List.of("unshare", "--map-root-user", "--net", "tofu"));
-    words.addAll(List.of(arguments));
+    List<String> command = new ArrayList<>(List.of("unshare", "--map-root-user", "--net", "tofu"));
+    command.addAll(List.of(arguments));
     Path out = folder.resolve("out");
     ProcessBuilder builder =
-        new ProcessBuilder(words)
+        new ProcessBuilder(command)
             .directory(folder.toFile())
             .redirectOutput(out.toFile())
             .redirectError(ProcessBuilder.Redirect.INHERIT);
@@ -210,6 +217,7 @@ final class OfflineTofu {
     environment.put("PATH", folder + ":" + System.getenv("PATH"));
     environment.put("HOME", folder.toString());
     environment.put("TF_CLI_CONFIG_FILE", folder.resolve("tofurc").toString());
+    // Less garbage collection makes the Go programs faster.
     environment.put("GOGC", "400");
     // Whatever a provider would ask its service goes to a closed port of the empty namespace.
     environment.put("HTTPS_PROXY", "http://127.0.0.1:9");

@@ -14,8 +14,9 @@ final class PatternPage {
 
   /** Every pattern, what it is written in, and what happens without each of its mechanisms. */
   static String of(List<Pattern> patterns) {
-    StringBuilder page = new StringBuilder();
-    page.append("# Patterns that can be generated\n\n")
+    StringBuilder markdown = new StringBuilder();
+    markdown
+        .append("# Patterns that can be generated\n\n")
         .append("`godmode generate NAME` writes them. Each")
         .append(" mechanism has a test that fails without it:\nthat is checked in our build, which")
         .append(" leaves out one at a time. For files to deploy, our own review is the test, and")
@@ -23,24 +24,29 @@ final class PatternPage {
             " the table\nsays what it finds. Experiments are run against a cluster that is only")
         .append(" simulated.\n");
     for (Theme theme : Theme.values()) {
-      List<Pattern> its = patterns.stream().filter(each -> each.theme() == theme).toList();
-      if (!its.isEmpty()) {
-        page.append("\n## ").append(theme.title()).append('\n');
-        its.forEach(each -> page.append(section(each)));
+      List<Pattern> themePatterns =
+          patterns.stream().filter(pattern -> pattern.theme() == theme).toList();
+      if (!themePatterns.isEmpty()) {
+        markdown.append("\n## ").append(theme.title()).append('\n');
+        themePatterns.forEach(pattern -> markdown.append(section(pattern)));
       }
     }
-    return page.toString();
+    return markdown.toString();
   }
 
   private static String section(Pattern pattern) {
     StringBuilder section = new StringBuilder();
     section.append("\n### ").append(pattern.name()).append("\n\n");
-    section.append(sentence(pattern.about())).append(' ').append(written(pattern)).append("\n\n");
+    section
+        .append(sentence(pattern.about()))
+        .append(' ')
+        .append(variantsSentence(pattern))
+        .append("\n\n");
     if (!pattern.aliases().isEmpty()) {
       section.append("Also called ").append(String.join(", ", pattern.aliases())).append(".\n\n");
     }
     pattern.caution().ifPresent(caution -> section.append(sentence(caution)).append("\n\n"));
-    decisions(pattern, section);
+    appendDecisions(pattern, section);
     section.append("| without | what happens |\n|---|---|\n");
     for (Mechanism mechanism : pattern.mechanisms()) {
       section.append("| ").append(mechanism.name()).append(" | ");
@@ -49,14 +55,20 @@ final class PatternPage {
     return section.toString();
   }
 
-  private static void decisions(Pattern pattern, StringBuilder into) {
+  private static void appendDecisions(Pattern pattern, StringBuilder section) {
     if (!pattern.decisions().isEmpty()) {
-      into.append("Follows from ")
+      section
+          .append("Follows from ")
           .append(
               pattern.decisions().stream()
                   .map(
-                      one ->
-                          "`" + one.path() + ": " + (one.within() ? "…" : "") + one.value() + "`")
+                      decision ->
+                          "`"
+                              + decision.path()
+                              + ": "
+                              + (decision.within() ? "…" : "")
+                              + decision.value()
+                              + "`")
                   .collect(Collectors.joining(", ")))
           .append(" in a design record.\n\n");
     }
@@ -66,9 +78,9 @@ final class PatternPage {
     return Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + '.';
   }
 
-  private static String written(Pattern pattern) {
+  private static String variantsSentence(Pattern pattern) {
     return pattern.variants().entrySet().stream()
-        .map(each -> files(each.getKey(), each.getValue()))
+        .map(entry -> files(entry.getKey(), entry.getValue()))
         .collect(Collectors.joining("; ", "", "."));
   }
 

@@ -15,7 +15,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The plans for changes of one argument, and the rule that follows from them. */
+/**
+ * Collects a Terraform provider's plans for changes of one argument of a resource, and derives from
+ * them the catalog's rule about which changes replace the resource.
+ */
 final class PlannedArgument {
   /** A configuration in which the argument has a value, or is null because it is left out. */
   static final class Variant {
@@ -53,24 +56,24 @@ final class PlannedArgument {
     this.argument = argument;
     argument.values.forEach(it -> variants.add(new Variant(it, resource.with(argument, it))));
     if (!variants.isEmpty()) {
-      NullNode none = NullNode.instance;
+      NullNode unset = NullNode.instance;
       if (!argument.schema.path("required").asBoolean()) {
-        variants.add(new Variant(none, resource.with(argument, none)));
+        variants.add(new Variant(unset, resource.with(argument, unset)));
       }
-      resource.withoutBlock(argument).ifPresent(body -> variants.add(new Variant(none, body)));
+      resource.withoutBlock(argument).ifPresent(body -> variants.add(new Variant(unset, body)));
     }
   }
 
   /** To and from the first value, and the removal of the last one. */
   List<Step> firstSteps() {
-    List<Variant> set = variants.stream().filter(Variant::isSet).toList();
+    List<Variant> setVariants = variants.stream().filter(Variant::isSet).toList();
     return allSteps().stream()
         .filter(step -> step.from().isSet() && !step.from().equals(step.to()))
         .filter(
             step ->
                 step.to().isSet()
-                    ? step.from().equals(set.get(0)) || step.to().equals(set.get(0))
-                    : step.from().equals(set.get(set.size() - 1)))
+                    ? step.from().equals(setVariants.get(0)) || step.to().equals(setVariants.get(0))
+                    : step.from().equals(setVariants.get(setVariants.size() - 1)))
         .toList();
   }
 
@@ -95,13 +98,15 @@ final class PlannedArgument {
   }
 
   private boolean isComputed(Variant unset) {
-    JsonNode unknown = unset.creation.path("after_unknown");
-    for (String step : SampleResource.pointer(argument.path).substring(1).split("/", -1)) {
-      if (!unknown.isBoolean()) {
-        unknown = step.equals("0") ? unknown.path(0) : unknown.path(step);
+    JsonNode unknownAfterApply = unset.creation.path("after_unknown");
+    for (String segment : SampleResource.pointer(argument.path).substring(1).split("/", -1)) {
+      // A boolean on the way holds for everything below it.
+      if (!unknownAfterApply.isBoolean()) {
+        unknownAfterApply =
+            segment.equals("0") ? unknownAfterApply.path(0) : unknownAfterApply.path(segment);
       }
     }
-    return unknown.asBoolean();
+    return unknownAfterApply.asBoolean();
   }
 
   /**
@@ -131,22 +136,25 @@ final class PlannedArgument {
   }
 
   private String unsetValue() {
-    List<Variant> unset = variants.stream().filter(it -> !it.isSet()).toList();
-    if (unset.size() == 2
-        && isComputed(unset.get(1))
-        && replacing().anyMatch(step -> step.from().isSet() && step.to().equals(unset.get(0)))) {
+    List<Variant> unsetVariants = variants.stream().filter(it -> !it.isSet()).toList();
+    // With two unset variants, the first leaves out the argument, and the second its whole block.
+    if (unsetVariants.size() == 2
+        && isComputed(unsetVariants.get(1))
+        && replacing()
+            .anyMatch(step -> step.from().isSet() && step.to().equals(unsetVariants.get(0)))) {
       return "kept without block";
-    } else if (unset.stream().anyMatch(this::isComputed) || isKeptWhenRemoved()) {
+    } else if (unsetVariants.stream().anyMatch(this::isComputed) || isKeptWhenRemoved()) {
       return "kept";
     }
-    Optional<String> planned =
-        unset.stream()
+    Optional<String> plannedDefault =
+        unsetVariants.stream()
             .map(it -> it.creation.path("after").at(SampleResource.pointer(argument.path)))
             .filter(it -> it.isValueNode() && !it.isNull() && !it.asText().isEmpty())
             .map(JsonNode::asText)
             .findFirst();
-    boolean isFlag = !unset.isEmpty() && argument.scalarType().equals("bool");
-    return planned
+    // A boolean that is left out counts as false.
+    boolean isFlag = !unsetVariants.isEmpty() && argument.scalarType().equals("bool");
+    return plannedDefault
         .or(() -> Optional.of("false").filter(it -> isFlag))
         .map(it -> "=" + it)
         .orElse("");
@@ -155,7 +163,7 @@ final class PlannedArgument {
   private boolean isKeptWhenRemoved() {
     return answers.keySet().stream().anyMatch(step -> !step.to().isSet())
         && replacing().allMatch(step -> step.to().isSet())
-        && holds(step -> isBetweenValues(step));
+        && replacesExactly(step -> isBetweenValues(step));
   }
 
   private Stream<Step> replacing() {
@@ -167,31 +175,38 @@ final class PlannedArgument {
   }
 
   /** Whether exactly those steps between two values replace the resource that a test selects. */
-  private boolean holds(Predicate<Step> replaces) {
+  private boolean replacesExactly(Predicate<Step> replaces) {
     return answers.entrySet().stream()
         .filter(answer -> isBetweenValues(answer.getKey()))
         .allMatch(answer -> answer.getValue() == replaces.test(answer.getKey()));
   }
 
+  /**
+   * Which changes replace the resource, in the words of the catalog: "any", "set", "unset",
+   * "presence" (both of these), "decrease", "increase", "some", or pairs such as {@code a>b}.
+   */
   private String changes() {
     if (replacing().noneMatch(PlannedArgument::isBetweenValues)) {
-      boolean onSet = replacing().anyMatch(step -> step.to().isSet());
-      boolean onUnset = replacing().anyMatch(step -> step.from().isSet());
+      boolean replacesWhenSet = replacing().anyMatch(step -> step.to().isSet());
+      boolean replacesWhenUnset = replacing().anyMatch(step -> step.from().isSet());
       boolean hasPairs = answers.keySet().stream().anyMatch(PlannedArgument::isBetweenValues);
-      return onSet && onUnset ? (hasPairs ? "presence" : "any") : onSet ? "set" : "unset";
-    } else if (holds(step -> true)) {
+      return replacesWhenSet && replacesWhenUnset
+          ? (hasPairs ? "presence" : "any")
+          : replacesWhenSet ? "set" : "unset";
+    } else if (replacesExactly(step -> true)) {
       return "any";
     }
-    List<Variant> set = variants.stream().filter(Variant::isSet).toList();
-    if (set.stream().allMatch(it -> it.value.asText().matches("\\d+(\\.\\w+)*"))) {
-      if (holds(step -> order(step) > 0)) {
+    List<Variant> setVariants = variants.stream().filter(Variant::isSet).toList();
+    // Numbers and versions, such as "20" or "8.0.mysql_aurora", have an order.
+    if (setVariants.stream().allMatch(it -> it.value.asText().matches("\\d+(\\.\\w+)*"))) {
+      if (replacesExactly(step -> compareOldWithNew(step) > 0)) {
         return "decrease";
-      } else if (holds(step -> order(step) < 0)) {
+      } else if (replacesExactly(step -> compareOldWithNew(step) < 0)) {
         return "increase";
       }
     }
-    boolean isClosed = set.stream().allMatch(it -> it.value.isValueNode());
-    return !isClosed
+    boolean areAllScalar = setVariants.stream().allMatch(it -> it.value.isValueNode());
+    return !areAllScalar
         ? "some"
         : replacing()
             .filter(PlannedArgument::isBetweenValues)
@@ -199,7 +214,7 @@ final class PlannedArgument {
             .collect(Collectors.joining(" "));
   }
 
-  private static int order(Step step) {
+  private static int compareOldWithNew(Step step) {
     return Arrays.compare(numbers(step.from()), numbers(step.to()));
   }
 

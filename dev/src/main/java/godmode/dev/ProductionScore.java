@@ -29,13 +29,13 @@ public final class ProductionScore {
   private static final List<String> FAULTS = List.of("member", "node", "zone", "restart");
   private static final List<String> FIELDS = List.of("writes", "loss");
 
-  private int rightChoices;
+  private int rightMainDeployments;
   private int mainStores;
   private int rightMainStores;
-  private int right;
-  private int wrong;
-  private int unknown;
-  private int unknownFromElsewhere;
+  private int rightCells;
+  private int wrongCells;
+  private int unknownCells;
+  private int unknownCellsOfExternalSources;
 
   private ProductionScore() {}
 
@@ -56,21 +56,21 @@ public final class ProductionScore {
   }
 
   private void add(String repository, List<Table.Row> stores, JsonNode report) {
-    String chosen =
+    String mainEnvironment =
         Json.list(report, "environments").stream()
             .filter(environment -> environment.path("main").asBoolean())
             .map(environment -> Json.text(environment, "name"))
             .findFirst()
             .orElse("");
-    String labelled = stores.get(0).get("environment");
-    boolean isProduction = isProduction(chosen, labelled, report);
-    rightChoices += isProduction ? 1 : 0;
+    String labelledEnvironment = stores.get(0).get("environment");
+    boolean isProduction = isProduction(mainEnvironment, labelledEnvironment, report);
+    rightMainDeployments += isProduction ? 1 : 0;
     System.out.printf(
         "%s: the main deployment is '%s', labelled '%s'%s%n",
-        repository, chosen, labelled, isProduction ? "" : " (not right)");
+        repository, mainEnvironment, labelledEnvironment, isProduction ? "" : " (not right)");
     List<JsonNode> outcomes =
         Json.list(report, "failures").stream()
-            .filter(outcome -> Json.text(outcome, "environment").equals(chosen))
+            .filter(outcome -> Json.text(outcome, "environment").equals(mainEnvironment))
             .toList();
     for (Table.Row store : stores) {
       boolean isRight = compare(store, outcomesOf(store, outcomes), isProduction);
@@ -82,40 +82,46 @@ public final class ProductionScore {
   }
 
   /** A review may give production a name of its own, unless another deployment has the label's. */
-  private static boolean isProduction(String chosen, String labelled, JsonNode report) {
-    String spelled = labelled.equals("prod") ? "production" : labelled;
-    List<String> named =
+  private static boolean isProduction(
+      String mainEnvironment, String labelledEnvironment, JsonNode report) {
+    String normalizedLabel =
+        labelledEnvironment.equals("prod") ? "production" : labelledEnvironment;
+    List<String> environmentsWithLabel =
         Json.list(report, "environments").stream()
             .map(environment -> Json.text(environment, "name"))
-            .filter(name -> List.of(name.split("/", -1)).contains(spelled))
+            .filter(name -> List.of(name.split("/", -1)).contains(normalizedLabel))
             .toList();
-    return !chosen.isEmpty()
-        && (chosen.equals("production") || named.isEmpty() || named.contains(chosen));
+    return !mainEnvironment.isEmpty()
+        && (mainEnvironment.equals("production")
+            || environmentsWithLabel.isEmpty()
+            || environmentsWithLabel.contains(mainEnvironment));
   }
 
   /** Counts and prints the cells of a store, and tells whether all are right. */
   private boolean compare(Table.Row store, List<JsonNode> outcomes, boolean isProduction) {
-    boolean isUnread =
+    // A "referenced-" store is defined in a chart or module outside the repository.
+    boolean isInExternalSource =
         isProduction && outcomes.isEmpty() && store.get("form").startsWith("referenced-");
     List<String> differences = new ArrayList<>();
     for (String fault : FAULTS) {
       for (String field : FIELDS) {
-        String wanted = store.get(fault + "_" + field);
-        if (wanted.equals("-")) {
+        String labelledValues = store.get(fault + "_" + field);
+        if (labelledValues.equals("-")) {
           continue;
         }
-        String said = said(outcomes, fault, field);
-        boolean agrees = alternatives(wanted).contains(said);
+        String reportedValue = reportedValue(outcomes, fault, field);
+        boolean agrees = alternatives(labelledValues).contains(reportedValue);
         if (agrees && isProduction) {
-          right++;
+          rightCells++;
           continue;
         }
-        differences.add("%s %s is %s, labelled %s".formatted(fault, field, said, wanted));
-        if (agrees || said.equals("unknown")) {
-          unknown++;
-          unknownFromElsewhere += isUnread ? 1 : 0;
+        differences.add(
+            "%s %s is %s, labelled %s".formatted(fault, field, reportedValue, labelledValues));
+        if (agrees || reportedValue.equals("unknown")) {
+          unknownCells++;
+          unknownCellsOfExternalSources += isInExternalSource ? 1 : 0;
         } else {
-          wrong++;
+          wrongCells++;
         }
       }
     }
@@ -129,7 +135,7 @@ public final class ProductionScore {
     return differences.isEmpty();
   }
 
-  private static String said(List<JsonNode> outcomes, String fault, String field) {
+  private static String reportedValue(List<JsonNode> outcomes, String fault, String field) {
     return outcomes.stream()
         .filter(outcome -> Json.text(outcome, "fault").equals(fault))
         .map(outcome -> Json.text(outcome, field))
@@ -142,7 +148,7 @@ public final class ProductionScore {
    * component also counts if it is the only one in that file.
    */
   private static List<JsonNode> outcomesOf(Table.Row store, List<JsonNode> outcomes) {
-    List<String> inFile =
+    List<String> componentsInFile =
         outcomes.stream()
             .filter(outcome -> cites(List.of(outcome), store))
             .map(outcome -> Json.text(outcome, "component"))
@@ -152,7 +158,7 @@ public final class ProductionScore {
         .filter(
             outcome ->
                 isNamed(store, Json.text(outcome, "component"))
-                    || inFile.equals(List.of(Json.text(outcome, "component"))))
+                    || componentsInFile.equals(List.of(Json.text(outcome, "component"))))
         .collect(groupingBy(it -> Json.text(it, "component"), LinkedHashMap::new, toList()))
         .entrySet()
         .stream()
@@ -183,11 +189,16 @@ public final class ProductionScore {
 
   private void print() {
     System.out.printf(
-        "The main deployment is right in %d of %d repositories%n", rightChoices, mainStores);
+        "The main deployment is right in %d of %d repositories%n",
+        rightMainDeployments, mainStores);
     System.out.printf(
         "The main store is right in %d of %d repositories%n", rightMainStores, mainStores);
     System.out.printf(
         "%d cells: %d right, %d wrong, %d unknown (%d for lack of a chart or module)%n",
-        right + wrong + unknown, right, wrong, unknown, unknownFromElsewhere);
+        rightCells + wrongCells + unknownCells,
+        rightCells,
+        wrongCells,
+        unknownCells,
+        unknownCellsOfExternalSources);
   }
 }

@@ -13,7 +13,11 @@ import java.util.regex.Pattern;
  * arguments with {@code ForceNew} from the schemas in the provider's Go files.
  */
 public final class ProviderSourceReplacements {
-  /** An entry of the outermost schema, as gofmt indents it. */
+
+  /**
+   * Matches an entry of the outermost schema, as gofmt indents it. Group 1 is the argument's name,
+   * and group 2 its settings.
+   */
   private static final Pattern ARGUMENT =
       Pattern.compile("(?ms)^\\t{3}\"(\\w+)\": \\{\\n(.*?)^\\t{3}},");
 
@@ -26,9 +30,11 @@ public final class ProviderSourceReplacements {
       Matcher argument = ARGUMENT.matcher(Files.readString(Path.of(typeAndFile[1])));
       while (argument.find()) {
         String schema = argument.group(2);
-        if (has(schema, "ForceNew: +true")) {
-          String changes = has(schema, "DiffSuppressFunc") ? "some" : "any";
-          boolean isFilled = has(schema, "Computed: +true") || has(schema, "Default(Func)?:");
+        if (hasSetting(schema, "ForceNew: +true")) {
+          // A DiffSuppressFunc hides some changes, so those replace nothing.
+          String changes = hasSetting(schema, "DiffSuppressFunc") ? "some" : "any";
+          boolean isFilled =
+              hasSetting(schema, "Computed: +true") || hasSetting(schema, "Default(Func)?:");
           rows.add(
               String.join(
                   "\t", typeAndFile[0], argument.group(1), changes, isFilled ? "kept" : ""));
@@ -38,7 +44,7 @@ public final class ProviderSourceReplacements {
     ReplacementTables.write(args[0], "ProviderSourceReplacements from " + args[1], rows);
   }
 
-  private static boolean has(String schema, String setting) {
+  private static boolean hasSetting(String schema, String setting) {
     return Pattern.compile("(?m)^\\t{4}" + setting).matcher(schema).find();
   }
 }
