@@ -23,7 +23,11 @@ public record UnmodelledSetting(
     List<String> only,
     List<String> harmless,
     Map<String, List<String>> exceptions) {
+
+  /** Among the values of an exception, means that the other setting is absent. */
   private static final String NOT_WRITTEN = "-";
+
+  /** Among the values of an exception, matches every value of the other setting. */
   private static final String ANY = "*";
 
   public UnmodelledSetting {
@@ -56,15 +60,14 @@ public record UnmodelledSetting(
                     .orElse(exception.getValue().contains(NOT_WRITTEN)));
   }
 
-  private static boolean isOneOf(List<String> accepted, String value) {
-    return accepted.stream()
+  private static boolean isOneOf(List<String> listedValues, String value) {
+    return listedValues.stream()
         .anyMatch(
-            acceptedValue ->
+            listedValue ->
                 // An entry such as ">1" accepts any larger whole number.
-                acceptedValue.startsWith(">")
+                listedValue.startsWith(">")
                     ? value.matches("\\d+")
-                        && Double.parseDouble(value)
-                            > Double.parseDouble(acceptedValue.substring(1))
-                    : BooleanSettingParser.isSame(acceptedValue, value));
+                        && Double.parseDouble(value) > Double.parseDouble(listedValue.substring(1))
+                    : BooleanSettingParser.isSame(listedValue, value));
   }
 }

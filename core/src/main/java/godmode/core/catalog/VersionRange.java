@@ -23,7 +23,12 @@ public record VersionRange(List<Bound> bounds) {
    */
   private static final Pattern LEADING_VERSION = Pattern.compile("^\\D{0,3}?(\\d+(?:\\.\\d+)*)");
 
-  /** One comparison with a version. */
+  /**
+   * One comparison with a version.
+   *
+   * @param comparison the operator, such as {@code >=}
+   * @param version the numbers of the version, such as 3 and 0 for {@code 3.0}
+   */
   private record Bound(String comparison, List<Integer> version) {
     boolean holds(List<Integer> candidate) {
       int order = compare(candidate, version);

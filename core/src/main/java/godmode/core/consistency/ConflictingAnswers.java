@@ -3,12 +3,13 @@ package godmode.core.consistency;
 import java.util.List;
 
 /**
- * Answers of the design record that no system can satisfy together.
+ * Answers in the design record (the file in which users state their decisions) that no system can
+ * satisfy together.
  *
- * @param data the class of data that the answers are about
+ * @param data the name of the class of data that the answers are about, such as {@code orders}
  * @param why the reason for the conflict, as one sentence
  * @param run the shortest execution that proves the conflict, one sentence per step
- * @param paths where the design record holds the answers
+ * @param paths the keys of the answers in the design record, such as {@code data.orders.reads}
  */
 public record ConflictingAnswers(String data, String why, List<String> run, List<String> paths) {
   public ConflictingAnswers {

@@ -17,6 +17,7 @@ final class ContradictoryDecisionFinder {
   /** Precedes the bound in a decision about reads, as in {@code stale-at-most 5s}. */
   private static final String STALE_PREFIX = "stale-at-most ";
 
+  /** The stores of the data class, and the user's decisions about it. */
   private final DataClassGuarantee guarantee;
 
   ContradictoryDecisionFinder(DataClassGuarantee guarantee) {
@@ -27,16 +28,26 @@ final class ContradictoryDecisionFinder {
     return "data." + DesignRecordKey.key(guarantee.data()) + "." + field;
   }
 
-  private ConflictingAnswers impossible(String explanation, List<String> events, String... fields) {
+  /**
+   * Describes a conflict.
+   *
+   * @param events the steps of an execution that proves the conflict
+   * @param conflictingFields the decisions involved, as keys below the data class in the design
+   *     record
+   */
+  private ConflictingAnswers impossible(
+      String explanation, List<String> events, String... conflictingFields) {
     return new ConflictingAnswers(
         guarantee.data(),
         explanation,
         events,
-        List.of(fields).stream().map(this::recordPath).toList());
+        List.of(conflictingFields).stream().map(this::recordPath).toList());
   }
 
   /** Decisions about the data as a whole that exclude each other, or that the product excludes. */
   Optional<ConflictingAnswers> decisions() {
+    // "serve" means that both sides of a partition keep answering. That can conflict with other
+    // decisions only in a store whose replicas a partition can separate.
     return guarantee.partition().equals("serve")
         ? guarantee.separable().flatMap(this::conflictWithServingBothSides)
         : Optional.empty();
@@ -47,6 +58,8 @@ final class ContradictoryDecisionFinder {
    * replicas, or a single copy although there are several.
    */
   Optional<ConflictingAnswers> members() {
+    // The decision "serve" needs a store whose replicas a partition can separate, and "single-copy"
+    // claims that there is no such store.
     return switch (guarantee.partition()) {
       case "serve" ->
           guarantee.separable().isPresent() ? Optional.empty() : servingWithoutReplicas();
@@ -59,9 +72,13 @@ final class ContradictoryDecisionFinder {
     };
   }
 
-  /** Only a known protocol and a known number prove that there are replicas. */
+  /**
+   * Whether replicas are proven: the store has several members, and it rejects writes on the
+   * minority side of a partition, which only a replicating protocol does.
+   */
   private static boolean certainlyHasReplicas(StoreReplicationSummary store) {
-    return store.behavior().stopsTheMinority() && store.members().filter(n -> n > 1).isPresent();
+    return store.behavior().stopsTheMinority()
+        && store.members().filter(memberCount -> memberCount > 1).isPresent();
   }
 
   private Optional<ConflictingAnswers> servingWithoutReplicas() {
@@ -82,6 +99,7 @@ final class ContradictoryDecisionFinder {
   }
 
   private ConflictingAnswers singleCopyDespiteReplicas(StoreReplicationSummary store) {
+    // The caller has checked that the member count is known, so the fallback of 2 is never used.
     return impossible(
         store.store()
             + " has "
@@ -145,7 +163,12 @@ final class ContradictoryDecisionFinder {
         : Optional.empty();
   }
 
-  /** Finds a conflict between an RPO of zero and a rule that drops acknowledged writes. */
+  /**
+   * Finds a conflict between an RPO of zero and a conflict resolution that drops acknowledged
+   * writes.
+   *
+   * @param rpo the tolerated data loss as a duration, such as {@code 0s}; empty if undecided
+   */
   Optional<ConflictingAnswers> loss(String rpo) {
     boolean isRpoZero = QuantityWithUnitParser.duration(rpo).filter(Duration::isZero).isPresent();
     boolean dropsConflictingWrites = guarantee.conflicts().equals("last-writer-wins");
@@ -169,10 +192,11 @@ final class ContradictoryDecisionFinder {
    * Finds a conflict between the consistency level that an operation needs and the decisions about
    * its data.
    */
-  Optional<ConflictingAnswers> operation(SystemConsistency.OperationLevel wanted) {
-    String levelPath = "operations." + DesignRecordKey.key(wanted.operation()) + ".consistency";
+  Optional<ConflictingAnswers> operation(SystemConsistency.OperationLevel operationLevel) {
+    String levelPath =
+        "operations." + DesignRecordKey.key(operationLevel.operation()) + ".consistency";
     boolean needsLinearizability =
-        wanted.needed().equals(Optional.of(ConsistencyLevel.LINEARIZABLE));
+        operationLevel.needed().equals(Optional.of(ConsistencyLevel.LINEARIZABLE));
     // An empty decision about reads is still open, so it contradicts nothing.
     if (needsLinearizability
         && !guarantee.reads().isEmpty()
@@ -180,7 +204,7 @@ final class ContradictoryDecisionFinder {
       return Optional.of(
           new ConflictingAnswers(
               guarantee.data(),
-              wanted.operation()
+              operationLevel.operation()
                   + " cannot be linearizable while reads from "
                   + guarantee.names()
                   + " may return old data ("
@@ -188,25 +212,25 @@ final class ContradictoryDecisionFinder {
                   + ").",
               List.of(
                   "A client writes to " + guarantee.names() + "; the write is acknowledged.",
-                  wanted.operation() + " reads the old value and acts on it."),
+                  operationLevel.operation() + " reads the old value and acts on it."),
               List.of(levelPath, recordPath("reads"))));
     }
     // Such a level needs contact between the replicas, and an AP store answers without it.
     return guarantee.cap().filter("AP"::equals).isPresent()
-            && wanted.needed().filter(ConsistencyLevel::needsContact).isPresent()
+            && operationLevel.needed().filter(ConsistencyLevel::needsContact).isPresent()
         ? Optional.of(
             new ConflictingAnswers(
                 guarantee.data(),
-                wanted.operation()
+                operationLevel.operation()
                     + " cannot be "
-                    + wanted.level()
+                    + operationLevel.level()
                     + " while both sides of a partition serve "
                     + guarantee.names()
                     + ".",
                 List.of(
                     "A partition separates the replicas of " + guarantee.names() + ".",
                     "A client writes on one side; the write is acknowledged.",
-                    wanted.operation() + " runs on the other side without that write."),
+                    operationLevel.operation() + " runs on the other side without that write."),
                 List.of(levelPath, recordPath("partition"))))
         : Optional.empty();
   }

@@ -6,15 +6,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What one class of data guarantees: its stores, the decisions about it, and what follows from
- * both.
+ * What one class of data, such as orders, guarantees: its stores, the decisions about it, and what
+ * follows from both.
  *
  * @param data the name of the class
  * @param stores the stores that hold the data; empty if the repository has none of them
  * @param reads how old a read may be: {@code latest}, {@code stale-at-most 5s} or {@code any};
  *     empty while undecided
- * @param partition what happens in a partition: {@code refuse}, {@code serve} or {@code
- *     single-copy}; empty while undecided
+ * @param partition what happens in a network partition: the minority side returns errors ({@code
+ *     refuse}), both sides keep answering ({@code serve}), or there are no replicas ({@code
+ *     single-copy}); empty while undecided
  * @param otherwise what has priority without a partition (the "else" of PACELC): {@code latency} or
  *     {@code consistency}; empty while undecided
  * @param conflicts how conflicting writes are resolved; empty while undecided
@@ -33,7 +34,8 @@ public record DataClassGuarantee(
 
   /** Whether no partition can separate replicas: there is only one, so CAP asks for no choice. */
   public boolean isSingle() {
-    // Without a known store, only the decision can show that there is a single copy.
+    // An empty list of stores proves nothing, so only the user's decision counts there. Otherwise
+    // either the stores or the decision can show that there is a single copy.
     return stores.isEmpty()
         ? partition.equals("single-copy")
         : stores.stream().noneMatch(StoreReplicationSummary::canBeSeparated)
@@ -54,6 +56,7 @@ public record DataClassGuarantee(
 
   /** The PACELC class; empty while undecided, and where there is only one replica. */
   public Optional<Pacelc> pacelc() {
+    // PACELC also needs the decision about normal operation, which is empty while undecided.
     return cap()
         .filter(capClass -> !normally().isEmpty())
         .map(capClass -> Pacelc.of(capClass.equals("CP"), normally().equals("consistency")));
@@ -77,7 +80,10 @@ public record DataClassGuarantee(
     return new ContradictoryDecisionFinder(this).decisions();
   }
 
-  /** The stores by name: {@code orders-db, kafka}. */
+  /**
+   * Returns the names of the stores, as in {@code orders-db, kafka}; without stores, the name of
+   * the data class.
+   */
   public String names() {
     return stores.isEmpty()
         ? data

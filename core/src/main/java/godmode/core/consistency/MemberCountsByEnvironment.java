@@ -21,12 +21,15 @@ public final class MemberCountsByEnvironment {
   /**
    * Counts the members of a store in all designs. A test setup of unknown size is ignored if the
    * size is known outside development.
+   *
+   * @param designs the detected system, once for each environment
+   * @param storeId the id of the store's component
    */
-  public static MemberCountsByEnvironment of(List<Design> designs, String store) {
+  public static MemberCountsByEnvironment of(List<Design> designs, String storeId) {
     boolean isKnownOutsideDevelopment =
         designs.stream()
             .filter(design -> !design.environment().isForDevelopment())
-            .flatMap(design -> design.cluster(store).stream())
+            .flatMap(design -> design.cluster(storeId).stream())
             .anyMatch(cluster -> !hasUnknownSize(cluster));
     return new MemberCountsByEnvironment(
         designs.stream()
@@ -35,8 +38,8 @@ public final class MemberCountsByEnvironment {
                   boolean ignoresUnknownSize =
                       isKnownOutsideDevelopment && design.environment().isForDevelopment();
                   return design
-                      .cluster(store)
-                      .filter(it -> !(ignoresUnknownSize && hasUnknownSize(it)))
+                      .cluster(storeId)
+                      .filter(cluster -> !(ignoresUnknownSize && hasUnknownSize(cluster)))
                       .stream();
                 })
             .toList());
@@ -63,11 +66,12 @@ public final class MemberCountsByEnvironment {
 
   /** Whether it has one member everywhere. */
   public boolean isOne() {
-    return !isPartlyUnknown() && knownCounts().allMatch(n -> n == 1);
+    return !isPartlyUnknown() && knownCounts().allMatch(count -> count == 1);
   }
 
   /** Whether one member holds the data everywhere, or the design keeps each item on one member. */
   boolean isSingle() {
+    // declared() holds what the user has stated in the design record, as opposed to detected facts.
     return clusters.stream()
         .allMatch(
             store ->
@@ -84,6 +88,6 @@ public final class MemberCountsByEnvironment {
    * because the unknown one may be larger.
    */
   Optional<Integer> largest() {
-    return knownCounts().max(Integer::compare).filter(n -> n != 1 || !isPartlyUnknown());
+    return knownCounts().max(Integer::compare).filter(count -> count != 1 || !isPartlyUnknown());
   }
 }

@@ -34,13 +34,16 @@ public enum PartitionBehavior {
   }
 
   /**
-   * Derives the behavior from the store's outcome of a partition. If the files do not decide that
-   * outcome, the product's usual behavior applies. This includes instances that are not joined yet,
-   * because the decision is about the cluster that they will form.
+   * Derives the behavior from what the failure model predicts for the store in a partition. If the
+   * files do not decide that, a default cluster of the product is judged instead. This includes
+   * instances that are not configured as one cluster yet, because the decision is about the cluster
+   * that they will form.
    */
   public static PartitionBehavior of(StoreAnalysis store) {
     Replication replication = store.replication();
-    // The model takes every managed store for fenced, also shards that never talk to each other.
+    // Such shards are therefore judged by the defaults of their product.
+    // "Fenced" means that an isolated member stops accepting writes. The failure model assumes that
+    // of every managed store, which is wrong for shards that never talk to each other.
     boolean isManagedShards =
         replication.family().is(SHARDS)
             && store
@@ -64,7 +67,9 @@ public enum PartitionBehavior {
         || (replication.family().is(SHARDS) && replication.fenced().isAbsent())) {
       return UNREPLICATED;
     }
-    // A provider shows no members, and a leader is elected however many copies it writes to.
+    // Two families need no computed outcome: a serverless store shows no members to compute it
+    // from,
+    // and one with in-sync replicas, such as Kafka, elects its leader however many replicas it has.
     boolean isBehaviorKnown =
         replication.family().is(SERVERLESS)
             || replication.family().is(IN_SYNC_REPLICAS)

@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param store the id of the component
  * @param product the product's name as it appears in a sentence
  * @param members the member count of the largest environment; empty if unknown
+ * @param behavior whether the store has replicas, and whether both sides of a network partition can
+ *     accept writes
  */
 public record StoreReplicationSummary(
     String store, String product, Optional<Integer> members, PartitionBehavior behavior) {
@@ -21,6 +23,7 @@ public record StoreReplicationSummary(
   /** Summarizes a store that occurs in at least one of the designs. */
   static StoreReplicationSummary of(List<Design> designs, Cluster store) {
     MemberCountsByEnvironment memberCounts = MemberCountsByEnvironment.of(designs, store.id());
+    // If one member holds each item in every environment, there are no replicas to separate.
     return memberCounts.isSingle()
         ? new StoreReplicationSummary(
             store.id(), store.product(), Optional.of(1), PartitionBehavior.UNREPLICATED)
@@ -29,17 +32,19 @@ public record StoreReplicationSummary(
   }
 
   /**
-   * The behavior that leaves the most choice among the environments that may run several members.
-   * The design record holds for all of them, so an answer is impossible only if none can give it.
+   * Returns the most permissive behavior among the environments that may run several members. The
+   * user's decisions hold for all environments, so a decision is impossible only if none of them
+   * can implement it.
    */
-  public static PartitionBehavior behavior(List<Design> designs, String store) {
+  public static PartitionBehavior behavior(List<Design> designs, String storeId) {
     return designs.stream()
         .flatMap(
             design ->
                 design
-                    .cluster(store)
-                    .filter(it -> !it.fact(Attributes.MEMBERS).value().equals(Optional.of(1)))
-                    .map(it -> PartitionBehavior.of(FailureModel.of(design, it)))
+                    .cluster(storeId)
+                    .filter(
+                        cluster -> !cluster.fact(Attributes.MEMBERS).value().equals(Optional.of(1)))
+                    .map(cluster -> PartitionBehavior.of(FailureModel.of(design, cluster)))
                     .stream())
         // PartitionBehavior is ordered from the fewest choices to the most.
         .max(Comparator.naturalOrder())
@@ -54,17 +59,23 @@ public record StoreReplicationSummary(
   /** The minority as a phrase: {@code 1 of the 3 members of kafka}. */
   String minority() {
     return members
-        .filter(n -> n > 1)
-        // (n - 1) / 2 is the largest minority. Two members have none, so one is separated.
-        .map(n -> Math.max(1, (n - 1) / 2) + " of the " + n + " members of " + store)
+        .filter(memberCount -> memberCount > 1)
+        // This is the largest possible minority. Two members have none, so one is separated.
+        .map(
+            memberCount ->
+                Math.max(1, (memberCount - 1) / 2)
+                    + " of the "
+                    + memberCount
+                    + " members of "
+                    + store)
         .orElse("one member of " + store);
   }
 
   /** The members outside the {@link #minority()} as a phrase: {@code the other 2}. */
   String majority() {
     return members
-        .filter(n -> n > 1)
-        .map(n -> "the other " + (n - Math.max(1, (n - 1) / 2)))
+        .filter(memberCount -> memberCount > 1)
+        .map(memberCount -> "the other " + (memberCount - Math.max(1, (memberCount - 1) / 2)))
         .orElse("the others");
   }
 }

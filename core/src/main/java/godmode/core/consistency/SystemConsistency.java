@@ -24,15 +24,23 @@ import java.util.stream.Collectors;
  * about them. Everything that names CAP or PACELC asks this model.
  */
 public final class SystemConsistency {
+
+  /** One entry for each class of data, such as orders. */
   private final List<DataClassGuarantee> guarantees;
+
   private final Map<String, OperationLevel> operationsById;
+
+  /**
+   * The tolerated data loss as a duration, such as {@code 5m}, for each class that declares one.
+   */
   private final Map<String, String> rpoByDataClass;
 
   /**
-   * An operation and the level it needs.
+   * A business operation and the consistency level that it needs.
    *
+   * @param operation the id of the operation
    * @param data the class of data it touches; empty if not declared
-   * @param level empty while undecided
+   * @param level the name of the level, such as {@code linearizable}; empty while undecided
    */
   public record OperationLevel(String operation, String data, String level) {
     /** The level as a constant; empty while undecided. */
@@ -42,10 +50,10 @@ public final class SystemConsistency {
   }
 
   private SystemConsistency(
-      List<DataClassGuarantee> data,
+      List<DataClassGuarantee> guarantees,
       Map<String, OperationLevel> operationsById,
       Map<String, String> rpoByDataClass) {
-    this.guarantees = List.copyOf(data);
+    this.guarantees = List.copyOf(guarantees);
     this.operationsById = operationsById;
     this.rpoByDataClass = rpoByDataClass;
   }
@@ -58,8 +66,9 @@ public final class SystemConsistency {
   /**
    * Creates the model of all environments together.
    *
-   * @param designs at least one
-   * @param declared decisions, also about data of which the repository shows no store
+   * @param designs the detected system, once for each environment; at least one
+   * @param declared the user's decisions from the design record, which may also concern data of
+   *     which the repository shows no store
    */
   public static SystemConsistency of(List<Design> designs, DeclaredValues declared) {
     Map<String, Cluster> storesById = new LinkedHashMap<>();
@@ -79,13 +88,15 @@ public final class SystemConsistency {
         new TreeSet<>(storesById.values().stream().map(Cluster::dataClass).toList()));
     List<DataClassGuarantee> guarantees = new ArrayList<>();
     Map<String, String> rpoByDataClass = new LinkedHashMap<>();
-    for (String name : dataClasses) {
+    for (String dataClass : dataClasses) {
       List<Cluster> stores =
-          storesById.values().stream().filter(store -> store.dataClass().equals(name)).toList();
-      guarantees.add(guarantee(designs, declared, name, stores));
+          storesById.values().stream()
+              .filter(store -> store.dataClass().equals(dataClass))
+              .toList();
+      guarantees.add(guarantee(designs, declared, dataClass, stores));
       declared
-          .text(DesignRecordKey.of(Attributes.RPO.record(), name))
-          .ifPresent(time -> rpoByDataClass.put(name, time));
+          .text(DesignRecordKey.of(Attributes.RPO.record(), dataClass))
+          .ifPresent(rpo -> rpoByDataClass.put(dataClass, rpo));
     }
     Map<String, OperationLevel> operationsById = new LinkedHashMap<>();
     // Operations come from the design record, which all environments share.
@@ -106,23 +117,28 @@ public final class SystemConsistency {
   }
 
   private static DataClassGuarantee guarantee(
-      List<Design> designs, DeclaredValues declared, String name, List<Cluster> stores) {
+      List<Design> designs, DeclaredValues declared, String dataClass, List<Cluster> stores) {
     return new DataClassGuarantee(
-        name,
+        dataClass,
         stores.stream().map(store -> StoreReplicationSummary.of(designs, store)).toList(),
-        decisionText(declared, designs, stores, name, Attributes.READS),
-        decisionText(declared, designs, stores, name, Attributes.PARTITION),
-        decisionText(declared, designs, stores, name, Attributes.ELSE),
-        decisionText(declared, designs, stores, name, Attributes.CONFLICTS));
+        decisionText(declared, designs, stores, dataClass, Attributes.READS),
+        decisionText(declared, designs, stores, dataClass, Attributes.PARTITION),
+        decisionText(declared, designs, stores, dataClass, Attributes.ELSE),
+        decisionText(declared, designs, stores, dataClass, Attributes.CONFLICTS));
   }
 
-  /** A decision about data counts even if only a broker keeps its state in that store. */
+  /**
+   * Adds the internal stores about which the user has decided something. Such a decision counts
+   * even if only a broker keeps its state in that store.
+   */
   private static void addInternalStoresWithDecisions(
       Map<String, Cluster> internalStores, Map<String, Cluster> storesById) {
     Set<String> coveredDataClasses =
         storesById.values().stream().map(Cluster::dataClass).collect(Collectors.toSet());
     internalStores.values().stream()
+        // If an application store holds the same class of data, the decision is about that store.
         .filter(store -> !coveredDataClasses.contains(store.dataClass()))
+        // The decisions about reads and about partitions are the two that CAP needs.
         .filter(
             store ->
                 store.declared().get(Attributes.READS).value().isPresent()
@@ -139,10 +155,10 @@ public final class SystemConsistency {
       DeclaredValues declared,
       List<Design> designs,
       List<Cluster> stores,
-      String data,
+      String dataClass,
       Attribute<?> attribute) {
     return declared
-        .text(DesignRecordKey.of(attribute.record(), data))
+        .text(DesignRecordKey.of(attribute.record(), dataClass))
         .or(
             () ->
                 stores.stream()
@@ -180,15 +196,17 @@ public final class SystemConsistency {
 
   /** The PACELC classes in use; empty while undecided, and without replicas. */
   public Optional<String> pacelc() {
-    List<String> words =
+    List<String> pacelcClasses =
         guarantees.stream()
             .flatMap(guarantee -> guarantee.pacelc().stream())
             .map(Pacelc::word)
             .toList();
+    // Data without replicas has no PACELC class, so it needs no decision.
     boolean isDecidedForAll =
         guarantees.stream()
             .allMatch(guarantee -> guarantee.isSingle() || guarantee.pacelc().isPresent());
-    return commonClass(words, isDecidedForAll, String.join(", ", new TreeSet<>(words)));
+    return commonClass(
+        pacelcClasses, isDecidedForAll, String.join(", ", new TreeSet<>(pacelcClasses)));
   }
 
   /** Whether CAP is decided for all data; also true where no data has replicas. */
@@ -201,13 +219,17 @@ public final class SystemConsistency {
     return !guarantees.isEmpty() && guarantees.stream().allMatch(DataClassGuarantee::isSingle);
   }
 
+  /**
+   * Returns the CAP or PACELC class that all data shares, or {@code labelIfMixed} if the classes
+   * differ.
+   */
   private static Optional<String> commonClass(
-      List<String> words, boolean isDecidedForAll, String labelIfMixed) {
-    Set<String> distinctWords = new LinkedHashSet<>(words);
-    if (!isDecidedForAll || distinctWords.isEmpty()) {
+      List<String> classNames, boolean isDecidedForAll, String labelIfMixed) {
+    Set<String> distinctNames = new LinkedHashSet<>(classNames);
+    if (!isDecidedForAll || distinctNames.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(distinctWords.size() == 1 ? distinctWords.iterator().next() : labelIfMixed);
+    return Optional.of(distinctNames.size() == 1 ? distinctNames.iterator().next() : labelIfMixed);
   }
 
   /**
@@ -232,29 +254,29 @@ public final class SystemConsistency {
     }
     Map<String, OperationLevel> updatedOperations = new LinkedHashMap<>();
     operationsById.forEach(
-        (name, operation) ->
+        (operationId, operation) ->
             updatedOperations.put(
-                name,
+                operationId,
                 new OperationLevel(
-                    name,
+                    operationId,
                     operation.data(),
                     answers.getOrDefault(
-                        DesignRecordKey.of(Attributes.CONSISTENCY.record(), name),
+                        DesignRecordKey.of(Attributes.CONSISTENCY.record(), operationId),
                         operation.level()))));
     return new SystemConsistency(updatedGuarantees, updatedOperations, updatedRpos);
   }
 
   /** Every combination of answers that cannot hold, by class of data. */
   public List<ConflictingAnswers> impossible() {
-    return findConflicts(true);
+    return findConflicts(/* checksMemberCounts= */ true);
   }
 
   /**
-   * Decisions that exclude each other under any reading. An answer about nonexistent replicas is
-   * impossible, but it decides nothing and so is not a contradiction.
+   * Returns only the decisions that exclude each other. Unlike {@link #impossible}, it leaves out a
+   * decision about partitions that merely does not fit the number of replicas.
    */
   public List<ConflictingAnswers> contradictions() {
-    return findConflicts(false);
+    return findConflicts(/* checksMemberCounts= */ false);
   }
 
   private List<ConflictingAnswers> findConflicts(boolean checksMemberCounts) {
@@ -267,6 +289,7 @@ public final class SystemConsistency {
           .or(() -> finder.loss(rpoByDataClass.getOrDefault(guarantee.data(), "")))
           .ifPresent(conflicts::add);
       for (OperationLevel operation : operationsById.values()) {
+        // An operation whose level is still undecided cannot conflict with anything.
         if (operation.data().equals(guarantee.data()) && !operation.level().isEmpty()) {
           finder.operation(operation).ifPresent(conflicts::add);
         }

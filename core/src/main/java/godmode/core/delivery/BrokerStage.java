@@ -23,13 +23,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Judges a broker by its outcomes in the failure model, and reads what the files say about a queue.
+ * Judges whether a message broker can lose messages, and reads the settings of its queues. The
+ * failure model predicts an outcome, such as lost data, for each fault that can hit the broker.
  */
 final class BrokerStage {
   private BrokerStage() {}
 
-  /** Empty if the files only have the broker's address. */
+  /**
+   * Returns the ways in which the broker can lose messages; empty if the files only have its
+   * address.
+   */
   static Optional<Judgment> of(Design design, Cluster broker) {
+    // Only a broker that the repository deploys has an orchestrator, such as Kubernetes or Compose.
     if (!broker.facts().mentions(Attributes.ORCHESTRATOR)) {
       return Optional.empty();
     }
@@ -38,28 +43,38 @@ final class BrokerStage {
         // The loss of all data is worse than the loss of recent writes, so only the worse is
         // reported.
         OrdinaryLosses.ofAllData(analysis)
-            .map(it -> cause(Hazard.BROKER_LOSES_DATA, design, analysis, it))
+            .map(outcome -> cause(Hazard.BROKER_LOSES_DATA, design, analysis, outcome))
             .or(
+                // Otherwise, recent writes can be lost when one member fails or in a failover.
                 () ->
                     analysis
                         .outcome(Fault.MEMBER)
-                        .filter(it -> it.loss() == Loss.RECENT)
+                        .filter(outcome -> outcome.loss() == Loss.RECENT)
                         .or(() -> OrdinaryLosses.inFailover(analysis))
-                        .map(it -> cause(Hazard.BROKER_LOSES_WRITES, design, analysis, it)));
+                        .map(
+                            outcome ->
+                                cause(Hazard.BROKER_LOSES_WRITES, design, analysis, outcome)));
     List<Judgment.Unknown> unknowns =
-        analysis.outcome(Fault.RESTART).filter(it -> it.loss() == Loss.UNKNOWN).stream()
+        analysis.outcome(Fault.RESTART).filter(outcome -> outcome.loss() == Loss.UNKNOWN).stream()
             .map(
                 restart ->
                     new Judgment.Unknown(
-                        "whether " + broker.id() + " keeps its data in a restart", false))
+                        "whether " + broker.id() + " keeps its data in a restart",
+                        /* decidesRepeats= */ false))
             .toList();
     return Optional.of(
         new Judgment(
-            Stream.concat(loss.stream(), eviction(broker).stream()).toList(), unknowns, false));
+            Stream.concat(loss.stream(), eviction(broker).stream()).toList(),
+            unknowns,
+            /* idempotent= */ false));
   }
 
   static boolean hasReplicas(Design design, Cluster broker) {
-    return FailureModel.of(design, broker).members().value().filter(it -> it > 1).isPresent();
+    return FailureModel.of(design, broker)
+        .members()
+        .value()
+        .filter(memberCount -> memberCount > 1)
+        .isPresent();
   }
 
   private static DeliveryCause cause(
@@ -77,13 +92,18 @@ final class BrokerStage {
         .changedBy(remedy.replaceFirst("\\.$", ""));
   }
 
+  /** Returns a cause of loss if the broker evicts keys when its memory is full, as Redis can. */
   private static Optional<DeliveryCause> eviction(Cluster broker) {
-    return Eviction.of(broker).map(it -> Hazard.EVICTED.in(broker.id(), it));
+    return Eviction.of(broker)
+        .map(policyLocations -> Hazard.EVICTED.in(broker.id(), policyLocations));
   }
 
   /**
-   * The lease of a provider's queue, its dead-letter queue, and the timeout of a function that
-   * consumes it.
+   * Returns the options that a cloud queue such as SQS imposes on its consumer: the lease
+   * (visibility timeout), the dead-letter queue, and the time limit of the work.
+   *
+   * @param isConsumedByFunction whether the consumer is a cloud function; the recorded {@code
+   *     consumer-timeout} is the timeout of that function, so it limits no other consumer
    */
   static HandlerOptions queueOptions(Cluster queue, boolean isConsumedByFunction) {
     return new HandlerOptions(
@@ -92,13 +112,21 @@ final class BrokerStage {
                     HandlerOption.LEASE,
                     setting(queue, "VisibilityTimeout"),
                     "Raise the visibility timeout of the queue"),
-                option(HandlerOption.DEAD_LETTER, setting(queue, "RedrivePolicy"), ""),
-                option(HandlerOption.WORK_LIMIT, setting(queue, "consumer-timeout"), "")
-                    .filter(it -> isConsumedByFunction))
+                option(
+                    HandlerOption.DEAD_LETTER, setting(queue, "RedrivePolicy"), /* advice= */ ""),
+                option(
+                        HandlerOption.WORK_LIMIT,
+                        setting(queue, "consumer-timeout"),
+                        /* advice= */ "")
+                    .filter(workLimit -> isConsumedByFunction))
             .flatMap(Optional::stream)
             .toList());
   }
 
+  /**
+   * Turns a setting of the queue into an option; empty unless its value and its place in a file are
+   * known.
+   */
   private static Optional<HandlerOptions.Setting> option(
       HandlerOption option, Fact<String> fact, String advice) {
     return fact.value()
@@ -108,7 +136,8 @@ final class BrokerStage {
                     .findFirst()
                     .map(
                         location ->
-                            new HandlerOptions.Setting(option, value, false, advice, location)));
+                            new HandlerOptions.Setting(
+                                option, value, /* isDefault= */ false, advice, location)));
   }
 
   private static Fact<String> setting(Cluster broker, String key) {
@@ -116,6 +145,6 @@ final class BrokerStage {
   }
 
   private static List<SourceLocation> places(Fact<?> fact) {
-    return fact.origins().stream().flatMap(it -> it.place().stream()).toList();
+    return fact.origins().stream().flatMap(origin -> origin.place().stream()).toList();
   }
 }

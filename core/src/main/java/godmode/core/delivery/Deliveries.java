@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Judges the message paths of one deployment. */
+/**
+ * Judges whether messages can be lost or repeated on the message paths of one deployment. A path
+ * leads from a producer through a channel (a queue or topic) to a consumer.
+ */
 public final class Deliveries {
   private final Design design;
 
@@ -22,13 +25,17 @@ public final class Deliveries {
    */
   private final boolean hasUnmatchedSends;
 
+  /**
+   * The cached judgments of brokers; a value is empty if the repository does not deploy that
+   * broker.
+   */
   private final Map<String, Optional<Judgment>> judgmentsByBrokerId = new HashMap<>();
 
   private Deliveries(Design design) {
     this.design = design;
     this.hasUnmatchedSends =
         MessagePath.allOf(design).stream()
-            .anyMatch(it -> it.receiver().isEmpty() && it.channel().isEmpty());
+            .anyMatch(path -> path.receiver().isEmpty() && path.channel().isEmpty());
   }
 
   /** Judges all message paths of a deployment, and returns the most important first. */
@@ -51,50 +58,66 @@ public final class Deliveries {
   private Delivery judge(MessagePath path) {
     List<Judgment> sends =
         path.sends().stream()
-            .flatMap(end -> judgeSend(path, end).map(it -> namingAllPossibleOwners(it, end)))
+            .flatMap(
+                end -> judgeSend(path, end).map(judgment -> namingAllPossibleOwners(judgment, end)))
             .toList();
     return new Delivery(
         path,
         sends.isEmpty() ? Optional.empty() : Optional.of(Judgment.ofAll(sends)),
         judgeChannel(path),
-        path.receiver().map(it -> namingAllPossibleOwners(judgeReceive(path, it.handler()), it)),
+        path.receiver()
+            .map(
+                receiver ->
+                    namingAllPossibleOwners(judgeReceive(path, receiver.handler()), receiver)),
         hasUnmatchedSends);
   }
 
-  /** Where it is unknown which container runs the code, a cause names all that may. */
+  /**
+   * Makes each cause name all components that may run the code. Several containers can have the
+   * same code while their commands do not show which one runs it; the owner of the code is then
+   * only presumed.
+   */
   private Judgment namingAllPossibleOwners(Judgment judgment, ChannelEnd end) {
     if (!end.hasPresumedOwner()) {
       return judgment;
     }
     List<String> owners =
         MessagePath.allOf(design).stream()
-            .flatMap(it -> it.ends().stream())
-            .filter(it -> it.hasPresumedOwner() && it.at().equals(end.at()))
-            .map(it -> it.handler().owner())
+            .flatMap(path -> path.ends().stream())
+            // Ends at the same source line are the same code, attributed to another container.
+            .filter(otherEnd -> otherEnd.hasPresumedOwner() && otherEnd.at().equals(end.at()))
+            .map(otherEnd -> otherEnd.handler().owner())
             .distinct()
             .sorted()
             .toList();
     return new Judgment(
-        judgment.causes().stream().map(it -> it.inAnyOf(owners)).toList(),
+        judgment.causes().stream().map(cause -> cause.inAnyOf(owners)).toList(),
         judgment.unknowns(),
         judgment.idempotent());
   }
 
-  /** Waiting for replicas helps only where the broker has any. */
+  /**
+   * Judges one send by its code, and adds a cause of loss if it waits only for the leader's
+   * confirmation, as with {@code acks=1}.
+   */
   private Stream<Judgment> judgeSend(MessagePath path, ChannelEnd end) {
-    Optional<Judgment> leaderOnly =
+    Optional<Judgment> leaderOnlyJudgment =
         end.options()
             .get(HandlerOption.LEADER_ONLY)
-            .filter(it -> end.options().is(HandlerOption.LEADER_ONLY, true))
+            .filter(setting -> end.options().is(HandlerOption.LEADER_ONLY, true))
+            // Waiting for replicas helps only where the broker has any.
             .filter(
                 setting ->
                     path.broker()
                         .filter(broker -> BrokerStage.hasReplicas(design, broker))
                         .isPresent())
-            .map(it -> judgmentWith(Hazard.CONFIRMED_BY_LEADER_ONLY.in(end.handler().owner(), it)));
+            .map(
+                setting ->
+                    judgmentWith(
+                        Hazard.CONFIRMED_BY_LEADER_ONLY.in(end.handler().owner(), setting)));
     return Stream.concat(
         Stream.of(SendStage.of(end.handler(), end.send().orElseThrow(), end.broker().technology())),
-        leaderOnly.stream());
+        leaderOnlyJudgment.stream());
   }
 
   private Optional<Judgment> judgeChannel(MessagePath path) {
@@ -104,15 +127,16 @@ public final class Deliveries {
                 store ->
                     judgmentsByBrokerId.computeIfAbsent(
                         store.id(), id -> BrokerStage.of(design, store)));
+    // This is the component whose code declares the queue as not durable.
     String queueDeclarer =
         path.ends().stream()
-            .filter(it -> it.options().is(HandlerOption.DURABLE, false))
-            .map(it -> it.handler().owner())
+            .filter(end -> end.options().is(HandlerOption.DURABLE, false))
+            .map(end -> end.handler().owner())
             .findFirst()
             .orElse("");
     Optional<Judgment> queueJudgment =
         path.notDurable()
-            .map(it -> Hazard.NOT_DURABLE.in(queueDeclarer, it))
+            .map(durabilitySetting -> Hazard.NOT_DURABLE.in(queueDeclarer, durabilitySetting))
             .map(
                 cause ->
                     // A queue that outlives its consumer loses messages only when the broker
@@ -126,10 +150,11 @@ public final class Deliveries {
   }
 
   private Judgment judgeReceive(MessagePath path, Handler consumer) {
+    // A consumer that runs on a managed service of a cloud provider is taken to be a function.
     boolean isCloudFunction =
         design
             .service(consumer.owner())
-            .filter(it -> it.facts().mentions(Attributes.MANAGED_SERVICE))
+            .filter(service -> service.facts().mentions(Attributes.MANAGED_SERVICE))
             .isPresent();
     HandlerOptions queueOptions =
         path.broker()
@@ -140,7 +165,7 @@ public final class Deliveries {
     // message.
     Stream<Judgment> delaysBeyondLease =
         path.sends().stream()
-            .flatMap(it -> it.options().get(HandlerOption.WORK_LIMIT).stream())
+            .flatMap(send -> send.options().get(HandlerOption.WORK_LIMIT).stream())
             .flatMap(delay -> Leases.outlivedByDelay(consumer.owner(), options, delay).stream())
             .map(Deliveries::judgmentWith);
     return Judgment.ofAll(
@@ -149,6 +174,6 @@ public final class Deliveries {
   }
 
   private static Judgment judgmentWith(DeliveryCause cause) {
-    return new Judgment(List.of(cause), List.of(), false);
+    return new Judgment(List.of(cause), List.of(), /* idempotent= */ false);
   }
 }

@@ -26,29 +26,38 @@ public record Delivery(
     boolean hasUnmatchedSends) {
 
   /**
-   * Orders losses first, then repeats that do harm, then unknown guarantees, and paths with both
-   * ends before those with one. Each key is negated because false sorts first.
+   * Orders losses first, then repeats that do harm, then unknown guarantees, then paths with both
+   * ends, then those whose channel has a known name. Each key is negated because false sorts first.
+   * Names break the remaining ties.
    */
   static final Comparator<Delivery> BY_IMPORTANCE =
-      Comparator.comparing((Delivery it) -> it.whole().losses().isEmpty())
-          .thenComparing(it -> it.harmOfRepeat().isEmpty())
-          .thenComparing(it -> it.guarantee() != Guarantee.UNKNOWN)
-          .thenComparing(it -> it.send.isEmpty() || it.receive.isEmpty())
-          .thenComparing(it -> it.path.channel().isEmpty())
-          .thenComparing(it -> it.path.channel())
-          .thenComparing(it -> it.path.producer())
-          .thenComparing(it -> it.path.consumer());
+      Comparator.comparing((Delivery delivery) -> delivery.whole().losses().isEmpty())
+          .thenComparing(delivery -> delivery.harmOfRepeat().isEmpty())
+          .thenComparing(delivery -> delivery.guarantee() != Guarantee.UNKNOWN)
+          .thenComparing(delivery -> delivery.send.isEmpty() || delivery.receive.isEmpty())
+          .thenComparing(delivery -> delivery.path.channel().isEmpty())
+          .thenComparing(delivery -> delivery.path.channel())
+          .thenComparing(delivery -> delivery.path.producer())
+          .thenComparing(delivery -> delivery.path.consumer());
 
+  /**
+   * Stands in for a producer that was not found, but may be one of the sends to an unknown channel.
+   */
   private static final Judgment UNMATCHED_PRODUCER =
       new Judgment(
           List.of(),
           List.of(
-              new Judgment.Unknown("whether a send to an unknown channel is its producer", false)),
-          false);
+              new Judgment.Unknown(
+                  "whether a send to an unknown channel is its producer",
+                  /* decidesRepeats= */ false)),
+          /* idempotent= */ false);
 
   /** Only the code of the consumer can rule out that it loses or repeats a message. */
   private static final Judgment MISSING_CONSUMER =
-      new Judgment(List.of(), List.of(new Judgment.Unknown("what its consumer does", true)), false);
+      new Judgment(
+          List.of(),
+          List.of(new Judgment.Unknown("what its consumer does", /* decidesRepeats= */ true)),
+          /* idempotent= */ false);
 
   /** All stages together. The consumer's causes come first, and the broker's last. */
   public Judgment whole() {
@@ -75,8 +84,8 @@ public record Delivery(
   public boolean isNotification() {
     return isBroadcast()
         && path.receiver().stream()
-            .flatMap(it -> it.handler().effects().stream())
-            .noneMatch(it -> ReceiveStage.CHANGES.contains(it.kind()));
+            .flatMap(delivery -> delivery.handler().effects().stream())
+            .noneMatch(delivery -> ReceiveStage.CHANGES.contains(delivery.kind()));
   }
 
   public Guarantee guarantee() {
@@ -87,21 +96,21 @@ public record Delivery(
   public Optional<DeliveryCause> harmOfRepeat() {
     return whole().repeats().isEmpty()
         ? Optional.empty()
-        : path.receiver().flatMap(it -> ReceiveStage.harmOfRepeat(it.handler()));
+        : path.receiver().flatMap(delivery -> ReceiveStage.harmOfRepeat(delivery.handler()));
   }
 
   /** The causes of losses, then those of repeats, then the harm that a repeat does. */
   public List<DeliveryCause> causes() {
     Judgment whole = whole();
     return Stream.of(whole.losses().stream(), whole.repeats().stream(), harmOfRepeat().stream())
-        .flatMap(it -> it)
+        .flatMap(delivery -> delivery)
         .toList();
   }
 
   /** The lines of the causes, and then those of both ends. */
   public List<SourceLocation> evidence() {
     return Stream.concat(
-            causes().stream().flatMap(it -> it.at().stream()),
+            causes().stream().flatMap(delivery -> delivery.at().stream()),
             path.ends().stream().map(ChannelEnd::at))
         .distinct()
         .toList();

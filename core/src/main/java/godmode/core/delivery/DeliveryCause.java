@@ -31,7 +31,10 @@ public record DeliveryCause(
     return advice.isEmpty() ? this : new DeliveryCause(hazard, component, when, advice, evidence);
   }
 
-  /** One cause for all the components that may run the code, if its own is among them. */
+  /**
+   * Returns this cause with a clause that names all the components that may run the code. A cause
+   * in a component that is not among them stays as it is.
+   */
   DeliveryCause inAnyOf(List<String> owners) {
     if (!owners.contains(component)) {
       return this;
@@ -41,6 +44,7 @@ public record DeliveryCause(
         when.replaceFirst(
             "(?<![\\w-])" + Pattern.quote(component) + "(?![\\w-])",
             Matcher.quoteReplacement(SharedPhrases.joined(owners, " or ")));
+    // A cause has only one component, so the first owner stands for all; the clause names them all.
     return new DeliveryCause(hazard, owners.get(0), clause, change, evidence);
   }
 

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What can happen to a message in one stage of its path, or on all of it.
+ * What can happen to a message in one stage of its path (producer, broker or consumer), or on all
+ * of it.
  *
  * @param causes the known reasons for a loss or a repeat
  * @param unknowns the missing facts that could show further causes
@@ -27,13 +28,13 @@ public record Judgment(List<DeliveryCause> causes, List<Unknown> unknowns, boole
   /** The judgment of stages that a message passes one after another. */
   static Judgment ofAll(List<Judgment> stages) {
     return new Judgment(
-        stages.stream().flatMap(it -> it.causes.stream()).toList(),
-        stages.stream().flatMap(it -> it.unknowns.stream()).toList(),
+        stages.stream().flatMap(stage -> stage.causes.stream()).toList(),
+        stages.stream().flatMap(stage -> stage.unknowns.stream()).toList(),
         stages.stream().anyMatch(Judgment::idempotent));
   }
 
   public Optional<DeliveryCause> cause(Hazard hazard) {
-    return causes.stream().filter(it -> it.hazard() == hazard).findFirst();
+    return causes.stream().filter(cause -> cause.hazard() == hazard).findFirst();
   }
 
   public boolean has(Hazard hazard) {
@@ -41,16 +42,17 @@ public record Judgment(List<DeliveryCause> causes, List<Unknown> unknowns, boole
   }
 
   public List<DeliveryCause> losses() {
-    return causes.stream().filter(it -> it.hazard().harm() == Hazard.Harm.LOSS).toList();
+    return causes.stream().filter(cause -> cause.hazard().harm() == Hazard.Harm.LOSS).toList();
   }
 
   public List<DeliveryCause> repeats() {
-    return causes.stream().filter(it -> it.hazard().harm() == Hazard.Harm.REPEAT).toList();
+    return causes.stream().filter(cause -> cause.hazard().harm() == Hazard.Harm.REPEAT).toList();
   }
 
   /** Unknown only where a missing fact could change the answer. */
   public Guarantee guarantee() {
     if (losses().isEmpty()) {
+      // No loss is known, but every missing fact could reveal one.
       if (!unknowns.isEmpty()) {
         return Guarantee.UNKNOWN;
       }
@@ -59,6 +61,7 @@ public record Judgment(List<DeliveryCause> causes, List<Unknown> unknowns, boole
     if (!repeats().isEmpty()) {
       return Guarantee.NEITHER;
     }
+    // A loss is known, so only a missing fact that could reveal a repeat can change the answer.
     return unknowns.stream().anyMatch(Unknown::decidesRepeats)
         ? Guarantee.UNKNOWN
         : Guarantee.AT_MOST_ONCE;

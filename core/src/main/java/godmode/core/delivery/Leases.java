@@ -21,7 +21,10 @@ public final class Leases {
   /**
    * The longest time for which a consumer holds a message under a lease that is not renewed.
    *
-   * @param limits the options from which that time follows
+   * @param seconds how long the consumer can hold the message
+   * @param limits the time limit or the timeouts from which that time follows
+   * @param lease the option that sets the length of the lease
+   * @param leaseSeconds the length of the lease
    */
   public record Held(double seconds, List<Setting> limits, Setting lease, double leaseSeconds) {
     public Held {
@@ -46,24 +49,37 @@ public final class Leases {
             .get(HandlerOption.WORK_LIMIT)
             .map(List::of)
             .orElseGet(() -> explicitTimeouts(effects));
+    // All messages of a batch are received under one lease, so the last one waits for the others.
     double batchSize =
         options
             .get(HandlerOption.BATCH)
-            .filter(it -> !it.isDefault())
+            .filter(batch -> !batch.isDefault())
             .flatMap(Setting::number)
             .orElse(1.0);
     double heldSeconds =
-        batchSize * limits.stream().flatMap(it -> it.number().stream()).mapToDouble(it -> it).sum();
+        batchSize
+            * limits.stream()
+                .flatMap(setting -> setting.number().stream())
+                .mapToDouble(setting -> setting)
+                .sum();
     return options
         .get(HandlerOption.LEASE)
+        // A time of 0 means that no limit is known, and a lease that is renewed does not expire.
         .filter(lease -> heldSeconds > 0 && !options.is(HandlerOption.LEASE_RENEWED, true))
-        .flatMap(lease -> lease.number().map(it -> new Held(heldSeconds, limits, lease, it)));
+        .flatMap(
+            lease -> lease.number().map(setting -> new Held(heldSeconds, limits, lease, setting)));
   }
 
+  /**
+   * Returns a cause of redelivery if the consumer can hold a message until its lease expires.
+   *
+   * @param owner the component that runs the consumer
+   * @param effects what the consumer does outside its process, in order
+   */
   static Optional<DeliveryCause> outlived(
       String owner, HandlerOptions options, List<Effect> effects) {
     return held(options, effects)
-        .filter(it -> it.seconds >= it.leaseSeconds)
+        .filter(setting -> setting.seconds >= setting.leaseSeconds)
         .map(
             holding ->
                 Hazard.OUTLIVES_LEASE
@@ -86,7 +102,7 @@ public final class Leases {
       String owner, HandlerOptions options, Setting delay) {
     Stream<Setting> leaseSettings =
         Stream.of(HandlerOption.LEASE, HandlerOption.LEASE_RENEWED)
-            .flatMap(it -> options.get(it).stream());
+            .flatMap(setting -> options.get(setting).stream());
     return outlived(
         owner,
         new HandlerOptions(Stream.concat(Stream.of(delay), leaseSettings).toList()),
@@ -96,10 +112,12 @@ public final class Leases {
   private static List<Setting> explicitTimeouts(List<Effect> effects) {
     return effects.stream()
         // The lease ends with the acknowledgment, so later calls do not count.
-        .takeWhile(it -> it.kind() != Handler.EffectKind.ACKNOWLEDGE)
+        .takeWhile(setting -> setting.kind() != Handler.EffectKind.ACKNOWLEDGE)
+        // A call that the handler does not wait for does not prolong its work.
         .filter(Effect::awaited)
-        .flatMap(it -> it.options().get(HandlerOption.TIMEOUT).stream())
-        .filter(it -> !it.isDefault())
+        .flatMap(setting -> setting.options().get(HandlerOption.TIMEOUT).stream())
+        // Only a timeout that the authors wrote is taken as the duration of a call.
+        .filter(setting -> !setting.isDefault())
         .toList();
   }
 

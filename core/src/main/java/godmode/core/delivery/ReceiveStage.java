@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Judges a consumer: when it acknowledges, what a failure does, and whether a repeat does harm. The
- * "work" of a consumer is those of its effects that must be done before the message may be
- * acknowledged.
+ * Judges a consumer: when it acknowledges, what a failure does, and whether a repeat does harm. An
+ * effect is one thing that its handler does, such as a call or a write. The "work" of a consumer is
+ * those of its effects that must be done before the message may be acknowledged.
  */
 public final class ReceiveStage {
 
@@ -29,14 +29,23 @@ public final class ReceiveStage {
       EnumSet.of(EffectKind.CALL, EffectKind.WRITE, EffectKind.COMMIT, EffectKind.SEND);
 
   private final Handler handler;
+
+  /** The component that runs the handler. */
   private final String owner;
+
+  /** The settings of the consumer's library and of its queue, under library-neutral names. */
   private final HandlerOptions options;
+
+  /** The effects in the order in which they run. */
   private final List<Effect> effects;
 
   /** The position of the first acknowledgment in the code; the end if there is none. */
   private final int acknowledgmentIndex;
 
-  /** Unrecognized code counts as the work only where no effect is known. */
+  /**
+   * The kinds of effect that make up the work. {@code EffectKind.WORK} marks unrecognized code that
+   * gets the message; it counts only if no change is known.
+   */
   private final Set<EffectKind> workKinds;
 
   private final List<DeliveryCause> causes = new ArrayList<>();
@@ -76,7 +85,7 @@ public final class ReceiveStage {
     if (options.is(HandlerOption.ACKNOWLEDGES, Acknowledgement.ON_DELIVERY)) {
       add(Hazard.ACKNOWLEDGED_BEFORE_WORK, HandlerOption.ACKNOWLEDGES);
       judgeEarlyAcknowledgment();
-    } else if (judgeOrder()) {
+    } else if (judgeWhetherWorkPrecedesAcknowledgment()) {
       judgeLateAcknowledgment();
       judgeFailure();
       Leases.outlived(owner, options, effects).ifPresent(causes::add);
@@ -89,8 +98,11 @@ public final class ReceiveStage {
     return new Judgment(causes, unknowns, isIdempotent());
   }
 
-  /** Returns false if the code acknowledges a message before all its work. */
-  private boolean judgeOrder() {
+  /**
+   * Records a cause of loss if work follows the acknowledgment, and returns false if the code
+   * acknowledges a message before all its work.
+   */
+  private boolean judgeWhetherWorkPrecedesAcknowledgment() {
     List<Effect> workAfterAcknowledgment = work(acknowledgmentIndex, effects.size());
     if (workAfterAcknowledgment.isEmpty()) {
       return true;
@@ -100,7 +112,8 @@ public final class ReceiveStage {
     if (worksBefore && workKinds.contains(EffectKind.WORK)) {
       unknowns.add(
           new Judgment.Unknown(
-              "whether " + owner + " has done its work when it acknowledges", false));
+              "whether " + owner + " has done its work when it acknowledges",
+              /* decidesRepeats= */ false));
     } else {
       causes.add(
           Hazard.ACKNOWLEDGED_BEFORE_WORK.in(
@@ -111,14 +124,18 @@ public final class ReceiveStage {
   }
 
   private void judgeLateAcknowledgment() {
+    // The option is absent if the library's mode of acknowledgment is unknown.
     if (options.get(HandlerOption.ACKNOWLEDGES).isEmpty()) {
-      unknowns.add(new Judgment.Unknown("when " + owner + " acknowledges a message", true));
+      unknowns.add(
+          new Judgment.Unknown(
+              "when " + owner + " acknowledges a message", /* decidesRepeats= */ true));
       return;
     }
     if (isManual() && !acknowledges()) {
       causes.add(Hazard.NO_ACKNOWLEDGMENT_FOUND.in(owner, List.of(handler.trigger().at())));
       return;
     }
+    // A timer acknowledges all delivered messages, whether or not their work is done.
     if (options.is(HandlerOption.ACKNOWLEDGES, Acknowledgement.ON_TIMER)) {
       add(Hazard.ACKNOWLEDGED_ON_TIMER, HandlerOption.ACKNOWLEDGES);
     }
@@ -140,7 +157,11 @@ public final class ReceiveStage {
     causes.add(hazard.in(owner, List.of(location)));
   }
 
-  /** A queue that the broker names has a description in parentheses in place of a name. */
+  /**
+   * Whether the queue ends with its consumer: it is not durable, and the broker generates its name,
+   * so a restarted consumer gets a new one. Such a queue is recorded with a description in
+   * parentheses in place of a name.
+   */
   private boolean hasTemporaryQueue() {
     return options.is(HandlerOption.DURABLE, false)
         && options.text(HandlerOption.CHANNEL).filter(it -> it.startsWith("(")).isPresent();
@@ -164,6 +185,8 @@ public final class ReceiveStage {
         }
       }
       case REQUEUES -> judgeAttempts();
+      // The code passes the failed message on, as to a dead-letter queue of its own, so it is not
+      // lost.
       case FORWARDS -> {}
       case UNKNOWN -> {
         // A consumer that never acknowledges cannot drop a failed message.
@@ -198,6 +221,8 @@ public final class ReceiveStage {
   }
 
   private void judgeThrow() {
+    // The application's own error handler decides, and it is not analyzed. Without one, ON_THROW
+    // says what the library does with the message.
     if (options.is(HandlerOption.ERROR_HANDLER, true)) {
       addUnknownFailure();
     } else if (options.is(HandlerOption.ON_THROW, OnThrow.DISCARD)) {
@@ -242,6 +267,8 @@ public final class ReceiveStage {
     if (options.is(HandlerOption.ACKNOWLEDGMENT_LAGS, true)) {
       add(Hazard.ACKNOWLEDGMENT_LAGS, HandlerOption.ACKNOWLEDGMENT_LAGS);
     }
+    // A retry can come from the error handling of the code, from another branch that asks for one
+    // (RETRIED), or from the library after the handler throws.
     if (ending() == Ending.REQUEUES) {
       addAtEnding(Hazard.WORK_RETRIED);
     } else if (options.is(HandlerOption.RETRIED, true)) {
@@ -257,6 +284,7 @@ public final class ReceiveStage {
    * The first effect of a consumer that must not happen twice, unless it skips repeated messages.
    */
   static Optional<DeliveryCause> harmOfRepeat(Handler consumer) {
+    // On the trigger, the option means that the consumer skips repeated messages.
     if (consumer.trigger().options().is(HandlerOption.IDEMPOTENT, true)) {
       return Optional.empty();
     }
@@ -275,13 +303,16 @@ public final class ReceiveStage {
                     it.kind() == EffectKind.WORK
                         || (CHANGES.contains(it.kind()) && it.kind() != EffectKind.COMMIT))
             .toList();
+    // A consumer without any known change proves nothing, so the list must not be empty.
     return options.is(HandlerOption.IDEMPOTENT, true)
         || (!changes.isEmpty()
             && changes.stream().allMatch(it -> it.options().is(HandlerOption.IDEMPOTENT, true)));
   }
 
-  private List<Effect> work(int from, int to) {
-    return effects.subList(from, to).stream().filter(it -> workKinds.contains(it.kind())).toList();
+  private List<Effect> work(int fromIndex, int toIndex) {
+    return effects.subList(fromIndex, toIndex).stream()
+        .filter(it -> workKinds.contains(it.kind()))
+        .toList();
   }
 
   private boolean isManual() {
@@ -298,17 +329,23 @@ public final class ReceiveStage {
         && !options.is(HandlerOption.DEAD_LETTER, false);
   }
 
+  /** Records a hazard that the option causes; the option's place in a file is the evidence. */
   private void add(Hazard hazard, HandlerOption option) {
     Setting setting = options.get(option).orElseThrow();
     causes.add(hazard.in(owner, setting));
   }
 
+  /**
+   * Records a hazard at the line that handles a failure, or else where the consumer is declared.
+   */
   private void addAtEnding(Hazard hazard) {
     causes.add(
         hazard.in(owner, List.of(handler.afterFailure().at().orElse(handler.trigger().at()))));
   }
 
   private void addUnknownFailure() {
-    unknowns.add(new Judgment.Unknown("what " + owner + " does when its work fails", false));
+    unknowns.add(
+        new Judgment.Unknown(
+            "what " + owner + " does when its work fails", /* decidesRepeats= */ false));
   }
 }
