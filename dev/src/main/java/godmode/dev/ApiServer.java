@@ -40,19 +40,19 @@ final class ApiServer implements AutoCloseable {
   void start() throws Exception {
     RealTools.run(folder, "openssl", "genrsa", "-out", "accounts.key", "2048");
     Files.writeString(folder.resolve("tokens.csv"), token + ",admin,1,system:masters\n");
-    String clients = "http://127.0.0.1:" + freePort();
-    String peers = "http://127.0.0.1:" + freePort();
+    String clientUrl = "http://127.0.0.1:" + freePort();
+    String peerUrl = "http://127.0.0.1:" + freePort();
     launch(
         "etcd",
         "--data-dir=etcd",
-        "--listen-client-urls=" + clients,
-        "--advertise-client-urls=" + clients,
-        "--listen-peer-urls=" + peers,
-        "--initial-advertise-peer-urls=" + peers,
-        "--initial-cluster=default=" + peers);
+        "--listen-client-urls=" + clientUrl,
+        "--advertise-client-urls=" + clientUrl,
+        "--listen-peer-urls=" + peerUrl,
+        "--initial-advertise-peer-urls=" + peerUrl,
+        "--initial-cluster=default=" + peerUrl);
     launch(
         "kube-apiserver",
-        "--etcd-servers=" + clients,
+        "--etcd-servers=" + clientUrl,
         "--bind-address=127.0.0.1",
         "--advertise-address=127.0.0.1",
         "--secure-port=" + port,
@@ -91,17 +91,18 @@ final class ApiServer implements AutoCloseable {
           cluster: {server: "https://127.0.0.1:%d", certificate-authority: certs/apiserver.crt}
         """
             .formatted(token, port));
-    Stream<String> common =
+    Stream<String> baseCommand =
         Stream.of(
             program,
             "--kubeconfig=" + config,
             "--secure-port=0",
             "--leader-elect=false",
             "--kube-api-qps=200");
-    launch(Stream.concat(common, Stream.of(flags)).toArray(String[]::new));
+    launch(Stream.concat(baseCommand, Stream.of(flags)).toArray(String[]::new));
   }
 
   private void launch(String... command) throws IOException {
+    // The newest process comes first, so that they are stopped in reverse order.
     processes.add(
         0,
         new ProcessBuilder(command)
@@ -111,12 +112,18 @@ final class ApiServer implements AutoCloseable {
             .start());
   }
 
+  /**
+   * Whether the server is ready. It also sets up the client to trust the certificate that the
+   * server generates when it starts.
+   */
   private boolean isReady() throws InterruptedException {
-    try (InputStream in = Files.newInputStream(folder.resolve("certs/apiserver.crt"))) {
+    try (InputStream certificateFile =
+        Files.newInputStream(folder.resolve("certs/apiserver.crt"))) {
       KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
       trusted.load(null, null);
-      for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-        trusted.setCertificateEntry("certificate-" + trusted.size(), one);
+      for (Certificate certificate :
+          CertificateFactory.getInstance("X.509").generateCertificates(certificateFile)) {
+        trusted.setCertificateEntry("certificate-" + trusted.size(), certificate);
       }
       TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
       trust.init(trusted);
@@ -144,12 +151,13 @@ final class ApiServer implements AutoCloseable {
   void patch(JsonNode object, String subresource, String patch)
       throws IOException, InterruptedException {
     String path = path(object) + subresource + "?fieldManager=controller";
-    HttpResponse<String> answer = send("PATCH", path, "application/merge-patch+json", patch);
-    if (answer.statusCode() != 200) {
-      throw new IllegalStateException(answer.body());
+    HttpResponse<String> response = send("PATCH", path, "application/merge-patch+json", patch);
+    if (response.statusCode() != 200) {
+      throw new IllegalStateException(response.body());
     }
   }
 
+  /** Returns the URL path of an object. Only the core group has no slash in its apiVersion. */
   private static String path(JsonNode object) {
     String version = Json.text(object, "apiVersion");
     String kind = Json.text(object, "kind").toLowerCase(Locale.ROOT);

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records which drawn edits a real Kubernetes API server rejects: {@code dev/run ApiServerAnswers
- * COUNT SEED FILE}. It needs {@code kube-apiserver}, {@code etcd} and {@code openssl} on the PATH.
- * {@code ApiServerAnswersTest} compares godmode with the file.
+ * Records which randomly generated edits of manifests a real Kubernetes API server rejects: {@code
+ * dev/run ApiServerAnswers COUNT SEED FILE}. It needs {@code kube-apiserver}, {@code etcd} and
+ * {@code openssl} on the PATH. {@code ApiServerAnswersTest} compares godmode with the file.
  */
 public final class ApiServerAnswers {
   private ApiServerAnswers() {}
@@ -43,11 +43,12 @@ public final class ApiServerAnswers {
     return seed + "\t" + edit.number() + "\t" + answer + "\t" + edit.description();
   }
 
-  private static boolean isAccepted(HttpResponse<String> answer) {
-    if (!List.of(200, 201, 403, 422).contains(answer.statusCode())) {
-      throw new IllegalStateException("unexpected answer: " + answer.body());
+  private static boolean isAccepted(HttpResponse<String> response) {
+    // The server rejects an edit with 403 or 422; any other error is a defect of this tool.
+    if (!List.of(200, 201, 403, 422).contains(response.statusCode())) {
+      throw new IllegalStateException("unexpected answer: " + response.body());
     }
-    return answer.statusCode() < 300;
+    return response.statusCode() < 300;
   }
 
   /** In a running system, a controller has bound each claim to a volume of the requested size. */

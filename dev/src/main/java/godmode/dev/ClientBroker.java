@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One real broker, in which each form has a virtual host, a topic or a database of its own. */
+/**
+ * One real broker, in which each {@link ClientForm} (a sample application that uses one client
+ * library) has a virtual host, a topic or a database of its own.
+ */
 final class ClientBroker {
   static final int MESSAGE_BYTES_MAX = 30_000;
 
@@ -21,23 +24,23 @@ final class ClientBroker {
   private final Sandbox sandbox;
   private final String product;
   private final int port;
-  private final List<String> forms;
+  private final List<String> formNames;
   private final List<String> command;
   private Server server;
 
   /** Starts the broker that these forms have in common. */
   ClientBroker(Sandbox sandbox, List<ClientForm> forms, Path kafkaJars) throws IOException {
-    List<String> broker = forms.get(0).broker();
+    List<String> productAndOptions = forms.get(0).broker();
     this.sandbox = sandbox;
-    this.product = broker.get(0);
+    this.product = productAndOptions.get(0);
     this.port = sandbox.port();
-    this.forms = forms.stream().map(ClientForm::name).toList();
+    this.formNames = forms.stream().map(ClientForm::name).toList();
     Path data = sandbox.directory("broker");
     this.command =
         switch (product) {
-          case "rabbitmq" -> prepareRabbit(sandbox, port, data, this.forms);
+          case "rabbitmq" -> prepareRabbit(sandbox, port, data, this.formNames);
           case "kafka" -> prepareKafka(sandbox, port, data, kafkaJars);
-          default -> redis(port, data, broker.subList(1, broker.size()));
+          default -> redis(port, data, productAndOptions.subList(1, productAndOptions.size()));
         };
     this.server = sandbox.start(product, command);
     sandbox.awaitListening(server, port);
@@ -55,11 +58,11 @@ final class ClientBroker {
               "KAFKA_BROKERS=" + address,
               "ORDERS_TOPIC=" + form.name(),
               "CONSUMER_GROUP=" + form.name());
-      default -> List.of("REDIS_URL=redis://" + address + "/" + forms.indexOf(form.name()));
+      default -> List.of("REDIS_URL=redis://" + address + "/" + formNames.indexOf(form.name()));
     };
   }
 
-  /** Freezes it: connections stay open, and nothing is read from them. */
+  /** Freezes the broker: connections stay open, and nothing is read from them. */
   void pause() throws IOException {
     signal("-STOP");
   }
@@ -76,8 +79,8 @@ final class ClientBroker {
   }
 
   private void signal(String signal) throws IOException {
-    Stream<String> ids = server.tree().stream().map(it -> String.valueOf(it.pid()));
-    sandbox.run("kill", Stream.concat(Stream.of("/bin/kill", signal), ids).toList());
+    Stream<String> processIds = server.tree().stream().map(it -> String.valueOf(it.pid()));
+    sandbox.run("kill", Stream.concat(Stream.of("/bin/kill", signal), processIds).toList());
   }
 
   private static List<String> redis(int port, Path data, List<String> options) {
@@ -88,7 +91,8 @@ final class ClientBroker {
   }
 
   private static List<String> prepareRabbit(
-      Sandbox sandbox, int port, Path data, List<String> hosts) throws IOException {
+      Sandbox sandbox, int port, Path data, List<String> virtualHosts) throws IOException {
+    // epmd is Erlang's port mapper, which RabbitMQ needs to start.
     int mapperPort = sandbox.port();
     List<String> mapper =
         List.of("/usr/bin/epmd", "-address", Sandbox.HOST, "-port", "" + mapperPort);
@@ -101,8 +105,12 @@ final class ClientBroker {
             List.of(
                 "{\"users\": [{\"name\": \"shop\", \"password\": \"%s\", \"tags\": \"\"}],"
                     .formatted(sandbox.password()),
-                "\"vhosts\": " + hosts.stream().map("{\"name\": \"%s\"}"::formatted).toList() + ",",
-                "\"permissions\": " + hosts.stream().map(permission::formatted).toList() + "}"));
+                "\"vhosts\": "
+                    + virtualHosts.stream().map("{\"name\": \"%s\"}"::formatted).toList()
+                    + ",",
+                "\"permissions\": "
+                    + virtualHosts.stream().map(permission::formatted).toList()
+                    + "}"));
     Path configuration =
         sandbox.write(
             "rabbitmq.conf",
@@ -129,7 +137,7 @@ final class ClientBroker {
   private static List<String> prepareKafka(Sandbox sandbox, int port, Path data, Path jars)
       throws IOException {
     String controller = Sandbox.HOST + ":" + sandbox.port();
-    String settings =
+    String propertiesFile =
         sandbox
             .write(
                 "kafka.properties",
@@ -147,7 +155,7 @@ final class ClientBroker {
                     "group.initial.rebalance.delay.ms=0",
                     "log.cleaner.dedupe.buffer.size=2097152"))
             .toString();
-    List<String> java =
+    List<String> javaCommand =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx400m",
@@ -158,10 +166,16 @@ final class ClientBroker {
             "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
             "-cp",
             jars + "/*");
-    Stream<String> format =
+    // Any fixed cluster id will do.
+    Stream<String> formatArguments =
         Stream.of(
-            "kafka.tools.StorageTool", "format", "-t", "Z29kbW9kZS1yZXByb2R1Yw", "-c", settings);
-    sandbox.run("kafka-storage", Stream.concat(java.stream(), format).toList());
-    return Stream.concat(java.stream(), Stream.of("kafka.Kafka", settings)).toList();
+            "kafka.tools.StorageTool",
+            "format",
+            "-t",
+            "Z29kbW9kZS1yZXByb2R1Yw",
+            "-c",
+            propertiesFile);
+    sandbox.run("kafka-storage", Stream.concat(javaCommand.stream(), formatArguments).toList());
+    return Stream.concat(javaCommand.stream(), Stream.of("kafka.Kafka", propertiesFile)).toList();
   }
 }

@@ -3,7 +3,10 @@ package godmode.dev;
 import java.io.IOException;
 import java.time.Duration;
 
-/** What goes wrong in a run. The last one leaves a second consumer running. */
+/**
+ * A fault that is injected while sample applications ({@link ClientForm}) send and consume orders
+ * through a real broker. The last constant leaves a second consumer running, so it must stay last.
+ */
 enum ClientFault {
   NONE,
   /** The producer's commit of an order waits for some seconds. */
@@ -33,7 +36,8 @@ enum ClientFault {
   /** Longer than the interval at which the forms commit offsets, shorter than their leases. */
   private static final Duration MOMENT = Duration.ofSeconds(3);
 
-  private static final Duration IMPATIENT = Duration.ofSeconds(1);
+  /** How long to wait for the API while the broker is frozen. */
+  private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
   /** One step for one form. */
   interface Step {
@@ -56,17 +60,17 @@ enum ClientFault {
       case NONE -> systems.each(it -> it.placeOrders(ClientSystem.PATIENT));
       case COMMIT_IS_SLOW ->
           systems.each(
-              it -> {
-                it.placeOrderAndHoldCommit(MOMENT);
-                it.table.pass();
+              system -> {
+                system.placeOrderAndHoldCommit(MOMENT);
+                system.table.pass();
               });
       case PRODUCER_KILLED_AFTER_COMMIT ->
           systems.each(
-              it -> {
-                it.placeOrderAndHoldCommit(MOMENT);
-                it.api.kill();
-                it.table.pass();
-                it.api.start();
+              system -> {
+                system.placeOrderAndHoldCommit(MOMENT);
+                system.api.kill();
+                system.table.pass();
+                system.api.start();
               });
       case MESSAGE_TOO_LARGE ->
           systems.each(it -> it.placeOrders(MOMENT, 2 * ClientBroker.MESSAGE_BYTES_MAX));
@@ -79,7 +83,7 @@ enum ClientFault {
       }
       case BROKER_KILLED_WHILE_SENDING -> {
         broker.pause();
-        systems.each(it -> it.placeOrders(IMPATIENT));
+        systems.each(it -> it.placeOrders(SHORT_TIMEOUT));
         broker.killAndRestart();
       }
       case BROKER_KILLED_WHILE_QUEUED -> {
@@ -102,18 +106,18 @@ enum ClientFault {
           systems.each(system -> killWorker(system, it -> it.table.pass()));
       case WORK_FAILS ->
           systems.each(
-              it -> {
-                startWork(it);
-                it.table.fail();
+              system -> {
+                startWork(system);
+                system.table.fail();
               });
       case WORK_OUTLIVES_LEASE ->
           systems.each(
-              it -> {
-                it.placeOrdersAndHold();
-                it.idle(ClientSystem.LEASE_AND_MORE);
-                it.secondWorker.start();
-                it.idle(ClientSystem.LEASE_AND_MORE.multipliedBy(2));
-                it.table.pass();
+              system -> {
+                system.placeOrdersAndHold();
+                system.idle(ClientSystem.LEASE_AND_MORE);
+                system.secondWorker.start();
+                system.idle(ClientSystem.LEASE_AND_MORE.multipliedBy(2));
+                system.table.pass();
               });
     }
   }

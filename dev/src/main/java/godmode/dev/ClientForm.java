@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 record ClientForm(Path folder, String compose, String schema) {
   static final Path FOLDER = Path.of("dev", "clients");
 
-  private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
+  private static final Pattern QUOTED_STRING = Pattern.compile("\"([^\"]*)\"");
 
   static List<ClientForm> all(Path parent) throws IOException {
     List<ClientForm> forms = new ArrayList<>();
@@ -54,6 +54,7 @@ record ClientForm(Path folder, String compose, String schema) {
             .filter(it -> setting(it, "image").isPresent())
             .findFirst()
             .orElseThrow();
+    // The first word of the command is the program.
     Stream<String> options = words(setting(service, "command").orElse("")).stream().skip(1);
     return Stream.concat(Stream.of(service), options).toList();
   }
@@ -70,13 +71,15 @@ record ClientForm(Path folder, String compose, String schema) {
   }
 
   private Optional<String> setting(String service, String key) {
+    // Finds "key: value" in a service of a Compose file that is indented by two spaces.
     Matcher line =
         Pattern.compile("(?m)^  %s:\n(?:    .*\n)*?    %s: (.*)$".formatted(service, key))
             .matcher(compose);
     return line.find() ? Optional.of(line.group(1)) : Optional.empty();
   }
 
+  /** Returns the strings of a JSON array, such as {@code ["node", "api.js"]}. */
   private static List<String> words(String array) {
-    return QUOTED.matcher(array).results().map(it -> it.group(1)).toList();
+    return QUOTED_STRING.matcher(array).results().map(it -> it.group(1)).toList();
   }
 }

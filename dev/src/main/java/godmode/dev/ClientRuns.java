@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class ClientRuns {
   static final Path TABLE = Table.LABELS.resolve("client-runs.tsv");
 
-  private static final String HEAD = "form\tfault\tplaced\taccepted\tlost\trepeated";
+  private static final String HEADER = "form\tfault\tplaced\taccepted\tlost\trepeated";
 
   /** Forms with the same setup run together. */
   private record Setup(List<String> broker, List<ClientFault> faults) {}
@@ -60,14 +60,14 @@ public final class ClientRuns {
     try (Sandbox sandbox = new Sandbox()) {
       int databasePort = ShipmentTable.startServer(sandbox);
       ClientBroker broker = new ClientBroker(sandbox, forms, libraries.resolve("kafka"));
-      List<ClientSystem> running = new ArrayList<>();
+      List<ClientSystem> clientSystems = new ArrayList<>();
       for (ClientForm form : forms) {
         List<String> variables = new ArrayList<>(broker.variables(form));
         variables.add("NODE_PATH=" + libraries.resolve("node_modules"));
         ShipmentTable table = new ShipmentTable(sandbox, databasePort, form);
-        running.add(new ClientSystem(sandbox, form, table, variables));
+        clientSystems.add(new ClientSystem(sandbox, form, table, variables));
       }
-      ClientFault.Systems systems = step -> inParallel(threads, running, step::apply);
+      ClientFault.Systems systems = step -> inParallel(threads, clientSystems, step::apply);
       systems.each(ClientSystem::start);
       for (ClientFault fault : forms.get(0).faults()) {
         fault.inject(broker, systems);
@@ -87,13 +87,14 @@ public final class ClientRuns {
             + "%d\t%d\t%d\t%d"
                 .formatted(counts.placed(), counts.accepted(), counts.lost(), counts.repeated());
     System.out.println(row);
-    Stream<String> others =
+    Stream<String> otherRows =
         Files.exists(TABLE)
             ? Files.readAllLines(TABLE).stream().skip(1).filter(it -> !it.startsWith(key))
             : Stream.empty();
     Files.write(
         TABLE,
-        Stream.concat(Stream.of(HEAD), Stream.concat(others, Stream.of(row)).sorted()).toList());
+        Stream.concat(Stream.of(HEADER), Stream.concat(otherRows, Stream.of(row)).sorted())
+            .toList());
   }
 
   private interface Task<T> {

@@ -46,14 +46,15 @@ final class StoreComparison {
       Predicate<ReviewedStore> owns,
       Predicate<ReviewedStore> mayOwn) {}
 
-  private record Pair(ReviewedStore real, ReviewedStore ours) {}
+  /** A store in the tool's output, and its counterpart in the review of the sources. */
+  private record Pair(ReviewedStore renderedOutcome, ReviewedStore sourceOutcome) {}
 
   private final String repository;
   private final Path checkout;
   private final Path work;
   private final List<Table.Row> explanations;
-  private final Map<String, Integer> counts = new TreeMap<>();
-  private @Nullable RenderingCopy copy;
+  private final Map<String, Integer> countsByResult = new TreeMap<>();
+  private @Nullable RenderingCopy renderingCopy;
 
   private StoreComparison(
       String repository, Path checkout, Path work, List<Table.Row> explanations) {
@@ -67,18 +68,18 @@ final class StoreComparison {
    * Prints all differences, and returns whether each has an explanation.
    *
    * @param work holds the charts from elsewhere in {@code charts}, and keeps what the tools print
-   * @param only the repositories to compare; all if empty
+   * @param repositoryNames the repositories to compare; all if empty
    */
-  static boolean run(Path checkouts, Path work, List<String> only) throws Exception {
+  static boolean run(Path checkouts, Path work, List<String> repositoryNames) throws Exception {
     List<Table.Row> explanations = Table.read(Table.LABELS.resolve("rendered-differences.tsv"));
-    Map<String, List<Table.Row>> rows =
+    Map<String, List<Table.Row>> rowsByRepository =
         Table.read(Table.LABELS.resolve("rendered-deployments.tsv")).stream()
-            .filter(row -> only.isEmpty() || only.contains(row.get("repo")))
+            .filter(row -> repositoryNames.isEmpty() || repositoryNames.contains(row.get("repo")))
             .collect(
                 Collectors.groupingBy(row -> row.get("repo"), TreeMap::new, Collectors.toList()));
     Files.createDirectories(work.resolve("charts"));
     Map<String, Integer> total = new TreeMap<>();
-    for (Map.Entry<String, List<Table.Row>> entry : rows.entrySet()) {
+    for (Map.Entry<String, List<Table.Row>> entry : rowsByRepository.entrySet()) {
       System.out.println(entry.getKey());
       StoreComparison comparison =
           new StoreComparison(
@@ -89,17 +90,18 @@ final class StoreComparison {
       } finally {
         RealTools.run(Path.of("."), "rm", "-rf", home.toString());
       }
-      System.out.println("  " + comparison.counts);
-      comparison.counts.forEach((what, count) -> total.merge(what, count, Integer::sum));
+      System.out.println("  " + comparison.countsByResult);
+      comparison.countsByResult.forEach(
+          (result, count) -> total.merge(result, count, Integer::sum));
     }
-    System.out.println(rows.size() + " repositories");
-    total.forEach((what, count) -> System.out.printf("  %5d %s%n", count, what));
-    return total.keySet().stream().noneMatch(what -> what.endsWith("unexplained"));
+    System.out.println(rowsByRepository.size() + " repositories");
+    total.forEach((result, count) -> System.out.printf("  %5d %s%n", count, result));
+    return total.keySet().stream().noneMatch(result -> result.endsWith("unexplained"));
   }
 
   private void compare(List<Table.Row> rows, Path home) throws Exception {
     DirectorySnapshot sources = DirectorySnapshot.of(checkout.toRealPath());
-    List<ReviewedStore> all = ReviewedStore.in(sources);
+    List<ReviewedStore> storesInSources = ReviewedStore.in(sources);
     for (Table.Row row : rows) {
       for (Rendering rendering : renderings(row, sources)) {
         Optional<String> output = output(rendering, home);
@@ -110,7 +112,9 @@ final class StoreComparison {
                     rendering,
                     ReviewedStore.in(
                         new MemorySnapshot().with("rendered.yaml", withoutDefinitions(text))),
-                    all.stream().filter(rendering.owns().or(rendering.mayOwn())).toList()));
+                    storesInSources.stream()
+                        .filter(rendering.owns().or(rendering.mayOwn()))
+                        .toList()));
       }
     }
   }
@@ -129,9 +133,10 @@ final class StoreComparison {
                       && store.units().stream().anyMatch(unit -> unit.matches(row.get("units"))),
               store -> false));
     }
-    Kustomizations all = Kustomizations.of(sources, DeployablePathFilter::isDeployed);
-    return all.built().stream()
-        .filter(built -> !all.isBase(built.folder()))
+    Kustomizations kustomizations = Kustomizations.of(sources, DeployablePathFilter::isDeployed);
+    return kustomizations.built().stream()
+        .filter(built -> !kustomizations.isBase(built.folder()))
+        // The folder "." stands for the whole repository.
         .filter(built -> built.folder().startsWith(row.get("folder").replaceFirst("^\\.$", "")))
         .map(StoreComparison::rendering)
         .toList();
@@ -139,14 +144,14 @@ final class StoreComparison {
 
   /** A chart that an overlay installs belongs to the file that names the chart. */
   private static Rendering rendering(KustomizeOutput overlay) {
-    Set<String> shared = new HashSet<>(overlay.bases());
-    overlay.objects().forEach(object -> shared.add(object.root().place().file()));
+    Set<String> sharedPaths = new HashSet<>(overlay.bases());
+    overlay.objects().forEach(object -> sharedPaths.add(object.root().place().file()));
     return new Rendering(
         overlay.folder(),
         overlay.folder(),
         List.of("kustomize", "build", "--enable-helm", "--load-restrictor=LoadRestrictionsNone"),
         store -> comesFrom(store, Set.of(overlay.folder())),
-        store -> comesFrom(store, shared));
+        store -> comesFrom(store, sharedPaths));
   }
 
   private static boolean comesFrom(ReviewedStore store, Set<String> paths) {
@@ -156,23 +161,23 @@ final class StoreComparison {
 
   private Optional<String> output(Rendering rendering, Path home) throws Exception {
     Path folder = Files.createDirectories(Launcher.checkout(work, repository));
-    Path kept = folder.resolve(rendering.name().replaceAll("[^\\w-]", "_") + ".yaml");
-    if (!Files.exists(kept)) {
-      if (copy == null) {
-        copy = new RenderingCopy(checkout, home, work.resolve("charts"));
+    Path cachedOutput = folder.resolve(rendering.name().replaceAll("[^\\w-]", "_") + ".yaml");
+    if (!Files.exists(cachedOutput)) {
+      if (renderingCopy == null) {
+        renderingCopy = new RenderingCopy(checkout, home, work.resolve("charts"));
       }
       List<String> outputs = new ArrayList<>();
-      for (String place : folders(rendering.folder())) {
-        Optional<String> output = copy.run(place, rendering.command());
+      for (String commandFolder : folders(rendering.folder())) {
+        Optional<String> output = renderingCopy.run(commandFolder, rendering.command());
         if (output.isEmpty()) {
-          System.out.println("  " + place + " fails: " + copy.errors());
+          System.out.println("  " + commandFolder + " fails: " + renderingCopy.errors());
           return output;
         }
         outputs.add(output.get());
       }
-      Files.writeString(kept, String.join("\n---\n", outputs));
+      Files.writeString(cachedOutput, String.join("\n---\n", outputs));
     }
-    return Optional.of(Files.readString(kept));
+    return Optional.of(Files.readString(cachedOutput));
   }
 
   /** The definitions of an operator's resources can make a file too large to be reviewed. */
@@ -182,71 +187,77 @@ final class StoreComparison {
         .collect(Collectors.joining("---"));
   }
 
-  /** The last name in a path may have wildcards. */
+  /** Expands the wildcards in the last name of a path. */
   private List<String> folders(String path) throws IOException {
     if (!path.contains("*")) {
       return List.of(path);
     }
-    List<String> found = new ArrayList<>();
-    try (DirectoryStream<Path> all =
+    List<String> matchingFolders = new ArrayList<>();
+    try (DirectoryStream<Path> entries =
         Files.newDirectoryStream(
             checkout.resolve(RepositoryPath.folder(path)), RepositoryPath.name(path))) {
-      all.forEach(folder -> found.add(checkout.relativize(folder).toString()));
+      entries.forEach(folder -> matchingFolders.add(checkout.relativize(folder).toString()));
     }
-    return found.stream().sorted().toList();
+    return matchingFolders.stream().sorted().toList();
   }
 
-  private void compare(Rendering rendering, List<ReviewedStore> real, List<ReviewedStore> ours) {
+  private void compare(
+      Rendering rendering, List<ReviewedStore> renderedStores, List<ReviewedStore> sourceStores) {
     String deployment = rendering.name();
-    List<ReviewedStore> missing = new ArrayList<>(real);
-    List<ReviewedStore> extra = new ArrayList<>(ours);
+    List<ReviewedStore> missing = new ArrayList<>(renderedStores);
+    List<ReviewedStore> extra = new ArrayList<>(sourceStores);
+    // The best pairs come first, and each store is paired once.
     List<Pair> pairs =
-        real.stream()
-            .flatMap(one -> ours.stream().map(other -> new Pair(one, other)))
-            .filter(pair -> pair.real().product().equals(pair.ours().product()))
+        renderedStores.stream()
+            .flatMap(
+                rendered ->
+                    sourceStores.stream().map(fromSources -> new Pair(rendered, fromSources)))
+            .filter(pair -> pair.renderedOutcome().product().equals(pair.sourceOutcome().product()))
             .sorted(
-                Comparator.comparing((Pair pair) -> !rendering.owns().test(pair.ours()))
-                    .thenComparing(pair -> -pair.real().likeness(pair.ours())))
+                Comparator.comparing((Pair pair) -> !rendering.owns().test(pair.sourceOutcome()))
+                    .thenComparing(pair -> -pair.renderedOutcome().likeness(pair.sourceOutcome())))
             .toList();
     for (Pair pair : pairs) {
-      if (missing.contains(pair.real()) && extra.contains(pair.ours())) {
-        missing.remove(pair.real());
+      if (missing.contains(pair.renderedOutcome()) && extra.contains(pair.sourceOutcome())) {
+        missing.remove(pair.renderedOutcome());
         // An overlay that several environments share has its stores in each of them.
         List<ReviewedStore> copies =
             extra.stream()
                 .filter(
-                    it ->
-                        it.equals(pair.ours())
-                            || (rendering.owns().test(it) && it.isCopyOf(pair.ours())))
+                    candidate ->
+                        candidate.equals(pair.sourceOutcome())
+                            || (rendering.owns().test(candidate)
+                                && candidate.isCopyOf(pair.sourceOutcome())))
                 .toList();
         extra.removeAll(copies);
-        copies.forEach(one -> compare(deployment, new Pair(pair.real(), one)));
+        copies.forEach(
+            sourceStore -> compare(deployment, new Pair(pair.renderedOutcome(), sourceStore)));
       }
     }
-    missing.forEach(store -> differs(deployment, store, "missing", List.of()));
+    missing.forEach(store -> recordDifference(deployment, store, "missing", List.of()));
     extra.stream()
         .filter(rendering.owns())
-        .forEach(store -> differs(deployment, store, "extra", List.of()));
+        .forEach(store -> recordDifference(deployment, store, "extra", List.of()));
   }
 
   private void compare(String deployment, Pair pair) {
     List<String> details = new ArrayList<>();
     for (Fault fault : Fault.values()) {
-      Optional<FailureOutcome> real = pair.real().analysis().outcome(fault);
-      Optional<FailureOutcome> ours = pair.ours().analysis().outcome(fault);
-      if (real.isPresent() || ours.isPresent()) {
-        boolean isEqual = cell(real).equals(cell(ours));
+      Optional<FailureOutcome> renderedOutcome = pair.renderedOutcome().analysis().outcome(fault);
+      Optional<FailureOutcome> sourceOutcome = pair.sourceOutcome().analysis().outcome(fault);
+      if (renderedOutcome.isPresent() || sourceOutcome.isPresent()) {
+        boolean isEqual = cell(renderedOutcome).equals(cell(sourceOutcome));
         count(isEqual ? "outcomes equal" : "outcomes not equal");
         if (!isEqual) {
-          details.add(fault + " rendered: " + cell(real) + reason(real));
-          details.add(fault + " sources:  " + cell(ours) + reason(ours));
+          details.add(fault + " rendered: " + cell(renderedOutcome) + reason(renderedOutcome));
+          details.add(fault + " sources:  " + cell(sourceOutcome) + reason(sourceOutcome));
         }
       }
     }
     if (details.isEmpty()) {
       count("stores equal");
     } else {
-      differs(deployment, pair.real(), "different", details);
+      recordDifference(deployment, pair.renderedOutcome(), "different", details);
     }
   }
 
@@ -260,25 +271,29 @@ final class StoreComparison {
     return outcome.map(it -> " " + it.because()).orElse("");
   }
 
-  private void differs(String deployment, ReviewedStore store, String how, List<String> details) {
+  private void recordDifference(
+      String deployment, ReviewedStore store, String differenceKind, List<String> details) {
     String id = store.analysis().component();
     Optional<String> cause =
         explanations.stream()
-            .filter(row -> row.get("repo").equals(repository) && row.get("store is").equals(how))
+            .filter(
+                row ->
+                    row.get("repo").equals(repository)
+                        && row.get("store is").equals(differenceKind))
             .filter(row -> deployment.matches(row.get("deployment")))
             .filter(row -> row.words("stores").contains(id))
             .map(row -> row.get("cause"))
             .findFirst();
-    count("stores " + how + ": " + cause.orElse("unexplained"));
+    count("stores " + differenceKind + ": " + cause.orElse("unexplained"));
     if (cause.isEmpty()) {
       System.out.printf(
           "  %s: %s (%s, %s) is %s%n",
-          deployment, id, store.product(), store.analysis().environment(), how);
+          deployment, id, store.product(), store.analysis().environment(), differenceKind);
       details.forEach(line -> System.out.println("      " + line));
     }
   }
 
-  private void count(String what) {
-    counts.merge(what, 1, Integer::sum);
+  private void count(String result) {
+    countsByResult.merge(result, 1, Integer::sum);
   }
 }

@@ -20,10 +20,10 @@ public final class SystemScore {
   private static final String WORKS = "works";
   private static final String STOPS = "stops";
 
-  private int effects;
-  private int right;
-  private int unknown;
-  private int working;
+  private int effectCount;
+  private int rightCount;
+  private int unknownCount;
+  private int observedWorkingCount;
   private int failedUnexpectedly;
 
   private SystemScore() {}
@@ -65,10 +65,10 @@ public final class SystemScore {
   }
 
   private void add(String observed, String computed) {
-    effects++;
-    right += computed.equals(observed) ? 1 : 0;
-    unknown += computed.equals(ReportedImpact.UNKNOWN) ? 1 : 0;
-    working += observed.equals(WORKS) ? 1 : 0;
+    effectCount++;
+    rightCount += computed.equals(observed) ? 1 : 0;
+    unknownCount += computed.equals(ReportedImpact.UNKNOWN) ? 1 : 0;
+    observedWorkingCount += observed.equals(WORKS) ? 1 : 0;
     boolean isSaidToAnswer = computed.equals(WORKS) || computed.equals("degraded");
     failedUnexpectedly += isSaidToAnswer && observed.equals(STOPS) ? 1 : 0;
   }
@@ -76,6 +76,6 @@ public final class SystemScore {
   private void print(String name) {
     System.out.printf(
         "%s: %d of %d effects are as computed, and %d unknown; %d stop although computed as works or degraded. Always answering works gets %d%n",
-        name, right, effects, unknown, failedUnexpectedly, working);
+        name, rightCount, effectCount, unknownCount, failedUnexpectedly, observedWorkingCount);
   }
 }

@@ -33,28 +33,43 @@ import java.util.stream.Stream;
  * So Terragrunt refuses a unit that uses one, and the unit is skipped.
  */
 public final class TerragruntFidelity {
-  private static final Pattern COPIED =
+
+  /** Matches the paths of configuration files and templates that do not start with a dot. */
+  private static final Pattern FILES_TO_COPY =
       Pattern.compile("[^.].*\\.(hcl|tf|tfvars|json|ya?ml|\\w*te?m?pl)");
+
+  /** Matches the functions and settings that run a program or ask a cloud. */
   private static final Pattern FORBIDDEN =
       Pattern.compile(
           "\\b(run_cmd|sops_decrypt_file|get_aws_\\w+|get_working_dir|(before|after|error)_hook"
               + "|iam_role(?=\\s*=)|terraform_binary)\\b");
+
+  /** Matches the start of a block such as {@code dependency "vpc"}, with its opening brace. */
   private static final Pattern DEPENDENCY =
       Pattern.compile("(?m)^\\s*dependency\\s+\"?[\\w.-]+\"?\\s*\\{");
+
+  /** Matches such a block on one line; group 1 is its start, and group 2 its body. */
   private static final Pattern ONE_LINE_DEPENDENCY =
       Pattern.compile("(?m)(" + DEPENDENCY + ")(.+)}[ \\t]*$");
+
+  /** Matches the settings that decide when the mock outputs of a dependency are used. */
   private static final Pattern MOCK_RESTRICTION =
       Pattern.compile(
           "(?m)^\\s*(skip_outputs\\s*=.*|mock_outputs_allowed_terraform_commands\\s*=\\s*\\[[^]]*])");
+
+  /**
+   * Matches {@code get_env("NAME")}; group 1 is the name, and group 2 is a comma if a default
+   * follows.
+   */
   private static final Pattern GET_ENV = Pattern.compile("get_env\\(\\s*\"(\\w+)\"\\s*([,)])");
 
-  private final Path copy;
+  private final Path copyFolder;
   private final Set<String> requiredVariables = new TreeSet<>();
   private final Set<String> optionalVariables = new TreeSet<>();
   private final Map<String, Integer> counts = new TreeMap<>();
 
-  private TerragruntFidelity(Path copy) {
-    this.copy = copy;
+  private TerragruntFidelity(Path copyFolder) {
+    this.copyFolder = copyFolder;
   }
 
   public static void main(String[] args) throws Exception {
@@ -66,7 +81,7 @@ public final class TerragruntFidelity {
         TerragruntFidelity comparison = new TerragruntFidelity(folder.resolve("repository"));
         comparison.compare(Path.of(checkout));
         print(comparison.counts);
-        comparison.counts.forEach((what, count) -> total.merge(what, count, Integer::sum));
+        comparison.counts.forEach((result, count) -> total.merge(result, count, Integer::sum));
       } finally {
         RealTools.run(Path.of("."), "rm", "-rf", folder.toString());
       }
@@ -76,39 +91,42 @@ public final class TerragruntFidelity {
   }
 
   private static void print(Map<String, Integer> counts) {
-    counts.forEach((what, count) -> System.out.printf("  %5d %s%n", count, what));
+    counts.forEach((result, count) -> System.out.printf("  %5d %s%n", count, result));
   }
 
   private void compare(Path checkout) throws Exception {
     copy(checkout, this::withoutCalls);
-    Map<String, TerragruntInputs> ours =
-        TerraformReader.terragruntInputs(DirectorySnapshot.of(copy));
+    Map<String, TerragruntInputs> readerResult =
+        TerraformReader.terragruntInputs(DirectorySnapshot.of(copyFolder));
     copy(checkout, text -> withoutState(withoutCalls(text)));
-    RealTools.run(copy, "git", "init");
-    for (Map.Entry<String, TerragruntInputs> unit : ours.entrySet()) {
-      Optional<String> rendered = render(copy.resolve(RepositoryPath.folder(unit.getKey())));
-      count(rendered.isPresent() ? "units compared" : "units skipped: " + refusal());
+    RealTools.run(copyFolder, "git", "init");
+    for (Map.Entry<String, TerragruntInputs> unit : readerResult.entrySet()) {
+      Optional<String> rendered = render(copyFolder.resolve(RepositoryPath.folder(unit.getKey())));
+      count(rendered.isPresent() ? "units compared" : "units skipped: " + reasonForRefusal());
       rendered.ifPresent(
           json -> compare(unit.getKey(), unit.getValue(), Json.read(json).path("inputs")));
     }
   }
 
   private void copy(Path checkout, UnaryOperator<String> edit) throws IOException {
-    Files.createDirectories(copy);
-    try (Stream<Path> all = Files.walk(checkout)) {
+    Files.createDirectories(copyFolder);
+    try (Stream<Path> paths = Files.walk(checkout)) {
       for (Path file :
-          all.filter(one -> Files.isRegularFile(one, LinkOption.NOFOLLOW_LINKS)).toList()) {
+          paths
+              .filter(candidate -> Files.isRegularFile(candidate, LinkOption.NOFOLLOW_LINKS))
+              .toList()) {
         String path = checkout.relativize(file).toString();
-        if (COPIED.matcher(path).matches()) {
-          Files.createDirectories(copy.resolve(path).getParent());
+        if (FILES_TO_COPY.matcher(path).matches()) {
+          Files.createDirectories(copyFolder.resolve(path).getParent());
           Files.writeString(
-              copy.resolve(path),
+              copyFolder.resolve(path),
               edit.apply(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
         }
       }
     }
   }
 
+  /** Misspells the forbidden calls, and collects the environment variables that the text reads. */
   private String withoutCalls(String text) {
     GET_ENV
         .matcher(text)
@@ -120,21 +138,24 @@ public final class TerragruntFidelity {
     return FORBIDDEN.matcher(text).replaceAll("refused_$1");
   }
 
+  /** Makes every dependency give only its mock outputs, so that no state is read. */
   private static String withoutState(String text) {
-    String ownLines = ONE_LINE_DEPENDENCY.matcher(text).replaceAll("$1\n$2\n}");
-    String unrestricted = MOCK_RESTRICTION.matcher(ownLines).replaceAll("");
+    String withMultiLineBlocks = ONE_LINE_DEPENDENCY.matcher(text).replaceAll("$1\n$2\n}");
+    String unrestricted = MOCK_RESTRICTION.matcher(withMultiLineBlocks).replaceAll("");
     return DEPENDENCY.matcher(unrestricted).replaceAll("$0\nskip_outputs = true\n");
   }
 
   private Optional<String> render(Path unit) throws Exception {
     List<String> command = new ArrayList<>(List.of("env", "-i"));
+    // A variable without a default gets a placeholder, unless it would configure Terragrunt or the
+    // loader.
     requiredVariables.stream()
         .filter(name -> !optionalVariables.contains(name) && !name.matches("(TG|TERRAGRUNT|LD)_.*"))
         .forEach(name -> command.add(name + "=placeholder"));
     command.addAll(
         List.of(
             "PATH=" + System.getenv("PATH"),
-            "HOME=" + copy.getParent(),
+            "HOME=" + copyFolder.getParent(),
             "AWS_EC2_METADATA_DISABLED=true",
             "CHECKPOINT_DISABLE=1",
             "TG_TF_PATH=tofu",
@@ -144,8 +165,8 @@ public final class TerragruntFidelity {
     return RealTools.run(unit, command.toArray(String[]::new));
   }
 
-  private String refusal() throws IOException {
-    String errors = Files.readString(copy.resolveSibling("errors"));
+  private String reasonForRefusal() throws IOException {
+    String errors = Files.readString(copyFolder.resolveSibling("errors"));
     if (errors.contains("refused_")) {
       return "they use a hook, or a function that runs a program or asks a cloud";
     } else if (errors.matches(
@@ -158,59 +179,65 @@ public final class TerragruntFidelity {
         .findFirst()
         .orElse("no message")
         .replaceFirst(".*?ERROR\\s*", "")
-        .replace(copy + "/", "");
+        .replace(copyFolder + "/", "");
   }
 
-  private void compare(String unit, TerragruntInputs ours, JsonNode real) {
-    Set<String> names = new TreeSet<>(ours.known().keySet());
-    real.fieldNames().forEachRemaining(names::add);
+  private void compare(String unit, TerragruntInputs readerResult, JsonNode toolValue) {
+    Set<String> names = new TreeSet<>(readerResult.known().keySet());
+    toolValue.fieldNames().forEachRemaining(names::add);
     for (String name : names) {
-      Optional<Value> value = Optional.ofNullable(ours.known().get(name)).or(ours::rest);
-      if (value.isEmpty() || !agrees(value.get(), real.path(name))) {
+      Optional<Value> value =
+          Optional.ofNullable(readerResult.known().get(name)).or(readerResult::rest);
+      if (value.isEmpty() || !agrees(value.get(), toolValue.path(name))) {
         count("inputs different");
         System.out.printf(
             "  %s: %s is %s, not %s%n",
-            unit, name, real.path(name), value.map(Value::toString).orElse("absent"));
+            unit, name, toolValue.path(name), value.map(Value::toString).orElse("absent"));
       } else if (value.get().reason().isEmpty()) {
         count("inputs equal");
       } else {
+        // Dropping the variable's name lets equal reasons be counted together.
         count("inputs unknown: " + value.get().reason().replaceFirst("variable \\w+", "variable"));
       }
     }
   }
 
-  private boolean agrees(Value ours, JsonNode real) {
+  private boolean agrees(Value readerResult, JsonNode toolValue) {
     // Terragrunt prints an empty string for what it does not know, such as tolist([OUTPUT]).
-    if (!ours.reason().isEmpty() && real.isTextual() && real.asText().isEmpty()) {
+    if (!readerResult.reason().isEmpty() && toolValue.isTextual() && toolValue.asText().isEmpty()) {
       return true;
     }
-    return switch (ours.kind()) {
+    return switch (readerResult.kind()) {
       case UNKNOWN, ERROR -> true;
-      case NULL -> real.isNull();
-      case BOOL -> real.isBoolean() && real.asText().equals(ours.partialText());
-      case NUMBER -> real.isNumber() && real.asDouble() == ours.number().orElseThrow();
+      case NULL -> toolValue.isNull();
+      case BOOL -> toolValue.isBoolean() && toolValue.asText().equals(readerResult.partialText());
+      case NUMBER ->
+          toolValue.isNumber() && toolValue.asDouble() == readerResult.number().orElseThrow();
       case STRING ->
-          real.isTextual()
-              && real.asText().replace(copy.toString(), "/repository").equals(ours.partialText());
+          toolValue.isTextual()
+              && toolValue
+                  .asText()
+                  .replace(copyFolder.toString(), "/repository")
+                  .equals(readerResult.partialText());
       case LIST, SET -> {
-        boolean agrees = real.isArray() && real.size() == ours.items().size();
-        for (int i = 0; agrees && i < real.size(); i++) {
-          agrees = agrees(ours.items().get(i), real.get(i));
+        boolean agrees = toolValue.isArray() && toolValue.size() == readerResult.items().size();
+        for (int i = 0; agrees && i < toolValue.size(); i++) {
+          agrees = agrees(readerResult.items().get(i), toolValue.get(i));
         }
         yield agrees;
       }
       case MAP ->
-          real.isObject()
-              && real.size() == ours.entries().size()
-              && ours.entries().entrySet().stream()
+          toolValue.isObject()
+              && toolValue.size() == readerResult.entries().size()
+              && readerResult.entries().entrySet().stream()
                   .allMatch(
                       entry ->
-                          real.has(entry.getKey())
-                              && agrees(entry.getValue(), real.get(entry.getKey())));
+                          toolValue.has(entry.getKey())
+                              && agrees(entry.getValue(), toolValue.get(entry.getKey())));
     };
   }
 
-  private void count(String what) {
-    counts.merge(what, 1, Integer::sum);
+  private void count(String result) {
+    counts.merge(result, 1, Integer::sum);
   }
 }

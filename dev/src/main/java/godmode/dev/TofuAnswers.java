@@ -28,6 +28,7 @@ public final class TofuAnswers {
       throw new IllegalStateException("tofu does not run; install OpenTofu and add it to the PATH");
     }
     StringBuilder answered = new StringBuilder();
+    // Each set-up starts with a line "=== ", and each of its sections with a line "--- ".
     for (String setUp : Files.readString(file).split("(?m)^(?==== )", -1)) {
       answered.append(setUp.startsWith("=== ") ? answer(setUp) : setUp);
     }
@@ -78,23 +79,25 @@ public final class TofuAnswers {
   /** One call answers many expressions; if it fails as a whole, each half is asked again. */
   private static List<String> ask(Path folder, String options, List<String> expressions)
       throws Exception {
+    // In Base64, the answers are one line that the console does not reformat.
     Files.writeString(
         folder.resolve("question"),
         expressions.stream()
             .map(expression -> "try(jsonencode(" + expression + "), \"" + ERROR + "\")")
             .collect(Collectors.joining(", ", "base64encode(join(\"\\n\", [", "]))\n")));
-    Optional<String> quoted =
+    Optional<String> base64Line =
         RealTools.run(folder, "sh", "-c", "tofu console -no-color " + options + " < question")
-            .flatMap(out -> out.lines().filter(line -> line.matches("\"[\\w+/=]*\"")).findFirst());
-    if (quoted.isPresent()) {
-      byte[] text = Base64.getDecoder().decode(quoted.get().replace("\"", ""));
+            .flatMap(
+                output -> output.lines().filter(line -> line.matches("\"[\\w+/=]*\"")).findFirst());
+    if (base64Line.isPresent()) {
+      byte[] text = Base64.getDecoder().decode(base64Line.get().replace("\"", ""));
       return new String(text, StandardCharsets.UTF_8).lines().toList();
     } else if (expressions.size() == 1) {
       return List.of(ERROR);
     }
-    int half = expressions.size() / 2;
-    List<String> answers = new ArrayList<>(ask(folder, options, expressions.subList(0, half)));
-    answers.addAll(ask(folder, options, expressions.subList(half, expressions.size())));
+    int middle = expressions.size() / 2;
+    List<String> answers = new ArrayList<>(ask(folder, options, expressions.subList(0, middle)));
+    answers.addAll(ask(folder, options, expressions.subList(middle, expressions.size())));
     return answers;
   }
 }

@@ -39,7 +39,7 @@ public final class TofuReplacements {
   private final OfflineTofu tofu;
 
   /** The last error of each argument, by type and path. */
-  private final Map<String, String> errors = new HashMap<>();
+  private final Map<String, String> errorsByArgument = new HashMap<>();
 
   private TofuReplacements(OfflineTofu tofu) {
     this.tofu = tofu;
@@ -48,14 +48,14 @@ public final class TofuReplacements {
   public static void main(String[] args) throws Exception {
     String provider = args[0];
     Path plugin = Path.of(args[1]);
-    List<String> chosen = List.of(args).subList(2, args.length);
+    List<String> chosenTypes = List.of(args).subList(2, args.length);
     JsonNode seeds = Json.read(Files.readString(FOLDER.resolve(provider + ".json")));
     Path work = Files.createTempDirectory("tofu");
     OfflineTofu tofu = new OfflineTofu(work, provider, plugin, seeds.path("provider"));
     List<SampleResource> resources = new ArrayList<>();
     for (Map.Entry<String, JsonNode> seed : seeds.path("types").properties()) {
       String type = seed.getKey();
-      if (chosen.isEmpty() || chosen.contains(type)) {
+      if (chosenTypes.isEmpty() || chosenTypes.contains(type)) {
         resources.add(
             new SampleResource(type, tofu.schema(type), seed.getValue(), seeds.path("guesses")));
       }
@@ -64,6 +64,7 @@ public final class TofuReplacements {
     List<PlannedArgument> planned = oracle.plan(resources);
     String version;
     try (var files = Files.list(plugin)) {
+      // The plugin's file is named like terraform-provider-aws_v5.0.0.
       version = files.findFirst().orElseThrow().getFileName().toString().replace("_v", " ");
     }
     oracle.write(provider, "TofuReplacements with " + version, planned);
@@ -71,62 +72,66 @@ public final class TofuReplacements {
   }
 
   private List<PlannedArgument> plan(List<SampleResource> resources) throws Exception {
-    List<PlannedArgument> all = withValidValues(resources);
-    create(all);
-    update(all, PlannedArgument::firstSteps);
-    update(all.stream().filter(PlannedArgument::canReplace).toList(), PlannedArgument::allSteps);
-    all.forEach(PlannedArgument::dropUnstable);
-    return all;
+    List<PlannedArgument> plannedArguments = withValidValues(resources);
+    create(plannedArguments);
+    update(plannedArguments, PlannedArgument::firstSteps);
+    update(
+        plannedArguments.stream().filter(PlannedArgument::canReplace).toList(),
+        PlannedArgument::allSteps);
+    plannedArguments.forEach(PlannedArgument::dropUnstable);
+    return plannedArguments;
   }
 
   /** Corrects the guessed values, and in the end leaves out the variants that are still invalid. */
   private List<PlannedArgument> withValidValues(List<SampleResource> resources) throws Exception {
     Set<Block> valid = new HashSet<>();
     for (int round = 1; ; round++) {
-      List<PlannedArgument> all = new ArrayList<>();
-      Map<Block, PlannedArgument> open = new LinkedHashMap<>();
+      List<PlannedArgument> plannedArguments = new ArrayList<>();
+      Map<Block, PlannedArgument> toValidate = new LinkedHashMap<>();
       for (SampleResource resource : resources) {
         for (Argument argument : resource.arguments.values()) {
           PlannedArgument planned = new PlannedArgument(resource, argument);
-          all.add(planned);
+          plannedArguments.add(planned);
           // Until the last round, one value is enough to learn from.
           planned.variants.stream()
               .filter(variant -> variant.isSet())
               .limit(round < CORRECTION_ROUNDS ? 1 : Long.MAX_VALUE)
-              .forEach(variant -> open.putIfAbsent(block(planned, variant), planned));
+              .forEach(variant -> toValidate.putIfAbsent(block(planned, variant), planned));
         }
       }
       boolean isLast = round == CORRECTION_ROUNDS;
       if (isLast) {
-        all.forEach(it -> it.variants.forEach(one -> open.putIfAbsent(block(it, one), it)));
+        plannedArguments.forEach(
+            it -> it.variants.forEach(variant -> toValidate.putIfAbsent(block(it, variant), it)));
       }
-      open.keySet().removeAll(valid);
-      valid.addAll(open.keySet());
+      toValidate.keySet().removeAll(valid);
+      valid.addAll(toValidate.keySet());
       Set<Argument> corrected = new HashSet<>();
-      for (List<Block> blocks : runs(List.copyOf(open.keySet()))) {
+      for (List<Block> blocks : splitIntoRuns(List.copyOf(toValidate.keySet()))) {
         for (OfflineTofu.Problem problem : tofu.validate(blocks)) {
           Block block = blocks.get(problem.block());
-          PlannedArgument tried = open.getOrDefault(block, all.get(0));
+          PlannedArgument tried = toValidate.getOrDefault(block, plannedArguments.get(0));
           valid.remove(block);
           if (isLast) {
-            errors.put(name(tried), problem.message());
+            errorsByArgument.put(name(tried), problem.message());
           } else {
             tried.resource.learn(tried.argument, problem, corrected);
           }
         }
       }
-      System.err.println("validated " + open.size() + " configurations");
+      System.err.println("validated " + toValidate.size() + " configurations");
       if (isLast) {
-        all.forEach(it -> it.variants.removeIf(one -> !valid.contains(block(it, one))));
-        return all;
+        plannedArguments.forEach(
+            it -> it.variants.removeIf(variant -> !valid.contains(block(it, variant))));
+        return plannedArguments;
       }
     }
   }
 
   /** The plan that creates a variant gives its state, with the provider's defaults. */
-  private void create(List<PlannedArgument> all) throws Exception {
+  private void create(List<PlannedArgument> plannedArguments) throws Exception {
     Map<Block, List<Variant>> variants = new LinkedHashMap<>();
-    for (PlannedArgument planned : all) {
+    for (PlannedArgument planned : plannedArguments) {
       for (Variant variant : planned.variants) {
         variants.computeIfAbsent(block(planned, variant), it -> new ArrayList<>()).add(variant);
       }
@@ -136,15 +141,17 @@ public final class TofuReplacements {
         .forEach(
             (block, creation) ->
                 variants.getOrDefault(block, List.of()).forEach(it -> it.creation = creation));
-    for (PlannedArgument planned : all) {
+    for (PlannedArgument planned : plannedArguments) {
       planned.variants.stream()
           .flatMap(variant -> Stream.ofNullable(refusals.get(block(planned, variant))))
-          .forEach(message -> errors.put(name(planned), message));
+          .forEach(message -> errorsByArgument.put(name(planned), message));
       planned.variants.removeIf(variant -> variant.creation.isNull());
     }
   }
 
   /**
+   * One update to plan.
+   *
    * @param hasNewValue whether the service happens to have chosen the value that the step writes
    */
   private record Question(PlannedArgument planned, Step step, boolean hasNewValue) {
@@ -157,28 +164,29 @@ public final class TofuReplacements {
     }
   }
 
-  private void update(List<PlannedArgument> all, Function<PlannedArgument, List<Step>> steps)
+  private void update(
+      List<PlannedArgument> plannedArguments, Function<PlannedArgument, List<Step>> steps)
       throws Exception {
-    List<Question> open = new ArrayList<>();
-    for (PlannedArgument planned : all) {
+    List<Question> questions = new ArrayList<>();
+    for (PlannedArgument planned : plannedArguments) {
       for (Step step : steps.apply(planned)) {
         if (!planned.answers.containsKey(step)) {
-          open.add(new Question(planned, step, false));
+          questions.add(new Question(planned, step, false));
           if (planned.overwritesChoiceOfService(step)) {
-            open.add(new Question(planned, step, true));
+            questions.add(new Question(planned, step, true));
           }
         }
       }
     }
     Map<Question, Boolean> answers =
         ask(
-            open,
+            questions,
             run ->
                 tofu.update(
                     run.stream().map(Question::oldState).toList(),
                     run.stream().map(it -> block(it.planned(), it.step().to())).toList()),
-            (question, message) -> errors.put(name(question.planned()), message));
-    open.stream()
+            (question, message) -> errorsByArgument.put(name(question.planned()), message));
+    questions.stream()
         .filter(answers::containsKey)
         .forEach(it -> it.planned().answer(it.step(), answers.getOrDefault(it, false)));
   }
@@ -191,16 +199,16 @@ public final class TofuReplacements {
   private <Q, A> Map<Q, A> ask(List<Q> questions, Plan<Q, A> plan, BiConsumer<Q, String> refused)
       throws Exception {
     Map<Q, A> answers = new HashMap<>();
-    Deque<List<Q>> open = new ArrayDeque<>(runs(questions));
-    while (!open.isEmpty()) {
-      List<Q> run = open.remove();
+    Deque<List<Q>> pendingRuns = new ArrayDeque<>(splitIntoRuns(questions));
+    while (!pendingRuns.isEmpty()) {
+      List<Q> run = pendingRuns.remove();
       plan.of(run).forEach((i, answer) -> answers.put(run.get(i), answer));
       tofu.refusals().forEach((i, message) -> refused.accept(run.get(i), message));
-      List<Q> rest = run.stream().filter(it -> !answers.containsKey(it)).toList();
-      System.err.println("planned " + (run.size() - rest.size()) + " of " + run.size());
-      if (tofu.hasCrashed() && rest.size() > 1) {
-        open.add(rest.subList(0, rest.size() / 2));
-        open.add(rest.subList(rest.size() / 2, rest.size()));
+      List<Q> unanswered = run.stream().filter(it -> !answers.containsKey(it)).toList();
+      System.err.println("planned " + (run.size() - unanswered.size()) + " of " + run.size());
+      if (tofu.hasCrashed() && unanswered.size() > 1) {
+        pendingRuns.add(unanswered.subList(0, unanswered.size() / 2));
+        pendingRuns.add(unanswered.subList(unanswered.size() / 2, unanswered.size()));
       }
     }
     return answers;
@@ -208,6 +216,8 @@ public final class TofuReplacements {
 
   private static ObjectNode state(SampleResource resource, Variant variant) {
     ObjectNode state = variant.creation.path("after").deepCopy();
+    // A resource needs some id to count as existing; its value and that of the item below are
+    // arbitrary.
     state.put("id", "alpha");
     resource.addReportedByService(state);
     // A set that the service fills is never empty, and providers take an empty one for unknown.
@@ -229,30 +239,31 @@ public final class TofuReplacements {
     return planned.resource.type + "\t" + planned.argument.path;
   }
 
-  private static <T> List<List<T>> runs(List<T> all) {
+  private static <T> List<List<T>> splitIntoRuns(List<T> items) {
     List<List<T>> runs = new ArrayList<>();
-    for (int i = 0; i < all.size(); i += BLOCKS_PER_RUN) {
-      runs.add(all.subList(i, Math.min(all.size(), i + BLOCKS_PER_RUN)));
+    for (int i = 0; i < items.size(); i += BLOCKS_PER_RUN) {
+      runs.add(items.subList(i, Math.min(items.size(), i + BLOCKS_PER_RUN)));
     }
     return runs;
   }
 
-  private void write(String provider, String origin, List<PlannedArgument> all) throws Exception {
+  private void write(String provider, String origin, List<PlannedArgument> plannedArguments)
+      throws Exception {
     Map<String, List<String>> answers = new TreeMap<>();
     Map<String, List<String>> rules = new TreeMap<>();
-    for (PlannedArgument planned : all) {
+    for (PlannedArgument planned : plannedArguments) {
       String type = planned.resource.type;
-      List<String> ofType = rules.computeIfAbsent(type, it -> new ArrayList<>());
+      List<String> rulesOfType = rules.computeIfAbsent(type, it -> new ArrayList<>());
       if (planned.canReplace()) {
-        ofType.add(planned.row());
+        rulesOfType.add(planned.row());
       }
       answers
           .computeIfAbsent(
               type, it -> new ArrayList<>(List.of(type + "\t\t\t" + planned.resource.base())))
           .add(type + "\t" + planned.record());
       if (planned.answers.isEmpty()) {
-        String why = errors.getOrDefault(name(planned), "no stable pair of values");
-        System.out.println("not planned\t" + name(planned) + "\t" + why.replaceAll("\\s+", " "));
+        String reason = errorsByArgument.getOrDefault(name(planned), "no stable pair of values");
+        System.out.println("not planned\t" + name(planned) + "\t" + reason.replaceAll("\\s+", " "));
       }
     }
     Path recorded = FOLDER.resolve(provider + "-plans.tsv");
@@ -266,30 +277,32 @@ public final class TofuReplacements {
 
   /** The lines of these types, and those that the file has of the others. */
   private static List<String> merged(Path file, Map<String, List<String>> byType) throws Exception {
-    Map<String, List<String>> all = new TreeMap<>();
+    Map<String, List<String>> linesByType = new TreeMap<>();
     for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
       if (!line.startsWith("#")) {
-        all.computeIfAbsent(line.split("\t", -1)[0], it -> new ArrayList<>()).add(line);
+        linesByType.computeIfAbsent(line.split("\t", -1)[0], it -> new ArrayList<>()).add(line);
       }
     }
-    all.putAll(byType);
-    return all.values().stream().flatMap(List::stream).toList();
+    linesByType.putAll(byType);
+    return linesByType.values().stream().flatMap(List::stream).toList();
   }
 
   /** If every argument of a block seems to replace by coming or going, the block does. */
   private static List<String> withWholeBlocks(List<String> rows, List<String> answers) {
     Set<String> result = new LinkedHashSet<>();
     for (String row : rows) {
+      // The cells are the type, the argument's path, and the kind of change that replaces.
       String[] cells = row.split("\t", -1);
       String block = cells[0] + "\t" + cells[1].replaceFirst("\\.[^.]+$", "");
-      boolean isOfBlock =
+      boolean isCausedByBlock =
           cells[1].contains(".")
               && cells[2].matches("presence|set|unset")
               && answers.stream()
                   .filter(it -> it.startsWith(block + "."))
                   .map(it -> it.split("\t", -1)[2])
+                  // In the recorded steps, "!" marks a replacement.
                   .allMatch(steps -> steps.isEmpty() || steps.contains("!"));
-      result.add(isOfBlock ? block + "\t" + cells[2] + "\t" : row);
+      result.add(isCausedByBlock ? block + "\t" + cells[2] + "\t" : row);
     }
     return List.copyOf(result);
   }

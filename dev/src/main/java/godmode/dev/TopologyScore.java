@@ -81,7 +81,7 @@ public final class TopologyScore {
     }
     List<Path> truths;
     try (Stream<Path> files = Files.list(Path.of(args[1]))) {
-      truths = files.filter(f -> f.toString().endsWith(".json")).sorted().toList();
+      truths = files.filter(file -> file.toString().endsWith(".json")).sorted().toList();
     }
     StringBuilder table = new StringBuilder();
     StringBuilder differences = new StringBuilder();
@@ -108,7 +108,7 @@ public final class TopologyScore {
     }
     System.out.println("| all | right | extra | missed | precision | recall | F1 |");
     System.out.println("|---|--:|--:|--:|--:|--:|--:|");
-    sums.forEach((what, counts) -> System.out.println("| " + what + " | " + counts.row() + " |"));
+    sums.forEach((label, counts) -> System.out.println("| " + label + " | " + counts.row() + " |"));
     System.out.println();
     System.out.println("| visible, each | right | extra | missed | precision | recall | F1 |");
     System.out.println("|---|--:|--:|--:|--:|--:|--:|");
@@ -119,23 +119,23 @@ public final class TopologyScore {
     System.out.print(differences);
   }
 
-  private static void add(Map<String, Counts> sums, String what, Counts counts) {
-    sums.merge(what, counts, Counts::plus);
+  private static void add(Map<String, Counts> sums, String label, Counts counts) {
+    sums.merge(label, counts, Counts::plus);
   }
 
-  private static void row(StringBuilder table, String what, Counts counts) {
-    table.append("| ").append(what).append(" | ").append(counts.row()).append(" |\n");
+  private static void row(StringBuilder table, String label, Counts counts) {
+    table.append("| ").append(label).append(" | ").append(counts.row()).append(" |\n");
   }
 
-  private static void list(StringBuilder out, String name, String what, List<String> found) {
-    for (String one : found) {
-      out.append("| ").append(name).append(" | ").append(what).append(" | ").append(one);
-      out.append(" |\n");
+  private static void list(StringBuilder table, String name, String label, List<String> items) {
+    for (String item : items) {
+      table.append("| ").append(name).append(" | ").append(label).append(" | ").append(item);
+      table.append(" |\n");
     }
   }
 
-  private static Result score(JsonNode truth, JsonNode predicted, boolean published) {
-    Map<String, String> keys = keys(truth, predicted);
+  private static Result score(JsonNode truth, JsonNode predicted, boolean countsInvisible) {
+    Map<String, String> trueNamesById = matchComponents(truth, predicted);
     Set<String> users = new HashSet<>();
     for (JsonNode component : Json.list(predicted, "components")) {
       if (Json.text(component, "type").equals("user")) {
@@ -144,91 +144,100 @@ public final class TopologyScore {
     }
     Set<String> trueComponents = new TreeSet<>();
     for (JsonNode component : Json.list(truth, "components")) {
-      trueComponents.add(folded(Json.text(component, "name")));
+      trueComponents.add(normalized(Json.text(component, "name")));
     }
-    Set<String> found = new TreeSet<>(keys.values());
-    found.remove("");
+    Set<String> foundComponents = new TreeSet<>(trueNamesById.values());
+    foundComponents.remove("");
 
-    Map<Set<String>, Integer> wanted = new HashMap<>();
-    Set<Set<String>> hidden = new HashSet<>();
+    Map<Set<String>, Integer> trueCountsByPair = new HashMap<>();
+    Set<Set<String>> invisiblePairs = new HashSet<>();
     for (JsonNode connection : Json.list(truth, "connections")) {
       Set<String> pair =
-          new Edge(folded(Json.text(connection, "source")), folded(Json.text(connection, "target")))
+          new Edge(
+                  normalized(Json.text(connection, "source")),
+                  normalized(Json.text(connection, "target")))
               .pair();
-      boolean counts = published || connection.path("visible").asBoolean(true);
-      if (counts) {
-        wanted.merge(pair, 1, Integer::sum);
+      boolean isCounted = countsInvisible || connection.path("visible").asBoolean(true);
+      if (isCounted) {
+        trueCountsByPair.merge(pair, 1, Integer::sum);
       } else {
-        hidden.add(pair);
+        invisiblePairs.add(pair);
       }
     }
-    hidden.removeAll(wanted.keySet());
+    invisiblePairs.removeAll(trueCountsByPair.keySet());
 
-    Set<Edge> all = new HashSet<>();
-    Set<Edge> soft = new HashSet<>();
+    Set<Edge> predictedEdges = new HashSet<>();
+    Set<Edge> optionalEdges = new HashSet<>();
     for (JsonNode connection : Json.list(predicted, "connections")) {
       String from = Json.text(connection, "source");
       String to = Json.text(connection, "target");
-      String source = keys.getOrDefault(from, folded(from));
-      String target = keys.getOrDefault(to, folded(to));
+      String source = trueNamesById.getOrDefault(from, normalized(from));
+      String target = trueNamesById.getOrDefault(to, normalized(to));
       if (source.isEmpty() || target.isEmpty()) {
         continue;
       }
       String kind = Json.text(connection, "kind");
       Edge edge = kind.equals("consume") ? new Edge(target, source) : new Edge(source, target);
-      Set<Edge> ways = new HashSet<>(Set.of(edge));
+      Set<Edge> directions = new HashSet<>(Set.of(edge));
       if (users.contains(from) || users.contains(to)) {
-        ways.add(edge.reversed());
+        directions.add(edge.reversed());
       }
-      all.addAll(ways);
-      if (kind.equals("dependency") || kind.equals("user") || ways.size() == 2) {
-        soft.addAll(ways);
+      predictedEdges.addAll(directions);
+      // Start order and the connections of users are never counted as extra.
+      if (kind.equals("dependency") || kind.equals("user") || directions.size() == 2) {
+        optionalEdges.addAll(directions);
       }
     }
-    return compare(trueComponents, found, wanted, hidden, all, soft);
+    return compare(
+        trueComponents,
+        foundComponents,
+        trueCountsByPair,
+        invisiblePairs,
+        predictedEdges,
+        optionalEdges);
   }
 
   private static Result compare(
       Set<String> trueComponents,
-      Set<String> found,
-      Map<Set<String>, Integer> wanted,
-      Set<Set<String>> hidden,
-      Set<Edge> all,
-      Set<Edge> soft) {
-    Map<Set<String>, Integer> every = counted(all);
-    Set<Edge> firmEdges = new HashSet<>(all);
-    firmEdges.removeAll(soft);
-    Map<Set<String>, Integer> firm = counted(firmEdges);
-    int right = 0;
-    int missing = 0;
+      Set<String> foundComponents,
+      Map<Set<String>, Integer> trueCountsByPair,
+      Set<Set<String>> invisiblePairs,
+      Set<Edge> predictedEdges,
+      Set<Edge> optionalEdges) {
+    Map<Set<String>, Integer> predictedCountsByPair = counted(predictedEdges);
+    Set<Edge> firmEdges = new HashSet<>(predictedEdges);
+    firmEdges.removeAll(optionalEdges);
+    Map<Set<String>, Integer> firmCountsByPair = counted(firmEdges);
+    int rightCount = 0;
+    int missedCount = 0;
     List<String> missed = new ArrayList<>();
-    for (Map.Entry<Set<String>, Integer> one : wanted.entrySet()) {
-      int there = every.getOrDefault(one.getKey(), 0);
-      right += Math.min(one.getValue(), there);
-      missing += Math.max(0, one.getValue() - there);
-      if (one.getValue() > there) {
-        missed.add(String.join(" – ", one.getKey()));
+    for (Map.Entry<Set<String>, Integer> entry : trueCountsByPair.entrySet()) {
+      int predictedCount = predictedCountsByPair.getOrDefault(entry.getKey(), 0);
+      rightCount += Math.min(entry.getValue(), predictedCount);
+      missedCount += Math.max(0, entry.getValue() - predictedCount);
+      if (entry.getValue() > predictedCount) {
+        missed.add(String.join(" – ", entry.getKey()));
       }
     }
-    int tooMany = 0;
+    int extraCount = 0;
     List<String> extra = new ArrayList<>();
-    for (Map.Entry<Set<String>, Integer> one : firm.entrySet()) {
-      int more = one.getValue() - wanted.getOrDefault(one.getKey(), 0);
-      if (more > 0 && !hidden.contains(one.getKey())) {
-        tooMany += more;
-        extra.add(String.join(" – ", one.getKey()));
+    for (Map.Entry<Set<String>, Integer> entry : firmCountsByPair.entrySet()) {
+      int surplus = entry.getValue() - trueCountsByPair.getOrDefault(entry.getKey(), 0);
+      if (surplus > 0 && !invisiblePairs.contains(entry.getKey())) {
+        extraCount += surplus;
+        extra.add(String.join(" – ", entry.getKey()));
       }
     }
     Set<String> componentsMissed = new TreeSet<>(trueComponents);
-    componentsMissed.removeAll(found);
-    Set<String> componentsExtra = new TreeSet<>(found);
+    componentsMissed.removeAll(foundComponents);
+    Set<String> componentsExtra = new TreeSet<>(foundComponents);
     componentsExtra.removeAll(trueComponents);
     return new Result(
         new Counts(
             trueComponents.size() - componentsMissed.size(),
             componentsExtra.size(),
             componentsMissed.size()),
-        new Counts(right, tooMany, missing),
+        new Counts(rightCount, extraCount, missedCount),
         List.copyOf(componentsMissed),
         List.copyOf(componentsExtra),
         missed.stream().sorted().toList(),
@@ -242,54 +251,58 @@ public final class TopologyScore {
   }
 
   /** The true component behind each predicted id; empty for a user where the truth has none. */
-  private static Map<String, String> keys(JsonNode truth, JsonNode predicted) {
-    Map<String, String> table = new HashMap<>();
+  private static Map<String, String> matchComponents(JsonNode truth, JsonNode predicted) {
+    Map<String, String> trueNamesByAlias = new HashMap<>();
     for (JsonNode component : Json.list(truth, "components")) {
-      String name = folded(Json.text(component, "name"));
-      table.put(name, name);
+      String name = normalized(Json.text(component, "name"));
+      trueNamesByAlias.put(name, name);
     }
-    String user = "";
+    String trueUser = "";
     for (JsonNode component : Json.list(truth, "components")) {
-      String name = folded(Json.text(component, "name"));
+      String name = normalized(Json.text(component, "name"));
       for (JsonNode alias : aliases(component)) {
-        variants(alias.asText()).forEach(variant -> table.putIfAbsent(variant, name));
+        variants(alias.asText()).forEach(variant -> trueNamesByAlias.putIfAbsent(variant, name));
       }
-      if (user.isEmpty() && Json.text(component, "type").equals("external_user")) {
-        user = name;
+      if (trueUser.isEmpty() && Json.text(component, "type").equals("external_user")) {
+        trueUser = name;
       }
     }
-    Map<String, String> keys = new TreeMap<>();
+    Map<String, String> trueNamesById = new TreeMap<>();
     for (JsonNode component : Json.list(predicted, "components")) {
       String id = Json.text(component, "id");
       if (Json.text(component, "type").equals("user")) {
-        keys.put(id, user);
+        trueNamesById.put(id, trueUser);
         continue;
       }
       List<String> names = new ArrayList<>(List.of(id));
       Json.list(component, "names").forEach(name -> names.add(name.asText()));
-      keys.put(
+      trueNamesById.put(
           id,
           names.stream()
               .flatMap(name -> variants(name).stream())
-              .filter(table::containsKey)
-              .map(table::get)
+              .filter(trueNamesByAlias::containsKey)
+              .map(trueNamesByAlias::get)
               .findFirst()
-              .orElse(folded(id)));
+              .orElse(normalized(id)));
     }
-    return keys;
+    return trueNamesById;
   }
 
   private static List<JsonNode> aliases(JsonNode component) {
     return Json.list(component, component.has("aliases") ? "aliases" : "aliases_accepted_by_paper");
   }
 
+  /**
+   * Returns a name as written, and without registry, tag or Kubernetes domain: {@code org/db:1}
+   * also gives {@code db}.
+   */
   private static List<String> variants(String name) {
     String shorter = name.substring(name.lastIndexOf('/') + 1).replaceFirst(":[^/]*$", "");
     shorter = shorter.replaceFirst("\\.default(\\.svc.*)?$", "");
-    return List.of(folded(name), folded(shorter));
+    return List.of(normalized(name), normalized(shorter));
   }
 
-  private static String folded(String name) {
+  private static String normalized(String name) {
     return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
   }
 }

@@ -32,14 +32,14 @@ import java.util.stream.Stream;
  * interrupts}. Every transition of an ordinary commit is false, unless the labels confirm it.
  */
 public final class TransitionScore {
-  private static final int SHORT_ID = 10;
+  private static final int SHORT_ID_LENGTH = 10;
 
   private final Engine engine = Engine.bundled();
   private final Path clones;
-  private int dangerous;
-  private int named;
-  private int namedWithEffect;
-  private int ordinary;
+  private int dangerousCount;
+  private int namedCount;
+  private int namedWithEffectCount;
+  private int ordinaryCount;
   private int withTrueTransition;
   private int withFalseTransition;
   private int withUnjudgedChange;
@@ -54,21 +54,21 @@ public final class TransitionScore {
       System.exit(2);
     }
     TransitionScore score = new TransitionScore(Path.of(args[0]).toAbsolutePath());
-    Pattern wanted = Pattern.compile(args.length > 2 ? args[2] : "");
-    for (Table.Row commit : labels("dangerous-commits.tsv", args[1], wanted)) {
+    Pattern rowFilter = Pattern.compile(args.length > 2 ? args[2] : "");
+    for (Table.Row commit : labels("dangerous-commits.tsv", args[1], rowFilter)) {
       score.addDangerous(commit);
     }
-    for (Table.Row history : labels("ordinary-commits.tsv", args[1], wanted)) {
+    for (Table.Row history : labels("ordinary-commits.tsv", args[1], rowFilter)) {
       score.addOrdinary(history);
     }
     score.printTotals();
   }
 
-  private static List<Table.Row> labels(String file, String round, Pattern wanted)
+  private static List<Table.Row> labels(String file, String round, Pattern rowFilter)
       throws IOException {
     return Table.read(Table.LABELS.resolve(file)).stream()
         .filter(row -> row.get("round").equals(round))
-        .filter(row -> wanted.matcher(file + " " + String.join(" ", row.cells())).find())
+        .filter(row -> rowFilter.matcher(file + " " + String.join(" ", row.cells())).find())
         .toList();
   }
 
@@ -76,16 +76,16 @@ public final class TransitionScore {
     String commit = label.get("commit");
     Transitions transitions =
         Transitions.between(revision(label, commit + "^"), revision(label, commit));
-    Pattern names = Pattern.compile(label.get("names"), Pattern.CASE_INSENSITIVE);
+    Pattern componentPattern = Pattern.compile(label.get("names"), Pattern.CASE_INSENSITIVE);
     List<Effect> effects =
         transitions.found().stream()
-            .filter(it -> names.matcher(it.component()).find())
+            .filter(it -> componentPattern.matcher(it.component()).find())
             .map(Transition::effect)
             .filter(effect -> effect != Effect.INTERRUPTS)
             .toList();
-    dangerous++;
-    named += effects.isEmpty() ? 0 : 1;
-    namedWithEffect +=
+    dangerousCount++;
+    namedCount += effects.isEmpty() ? 0 : 1;
+    namedWithEffectCount +=
         effects.stream().anyMatch(it -> it.word().equals(label.get("effect"))) ? 1 : 0;
     print(effects.isEmpty() ? "MISSED" : "named", label, commit, transitions);
   }
@@ -105,7 +105,7 @@ public final class TransitionScore {
     for (String commit : commits) {
       Revision after = revision(label, commit);
       Transitions transitions = Transitions.between(before, after);
-      ordinary++;
+      ordinaryCount++;
       withUnjudgedChange += transitions.unjudged().isEmpty() ? 0 : 1;
       if (!transitions.found().isEmpty()) {
         boolean isTrue = label.words("confirmed").stream().anyMatch(commit::startsWith);
@@ -138,8 +138,8 @@ public final class TransitionScore {
           new Session(engine, SessionRequest.of(List.of(root), Clock.systemUTC())).review();
       return Revision.of(review.designs(), review.topology());
     } finally {
-      try (Stream<Path> all = Files.walk(work)) {
-        for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+      try (Stream<Path> paths = Files.walk(work)) {
+        for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
           Files.delete(path);
         }
       }
@@ -170,13 +170,14 @@ public final class TransitionScore {
   private static void print(
       String verdict, Table.Row label, String commit, Transitions transitions) {
     System.out.printf(
-        "%s %s %s%n", verdict, label.get("repository"), commit.substring(0, SHORT_ID));
+        "%s %s %s%n", verdict, label.get("repository"), commit.substring(0, SHORT_ID_LENGTH));
     transitions.grouped().stream()
-        .map(alike -> alike.get(0))
+        .map(transitionGroup -> transitionGroup.get(0))
         .forEach(
-            it ->
+            transition ->
                 System.out.printf(
-                    "  %s %s: %s%n", it.effect().word(), it.component(), it.message()));
+                    "  %s %s: %s%n",
+                    transition.effect().word(), transition.component(), transition.message()));
     transitions.unjudged().stream()
         .map(it -> "  not judged %s: %s".formatted(it.component(), it.why()))
         .distinct()
@@ -186,10 +187,10 @@ public final class TransitionScore {
   private void printTotals() {
     System.out.printf(
         "%d of %d dangerous commits are named, %d with the labelled effect%n",
-        named, dangerous, namedWithEffect);
+        namedCount, dangerousCount, namedWithEffectCount);
     System.out.printf(
         "Of %d ordinary commits, %d have a false transition, %d only true ones, and %d a change"
             + " that is not judged%n",
-        ordinary, withFalseTransition, withTrueTransition, withUnjudgedChange);
+        ordinaryCount, withFalseTransition, withTrueTransition, withUnjudgedChange);
   }
 }

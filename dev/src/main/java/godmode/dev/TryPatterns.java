@@ -27,19 +27,19 @@ public final class TryPatterns {
     for (Pattern pattern : PatternRegistry.onClassPath()) {
       for (Flavour flavour : pattern.flavours()) {
         if (flavour.isJava()) {
-          projects.add(generated(folder, godmode, pattern.name(), flavour.word()));
+          projects.add(generateProject(folder, godmode, pattern.name(), flavour.word()));
         }
       }
     }
     StringBuilder pom = new StringBuilder("<project><modelVersion>4.0.0</modelVersion>");
     pom.append("<groupId>tried</groupId><artifactId>patterns</artifactId><version>1</version>");
     pom.append("<packaging>pom</packaging><modules>");
-    projects.forEach(each -> pom.append("<module>").append(each).append("</module>"));
+    projects.forEach(project -> pom.append("<module>").append(project).append("</module>"));
     Files.writeString(folder.resolve("pom.xml"), pom.append("</modules></project>\n"));
     System.exit(run(List.of("mvn", "-B", "-ntp", "-fae", "-f", folder.toString(), "test")));
   }
 
-  private static String generated(Path folder, String godmode, String name, String flavour)
+  private static String generateProject(Path folder, String godmode, String name, String flavour)
       throws IOException, InterruptedException {
     String project = name + "-" + flavour;
     List<String> command =

@@ -23,6 +23,7 @@ record YamlText(String path, List<String> lines) {
         .filter(i -> isContent(i) && pattern.matcher(line(i)).find());
   }
 
+  /** Whether a line is neither blank, nor a comment, nor a template directive. */
   private boolean isContent(int index) {
     String text = line(index).strip();
     return !text.isEmpty() && !text.startsWith("#") && !text.startsWith("{{");
@@ -41,7 +42,7 @@ record YamlText(String path, List<String> lines) {
     return line(index).strip().replaceFirst("^- ", "").replaceFirst(":.*", "");
   }
 
-  /** The line after the last one that is nested under this one. */
+  /** Returns the index of the line after the last one that is nested under this one. */
   int end(int index) {
     int end = index + 1;
     for (int i = end; i < lines.size() && (!isContent(i) || depth(i) > depth(index)); i++) {
@@ -125,9 +126,9 @@ record YamlText(String path, List<String> lines) {
   /** Removes a line with what is nested under it, and its parent if nothing else is there. */
   YamlText remove(int index) {
     List<Integer> ancestors = ancestors(index);
-    int top =
+    int firstRemovedLine =
         !ancestors.isEmpty() && children(ancestors.get(0)).size() == 1 ? ancestors.get(0) : index;
-    return replace(top, end(top));
+    return replace(firstRemovedLine, end(firstRemovedLine));
   }
 
   String content() {
