@@ -29,7 +29,7 @@ import java.util.TreeSet;
  * @param aliases further names of what it deploys; {@code {name}} and {@code {release}} are
  *     placeholders, and other words in braces refer to values
  * @param subcharts the bundled subcharts, each with its condition; they are configured under their
- * @param subcharts names
+ *     names
  * @param facts the attributes that its values determine; the first match per attribute applies
  * @param coordinator servers that it deploys for its own use, configured by the same values
  */

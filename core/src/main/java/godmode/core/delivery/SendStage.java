@@ -16,6 +16,11 @@ import java.util.regex.Pattern;
 /**
  * Judges a send: whether the broker certainly has the message, and how the send relates to the
  * commit of the data that the message announces.
+ *
+ * <p>A handler is the code that runs for one request, message or schedule. Its effects are the
+ * things that it does outside its process, in the order in which they run. {@code
+ * options().is(option, value)} is true only if the option is known to have that value, so it fails
+ * for both values if the option is unknown.
  */
 public final class SendStage {
 
@@ -40,8 +45,14 @@ public final class SendStage {
   private final int position;
 
   private final Effect send;
+
+  /** The catalog id of the broker, such as {@code rabbitmq}; empty if unknown. */
   private final String brokerTechnology;
+
+  /** The reasons found so far for which the message can be lost or duplicated. */
   private final List<DeliveryCause> causes = new ArrayList<>();
+
+  /** The missing facts that could show further causes. */
   private final List<Judgment.Unknown> unknowns = new ArrayList<>();
 
   private SendStage(Handler handler, int position, String brokerTechnology) {
@@ -54,7 +65,7 @@ public final class SendStage {
 
   /** Judges the send at a position among the effects of a handler. */
   public static Judgment of(Handler producer, int position) {
-    return of(producer, position, "");
+    return of(producer, position, /* brokerTechnology= */ "");
   }
 
   /** Judges a send to the broker with the given catalog id, which is empty if unknown. */
@@ -64,7 +75,8 @@ public final class SendStage {
 
   /** What becomes of a message that the broker cannot take. Its caller may learn of the error. */
   public static FailedWork afterFailure(Handler producer, int position) {
-    SendStage stage = new SendStage(producer, position, "");
+    SendStage stage = new SendStage(producer, position, /* brokerTechnology= */ "");
+    // With an outbox, the message stays stored until a later attempt succeeds.
     if (stage.send.options().is(HandlerOption.OUTBOX, true) || stage.isRelayed()) {
       return FailedWork.RETRIED;
     }
@@ -83,12 +95,16 @@ public final class SendStage {
       return Optional.of(effect);
     }
     return effects.subList(position, effects.size()).stream()
+        // A flush waits only for earlier sends, and for no other kind of effect.
         .filter(it -> effect.kind() == EffectKind.SEND && it.kind() == EffectKind.FLUSH)
         .filter(Effect::awaited)
         .findFirst();
   }
 
-  /** Some flushes return normally after a send has failed, and only its callback is told. */
+  /**
+   * Whether the handler never learns of a failed send. A flush that does not confirm delivery
+   * returns normally after a failure, so only an error callback on the send would be told.
+   */
   private boolean hidesError(Effect waitingEffect) {
     return waitingEffect.kind() == EffectKind.FLUSH
         && waitingEffect.options().is(HandlerOption.CONFIRMED, false)
@@ -102,14 +118,17 @@ public final class SendStage {
     } else {
       judgeHandover();
     }
+    // The broker keeps a non-persistent message only in memory, and loses it in a restart.
     if (send.options().is(HandlerOption.PERSISTENT, false)) {
       add(Hazard.NOT_PERSISTENT, HandlerOption.PERSISTENT);
     }
-    return new Judgment(causes, unknowns, false);
+    return new Judgment(causes, unknowns, /* idempotent= */ false);
   }
 
   private void judgeHandover() {
     String owner = handler.owner();
+    // A library for several brokers has the value "by-protocol": a send is confirmed only if the
+    // protocol of the actual broker answers it.
     boolean dependsOnBroker =
         send.options().text(HandlerOption.CONFIRMED).filter("by-protocol"::equals).isPresent();
     // RabbitMQ does not answer a send unless publisher confirms are enabled.
@@ -119,7 +138,8 @@ public final class SendStage {
     } else if (!send.options().is(HandlerOption.CONFIRMED, true)
         && !(dependsOnBroker && CONFIRMING_BROKERS.contains(brokerTechnology))) {
       unknowns.add(
-          new Judgment.Unknown("whether the broker confirms what " + owner + " sends", false));
+          new Judgment.Unknown(
+              "whether the broker confirms what " + owner + " sends", /* decidesRepeats= */ false));
     }
     Effect waitingEffect = waitFor(effects, position).orElse(null);
     if (waitingEffect == null) {
@@ -129,8 +149,13 @@ public final class SendStage {
       // A relay may ignore the error, because the message stays in its outbox.
       causes.add(Hazard.SEND_ERROR_DROPPED.in(owner, List.of(send.at())));
     } else if (waitingEffect.onError() != OnError.PASSED) {
-      unknowns.add(new Judgment.Unknown("what " + owner + " does when a send fails", false));
+      // The code shows neither that the error fails the handler (PASSED) nor that the message is
+      // lost.
+      unknowns.add(
+          new Judgment.Unknown(
+              "what " + owner + " does when a send fails", /* decidesRepeats= */ false));
     }
+    // A retry after a lost confirmation duplicates the message, unless the send is idempotent.
     if (send.options().allowsRetries() && !send.options().is(HandlerOption.IDEMPOTENT, true)) {
       add(Hazard.SEND_RETRIED, HandlerOption.ATTEMPTS);
     }
@@ -145,6 +170,7 @@ public final class SendStage {
    */
   private boolean isRelayed() {
     TriggerKind trigger = handler.trigger().kind();
+    // Schedules and the program's own loops are the triggers that run in the background.
     return (trigger == TriggerKind.SCHEDULE || trigger == TriggerKind.PROGRAM)
         && before().stream().anyMatch(it -> it.kind() == EffectKind.READ)
         && after().stream().anyMatch(it -> isDataWrite(it) || it.kind() == EffectKind.COMMIT);
@@ -155,9 +181,12 @@ public final class SendStage {
     if (effects.stream().anyMatch(SendStage::writesToOutbox)) {
       unknowns.add(
           new Judgment.Unknown(
-              "whether " + handler.owner() + " sends its stored messages again", false));
+              "whether " + handler.owner() + " sends its stored messages again",
+              /* decidesRepeats= */ false));
       return;
     }
+    // The latest writes before the send that the message announces, inside and outside an open
+    // transaction.
     Effect committedWrite = null;
     Effect uncommittedWrite = null;
     boolean isInTransaction = false;
@@ -189,6 +218,8 @@ public final class SendStage {
       causes.add(
           Hazard.SENT_BEFORE_COMMIT.in(handler.owner(), List.of(send.at(), uncommittedWrite.at())));
     } else if (committedWrite != null && !runsAgainAfterStop()) {
+      // A crash between the commit and the send loses the message, unless the handler then runs
+      // again.
       Hazard gap =
           send.options().is(HandlerOption.COMMIT_HOOK, true)
               ? Hazard.SENT_BY_COMMIT_HOOK
@@ -199,11 +230,16 @@ public final class SendStage {
       // The value "unknown" means that code that was not followed may have written before the send.
       unknowns.add(
           new Judgment.Unknown(
-              "whether " + handler.owner() + " stores data before it sends", false));
+              "whether " + handler.owner() + " stores data before it sends",
+              /* decidesRepeats= */ false));
     }
   }
 
-  /** A consumer that has not acknowledged its own message gets it again, and then sends. */
+  /**
+   * Whether the handler runs again if its process stops before the send. A consumer gets its own
+   * message again unless that was acknowledged already: by the library on delivery or on a timer,
+   * or by the code before the send.
+   */
   private boolean runsAgainAfterStop() {
     HandlerOptions options = handler.trigger().options();
     return handler.trigger().kind() == TriggerKind.MESSAGE
@@ -213,8 +249,9 @@ public final class SendStage {
   }
 
   /**
-   * Whether the message announces this effect. If the announced data is not known, any write of
-   * data counts.
+   * Whether the message tells its consumers about this effect. The option {@code ANNOUNCES} names
+   * the entity that the message is about, and {@code CHANGES} the entity that a write changes. If
+   * the announced entity is not known, any write of data counts.
    */
   private boolean isAnnounced(Effect effect) {
     Optional<String> announcedEntity = send.options().text(HandlerOption.ANNOUNCES);
@@ -240,6 +277,7 @@ public final class SendStage {
     return effects.subList(position + 1, effects.size());
   }
 
+  /** Records a hazard, with the option of the send that causes it as the evidence. */
   private void add(Hazard hazard, HandlerOption option) {
     causes.add(hazard.in(handler.owner(), send.options().get(option).orElseThrow()));
   }

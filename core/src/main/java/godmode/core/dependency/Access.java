@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The way that the requests of users take to a component.
+ * The way that the requests of users take to a component. Components are given by their ids.
  *
  * @param through the components that every request passes first, the outermost first
  * @param mayPass the components that may lie on the way as well, such as the sites that call an API

@@ -14,9 +14,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Corrects the steps of a function (the components that its work reaches) with the answers in the
- * design record about which components it needs. An answer settles only the component that it
- * names: the steps behind that component become no more certain.
+ * Corrects the steps of a function with the answers in the design record about which components it
+ * needs.
+ *
+ * <p>A function is something that users do, such as {@code POST /orders}. Its steps are the
+ * components that a walk along the dependencies reaches, each with the harm that its outage causes
+ * (the edge type). The design record is the file in which people answer questions about their
+ * system. An answer settles only the component that it names: the steps behind that component
+ * become no more certain.
  */
 public final class AnsweredSteps {
 
@@ -30,6 +35,8 @@ public final class AnsweredSteps {
       EnumSet.of(ComponentType.SERVICE, ComponentType.AUTH_SERVER);
 
   private final DependencyGraph graph;
+
+  /** The answers for this function: what the outage of each named component does to it. */
   private final DeclaredNeeds needs;
 
   public AnsweredSteps(Design design, DeclaredNeeds needs) {
@@ -56,8 +63,10 @@ public final class AnsweredSteps {
    * continues from them.
    */
   List<Step> missing(List<Step> detectedSteps) {
-    return stepsFromAnswers(detectedSteps, false).stream()
+    return stepsFromAnswers(detectedSteps, /* certain= */ false).stream()
         .filter(it -> TYPES_THAT_RUN_CODE.contains(DependencyGraph.typeOf(node(it))))
+        // A detected step with another harm does not replace the answered one, since the steps
+        // behind it inherit that harm.
         .filter(
             answeredStep ->
                 detectedSteps.stream()
@@ -74,7 +83,7 @@ public final class AnsweredSteps {
 
   /** One certain step to each component of this deployment that people say is needed. */
   public List<Step> confirmed(List<Step> detectedSteps) {
-    return stepsFromAnswers(detectedSteps, true);
+    return stepsFromAnswers(detectedSteps, /* certain= */ true);
   }
 
   /** The steps, with a confirmed one in place of all others to its component. */
@@ -94,7 +103,8 @@ public final class AnsweredSteps {
         .forEach(
             (component, answer) -> {
               Optional<EdgeType> type = answer.outcome().edgeType();
-              // An answer has no edge type if it says that the component is not needed.
+              // An answer has no edge type if it says that the component is not needed. It may also
+              // name a component that this deployment does not have.
               if (type.isEmpty() || graph.node(component).isEmpty()) {
                 return;
               }
@@ -102,13 +112,14 @@ public final class AnsweredSteps {
                   detectedSteps.stream()
                       .filter(it -> it.component().equals(component))
                       // The answer must not make an uncertain way to the component look certain.
+                      // A step without a predecessor is the entry point, which needs no way.
                       .filter(it -> it.previous() == null || it.previous().certain())
                       .max(Step.BY_HARM);
               steps.add(
                   new Step(
                       component,
-                      "",
-                      worstDetectedStep.filter(Step::isPassed).isPresent(),
+                      /* route= */ "",
+                      /* isPassed= */ worstDetectedStep.filter(Step::isPassed).isPresent(),
                       type.get(),
                       certain,
                       worstDetectedStep.isPresent()

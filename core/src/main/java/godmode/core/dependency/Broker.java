@@ -28,16 +28,23 @@ public record Broker(String technology, Optional<Cluster> cluster) {
    */
   private static final String TECHNOLOGY_PREFIX = "technology:";
 
+  /** The role that stands in place of a product if the code may use any broker. */
   private static final String ANY_BROKER = ComponentType.BROKER.word();
 
   /**
    * Finds the broker among the connections of its client, or else in the whole deployment.
    *
-   * @param target as a {@link Wiring.Need} names it
+   * @param client the id of the service that sends or receives
+   * @param target the id of the broker's component, or a product or role such as {@code
+   *     technology:kafka}; empty if the code does not say
+   * @param channel the name of the topic or queue; empty if unknown
    */
   static Broker of(Design design, String client, String target, String channel) {
     if (!target.isEmpty() && !target.startsWith(TECHNOLOGY_PREFIX)) {
-      return design.cluster(target).map(Broker::of).orElse(new Broker("", Optional.empty()));
+      return design
+          .cluster(target)
+          .map(Broker::of)
+          .orElse(new Broker(/* technology= */ "", Optional.empty()));
     }
     String technology =
         target.isEmpty() ? ANY_BROKER : target.substring(TECHNOLOGY_PREFIX.length());
@@ -82,6 +89,9 @@ public record Broker(String technology, Optional<Cluster> cluster) {
     return new Broker(cluster.technology().map(Technology::id).orElse(""), Optional.of(cluster));
   }
 
+  /**
+   * Whether the cluster matches a product such as {@code kafka}, or a role such as {@code broker}.
+   */
   private static boolean fits(Cluster cluster, String technology) {
     return cluster.runs(technology)
         || cluster.type().word().equals(technology)
@@ -89,7 +99,10 @@ public record Broker(String technology, Optional<Cluster> cluster) {
         || (technology.equals("redis") && cluster.runs("valkey"));
   }
 
-  /** A job library that takes several kinds of broker can also use Redis. */
+  /**
+   * Whether the cluster is a Redis that the client may use as its job queue. A job library that
+   * takes several kinds of broker can also use Redis.
+   */
   private static boolean holdsJobs(Design design, String client, Cluster cluster) {
     if (!fits(cluster, "redis")) {
       return false;
@@ -98,6 +111,8 @@ public record Broker(String technology, Optional<Cluster> cluster) {
         || design
             .service(client)
             .filter(
+                // The service's command or variables name a job library, or show what it uses Redis
+                // as, such as a Celery broker URL.
                 it ->
                     it.facts().mentions(Attributes.JOB_LIBRARY)
                         || it.facts().mentions(Attribute.setting("uses-redis", "as")))
@@ -140,7 +155,10 @@ public record Broker(String technology, Optional<Cluster> cluster) {
             .anyMatch(it -> it.id().equals(channel) && it.component().equals(cluster.id()));
   }
 
-  /** Each of a provider's queues and topics is a component of its own. */
+  /**
+   * Whether the cluster is a single queue or topic. Each of those that AWS manages is a component
+   * of its own, unlike those of an emulator that the deployment runs.
+   */
   static boolean isOneChannel(Cluster cluster) {
     return cluster.runs("sqs-sns") && cluster.isManaged();
   }
@@ -169,6 +187,8 @@ public record Broker(String technology, Optional<Cluster> cluster) {
    * its product, and no file runs, declares or addresses it.
    */
   static boolean isOnlyImplied(Cluster cluster, Design design) {
+    // The declared facts are those of the design record. A named link has an address that
+    // identifies the cluster, which localhost does not.
     return cluster.runs(cluster.id())
         && !isStarted(cluster)
         && !cluster.isManaged()
@@ -178,6 +198,7 @@ public record Broker(String technology, Optional<Cluster> cluster) {
 
   /** Whether the files of the deployment run the cluster. */
   static boolean isStarted(Cluster cluster) {
+    // Only a deployment file, such as a Compose file or a manifest, sets one of these attributes.
     return cluster.facts().mentions(Attributes.ORCHESTRATOR)
         || cluster.facts().mentions(Attributes.PLATFORM);
   }

@@ -50,6 +50,7 @@ public final class CallChains {
 
   private final Set<String> calledServices = new HashSet<>();
 
+  /** The number of services that the current search for the longest chain has visited. */
   private int searchSteps;
 
   private CallChains() {}
@@ -72,6 +73,8 @@ public final class CallChains {
         Both.class,
         it ->
             new Both(
+                // The fact says whether a connection is synchronous, and has no value if that is
+                // unknown.
                 of(it, fact -> fact.value().orElse(false)),
                 // A connection that is not known to be synchronous or asynchronous may be a call.
                 of(it, fact -> fact.value().orElse(true))));
@@ -86,6 +89,12 @@ public final class CallChains {
     return link.kind() == ConnectionKind.CALL && !link.source().equals(link.target());
   }
 
+  /**
+   * Builds the graph of calls between services.
+   *
+   * @param countsAsCall decides from the fact whether a connection is synchronous, which may be
+   *     unknown
+   */
   private static CallChains of(Design design, Predicate<Fact<Boolean>> countsAsCall) {
     Set<String> services = new HashSet<>();
     for (Service service : design.services()) {

@@ -13,9 +13,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A handler that sends to one channel, or receives from it.
+ * A handler that sends to one channel, or receives from it. A handler is the code that runs for one
+ * request, message or schedule.
  *
- * @param send the position of the send among its effects; empty for a consumer
+ * @param send the position of the send among the handler's effects; empty for a consumer
+ * @param broker the broker that carries the channel
  * @param channel the topic, queue, subject, routing key or task; empty if unknown
  */
 public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, String channel) {
@@ -39,6 +41,12 @@ public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, Strin
         : sends;
   }
 
+  /**
+   * One end for each channel that a send or a subscription names.
+   *
+   * @param target the broker as the code names it: a component, or a product such as {@code
+   *     technology:kafka}
+   */
   private static Stream<ChannelEnd> of(
       Design design, Handler handler, OptionalInt send, String target) {
     List<String> names = options(handler, send).names(HandlerOption.CHANNEL);
@@ -89,6 +97,8 @@ public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, Strin
     if (channel.isEmpty() || (channel.startsWith("(") && !exchange.isEmpty())) {
       return exchange;
     }
+    // For a send through an exchange, the channel is the routing key, which needs the exchange to
+    // be meaningful.
     return send.isPresent() && !exchange.isEmpty() ? exchange + "/" + channel : channel;
   }
 
@@ -103,7 +113,11 @@ public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, Strin
     return isRabbit && !channel.isEmpty() && !channel.startsWith("(");
   }
 
-  /** A task that is named after its function is sent under that name with its module before it. */
+  /**
+   * Whether this send names the task of a consumer that is named after its function. Such a task is
+   * sent with its module before the name, as in {@code tasks.resize}. The convention holds only
+   * within one library.
+   */
   private boolean namesFunctionOf(ChannelEnd consumer) {
     return consumer.channel.equals(consumer.handler.name())
         && channel.endsWith("." + consumer.channel)
@@ -139,11 +153,13 @@ public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, Strin
               || (technology.equals("nats")
                   && Wildcards.matchesSubject(consumer.channel, channel)));
     }
+    // An exchange delivers only to the queues that are bound to it.
     if (!consumer.options().names(HandlerOption.EXCHANGE).contains(exchange)) {
       return false;
     }
     List<String> bindings = consumer.options().names(HandlerOption.BINDING);
-    // A routing key that is computed at run time may match any binding.
+    // A queue without binding keys may get every message of the exchange. A routing key that is
+    // computed at run time is empty here, and may match any binding.
     return bindings.isEmpty()
         || channel.isEmpty()
         || bindings.stream().anyMatch(it -> Wildcards.matchesRoutingKey(it, channel));

@@ -6,10 +6,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * One item of {@code covers} in the design record: a service, or an entry such as {@code POST
- * /orders}. In an entry, {@code *} stands for any text, and {@code of SERVICE} after it leaves out
- * the equal entries of other services. {@code requests of SERVICE} and {@code background work of
- * SERVICE} divide a service. Commas do not count, because they separate the items.
+ * One item of {@code covers} in the design record, where people list which functions of the system
+ * (routes, listeners and schedules) make up something that users do.
+ *
+ * <p>An item is a service, or an entry such as {@code POST /orders}. In an entry, {@code *} stands
+ * for any text, and {@code of SERVICE} after it leaves out the equal entries of other services.
+ * {@code requests of SERVICE} and {@code background work of SERVICE} divide a service. Commas do
+ * not count, because they separate the items.
+ *
+ * @param text the item as it is written
  */
 public record Cover(String text) {
   public static final String OF = " of ";
@@ -49,9 +54,12 @@ public record Cover(String text) {
     Set<SystemFunction> takenByNarrowerLists =
         allItemLists.stream()
             .map(it -> members(it, functions))
+            // A narrower list covers a proper subset of these functions.
             .filter(it -> it.size() < covered.size() && covered.containsAll(it))
             .flatMap(List::stream)
             .collect(Collectors.toCollection(HashSet::new));
+    // An item names a service if it equals the id of the service that handles a covered function.
+    // Such a service would be lost if the narrower lists took all its functions.
     List<String> lostServices =
         items.stream()
             .filter(
@@ -79,8 +87,14 @@ public record Cover(String text) {
     return text.endsWith(service) && text.startsWith(OF, end) ? text.substring(0, end) : text;
   }
 
+  /**
+   * Whether this item covers the function.
+   *
+   * @param entry the name of the function without its service, such as {@code POST /orders}
+   */
   private boolean has(SystemFunction function, String entry) {
     for (SystemFunction.Start start : function.starts()) {
+      // A start is a place where the work of the function begins, and its handler is a service id.
       String service = start.handler().replace(",", "");
       String pattern = withoutService(text, service);
       String workKind = start.by() == SystemFunction.Cause.REQUEST ? REQUESTS : BACKGROUND;
@@ -99,6 +113,8 @@ public record Cover(String text) {
 
   private static boolean matches(String pattern, String entry) {
     int firstStar = pattern.indexOf('*');
+    // A pattern with an asterisk cannot equal an entry that lacks its prefix, so this rejects it
+    // early.
     if (firstStar < 0 || !entry.regionMatches(0, pattern, 0, firstStar)) {
       return pattern.equals(entry);
     }

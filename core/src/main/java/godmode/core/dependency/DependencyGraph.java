@@ -23,7 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The components and shared parts of one deployment, and the typed edges between them. */
+/**
+ * The components and shared parts of one deployment, and the typed edges between them. A shared
+ * part is infrastructure that is no component of the design, such as an ingress or a load balancer.
+ * The type of an edge says what happens to its source if its target is down.
+ */
 public final class DependencyGraph {
 
   /**
@@ -38,6 +42,8 @@ public final class DependencyGraph {
           ConnectionKind.USER);
 
   private final Design design;
+
+  /** The stores, services and shared parts, by id. */
   private final Map<String, RuleSubject> nodes = new LinkedHashMap<>();
 
   /**
@@ -46,7 +52,10 @@ public final class DependencyGraph {
    */
   private final Map<String, Wiring.Part> parts = new HashMap<>();
 
+  /** The edges by the id of their source; null until they are first needed. */
   private @Nullable Map<String, List<Edge>> edges;
+
+  /** The cached result of {@link #functions()}; null until it is first needed. */
   private @Nullable List<SystemFunction> functions;
 
   private DependencyGraph(Design design) {
@@ -56,6 +65,7 @@ public final class DependencyGraph {
         .filter(it -> it.type() != ComponentType.USER)
         .forEach(it -> nodes.put(it.id(), it));
     for (DetectedWiring detected : design.wiring()) {
+      // A component of the same name already stands for the part.
       if (detected.wiring() instanceof Wiring.Part part && !nodes.containsKey(part.name())) {
         parts.put(part.name(), part);
         nodes.put(part.name(), subject(part));
@@ -99,6 +109,7 @@ public final class DependencyGraph {
 
   /** The role of a node. */
   public static ComponentType typeOf(RuleSubject node) {
+    // Every node that is not a store is a service, since shared parts are represented as services.
     return node instanceof Cluster store ? store.type() : ((Service) node).type();
   }
 
@@ -109,6 +120,7 @@ public final class DependencyGraph {
 
   private static List<DependencyLink> uses(List<DependencyLink> links) {
     return links.stream()
+        // A connection of a component to itself is no dependency.
         .filter(it -> !NON_DEPENDENCY_KINDS.contains(it.kind()) && !it.source().equals(it.target()))
         .toList();
   }
@@ -146,9 +158,11 @@ public final class DependencyGraph {
    */
   public synchronized List<Edge> edgesFrom(String source) {
     if (edges == null) {
-      UnusedAddresses unused = new UnusedAddresses(design, this);
+      UnusedAddresses unusedAddresses = new UnusedAddresses(design, this);
       edges = new HashMap<>(new EdgeBuilder(design, this).bySource());
-      edges.replaceAll((id, sourceEdges) -> sourceEdges.stream().map(unused::narrowed).toList());
+      // An address that the source's code is not seen to call must not count for all its work.
+      edges.replaceAll(
+          (id, sourceEdges) -> sourceEdges.stream().map(unusedAddresses::narrowed).toList());
     }
     return edges.getOrDefault(source, List.of());
   }

@@ -6,7 +6,8 @@ import godmode.core.vocabulary.EdgeType;
 import java.util.List;
 
 /**
- * A dependency of one component or shared part (the source) on another (the target).
+ * A dependency of one component or shared part (the source) on another (the target). A shared part
+ * is infrastructure such as an ingress or a load balancer.
  *
  * @param route the route, listener or schedule of the source that has this need; empty for all its
  *     work
@@ -17,6 +18,7 @@ import java.util.List;
  * @param forwards whether the source is a proxy that passes some of its requests on to the target
  * @param basis the kind of evidence from which the type is derived
  * @param because the reason for reports, as one clause such as "api uses db"
+ * @param evidence the lines of the repository that show the dependency
  */
 public record Edge(
     String source,
@@ -36,23 +38,60 @@ public record Edge(
   /** This need of one route, as a need that some work of the source has. */
   Edge ofSomeWork() {
     return new Edge(
-        source, "", target, targetRoute, type, false, forwards, basis, because, evidence);
+        source,
+        /* route= */ "",
+        target,
+        targetRoute,
+        type,
+        /* certain= */ false,
+        forwards,
+        basis,
+        because,
+        evidence);
   }
 
   /** This edge, if its source passes only some of its requests on along it. */
   Edge forwarding() {
     return new Edge(
-        source, route, target, targetRoute, type, certain, true, basis, because, evidence);
+        source,
+        route,
+        target,
+        targetRoute,
+        type,
+        certain,
+        /* forwards= */ true,
+        basis,
+        because,
+        evidence);
   }
 
   /** The same need, of a proxy through which the source reaches the target. */
   Edge to(String proxy) {
-    return new Edge(source, route, proxy, "", type, certain, false, basis, because, evidence);
+    return new Edge(
+        source,
+        route,
+        proxy,
+        /* targetRoute= */ "",
+        type,
+        certain,
+        /* forwards= */ false,
+        basis,
+        because,
+        evidence);
   }
 
   /** This edge, if its target is only a likely one, or is used only under a condition. */
   Edge uncertain() {
     return new Edge(
-        source, route, target, targetRoute, type, false, forwards, basis, because, evidence);
+        source,
+        route,
+        target,
+        targetRoute,
+        type,
+        /* certain= */ false,
+        forwards,
+        basis,
+        because,
+        evidence);
   }
 }

@@ -22,8 +22,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives each dependency its type: from the design record, else from evidence, else from the kind of
- * its connection.
+ * Builds the edges of the dependency graph, each with a type that says what happens to its source
+ * if its target is down.
+ *
+ * <p>The type comes from the design record (the decisions that people wrote down), else from a need
+ * (evidence in code or settings that one component uses another), else from the kind of the
+ * connection. A site is an application that serves the pages that users open. A component is hidden
+ * if only its own deployment can connect to it. A rule is a routing rule of a proxy.
  */
 final class EdgeBuilder {
 
@@ -35,9 +40,14 @@ final class EdgeBuilder {
 
   private final Design design;
   private final DependencyGraph graph;
+
+  /** Tells whether an application is a site, a gateway, a worker or a tool. */
   private final Roles roles;
+
+  /** Finds the proxies, such as connection poolers, between a service and its store. */
   private final StoreProxies proxies;
 
+  /** The ids of the two ends of an edge. */
   private record Pair(String source, String target) {}
 
   EdgeBuilder(Design design, DependencyGraph graph) {
@@ -70,6 +80,7 @@ final class EdgeBuilder {
             design.wiring().stream().flatMap(this::ofNeed).flatMap(this::withProxy),
             messageEdges.stream())
         .flatMap(edges -> edges)
+        // An edge must connect two different nodes of this deployment.
         .filter(
             edge ->
                 graph.node(edge.source()).isPresent()
@@ -106,6 +117,8 @@ final class EdgeBuilder {
     if (edges.stream().anyMatch(it -> it.basis() == Wiring.Basis.DECLARED)) {
       return declared(edges);
     }
+    // FILES is evidence from code, a library or a setting; TOKENS is the use of an issuer of access
+    // tokens.
     boolean hasEvidenceForWork =
         edges.stream()
             .filter(it -> !messageEdges.contains(it))
@@ -113,6 +126,8 @@ final class EdgeBuilder {
                 edge ->
                     (edge.basis() == Wiring.Basis.FILES || edge.basis() == Wiring.Basis.TOKENS)
                         && edge.type() != EdgeType.STARTUP);
+    // Such evidence replaces only the general edge of the connection. It says nothing about
+    // forwarded requests, or about a use by one route.
     return edges.stream()
         .filter(
             edge ->
@@ -129,6 +144,7 @@ final class EdgeBuilder {
    */
   private Stream<Edge> declared(List<Edge> edges) {
     boolean forwards = edges.stream().anyMatch(Edge::forwards);
+    // An edge of unknown type stands for a possible call, which the declaration then settles.
     boolean wasUnknown = edges.stream().anyMatch(it -> it.type() == EdgeType.UNKNOWN);
     return edges.stream()
         .filter(it -> it.basis() == Wiring.Basis.DECLARED)
@@ -172,17 +188,19 @@ final class EdgeBuilder {
       return Stream.empty();
     }
     if (isStartOrder(link) && !canBeCall(link, target)) {
-      return Stream.of(edge(link, EdgeType.STARTUP, false, "starts after"));
+      return Stream.of(edge(link, EdgeType.STARTUP, /* forwards= */ false, "starts after"));
     }
     Edge connectionEdge =
         edge(link, typeOf(link, target), link.kind() == ConnectionKind.ROUTE, verb(link.kind()));
+    // The connection is taken as it is, unless it claims forwarding to an application and no
+    // routing rule confirms that.
     if (!connectionEdge.forwards()
         || !roles.isApplication(link.target())
         || roles.hasRule(link.source(), link.target())) {
       return Stream.of(connectionEdge);
     }
     // Without a rule, the address may as well be one that the source's own code or pages call.
-    Edge call = edge(link, EdgeType.UNKNOWN, false, verb(ConnectionKind.CALL));
+    Edge call = edge(link, EdgeType.UNKNOWN, /* forwards= */ false, verb(ConnectionKind.CALL));
     // The pages of a site call a reachable target from the browser.
     if (roles.isSite(link.source()) && !roles.isHidden(link.target())) {
       return Stream.of(call);
@@ -191,6 +209,9 @@ final class EdgeBuilder {
     if (!roles.hasPurposefulRoute(link.source())) {
       return Stream.of(connectionEdge);
     }
+    // A gateway with almost no routes of its own exists to forward. Any other source may forward
+    // only to a target with routes for browsers, and only if none of its own routes is seen to call
+    // that target.
     boolean mayForward =
         roles.isMereGateway(link.source())
             || (roles.hasWebApi(link.target()) && !isCalledByRoute(link));
@@ -200,12 +221,12 @@ final class EdgeBuilder {
   private static Edge edge(DependencyLink link, EdgeType type, boolean forwards, String verb) {
     return new Edge(
         link.source(),
-        "",
+        /* route= */ "",
         link.target(),
-        "",
+        /* targetRoute= */ "",
         type,
         // An address does not show that all the work of the source waits for the target.
-        type != EdgeType.UNKNOWN && type != EdgeType.WAITS,
+        /* certain= */ type != EdgeType.UNKNOWN && type != EdgeType.WAITS,
         forwards,
         Wiring.Basis.CONNECTION,
         link.source() + " " + verb + " " + link.target(),
@@ -217,6 +238,8 @@ final class EdgeBuilder {
    * does not depend on it.
    */
   private boolean isHyperlink(DependencyLink link) {
+    // Users cannot follow a link to a hidden site. An API of the target, or a routing rule to it,
+    // suggests that the source calls it or forwards to it.
     return roles.isSite(link.source())
         && roles.isSite(link.target())
         && !roles.isHidden(link.target())
@@ -224,7 +247,11 @@ final class EdgeBuilder {
         && !roles.hasRule(link.source(), link.target());
   }
 
-  /** nginx in front of an application often gets all its variables, and uses none of its stores. */
+  /**
+   * Whether a link to a store only comes from settings that a web proxy shares with its
+   * application. nginx in front of an application often gets all its variables, and uses none of
+   * its stores.
+   */
   private boolean isSharedSetting(DependencyLink link, RuleSubject target) {
     ComponentType type = DependencyGraph.typeOf(target);
     return type.keepsState()
@@ -244,6 +271,9 @@ final class EdgeBuilder {
       return !roles.hasType(source, it -> it == ComponentType.WEB_SERVER);
     }
     boolean isSourceInFront = roles.isGateway(source) || roles.isSite(source);
+    // A store makes no calls to services. A tool is recognized by its name, which counts only if
+    // the target has no more specific type than service. Front ends, workers and tools may call a
+    // gateway or site, whereas the services behind it do not.
     return design.cluster(source).isEmpty()
         && !roles.takesNoRequests(link.target())
         && !(roles.isTool(link.target())
@@ -254,11 +284,16 @@ final class EdgeBuilder {
             || !isInFront(link.target()));
   }
 
+  /**
+   * Whether it is an entrance for users: a gateway, or a site without an API, that can be reached
+   * from outside the deployment.
+   */
   private boolean isInFront(String id) {
     return !roles.isHidden(id)
         && (roles.isGateway(id) || (roles.isSite(id) && !roles.hasWebApi(id)));
   }
 
+  /** Whether the code of one of the source's routes is known to call the target. */
   private boolean isCalledByRoute(DependencyLink link) {
     return design.wiring().stream()
         .anyMatch(
@@ -279,6 +314,7 @@ final class EdgeBuilder {
       case CONFIG, DISCOVERY -> EdgeType.STARTUP;
       case TRACE, LOG -> EdgeType.OPTIONAL;
       default ->
+          // Work continues without a collector of logs, metrics or traces.
           role.observes()
               ? EdgeType.OPTIONAL
               : isOnlyForStart(target) ? EdgeType.STARTUP : EdgeType.UNKNOWN;
@@ -291,6 +327,7 @@ final class EdgeBuilder {
    */
   private static boolean isOnlyForStart(RuleSubject target) {
     ComponentType role = DependencyGraph.typeOf(target);
+    // A store with such a role, such as ZooKeeper or etcd, may be used at any time.
     return role == ComponentType.JOB
         || (!(target instanceof Cluster)
             && (role == ComponentType.CONFIG_SERVER || role == ComponentType.DISCOVERY));
@@ -311,6 +348,8 @@ final class EdgeBuilder {
     if (!(detected.wiring() instanceof Wiring.Need need)) {
       return Stream.empty();
     }
+    // A need may name a product, such as technology:redis, which the source reaches directly or
+    // else through a proxy.
     List<String> directTargets = graph.targets(need.source(), need.target());
     List<String> connectedTargets =
         directTargets.isEmpty()
@@ -340,6 +379,8 @@ final class EdgeBuilder {
    */
   private List<String> likelyTargets(Wiring.Need need) {
     boolean isDatabase = need.target().equals(TECHNOLOGY_PREFIX + ComponentType.DATABASE.word());
+    // Only these two needs allow a guess: one for an issuer of tokens, and one for a database that
+    // the code or its settings show.
     if (need.basis() != Wiring.Basis.TOKENS
         && !(isDatabase && need.basis() == Wiring.Basis.FILES)) {
       return List.of();
@@ -355,12 +396,14 @@ final class EdgeBuilder {
 
   /** A job library's broker can be a store, such as Redis. */
   private Stream<Edge> toStoreAsBroker(DetectedWiring detected) {
+    // The need must ask for any broker, and the source must have no connection to a real one.
     if (!(detected.wiring() instanceof Wiring.Need need)
         || !need.target().equals(TECHNOLOGY_PREFIX + ComponentType.BROKER.word())
         || !graph.targets(need.source(), need.target()).isEmpty()) {
       return Stream.empty();
     }
-    String store = Broker.of(design, need.source(), need.target(), "").component();
+    String store = Broker.of(design, need.source(), need.target(), /* channel= */ "").component();
+    // The guessed store counts only if the source is connected to it.
     return graph.usesBy(need.source()).stream().anyMatch(it -> it.target().equals(store))
         ? edges(need, List.of(store), detected)
         : Stream.empty();
@@ -368,7 +411,8 @@ final class EdgeBuilder {
 
   private static Stream<Edge> edges(
       Wiring.Need need, List<String> targets, DetectedWiring detected) {
-    // If several targets fit, it is unknown which one the source uses.
+    // If several targets fit, it is unknown which one the source uses. The type UNKNOWN means that
+    // only an address is known, which does not prove a use.
     boolean certain = need.type() != EdgeType.UNKNOWN && targets.size() == 1;
     return targets.stream()
         .map(
@@ -380,12 +424,16 @@ final class EdgeBuilder {
                     need.targetRoute(),
                     need.type(),
                     certain,
-                    false,
+                    /* forwards= */ false,
                     need.basis(),
                     need.because(),
                     detected.at().stream().toList()));
   }
 
+  /**
+   * The ids of the nodes that a need's target means: the target itself if it is an id, or else the
+   * source's connected nodes that fit a description such as {@code technology:redis}.
+   */
   static List<String> targets(DependencyGraph graph, String source, String target) {
     if (!target.startsWith(TECHNOLOGY_PREFIX)) {
       return List.of(target);
@@ -402,6 +450,10 @@ final class EdgeBuilder {
     return description.equals(TECHNOLOGY_PREFIX + link.protocol()) || fits(description, target);
   }
 
+  /**
+   * Whether a node fits a description, which names either a type ({@code technology:database}) or a
+   * product ({@code technology:redis}). A store also fits a product whose protocol it speaks.
+   */
   static boolean fits(String description, RuleSubject target) {
     return description.equals(TECHNOLOGY_PREFIX + DependencyGraph.typeOf(target).word())
         || (target instanceof Cluster store

@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Turns handlers into the claims that the rules about messages read. It serves handlers that have
- * no trace through the code of their own, and gives them a {@link PlainTrace}.
+ * Turns handlers into claims, the pieces of evidence that the rules about messages read. A handler
+ * is the code that runs for one request, message or schedule, and a flow is a path through it with
+ * the facts that one rule needs. This class serves handlers that have no trace through the code of
+ * their own, and gives them a {@link PlainTrace}.
  */
 public final class HandlerClaims {
   private HandlerClaims() {}
@@ -32,6 +34,7 @@ public final class HandlerClaims {
     HandlerFlows flowReader = new HandlerFlows(handler, new PlainTrace(handler));
     List<HandlerFlow> flows = new ArrayList<>();
     flowReader.dualWrite().ifPresent(flows::add);
+    // Acknowledgment, failed messages and redelivery concern only consumers of messages.
     if (handler.trigger().kind() == Handler.TriggerKind.MESSAGE) {
       flows.addAll(flowReader.acknowledgements());
       flowReader.failure().ifPresent(flows::add);
@@ -42,6 +45,8 @@ public final class HandlerClaims {
 
   private static Claim claim(Handler handler, HandlerFlow flow) {
     List<ObservedValue<?>> facts = new ArrayList<>(flow.facts());
+    // The change is the advice that removes the hazard in the handler's library; a flow may have
+    // none.
     if (!flow.change().isEmpty()) {
       facts.add(ObservedValue.inferred(Attributes.CHANGE, flow.change(), flow.steps().get(0).at()));
     }

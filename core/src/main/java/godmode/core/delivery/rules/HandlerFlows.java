@@ -28,8 +28,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Derives the flows that the rules about messages read from the judgments of one handler. An {@code
- * int} position is an index into the handler's effects.
+ * Derives the flows that the rules about messages read from the judgments of one handler.
+ *
+ * <p>A handler is the code that runs for one request, message or schedule, and its effects are the
+ * things that it does outside its process. An {@code int} position is an index into these effects.
+ * A flow is a path through the code with the facts that one rule needs. A {@code change} is the
+ * advice that removes a hazard in the handler's library, and is empty if there is none.
  *
  * @param trace supplies the steps through the code for each flow
  */
@@ -48,7 +52,8 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
         ? acknowledgmentPosition()
             .map(
                 position ->
-                    acknowledgmentFlow(MessageAckTiming.AFTER, trace.toEffect(position), ""))
+                    acknowledgmentFlow(
+                        MessageAckTiming.AFTER, trace.toEffect(position), /* change= */ ""))
             .stream()
             .toList()
         : hazardFlows;
@@ -65,7 +70,11 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
                 acknowledgmentFlow(MessageAckTiming.BEFORE, stepsToWork(cause), cause.change()));
   }
 
-  /** A subscription that knows no acknowledgments, or must not wait for them, has no remedy. */
+  /**
+   * Whether the consumer could acknowledge after its work. If a library acknowledges on delivery
+   * and no change is known for that, the subscription has no acknowledgments or must not wait for
+   * them, so a finding would have no remedy.
+   */
   private boolean canAcknowledgeLater() {
     return !options().is(HandlerOption.ACKNOWLEDGES, Acknowledgement.ON_DELIVERY)
         || options()
@@ -86,6 +95,7 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
       firstPosition(from, it -> it.at().equals(location)).ifPresent(citedPositions::add);
     }
     if (citedPositions.isEmpty()) {
+      // A read changes nothing, so it is not work that an early acknowledgment could lose.
       firstPosition(0, it -> it.kind() != EffectKind.READ).ifPresent(citedPositions::add);
     }
     return citedPositions.stream().flatMap(it -> trace.toEffect(it).stream()).toList();
@@ -93,6 +103,9 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
 
   /** A consumer without acknowledgments of its own commits all that it has fetched when it ends. */
   private Optional<HandlerFlow> acknowledgmentDespiteFailure(Judgment judgment) {
+    // The failure path acknowledges, the normal path leaves that to the library, and an
+    // acknowledgment covers all earlier messages, as an offset does. One failure then also
+    // acknowledges other messages that were fetched but not processed.
     boolean commitsWholeBatch =
         ending() == Ending.ACKNOWLEDGES
             && acknowledgmentPosition().isEmpty()
@@ -112,23 +125,29 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
     List<CodeFlowStep> steps = stepsFromStart(stepsAfterStart);
     ObservedValue<?> fact =
         ObservedValue.inferred(Attributes.ACKNOWLEDGED, timing, lastLocation(steps));
-    return new HandlerFlow(CodeFlowKind.ACKNOWLEDGEMENT, steps, List.of(fact), change, true);
+    return new HandlerFlow(
+        CodeFlowKind.ACKNOWLEDGEMENT, steps, List.of(fact), change, /* complete= */ true);
   }
 
   /** Where a message goes whose write or call fails, unless the handler acknowledges it. */
   public Optional<HandlerFlow> failure() {
     Judgment judgment = ReceiveStage.of(acknowledgingLast());
+    // The handler gives a message up by rejecting it, or by continuing with later messages.
     boolean isGivenUp = ending() == Ending.REJECTS || judgment.has(Hazard.SKIPPED_AFTER_FAILURE);
     // The other endings retry, forward or acknowledge the message on purpose.
     if (!isGivenUp && ending() != Ending.THROWS && ending() != Ending.UNKNOWN) {
       return Optional.empty();
     }
+    // The failing work is the first write or call. Unless the handler gives the message up itself,
+    // its error must reach the library (PASSED), which then decides what happens to the message.
     return firstPosition(
             0,
             effect ->
                 (effect.kind() == EffectKind.WRITE || effect.kind() == EffectKind.CALL)
                     && (isGivenUp || effect.onError() == Handler.OnError.PASSED))
-        .map(work -> failure(work, judgment, isGivenUp ? trace.toEnding() : List.of()));
+        .map(
+            workPosition ->
+                failure(workPosition, judgment, isGivenUp ? trace.toEnding() : List.of()));
   }
 
   private HandlerFlow failure(int workPosition, Judgment judgment, List<CodeFlowStep> toEnding) {
@@ -143,13 +162,15 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
             .or(() -> judgment.cause(Hazard.DROPPED_AFTER_FAILURE))
             .or(() -> judgment.cause(Hazard.SKIPPED_AFTER_FAILURE));
     SourceLocation location = loss.flatMap(DeliveryCause::at).orElse(handler.trigger().at());
+    // The rule stays undecided if it is unknown where the failed message goes.
     Optional<String> fate = loss.map(this::describeDrop).or(this::describeKeptMessage);
     fate.ifPresent(it -> facts.add(ObservedValue.inferred(Attributes.ON_FAILURE, it, location)));
     String change =
         loss.map(DeliveryCause::change)
             .orElse(
                 "Limit the attempts, and send messages that are given up to a dead-letter queue");
-    return new HandlerFlow(CodeFlowKind.MESSAGE_FAILURE, steps, facts, change, fate.isPresent());
+    return new HandlerFlow(
+        CodeFlowKind.MESSAGE_FAILURE, steps, facts, change, /* complete= */ fate.isPresent());
   }
 
   private String describeDrop(DeliveryCause loss) {
@@ -167,11 +188,13 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
     if (options().is(HandlerOption.ERROR_HANDLER, true)) {
       return Optional.of("an error handler");
     }
+    // The option is "false" for no dead-letter queue, "true" for an unnamed one, or else its name.
     Optional<String> deadLetters =
         options()
             .text(HandlerOption.DEAD_LETTER)
             .filter(it -> !it.equals("false"))
             .map(it -> it.equals("true") ? "a dead-letter queue" : it);
+    // Such a library keeps the message in a list of failed ones, from which people can retry it.
     if (options().is(HandlerOption.ON_THROW, OnThrow.KEEP)) {
       return deadLetters.or(() -> Optional.of("the failed messages"));
     }
@@ -205,6 +228,8 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
     }
     Optional<Integer> harmfulPosition =
         firstPosition(0, it -> it.options().is(HandlerOption.IDEMPOTENT, false));
+    // A consumer that is idempotent as a whole, as by a check of the message id, protects all
+    // effects.
     boolean isSafeToRepeat =
         harmfulPosition.isEmpty() || options().is(HandlerOption.IDEMPOTENT, true);
     return harmfulPosition
@@ -221,7 +246,8 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
                 Attributes.IDEMPOTENT_BY,
                 isSafeToRepeat ? "a check" : "nothing",
                 lastLocation(steps)));
-    return new HandlerFlow(CodeFlowKind.MESSAGE_HANDLING, steps, facts, "", true);
+    return new HandlerFlow(
+        CodeFlowKind.MESSAGE_HANDLING, steps, facts, /* change= */ "", /* complete= */ true);
   }
 
   /** The first send that commits apart from the data that it announces, or through an outbox. */
@@ -236,7 +262,7 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
   private Optional<HandlerFlow> dualWrite(int sendPosition) {
     if (effect(sendPosition).options().is(HandlerOption.OUTBOX, true)) {
       return firstPosition(0, it -> it.kind() == EffectKind.WRITE)
-          .map(it -> dualWrite(it, sendPosition, ""));
+          .map(writePosition -> dualWrite(writePosition, sendPosition, /* change= */ ""));
     }
     Judgment judgment = SendStage.of(handler, sendPosition);
     return judgment
@@ -265,7 +291,7 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
                 effect(sendPosition).library(),
                 effect(sendPosition).at()),
             ObservedValue.inferred(Attributes.OUTBOX, usesOutbox, handler.trigger().at()));
-    return new HandlerFlow(CodeFlowKind.DUAL_WRITE, steps, facts, change, true);
+    return new HandlerFlow(CodeFlowKind.DUAL_WRITE, steps, facts, change, /* complete= */ true);
   }
 
   private List<CodeFlowStep> stepsFromStart(List<CodeFlowStep> stepsAfterStart) {
@@ -293,6 +319,7 @@ public record HandlerFlows(Handler handler, HandlerTrace trace) {
     return handler.effects().get(position);
   }
 
+  /** What the code of the handler does with a message after its work has failed. */
   private Ending ending() {
     return handler.afterFailure().ending();
   }

@@ -27,9 +27,9 @@ public final class HeldTasks {
    * The longest time for which a task stays unacknowledged, and its lease; empty unless both are
    * known.
    */
-  public static List<ObservedValue<?>> facts(List<Handler> application) {
+  public static List<ObservedValue<?>> facts(List<Handler> handlers) {
     List<Handler> workers =
-        application.stream()
+        handlers.stream()
             .filter(
                 it ->
                     it.trigger().kind() == Handler.TriggerKind.MESSAGE
@@ -43,10 +43,11 @@ public final class HeldTasks {
                 it -> it.is(HandlerOption.ACKNOWLEDGES, HandlerOption.Acknowledgement.ON_RETURN));
     // A task that is sent with a countdown waits unacknowledged in a worker until it is due.
     Stream<HandlerOptions> sendOptions =
-        application.stream()
+        handlers.stream()
             .flatMap(it -> it.effects().stream())
             .filter(it -> it.kind() == Handler.EffectKind.SEND && it.library().equals(LIBRARY))
             .map(Handler.Effect::options);
+    // WORK_LIMIT is a task's time limit or its countdown, in seconds.
     Optional<HandlerOptions.Setting> longestHold =
         greatest(Stream.concat(lateAckOptions, sendOptions), HandlerOption.WORK_LIMIT);
     Optional<HandlerOptions.Setting> lease =
