@@ -10,6 +10,7 @@ import godmode.formats.RepositoryPath;
 import godmode.formats.archive.MountedPath;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.ConfigTreeCopier;
+import godmode.formats.yaml.UnresolvedReason;
 import godmode.formats.yaml.YamlFile;
 import godmode.formats.yaml.YamlReader;
 import java.util.ArrayList;
@@ -28,12 +29,6 @@ import java.util.stream.Stream;
 
 /** Finds the charts of a repository and their subcharts. */
 final class ChartFinder {
-
-  /**
-   * The ending of the reason that an unreadable file's unresolved content has. The file itself is
-   * already reported.
-   */
-  static final String UNREADABLE = " could not be read";
 
   /** The files that define a chart are not part of its {@code .Files}. */
   private static final Pattern DEFINITION_FILE =
@@ -157,7 +152,11 @@ final class ChartFinder {
       return root;
     }
     return Optional.of(
-        ConfigNode.unresolved(SourceLocation.startOf(file.path()), "", file.path() + UNREADABLE));
+        ConfigNode.unresolved(
+            SourceLocation.startOf(file.path()),
+            "",
+            new UnresolvedReason(
+                UnresolvedReason.Cause.UNREADABLE_FILE, file.path() + " could not be read")));
   }
 
   /** The content of a chart's {@code .Files}, sorted by the path within the chart. */

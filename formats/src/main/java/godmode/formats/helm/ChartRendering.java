@@ -261,7 +261,7 @@ final class ChartRendering {
         "Values",
         Stream.concat(valuesFiles.stream(), Stream.of(part.values()))
             .filter(ConfigNode::isUnresolved)
-            .<Object>map(file -> new TemplateValueOperations.Unknown(file.reason()))
+            .<Object>map(file -> new TemplateValueOperations.Unknown(file.unresolvedReason()))
             .findFirst()
             .orElse(values));
     Map<String, Object> metadata = part.described();

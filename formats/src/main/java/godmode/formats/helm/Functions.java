@@ -3,6 +3,7 @@ package godmode.formats.helm;
 import godmode.core.fact.SourceLocation;
 import godmode.formats.helm.TemplateValueOperations.Unknown;
 import godmode.formats.yaml.ConfigNode;
+import godmode.formats.yaml.UnresolvedReason;
 import godmode.formats.yaml.YamlFile;
 import godmode.formats.yaml.YamlReader;
 import java.util.ArrayList;
@@ -36,9 +37,14 @@ final class Functions {
     this.renderer = renderer;
   }
 
-  /** Whether a value is unknown because it is random or depends on the time of installation. */
-  static boolean isOfChance(String reason) {
-    return reason.matches("function (rand\\w+|uuidv4|now) .*");
+  /** The result of a function that cannot be computed from the repository. */
+  private static Unknown unknownResultOf(String function) {
+    boolean isOfChance =
+        function.startsWith("rand") || function.equals("uuidv4") || function.equals("now");
+    return new Unknown(
+        new UnresolvedReason(
+            isOfChance ? UnresolvedReason.Cause.CHANCE : UnresolvedReason.Cause.OTHER,
+            "function " + function + " has no value in the repository"));
   }
 
   /**
@@ -83,9 +89,7 @@ final class Functions {
       result = result.isPresent() ? result : NumberFunctions.call(name, arguments);
       result = result.isPresent() ? result : CollectionFunctions.call(name, arguments, budget);
       result = result.isPresent() ? result : conversion(name, arguments);
-      return result.isPresent()
-          ? result.get()
-          : new Unknown("function " + name + " has no value in the repository");
+      return result.isPresent() ? result.get() : unknownResultOf(name);
     } catch (IndexOutOfBoundsException | NumberFormatException e) {
       return new Unknown("function " + name + " has invalid arguments");
     }

@@ -4,6 +4,7 @@ import godmode.core.evidence.RepositorySnapshot;
 import godmode.core.evidence.SourceFile;
 import godmode.formats.RepositoryPath;
 import godmode.formats.helm.TemplateValueOperations.Unknown;
+import godmode.formats.yaml.UnresolvedReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,6 @@ import java.util.Optional;
  */
 record HelmfileFunctions(RepositorySnapshot snapshot, String folder)
     implements Functions.Extension {
-  private static final String UNSET_SUFFIX = " is not set in the repository";
 
   @Override
   public Optional<Object> call(String name, List<Object> arguments) {
@@ -28,18 +28,15 @@ record HelmfileFunctions(RepositorySnapshot snapshot, String folder)
             .map(unknownValue -> unknownValue);
     return switch (name) {
       case "get", "getOrNil" -> unknownFirstArgument.or(() -> Optional.of(get(arguments)));
-      case "env" ->
-          Optional.of(new Unknown("variable " + Functions.text(arguments, 0) + UNSET_SUFFIX));
+      case "env" -> Optional.of(unsetVariable(Functions.text(arguments, 0)));
       case "requiredEnv" ->
           Optional.of(new Unknown("variable " + Functions.text(arguments, 0) + " is required"));
       // As in Compose files, the default of a variable counts.
       case "default" ->
           arguments.size() == 2
                   && !Renderer.isDecided(arguments.get(1))
-                  && Renderer.unknown(arguments.get(1))
-                      .orElseThrow()
-                      .reason()
-                      .endsWith(UNSET_SUFFIX)
+                  && Renderer.unknown(arguments.get(1)).orElseThrow().reason().cause()
+                      == UnresolvedReason.Cause.UNSET_VARIABLE
               ? Optional.of(arguments.get(0))
               : Optional.empty();
       case "isFile" -> unknownFirstArgument.or(() -> Optional.of(file(arguments).isPresent()));
@@ -74,5 +71,12 @@ record HelmfileFunctions(RepositorySnapshot snapshot, String folder)
     file.ifPresent(SourceFile::markRead);
     return file.<Object>flatMap(SourceFile::text)
         .orElseGet(() -> new Unknown("a file that it reads is not in the repository"));
+  }
+
+  private static Unknown unsetVariable(String name) {
+    return new Unknown(
+        new UnresolvedReason(
+            UnresolvedReason.Cause.UNSET_VARIABLE,
+            "variable " + name + " is not set in the repository"));
   }
 }

@@ -7,6 +7,7 @@ import godmode.formats.ReadProblem;
 import godmode.formats.RelevantKubernetesKinds;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.ConfigTreeCopier;
+import godmode.formats.yaml.UnresolvedReason;
 import godmode.formats.yaml.YamlFile;
 import godmode.formats.yaml.YamlReader;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ final class RenderedYamlParser {
     List<ConfigNode> documents = new ArrayList<>();
     for (ConfigNode root : yaml.roots()) {
       kind = root.text("kind").orElse("");
-      String doubt = doubt(root.place());
+      UnresolvedReason doubt = doubt(root.place());
       if (doubt.isEmpty()) {
         ConfigNode document = toTemplateTree(root);
         reportUnresolved(document, "");
@@ -109,14 +110,15 @@ final class RenderedYamlParser {
     return List.copyOf(problems);
   }
 
-  private void reportUnknown(SourceLocation location, String reason, boolean canHideComponent) {
+  private void reportUnknown(
+      SourceLocation location, UnresolvedReason reason, boolean canHideComponent) {
     // An unreadable file is a problem of its own, so the values that it lacks are not reported
     // again.
-    if (!reason.endsWith(ChartFinder.UNREADABLE)) {
+    if (reason.cause() != UnresolvedReason.Cause.UNREADABLE_FILE) {
       problems.add(
           new ReadProblem(
               location,
-              "Helm expression with no value: " + reason,
+              "Helm expression with no value: " + reason.text(),
               !canHideComponent || !RelevantKubernetesKinds.isRelevant(kind)));
     }
   }
@@ -131,7 +133,7 @@ final class RenderedYamlParser {
       return ConfigNode.unresolved(
               templateLocation(node.place()),
               UnknownValueMarkers.shown(node.written()),
-              UnknownValueMarkers.reason(node.written()).orElse("part of it is unknown"))
+              UnknownValueMarkers.reason(node.written()).orElseThrow())
           .withTag(isValues && node.quoted() ? TemplateValueOperations.TEXT_TAG : "");
     }
     if (node.isSequence()) {
@@ -152,11 +154,11 @@ final class RenderedYamlParser {
       return ConfigTreeCopier.moved(node, place -> templateLocation(place).with(origins));
     }
     List<ConfigNode.Entry> entries = new ArrayList<>();
-    Optional<String> unknownKeyReason = Optional.empty();
+    Optional<UnresolvedReason> unknownKeyReason = Optional.empty();
     for (ConfigNode.Entry entry : node.entries()) {
       if (UnknownValueMarkers.isIn(entry.key())) {
         unknownKeyReason = UnknownValueMarkers.reason(entry.key());
-        reportUnknown(templateLocation(entry.keyPlace()), unknownKeyReason.orElse(""), true);
+        reportUnknown(templateLocation(entry.keyPlace()), unknownKeyReason.orElseThrow(), true);
       } else {
         ConfigNode value = convertUnlessInDoubt(entry.value(), entry.keyPlace());
         SourceLocation keyLocation = located(entry.keyPlace());
@@ -189,7 +191,7 @@ final class RenderedYamlParser {
 
   /** Converts a value, or marks it as unresolved if the output at {@code place} is in doubt. */
   private ConfigNode convertUnlessInDoubt(ConfigNode value, SourceLocation place) {
-    String doubt = doubt(place);
+    UnresolvedReason doubt = doubt(place);
     return doubt.isEmpty()
         ? toTemplateTree(value)
         : ConfigNode.unresolved(
@@ -200,8 +202,9 @@ final class RenderedYamlParser {
   private void reportUnresolved(ConfigNode node, String key) {
     boolean isWholeBlock = node.written().isEmpty();
     // A random value, such as a generated password, is unknown by design.
-    if (node.isUnresolved() && !Functions.isOfChance(node.reason())) {
-      reportUnknown(node.place(), node.reason(), isWholeBlock || IDENTIFYING_KEYS.contains(key));
+    if (node.isUnresolved() && node.unresolvedReason().cause() != UnresolvedReason.Cause.CHANCE) {
+      reportUnknown(
+          node.place(), node.unresolvedReason(), isWholeBlock || IDENTIFYING_KEYS.contains(key));
     }
     node.items().forEach(item -> reportUnresolved(item, key));
     for (ConfigNode.Entry entry : node.entries()) {
@@ -213,10 +216,12 @@ final class RenderedYamlParser {
     }
   }
 
-  private String doubt(SourceLocation place) {
+  private UnresolvedReason doubt(SourceLocation place) {
     return hasDoubts
-        ? segmentAt(traced.offset(place)).map(SourceMappedOutput.Segment::doubt).orElse("")
-        : "";
+        ? segmentAt(traced.offset(place))
+            .map(SourceMappedOutput.Segment::doubt)
+            .orElse(UnresolvedReason.NONE)
+        : UnresolvedReason.NONE;
   }
 
   /** Returns the last segment that starts at or before an offset of the output. */

@@ -3,6 +3,7 @@ package godmode.formats.helm;
 import godmode.core.fact.SourceLocation;
 import godmode.core.fact.ValueOrigins.Part;
 import godmode.formats.helm.TemplateValueOperations.Unknown;
+import godmode.formats.yaml.UnresolvedReason;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -137,7 +138,7 @@ final class Renderer {
     run(nodes, dot, rootScope(dot), output);
     callDepth--;
     // A text holds both branches of an unknown condition, and no doubt about them.
-    Optional<String> doubt =
+    Optional<UnresolvedReason> doubt =
         output.pieces().stream()
             .map(SourceMappedOutput.Segment::doubt)
             .filter(reason -> !reason.isEmpty())
@@ -249,7 +250,7 @@ final class Renderer {
       return Flow.ON;
     }
     // Either body may be what is deployed, so nothing in them is certain.
-    String previousDoubt = output.doubt(unknownCondition.reason());
+    UnresolvedReason previousDoubt = output.doubt(unknownCondition.reason());
     run(choice.body(), dot, inner, output);
     run(choice.otherwise(), dot, new Scope(Optional.of(scope)), output);
     output.restore(previousDoubt);
@@ -290,7 +291,7 @@ final class Renderer {
       inner.declare(with.name(), value);
     }
     if (!isDecided(value)) {
-      String previousDoubt = output.doubt(unknown(value).orElseThrow().reason());
+      UnresolvedReason previousDoubt = output.doubt(unknown(value).orElseThrow().reason());
       run(with.body(), value, inner, output);
       output.restore(previousDoubt);
       return Flow.ON;
@@ -305,7 +306,7 @@ final class Renderer {
     step(range.line());
     Object value = Traced.plain(value(range.value(), dot, scope));
     if (unknown(value).isPresent()) {
-      String previousDoubt = output.doubt(unknown(value).get().reason());
+      UnresolvedReason previousDoubt = output.doubt(unknown(value).get().reason());
       run(range.body(), value, new Scope(Optional.of(scope)), output);
       output.restore(previousDoubt);
       return Flow.ON;

@@ -2,6 +2,7 @@ package godmode.formats.helm;
 
 import godmode.core.fact.SourceLocation;
 import godmode.core.fact.ValueOrigins.Part;
+import godmode.formats.yaml.UnresolvedReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ final class SourceMappedOutput {
    * @param follows whether its further lines map to consecutive template lines
    * @param doubt why it may be absent; empty if it is certain
    */
-  record Segment(int start, int line, int column, boolean follows, String doubt) {}
+  record Segment(int start, int line, int column, boolean follows, UnresolvedReason doubt) {}
 
   private final TracedTextBuilder output = new TracedTextBuilder();
   private final Optional<TracedYaml> templateValue;
@@ -27,7 +28,7 @@ final class SourceMappedOutput {
   private final List<Part> branches = new ArrayList<>();
 
   /** Why the output that is being written may be absent; empty if it is certain. */
-  private String doubt = "";
+  private UnresolvedReason doubt = UnresolvedReason.NONE;
 
   /** The output of a template in a file. */
   SourceMappedOutput() {
@@ -67,14 +68,14 @@ final class SourceMappedOutput {
   }
 
   /** Marks the following output as uncertain, and returns the previous reason. */
-  String doubt(String reason) {
-    String previousDoubt = doubt;
+  UnresolvedReason doubt(UnresolvedReason reason) {
+    UnresolvedReason previousDoubt = doubt;
     // In nested unknown conditions, the outermost reason is kept.
     doubt = reason.isEmpty() || previousDoubt.isEmpty() ? reason : previousDoubt;
     return previousDoubt;
   }
 
-  void restore(String previousDoubt) {
+  void restore(UnresolvedReason previousDoubt) {
     doubt = previousDoubt;
   }
 

@@ -4,6 +4,7 @@ import godmode.core.fact.SourceLocation;
 import godmode.core.fact.ValueOrigins.Part;
 import godmode.formats.variables.GoNumbers;
 import godmode.formats.yaml.ConfigNode;
+import godmode.formats.yaml.UnresolvedReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +32,12 @@ final class TemplateValueOperations {
     }
   }
 
-  /**
-   * A value that cannot be computed from the repository.
-   *
-   * @param reason one clause
-   */
-  record Unknown(String reason) {}
+  /** A value that cannot be computed from the repository. */
+  record Unknown(UnresolvedReason reason) {
+    Unknown(String clause) {
+      this(UnresolvedReason.of(clause));
+    }
+  }
 
   private TemplateValueOperations() {}
 
@@ -152,7 +153,7 @@ final class TemplateValueOperations {
       return items;
     }
     if (value.isUnresolved()) {
-      Unknown unknown = new Unknown(value.reason());
+      Unknown unknown = new Unknown(value.unresolvedReason());
       return value.tag().equals(TEXT_TAG)
           ? value.written().replace("…", UnknownValueMarkers.of(unknown))
           : unknown;

@@ -1,18 +1,25 @@
 package godmode.formats.helm;
 
+import java.util.List;
+import godmode.formats.yaml.UnresolvedReason;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Embeds unknown values in strings as a reason between two private-use characters, which no chart
- * emits and every YAML parser accepts.
+ * Embeds unknown values in strings as a cause and a reason between two private-use characters,
+ * which no chart emits and every YAML parser accepts.
  */
 final class UnknownValueMarkers {
   private static final char OPEN = '\uE0A0';
   private static final char CLOSE = '\uE0A1';
 
-  /** Matches one marker. Group 1 is its reason. */
+  /** The private-use character for the first cause; those for the other causes follow it. */
+  private static final char FIRST_CAUSE = '\uE0A2';
+
+  private static final List<UnresolvedReason.Cause> CAUSES = List.of(UnresolvedReason.Cause.values());
+
+/** Matches one marker. Group 1 is its cause and its reason. */
   private static final Pattern MARK = Pattern.compile(OPEN + "([^" + CLOSE + "]*)" + CLOSE);
 
   /**
@@ -26,8 +33,9 @@ final class UnknownValueMarkers {
   private UnknownValueMarkers() {}
 
   static String of(TemplateValueOperations.Unknown unknown) {
-    String reason = UNSAFE.matcher(unknown.reason()).replaceAll("_");
-    return OPEN + reason + CLOSE;
+    String reason = UNSAFE.matcher(unknown.reason().text()).replaceAll("_");
+    char cause = (char) (FIRST_CAUSE + CAUSES.indexOf(unknown.reason().cause()));
+    return String.valueOf(OPEN) + cause + reason + CLOSE;
   }
 
   static boolean isIn(String text) {
@@ -35,12 +43,22 @@ final class UnknownValueMarkers {
   }
 
   /** Why a text is not known. */
-  static Optional<String> reason(String text) {
+  static Optional<UnresolvedReason> reason(String text) {
     if (!isIn(text)) {
       return Optional.empty();
     }
     Matcher matcher = MARK.matcher(text);
-    return Optional.of(matcher.find() ? matcher.group(1) : "part of it is unknown");
+    return Optional.of(
+        matcher.find() ? decoded(matcher.group(1)) : UnresolvedReason.of("part of it is unknown"));
+  }
+
+  private static UnresolvedReason decoded(String content) {
+    
+    int index = content.isEmpty() ? -1 : content.charAt(0) - FIRST_CAUSE;
+    // A function of the template may have changed the marker.
+    return index >= 0 && index < CAUSES.size()
+        ? new UnresolvedReason(CAUSES.get(index), content.substring(1))
+        : UnresolvedReason.of(content);
   }
 
   /**

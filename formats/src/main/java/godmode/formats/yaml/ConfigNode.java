@@ -47,7 +47,7 @@ public final class ConfigNode {
   private final String tag;
   private final String written;
   private final boolean quoted;
-  private final String reason;
+  private final UnresolvedReason reason;
   private final List<Entry> entries;
 
   /** The lookup index; empty for a small mapping. */
@@ -65,7 +65,7 @@ public final class ConfigNode {
       String tag,
       String written,
       boolean quoted,
-      String reason,
+      UnresolvedReason reason,
       List<Entry> entries,
       Map<String, Entry> index,
       List<ConfigNode> items) {
@@ -104,7 +104,16 @@ public final class ConfigNode {
   public static ConfigNode mapping(SourceLocation place, List<Entry> entries) {
     if (entries.size() <= UNINDEXED_MAX && hasDistinctKeys(entries)) {
       return new ConfigNode(
-          Kind.MAPPING, place, place, "", "", false, "", List.copyOf(entries), Map.of(), List.of());
+          Kind.MAPPING,
+          place,
+          place,
+          "",
+          "",
+          false,
+          UnresolvedReason.NONE,
+          List.copyOf(entries),
+          Map.of(),
+          List.of());
     }
     Map<String, Entry> byKey = new LinkedHashMap<>();
     for (Entry entry : entries) {
@@ -117,7 +126,7 @@ public final class ConfigNode {
         "",
         "",
         false,
-        "",
+        UnresolvedReason.NONE,
         List.copyOf(byKey.values()),
         byKey,
         List.of());
@@ -137,7 +146,16 @@ public final class ConfigNode {
   /** A sequence. */
   public static ConfigNode sequence(SourceLocation place, List<ConfigNode> items) {
     return new ConfigNode(
-        Kind.SEQUENCE, place, place, "", "", false, "", List.of(), Map.of(), List.copyOf(items));
+        Kind.SEQUENCE,
+        place,
+        place,
+        "",
+        "",
+        false,
+        UnresolvedReason.NONE,
+        List.of(),
+        Map.of(),
+        List.copyOf(items));
   }
 
   /**
@@ -158,7 +176,16 @@ public final class ConfigNode {
           String.format(Locale.ROOT, "a value is longer than %,d characters", LENGTH_MAX));
     }
     return new ConfigNode(
-        Kind.SCALAR, place, textPlace, "", written, quoted, "", List.of(), Map.of(), List.of());
+        Kind.SCALAR,
+        place,
+        textPlace,
+        "",
+        written,
+        quoted,
+        UnresolvedReason.NONE,
+        List.of(),
+        Map.of(),
+        List.of());
   }
 
   /**
@@ -168,6 +195,12 @@ public final class ConfigNode {
    * @param reason why it has no value, in one line
    */
   public static ConfigNode unresolved(SourceLocation place, String written, String reason) {
+    return unresolved(place, written, UnresolvedReason.of(reason));
+  }
+
+  /** A node without a value, for a reason that has a cause. */
+  public static ConfigNode unresolved(
+      SourceLocation place, String written, UnresolvedReason reason) {
     return new ConfigNode(
         Kind.UNRESOLVED, place, place, "", written, false, reason, List.of(), Map.of(), List.of());
   }
@@ -242,6 +275,11 @@ public final class ConfigNode {
 
   /** Why an unresolved value has none; otherwise empty. */
   public String reason() {
+    return reason.text();
+  }
+
+  /** The {@link #reason} with its cause. */
+  public UnresolvedReason unresolvedReason() {
     return reason;
   }
 
@@ -361,7 +399,7 @@ public final class ConfigNode {
       return prefix + items;
     }
     if (isUnresolved()) {
-      return prefix + "<unresolved: " + reason + ">";
+      return prefix + "<unresolved: " + reason.text() + ">";
     }
     return prefix + (quoted ? "\"" + written + "\"" : written);
   }

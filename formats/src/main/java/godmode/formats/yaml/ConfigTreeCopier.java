@@ -90,7 +90,8 @@ public final class ConfigTreeCopier {
       return ConfigNode.sequence(place, items).withTag(node.tag());
     }
     if (node.isUnresolved()) {
-      return ConfigNode.unresolved(place, node.written(), node.reason()).withTag(node.tag());
+      return ConfigNode.unresolved(place, node.written(), node.unresolvedReason())
+          .withTag(node.tag());
     }
     return ConfigNode.scalar(place, move.apply(node.textPlace()), node.written(), node.quoted())
         .withTag(node.tag());
