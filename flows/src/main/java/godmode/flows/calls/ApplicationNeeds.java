@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 /** Reports the entries of one application, and what each of them needs. */
 final class ApplicationNeeds {
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
-  private static final FailureHandling.Outcome RELAYED =
-      new FailureHandling.Outcome(EdgeType.QUEUED, "from an outbox");
 
   /** A schedule sends the rows of an outbox. */
   private record Relay(EntryMethod job, UsedTarget send) {}
@@ -82,7 +80,7 @@ final class ApplicationNeeds {
                 uses.stream()
                     .filter(
                         it -> involvedRelays.stream().noneMatch(relay -> relay.send().equals(it))),
-                involvedRelays.stream().map(relay -> relay.send().with(RELAYED))));
+                involvedRelays.stream().map(relay -> relay.send().with(UseOutcome.FROM_OUTBOX))));
     needs.forEach(used -> report(entry, used, out));
     reportUnrelayedOutbox(entry, uses, out);
     targets

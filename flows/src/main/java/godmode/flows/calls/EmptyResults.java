@@ -12,9 +12,6 @@ import java.util.List;
  */
 record EmptyResults(FailureHandling handling, AstNode body) {
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
-  private static final FailureHandling.Outcome REQUIRED =
-      new FailureHandling.Outcome(
-          EdgeType.WAITS, "with a fallback whose empty result fails the work");
 
   /**
    * Whether an expression, or the end of a block, gives null, false or an empty container of one
@@ -30,33 +27,33 @@ record EmptyResults(FailureHandling handling, AstNode body) {
   }
 
   /** What follows if an expression is empty; {@link FailureHandling#EMPTY} if the method is too. */
-  FailureHandling.Outcome of(AstNode value) {
+  UseOutcome of(AstNode value) {
     List<AstNode> ancestors = body.ancestors(value);
     if (ancestors.isEmpty()) {
-      return FailureHandling.UNCLEAR;
+      return UseOutcome.UNCLEAR;
     }
     AstNode outer = ancestors.get(0);
     // A result that is a statement of its own (BLOCK) is not used, so it cannot fail the work.
     return switch (outer.kind()) {
-      case CALL -> outer.receiver().equals(value) ? ofCall(outer) : FailureHandling.UNCLEAR;
+      case CALL -> outer.receiver().equals(value) ? ofCall(outer) : UseOutcome.UNCLEAR;
       case RETURN ->
           ancestors.stream().anyMatch(it -> it.is(AstNode.Kind.LAMBDA))
-              ? FailureHandling.UNCLEAR
-              : FailureHandling.EMPTY;
-      case BLOCK -> FailureHandling.REPLACED;
+              ? UseOutcome.UNCLEAR
+              : UseOutcome.EMPTY;
+      case BLOCK -> UseOutcome.REPLACED;
       case IF, UNARY -> ofTest(value, false);
       case LOCAL -> ofVariable(outer);
       case BINARY ->
           outer.parts().stream().anyMatch(it -> it.is(AstNode.Kind.LITERAL, "null"))
               ? ofTest(outer, outer.text().equals("=="))
-              : FailureHandling.UNCLEAR;
-      default -> FailureHandling.UNCLEAR;
+              : UseOutcome.UNCLEAR;
+      default -> UseOutcome.UNCLEAR;
     };
   }
 
-  private FailureHandling.Outcome ofCall(AstNode call) {
+  private UseOutcome ofCall(AstNode call) {
     if (call.calls("orElseThrow")) {
-      return REQUIRED;
+      return UseOutcome.EMPTY_FAILS_WORK;
     }
     if (call.calls("isPresent", 0) || call.calls("isEmpty", 0)) {
       return ofTest(call, call.calls("isEmpty"));
@@ -65,19 +62,19 @@ record EmptyResults(FailureHandling handling, AstNode body) {
       return isEmpty(call.last()) ? of(call) : ofReplacement(call.last());
     }
     if (call.calls("ifPresent")) {
-      return FailureHandling.REPLACED;
+      return UseOutcome.REPLACED;
     }
-    return call.calls(NAMES.pattern("keeping-empty")) ? of(call) : FailureHandling.UNCLEAR;
+    return call.calls(NAMES.pattern("keeping-empty")) ? of(call) : UseOutcome.UNCLEAR;
   }
 
   /** The first use of a variable decides. A test must also guard all its other uses. */
-  private FailureHandling.Outcome ofVariable(AstNode declaration) {
+  private UseOutcome ofVariable(AstNode declaration) {
     List<AstNode> uses =
         body.all(it -> it.is(AstNode.Kind.NAME, declaration.text()) && declaration.isBefore(it));
     if (uses.isEmpty()) {
-      return FailureHandling.REPLACED;
+      return UseOutcome.REPLACED;
     }
-    FailureHandling.Outcome firstOutcome = of(uses.get(0));
+    UseOutcome firstOutcome = of(uses.get(0));
     boolean isGuarded =
         uses.size() == 1
             || body.ancestors(uses.get(0)).stream()
@@ -85,7 +82,7 @@ record EmptyResults(FailureHandling handling, AstNode body) {
                 .limit(1)
                 .anyMatch(test -> uses.stream().allMatch(test::has));
     return firstOutcome.type() == EdgeType.OPTIONAL && !isGuarded
-        ? FailureHandling.UNCLEAR
+        ? UseOutcome.UNCLEAR
         : firstOutcome;
   }
 
@@ -94,7 +91,7 @@ record EmptyResults(FailureHandling handling, AstNode body) {
    *
    * @param holdsIfEmpty whether the test is true for an empty result
    */
-  private FailureHandling.Outcome ofTest(AstNode test, boolean holdsIfEmpty) {
+  private UseOutcome ofTest(AstNode test, boolean holdsIfEmpty) {
     AstNode outer = body.ancestors(test).get(0);
     // A negation flips the test, and an "or" keeps it true.
     if (outer.is(AstNode.Kind.UNARY, "!")
@@ -102,7 +99,7 @@ record EmptyResults(FailureHandling handling, AstNode body) {
       return ofTest(outer, holdsIfEmpty != outer.is(AstNode.Kind.UNARY));
     }
     if (!outer.is(AstNode.Kind.IF, AstNode.Kind.CONDITIONAL) || !outer.part(0).equals(test)) {
-      return FailureHandling.UNCLEAR;
+      return UseOutcome.UNCLEAR;
     }
     List<AstNode> branches =
         outer.branches().stream().filter(it -> !it.is(AstNode.Kind.NONE)).toList();
@@ -113,19 +110,19 @@ record EmptyResults(FailureHandling handling, AstNode body) {
     // Without an else branch, the code after an early return handles the empty result, and is not
     // followed.
     return branches.stream().anyMatch(AstNode::exitsBlock)
-        ? FailureHandling.UNCLEAR
-        : FailureHandling.REPLACED;
+        ? UseOutcome.UNCLEAR
+        : UseOutcome.REPLACED;
   }
 
   /** What comes of the code that runs in place of the work on a result. */
-  private FailureHandling.Outcome ofReplacement(AstNode code) {
+  private UseOutcome ofReplacement(AstNode code) {
     boolean fails =
         code.is(AstNode.Kind.THROW)
             || CallBranches.fails(code)
             || (code.calls("error") && NAMES.has("containers", code.receiver().text()));
     if (fails) {
-      return REQUIRED;
+      return UseOutcome.EMPTY_FAILS_WORK;
     }
-    return handling.mayTellOfFailure(code) ? FailureHandling.UNCLEAR : FailureHandling.REPLACED;
+    return handling.mayTellOfFailure(code) ? UseOutcome.UNCLEAR : UseOutcome.REPLACED;
   }
 }

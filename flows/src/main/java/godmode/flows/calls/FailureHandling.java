@@ -5,7 +5,6 @@ import godmode.code.program.HttpMappings;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
 import godmode.code.syntax.AstNode.Kind;
-import godmode.core.vocabulary.EdgeType;
 import godmode.flows.CallBranches;
 import godmode.flows.MessageListeners;
 import godmode.flows.ScheduledTasks;
@@ -30,41 +29,16 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
   private static final Set<String> TASK_SUBMITTING_METHODS =
       LibraryNames.of("tracing.yaml").all("submitting");
 
-  static final Outcome PASSED_ON = new Outcome(EdgeType.WAITS, "and passes a failure on");
-  static final Outcome UNCLEAR =
-      new Outcome(EdgeType.UNKNOWN, "and handles a failure in a way that may fail the work");
-  private static final Outcome REFUSED =
-      new Outcome(EdgeType.WAITS, "and answers a failure with an error");
-  private static final Outcome UNDONE =
-      new Outcome(EdgeType.WAITS, "and stores nothing after a failure");
-  private static final Outcome IGNORED =
-      new Outcome(EdgeType.OPTIONAL, "and goes on after a failure");
-  static final Outcome REPLACED = new Outcome(EdgeType.OPTIONAL, "with a fallback");
-  static final Outcome EMPTY =
-      new Outcome(EdgeType.UNKNOWN, "and replaces a failure by an empty result");
-  private static final Outcome IN_OTHER_THREAD =
-      new Outcome(EdgeType.OPTIONAL, "in another thread");
-  static final Outcome LATER = new Outcome(EdgeType.UNKNOWN, "in a task that the work may need");
-  private static final Outcome ONLY_IN_HANDLER =
-      new Outcome(EdgeType.OPTIONAL, "only after another failure");
-
-  /**
-   * The most harm that a failure can still do.
-   *
-   * @param how the end of a sentence that begins with the use: {@code and ignores a failure}
-   */
-  record Outcome(EdgeType type, String how) {}
-
   /**
    * Returns a function that limits the harm of each use behind a call by what the code around the
    * call does with a failure.
    */
   UnaryOperator<UsedTarget> at(CallSite call) {
-    Outcome byOperators = recovered(call);
-    Outcome byContext = around(call);
+    UseOutcome byOperators = recovered(call);
+    UseOutcome byContext = around(call);
     return usedTarget -> {
       UsedTarget result = usedTarget.atMost(byOperators);
-      if (result.outcome().equals(EMPTY)) {
+      if (result.outcome() == UseOutcome.EMPTY) {
         result = result.with(new EmptyResults(this, method.body()).of(call.call()));
       }
       return result.atMost(usedTarget.storesData() ? ofWrite(byContext) : byContext);
@@ -72,25 +46,29 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
   }
 
   /** Work whose data is not stored has not been done. Only a write on the side can be ignored. */
-  private static Outcome ofWrite(Outcome handling) {
-    if (handling.equals(IGNORED)) {
-      return UNCLEAR;
+  private static UseOutcome ofWrite(UseOutcome handling) {
+    if (handling == UseOutcome.IGNORED) {
+      return UseOutcome.UNCLEAR;
     }
-    return handling.equals(UNCLEAR) ? UNDONE : handling;
+    return handling == UseOutcome.UNCLEAR ? UseOutcome.UNDONE : handling;
   }
 
-  private Outcome around(CallSite call) {
+  private UseOutcome around(CallSite call) {
     if (call.is(CallSite.Context.HANDLER)) {
-      return ONLY_IN_HANDLER;
+      return UseOutcome.ONLY_IN_HANDLER;
     }
     if (call.is(CallSite.Context.ASYNC) && !isAnswer(call)) {
-      return isForgotten(call) && !isOwnWork(call.call()) ? IN_OTHER_THREAD : LATER;
+      return isForgotten(call) && !isOwnWork(call.call())
+          ? UseOutcome.IN_OTHER_THREAD
+          : UseOutcome.LATER;
     }
     // The least harmful of the two holds, because either one can stop the failure.
     return Stream.of(
-            call.is(CallSite.Context.CALLBACK) || isDetached(call) ? LATER : PASSED_ON,
+            call.is(CallSite.Context.CALLBACK) || isDetached(call)
+                ? UseOutcome.LATER
+                : UseOutcome.PASSED_ON,
             caught(call))
-        .min(Comparator.comparing(Outcome::type))
+        .min(Comparator.comparing(UseOutcome::type))
         .orElseThrow();
   }
 
@@ -99,10 +77,12 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
    *
    * @param storesData whether the method stores data, which its fallback then leaves undone
    */
-  Outcome byProxy(boolean storesData) {
+  UseOutcome byProxy(boolean storesData) {
     if (method.program().disabledCode().runsAsync(method.type(), method.method())) {
       // The caller cannot wait for an asynchronous method that returns nothing.
-      return method.method().result().equals("void") ? IN_OTHER_THREAD : LATER;
+      return method.method().result().equals("void")
+          ? UseOutcome.IN_OTHER_THREAD
+          : UseOutcome.LATER;
     }
     Optional<String> fallback =
         method.method().annotations().stream()
@@ -114,18 +94,18 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
             .findFirst();
     if (fallback.isEmpty()) {
       // MicroProfile's Fallback can also name a handler class, which is not followed.
-      return method.method().has("Fallback") ? UNCLEAR : PASSED_ON;
+      return method.method().has("Fallback") ? UseOutcome.UNCLEAR : UseOutcome.PASSED_ON;
     }
-    Outcome outcome =
+    UseOutcome outcome =
         byFallback(methodsNamed(fallback.get()).stream().map(JavaType.Method::body).toList());
-    if (!storesData || outcome.equals(PASSED_ON)) {
+    if (!storesData || outcome == UseOutcome.PASSED_ON) {
       return outcome;
     }
     boolean mayStoreInstead =
         methodsNamed(fallback.get()).stream()
             .map(it -> TracedMethod.of(method.repository(), method.type(), it))
             .anyMatch(it -> !it.tracedEffects().isEmpty());
-    return mayStoreInstead ? UNCLEAR : UNDONE;
+    return mayStoreInstead ? UseOutcome.UNCLEAR : UseOutcome.UNDONE;
   }
 
   private List<JavaType.Method> methodsNamed(String name) {
@@ -155,17 +135,19 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
   }
 
   /** What comes of running one of these bodies in place of a failed call. */
-  Outcome byFallback(List<AstNode> bodies) {
+  UseOutcome byFallback(List<AstNode> bodies) {
     if (bodies.isEmpty()) {
-      return UNCLEAR;
+      return UseOutcome.UNCLEAR;
     }
     if (bodies.stream().allMatch(this::fails)) {
-      return PASSED_ON;
+      return UseOutcome.PASSED_ON;
     }
     if (bodies.stream().allMatch(this::givesEmpty)) {
-      return EMPTY;
+      return UseOutcome.EMPTY;
     }
-    return bodies.stream().anyMatch(this::mayTellOfFailure) ? UNCLEAR : REPLACED;
+    return bodies.stream().anyMatch(this::mayTellOfFailure)
+        ? UseOutcome.UNCLEAR
+        : UseOutcome.REPLACED;
   }
 
   /** Whether code only ends with an empty result. To the user of a cache, that is a miss. */
@@ -218,7 +200,7 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
    * Returns the effect of the innermost operator around the call that recovers, such as {@code
    * onErrorReturn}.
    */
-  private Outcome recovered(CallSite call) {
+  private UseOutcome recovered(CallSite call) {
     for (AstNode outer : method.body().ancestors(call.call())) {
       Optional<AstNode> fallback = fallback(outer).filter(it -> !it.has(call.call()));
       if (fallback.isPresent()) {
@@ -226,7 +208,7 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
         return byFallback(List.of(code.is(Kind.LAMBDA) ? code.last() : code));
       }
     }
-    return PASSED_ON;
+    return UseOutcome.PASSED_ON;
   }
 
   /** What a call puts in the place of an outage in its receiver or its first argument. */
@@ -254,7 +236,7 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
     return replacesFailure ? Optional.of(code.last()) : Optional.empty();
   }
 
-  private Outcome caught(CallSite call) {
+  private UseOutcome caught(CallSite call) {
     for (AstNode tryBlock : method.body().enclosingTryBlocks(call.call())) {
       for (AstNode handler : tryBlock.parts(Kind.CATCH)) {
         List<String> types =
@@ -271,11 +253,12 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
           return byHandler(tryBlock, handler.last());
         }
         if (!rethrows && !types.stream().allMatch(FailureHandling::isOfSomethingElse)) {
-          return UNCLEAR; // a method on the way may have wrapped the failure in this exception
+          return UseOutcome
+              .UNCLEAR; // a method on the way may have wrapped the failure in this exception
         }
       }
     }
-    return PASSED_ON;
+    return UseOutcome.PASSED_ON;
   }
 
   private boolean isOutage(String exception) {
@@ -287,10 +270,10 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
     return NAMES.table("outages").containsKey(exception) || NAMES.matches("unrelated", exception);
   }
 
-  private Outcome byHandler(AstNode tryBlock, AstNode handler) {
+  private UseOutcome byHandler(AstNode tryBlock, AstNode handler) {
     if (handler.exitsBlock()
         && handler.last().any(code -> NAMES.has("error-statuses", code.text()))) {
-      return REFUSED;
+      return UseOutcome.REFUSED;
     }
     // If the try block returns and the handler does not, the end of the method gives the result.
     boolean skipsResult =
@@ -302,9 +285,9 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
     boolean leavesWorkUndone =
         (failing == UsedTarget.Kind.DATABASE && method.inTransaction()) || isOwnWork(tryBlock);
     if (!leavesWorkUndone && handler.exitsBlock() && givesEmpty(handler)) {
-      return EMPTY;
+      return UseOutcome.EMPTY;
     }
-    return reportsFailure || leavesWorkUndone ? UNCLEAR : IGNORED;
+    return reportsFailure || leavesWorkUndone ? UseOutcome.UNCLEAR : UseOutcome.IGNORED;
   }
 
   /** Whether code is in the last statement of a listener or a job. */

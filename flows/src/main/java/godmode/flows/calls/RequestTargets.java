@@ -3,7 +3,6 @@ package godmode.flows.calls;
 import godmode.code.libraries.LibraryNames;
 import godmode.core.dependency.RequestPattern;
 import godmode.core.evidence.Environment;
-import godmode.core.vocabulary.EdgeType;
 import godmode.detectors.app.modules.Module;
 import godmode.detectors.app.modules.ModuleAndServiceNames;
 import godmode.detectors.app.modules.Modules;
@@ -37,10 +36,6 @@ final class RequestTargets {
 
   /** A shorter path, such as {@code /messages}, may just as well be that of another system. */
   private static final int DISTINCTIVE_SEGMENTS_MIN = 2;
-
-  /** The most that can be said about a target that only a class name suggests. */
-  private static final FailureHandling.Outcome BY_NAME =
-      new FailureHandling.Outcome(EdgeType.UNKNOWN, "or a service of a similar name");
 
   private final ParsedRepository repository;
   private final String folder;
@@ -141,7 +136,7 @@ final class RequestTargets {
             .distinct()
             .toList();
     return candidates.size() == 1
-        ? used.to(candidates.get(0), "").atMost(BY_NAME)
+        ? used.to(candidates.get(0), "").atMost(UseOutcome.SIMILAR_NAME)
         : used.to("", "");
   }
 

@@ -21,7 +21,7 @@ record UsedTarget(
     String detail,
     Optional<WrittenRequest> request,
     boolean writes,
-    FailureHandling.Outcome outcome,
+    UseOutcome outcome,
     String user,
     SourceLocation at,
     boolean isConditional) {
@@ -31,7 +31,7 @@ record UsedTarget(
       String detail,
       Optional<WrittenRequest> request,
       boolean writes,
-      FailureHandling.Outcome outcome,
+      UseOutcome outcome,
       String user,
       SourceLocation at) {
     this(kind, target, detail, request, writes, outcome, user, at, false);
@@ -63,12 +63,12 @@ record UsedTarget(
   }
 
   /** The same use behind code that lets no more harm than this through. */
-  UsedTarget atMost(FailureHandling.Outcome limit) {
+  UsedTarget atMost(UseOutcome limit) {
     // Edge types are ordered from the least to the most harmful.
     return limit.type().compareTo(type()) < 0 ? with(limit) : this;
   }
 
-  UsedTarget with(FailureHandling.Outcome newOutcome) {
+  UsedTarget with(UseOutcome newOutcome) {
     return new UsedTarget(
         kind, target, detail, request, writes, newOutcome, user, at, isConditional);
   }
@@ -85,9 +85,7 @@ record UsedTarget(
     if (harmOrder == 0 && type() == EdgeType.WAITS && isConditional != other.isConditional) {
       return isConditional ? other : this;
     }
-    return harmOrder > 0 || (harmOrder == 0 && outcome.equals(FailureHandling.EMPTY))
-        ? other
-        : this;
+    return harmOrder > 0 || (harmOrder == 0 && outcome == UseOutcome.EMPTY) ? other : this;
   }
 
   /** The same use, with the path that a caller passes to the method that makes the request. */

@@ -5,7 +5,6 @@ import godmode.code.program.AnnotationUse;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
 import godmode.core.evidence.Environment;
-import godmode.core.vocabulary.EdgeType;
 import godmode.detectors.app.modules.Module;
 import godmode.detectors.app.modules.Modules;
 import godmode.flows.TracedMethod;
@@ -113,7 +112,7 @@ final class UsedTargets {
         "",
         Optional.empty(),
         false,
-        new FailureHandling.Outcome(EdgeType.UNKNOWN, "if it holds the method's cache"),
+        UseOutcome.PERHAPS_CACHE,
         method.name(),
         use.at());
   }
@@ -261,12 +260,7 @@ final class UsedTargets {
         boolean seesFailure =
             NAMES.has("throwing-brokers", effect.technology())
                 || method.body().chainFrom(call.call()).calls(NAMES.all("awaiting"));
-        yield Optional.of(
-            seesFailure
-                ? sendUse
-                : sendUse.atMost(
-                    new FailureHandling.Outcome(
-                        EdgeType.UNKNOWN, "through a client that may block or lose the message")));
+        yield Optional.of(seesFailure ? sendUse : sendUse.atMost(UseOutcome.UNCONFIRMED_SEND));
       }
       case MAIL -> Optional.of(use(UsedTarget.Kind.MAIL, product, "", method, call));
       case PROCESS -> Optional.empty();
@@ -299,13 +293,13 @@ final class UsedTargets {
         .orElse(used);
   }
 
-  private FailureHandling.Outcome feignOutcome(RemoteCall call) {
+  private UseOutcome feignOutcome(RemoteCall call) {
     if (call.declared().filter(InactiveFeignFallbackDetector::hasFallback).isEmpty()) {
-      return FailureHandling.PASSED_ON;
+      return UseOutcome.PASSED_ON;
     }
     // The fallback of a Feign client applies only if a circuit breaker is enabled for it.
     if (!new CircuitBreakers(repository).breaksFeign(call.in().type().folder())) {
-      return FailureHandling.UNCLEAR;
+      return UseOutcome.UNCLEAR;
     }
     return new FailureHandling(call.in(), UsedTarget.Kind.SERVICE)
         .byFallback(
@@ -327,7 +321,7 @@ final class UsedTargets {
         NAMES.matches("reactive-types", method.method().result())
             && method.returned().anyMatch(result -> result.has(call.call()));
     UsedTarget used = remote(new RemoteCall(method, call));
-    return Optional.of(isReturned ? used : used.atMost(FailureHandling.LATER));
+    return Optional.of(isReturned ? used : used.atMost(UseOutcome.LATER));
   }
 
   private static boolean isWebClient(TracedMethod method, CallSite call) {
@@ -348,7 +342,7 @@ final class UsedTargets {
         detail,
         Optional.empty(),
         call.has(SideEffect::writes),
-        FailureHandling.PASSED_ON,
+        UseOutcome.PASSED_ON,
         method.name(),
         call.call().at());
   }

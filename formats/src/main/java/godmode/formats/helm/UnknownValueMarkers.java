@@ -1,7 +1,7 @@
 package godmode.formats.helm;
 
-import java.util.List;
 import godmode.formats.yaml.UnresolvedReason;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,9 +17,10 @@ final class UnknownValueMarkers {
   /** The private-use character for the first cause; those for the other causes follow it. */
   private static final char FIRST_CAUSE = '\uE0A2';
 
-  private static final List<UnresolvedReason.Cause> CAUSES = List.of(UnresolvedReason.Cause.values());
+  private static final List<UnresolvedReason.Cause> CAUSES =
+      List.of(UnresolvedReason.Cause.values());
 
-/** Matches one marker. Group 1 is its cause and its reason. */
+  /** Matches one marker. Group 1 is its cause and its reason. */
   private static final Pattern MARK = Pattern.compile(OPEN + "([^" + CLOSE + "]*)" + CLOSE);
 
   /**
@@ -53,7 +54,7 @@ final class UnknownValueMarkers {
   }
 
   private static UnresolvedReason decoded(String content) {
-    
+
     int index = content.isEmpty() ? -1 : content.charAt(0) - FIRST_CAUSE;
     // A function of the template may have changed the marker.
     return index >= 0 && index < CAUSES.size()
