@@ -16,6 +16,10 @@ import java.util.function.Predicate;
 /**
  * Resolves the names and addresses in claims to component drafts. It creates a draft for a server
  * outside the repository, and lists the names that it cannot resolve as unread input.
+ *
+ * <p>A claim is a raw statement of a detector, and evidence is a claim with its place. A draft is a
+ * component under construction. It is "own" if this repository deploys or builds it. A technology
+ * is given by its catalog id, such as {@code kafka}.
  */
 final class AddressResolver {
   /** The prefix of an address that names a technology instead of a host. */
@@ -38,14 +42,23 @@ final class AddressResolver {
           ComponentType.TRACING);
 
   private final ComponentDraftIndex drafts;
+
+  /** The division of the repository into systems that share nothing, which scopes each name. */
   private final IndependentSystems systems;
+
+  /** Gives the component type of a technology or protocol, such as database for postgresql. */
   private final TechnologyTypeLookup types;
+
+  /** Finds the hosts that one setting lists together, which are members of one store. */
   private final HostListGrouper hostLists;
+
+  /** The components of this repository whose technology is known. */
   private final List<Running> ownServers;
 
   /** The types of the cloud resources whose engine the files do not show. */
   private final Set<ComponentType> managedWithoutEngine = EnumSet.noneOf(ComponentType.class);
 
+  /** The addresses that could not be resolved, for the report. */
   private final List<UnreadInput> unread = new ArrayList<>();
 
   /**
@@ -70,13 +83,19 @@ final class AddressResolver {
             .filter(running -> !running.technology.isEmpty())
             .toList();
     drafts.all().stream()
+        // The detectors generate names with this prefix for the resources of a cloud stack.
         .filter(draft -> draft.key().name().startsWith("cloud:"))
         .map(draft -> ResolvedComponentType.of(draft, types))
         .filter(resolvedType -> resolvedType.technology().isEmpty())
         .forEach(resolvedType -> managedWithoutEngine.add(resolvedType.type()));
   }
 
-  /** A component of this repository and its technology, looked up once. */
+  /**
+   * A component of this repository and its technology, looked up once.
+   *
+   * @param technology its catalog id; empty if unknown
+   * @param environments the environments in which it runs
+   */
   private record Running(ComponentDraft draft, String technology, Set<Environment> environments) {
     static Running of(ComponentDraft draft, TechnologyTypeLookup types) {
       return new Running(
@@ -131,13 +150,16 @@ final class AddressResolver {
     String host = HostNameClassifier.withoutPort(address);
     if (HostNameClassifier.isExternal(host)) {
       ComponentDraft externalHost = externalStore(host, evidence, protocol);
+      // A host name says little about a database, so it is also named after the services that use
+      // it.
       if (types.of(protocol).filter(ComponentType.DATABASE::equals).isPresent()) {
         callers.forEach(caller -> addCallerAlias(externalHost, caller, evidence));
       }
       return List.of(externalHost);
     }
     // A short host name also counts as external if the repository runs no server of that
-    // technology.
+    // technology. A loopback address names no particular server.
+
     if (!HostNameClassifier.isLoopback(host) && runsElsewhere(protocol, evidence)) {
       return List.of(externalStore(host, evidence, protocol));
     }
@@ -148,7 +170,7 @@ final class AddressResolver {
                 ? host + " is addressed here, which stands for whatever runs beside the caller"
                 : host + " is addressed here, and no single component has this name",
             // The gap is only a detail, unless a store may be missing from the design.
-            HostNameClassifier.isLoopback(host)
+            /* isDetail= */ HostNameClassifier.isLoopback(host)
                 || types.of(protocol).filter(ComponentType::keepsState).isEmpty()));
     return List.of();
   }
@@ -158,6 +180,9 @@ final class AddressResolver {
    * name in its namespace may be an alias of it.
    */
   private boolean runsElsewhere(String technology, Evidence evidence) {
+    // Only a connection to a kind of server that applications share implies one elsewhere. Settings
+    // for development or tests usually mean a server on the developer's machine, which is no part
+    // of the system.
     return evidence.claim() instanceof Claim.ConnectionSeen
         && types.of(technology).filter(SHARED_TYPES::contains).isPresent()
         && !evidence.source().environment().isForDevelopment()
@@ -173,6 +198,7 @@ final class AddressResolver {
    */
   private Optional<ComponentDraft> undeployedServer(
       String technology, Evidence evidence, List<ComponentDraft> callers) {
+    // Where files deploy the callers, they would be expected to deploy the server too.
     if (!runsElsewhere(technology, evidence)
         || callers.stream().anyMatch(ComponentDraft::isDeployed)) {
       return Optional.empty();
@@ -185,6 +211,7 @@ final class AddressResolver {
                   technology, unused -> createExternal(technology, evidence, technology)));
     }
     // Schemas of one database are in one server; two databases may be in two.
+    // The value may be "database/schema", of which only the database is kept.
     String database = database(evidence).orElse("").replaceFirst("/.*$", "");
     ComponentDraft draft = notDeployed.get(technology + " " + database);
     // A database gets the name of its technology; if that is taken, its own name is appended.
@@ -205,6 +232,8 @@ final class AddressResolver {
    */
   private Optional<ComponentDraft> usedElsewhere(
       String technology, Evidence evidence, List<ComponentDraft> callers) {
+    // A library that no component uses proves no server, and an unidentified cloud store may
+    // already be this one.
     if (!runsElsewhere(technology, evidence) || callers.isEmpty() || mayBeManaged(technology)) {
       return Optional.empty();
     }
@@ -223,6 +252,7 @@ final class AddressResolver {
     return types.of(technology).filter(managedWithoutEngine::contains).isPresent();
   }
 
+  /** The name of the database that a connection string selects, if the evidence is a connection. */
   private static Optional<String> database(Evidence evidence) {
     return evidence.claim() instanceof Claim.ConnectionSeen connection
         ? connection.properties().stream()
@@ -255,10 +285,12 @@ final class AddressResolver {
     Optional<ComponentDraft> existingStore =
         hosts.stream()
             .flatMap(listedHost -> drafts.addressed(listedHost, evidence, systems).stream())
+            // A list with an external host must not be attached to a server of this repository.
             .filter(draft -> !draft.isOwn())
             .findFirst();
     ComponentDraft store = existingStore.orElseGet(() -> createExternal(host, evidence, protocol));
     for (String listedHost : hosts) {
+      // A listed host that names no component yet becomes a further name of this store.
       if (drafts.addressed(listedHost, evidence, systems).isEmpty()) {
         drafts.addName(store, systems.key(listedHost, evidence));
         store.add(
@@ -279,6 +311,7 @@ final class AddressResolver {
         new Claim.ComponentSeen(
             host,
             type.or(() -> Optional.of(ComponentType.EXTERNAL_SERVICE)),
+            // The protocol counts as a technology only if the catalog knows a type for it.
             type.map(unused -> protocol),
             ExistenceEvidenceKind.ADDRESSED);
     ComponentDraft draft = new ComponentDraft(systems.key(host, evidence));
@@ -298,6 +331,7 @@ final class AddressResolver {
       String technology, Evidence evidence, List<ComponentDraft> callers) {
     Set<Environment> environments = new TreeSet<>();
     environments.add(evidence.source().environment());
+    // Application settings without a profile apply in every environment in which the caller runs.
     if (ClaimEnvironments.isGeneral(evidence)) {
       callers.forEach(caller -> environments.addAll(caller.environments()));
     }
@@ -309,6 +343,7 @@ final class AddressResolver {
       candidates = runningIn(Set.of(Environment.DEV), technology);
     }
     if (candidates.size() > 1) {
+      // Independent systems are identified by number.
       NavigableSet<Integer> callerSystems = new TreeSet<>();
       callers.forEach(caller -> callerSystems.add(caller.system(systems)));
       List<ComponentDraft> inCallerSystems =
@@ -356,6 +391,10 @@ final class AddressResolver {
         .toList();
   }
 
+  /**
+   * How many leading folders the folder shares with the closest file that holds the strongest
+   * evidence for the draft.
+   */
   private static int sharedFolderDepth(ComponentDraft draft, String folder) {
     return draft.seen(draft.presence()).stream()
         .mapToInt(evidence -> FolderPaths.shared(folder, FolderPaths.of(evidence.at().file())))

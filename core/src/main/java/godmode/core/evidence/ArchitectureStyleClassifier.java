@@ -74,12 +74,14 @@ final class ArchitectureStyleClassifier {
     if (serviceIds.isEmpty() && stores.isEmpty()) {
       return new ArchitectureStyle("unknown", "no service and no store was found");
     }
+    // One application with one unreplicated store has no peers that could disagree.
     if (serviceIds.size() <= 1
         && stores.size() <= 1
         && stores.stream().allMatch(ArchitectureStyleClassifier::hasSingleMember)) {
       return new ArchitectureStyle(
           "not-distributed", describeCounts() + "; " + whatWouldDistributeIt());
     }
+    // Without services, only a store with several members can be distributed.
     if (serviceIds.isEmpty()) {
       return replicatedStoreStyle()
           .orElseGet(() -> new ArchitectureStyle("unknown", describeCounts()));
@@ -90,6 +92,7 @@ final class ArchitectureStyleClassifier {
           count(systems, "system") + " that share nothing; review each by its folder");
     }
     Optional<String> sharedDatabaseReason =
+        // It takes two services to share a database or to exchange events.
         serviceIds.size() < 2 ? Optional.empty() : describeSharedDatabase();
     if (sharedDatabaseReason.isPresent()) {
       return new ArchitectureStyle("distributed-monolith", sharedDatabaseReason.get());
@@ -123,6 +126,11 @@ final class ArchitectureStyleClassifier {
                 count(ids, "store") + (ids.size() == 1 ? " has" : " have") + " several members"));
   }
 
+  /**
+   * Whether nothing in any environment shows that the store has several members. These would appear
+   * as separately deployed parts, as a setting that joins servers, or as a count of members, voters
+   * or listed peers above one.
+   */
   private static boolean hasSingleMember(Component store) {
     return store.members().isEmpty()
         && store.facts().values().stream()
@@ -135,6 +143,7 @@ final class ArchitectureStyleClassifier {
             .allMatch(members -> members <= 1);
   }
 
+  /** Whether its servers are configured to find each other, and no file says how many there are. */
   private static boolean isClusterOfUnknownSize(Facts facts) {
     return facts.get(Attributes.MEMBERS).isAbsent()
         && facts.get(Attributes.JOINED).value().orElse(false);
@@ -174,6 +183,7 @@ final class ArchitectureStyleClassifier {
     SortedMap<String, NavigableSet<String>> usersByDatabase = new TreeMap<>();
     for (Connection connection : connections) {
       Component target = componentsById.get(connection.target());
+      // Only services that read or write the data of a database count as its users.
       if (target == null
           || target.type() != ComponentType.DATABASE
           || connection.kind() != ConnectionKind.DATA
@@ -208,6 +218,7 @@ final class ArchitectureStyleClassifier {
     List<String> largestSharingGroup = List.of();
     String database = "";
     for (Map.Entry<String, NavigableSet<String>> databaseUsers : usersByDatabase.entrySet()) {
+      // Components that share a name, or are a service and its worker, count as one application.
       List<String> sharingServices =
           SameNameComponents.distinct(
               applicationGroups.largestSystem(databaseUsers.getValue()), this::names);
@@ -216,6 +227,7 @@ final class ArchitectureStyleClassifier {
         database = databaseUsers.getKey();
       }
     }
+    // At least two services must share it, and they must be at least a third of all services.
     return largestSharingGroup.size() > 1
             && largestSharingGroup.size() * MONOLITH_ONE_IN >= serviceIds.size()
         ? Optional.of(
@@ -230,6 +242,7 @@ final class ArchitectureStyleClassifier {
     return component == null ? List.of(id) : component.names();
   }
 
+  /** The reason for calling the system event-driven; empty if no broker connects its services. */
   private Optional<String> describeBrokerUse() {
     if (brokerIds.isEmpty()) {
       return Optional.empty();

@@ -29,6 +29,7 @@ public sealed interface Claim {
    * @param name what the file calls it
    * @param type what it is for, where the file shows that
    * @param technology catalog id, where the file shows that
+   * @param presence whether the file deploys, builds, addresses or only uses it
    */
   record ComponentSeen(
       String name,
@@ -47,6 +48,9 @@ public sealed interface Claim {
   /**
    * An alias for display and search that is too general for merging components, such as the base
    * name of an image.
+   *
+   * @param name a name that identifies the component
+   * @param other the alias
    */
   record CalledAlso(String name, String other) implements Claim {}
 
@@ -58,9 +62,14 @@ public sealed interface Claim {
   record AttributeSeen(String component, ObservedValue<?> said) implements Claim {}
 
   /**
+   * @param
+   */
+
+  /**
    * A property of a component that exists and cannot be read.
    *
    * @param why one clause: {@code ${REPLICAS} has no value}
+   * @param cause the category of that reason
    */
   record AttributeUnread(String component, Attribute<?> attribute, String why, UnknownCause cause)
       implements Claim {
@@ -128,6 +137,8 @@ public sealed interface Claim {
    * A topic or queue.
    *
    * @param broker the name of the broker it lives on
+   * @param channel the name of the topic or queue
+   * @param properties such as its replication factor
    */
   record ChannelSeen(String broker, String channel, List<ObservedValue<?>> properties)
       implements Claim {
@@ -195,8 +206,9 @@ public sealed interface Claim {
   record ServerSeen(String owner, Server server) implements AboutInstallation {}
 
   /**
-   * A tool applies a folder or a file of the repository.
+   * A tool applies a folder or a file of the repository to a cluster or a cloud account.
    *
+   * @param path that folder or file
    * @param tool such as {@code Flux} or {@code CI}
    * @param cluster the one that GitOps deploys the unit of the evidence to; empty for other tools
    */
@@ -224,11 +236,17 @@ public sealed interface Claim {
    *
    * @param component the only affected component; empty for everything that the unit deploys
    * @param environment in which it therefore belongs: {@code dev}, {@code test}, {@code demo}
+   * @param sign what suggests this purpose, such as the path or a comment
    */
   record SetupSeen(Optional<String> component, Environment environment, PurposeSign sign)
       implements Claim {}
 
-  /** The unit has an {@link Omission} at the place of the evidence. */
+  /**
+   * The unit deploys something whose components are missing from the review, such as a chart that
+   * is not in the repository.
+   *
+   * @param name what the files call the missing part
+   */
   record Omitted(Omission.Kind kind, String name) implements Claim {}
 
   /** The file of the evidence belongs to a third-party chart. */
@@ -242,24 +260,25 @@ public sealed interface Claim {
    *
    * @param why one line: what is wrong, and what to do about it
    * @param isDetail whether the verdict can do without it
-   * @param isAdvisory see {@link UnreadInput#isAdvisory}
-   * @param isLeftOut see {@link UnreadInput#isLeftOut}
+   * @param isAdvisory whether only an opt-in analysis needs it, so that it fails no strict check
+   * @param isLeftOut whether the file was skipped because it is certainly not deployed
    */
   record Unreadable(String why, boolean isDetail, boolean isAdvisory, boolean isLeftOut)
       implements Claim {
     /** Something that fails a strict check. */
     public Unreadable(String why, boolean isDetail) {
-      this(why, isDetail, false, false);
+      this(why, isDetail, /* isAdvisory= */ false, /* isLeftOut= */ false);
     }
 
     /** A detail that is only listed. */
     public static Unreadable advisory(String why) {
-      return new Unreadable(why, true, true, false);
+      return new Unreadable(
+          why, /* isDetail= */ true, /* isAdvisory= */ true, /* isLeftOut= */ false);
     }
 
     /** Something that may change the verdict. */
     public Unreadable(String why) {
-      this(why, false);
+      this(why, /* isDetail= */ false);
     }
   }
 }

@@ -15,6 +15,7 @@ final class ClaimEnvironments {
 
   /** Whether it comes from application settings without a specific environment. */
   static boolean isGeneral(Evidence evidence) {
+    // DEFAULT is the environment of a file that names none.
     return evidence.source().platform() == SourceFileKind.APPLICATION
         && evidence.source().environment().equals(Environment.DEFAULT);
   }
@@ -27,6 +28,8 @@ final class ClaimEnvironments {
   static NavigableSet<Environment> of(
       Evidence evidence, NavigableSet<Environment> sharedEnvironments) {
     Environment sourceEnvironment = evidence.source().environment();
+    // The second case is a profile, such as "docker", that names none of the environments in which
+    // the components run, so it may be active in any of them.
     boolean appliesEverywhere =
         isGeneral(evidence)
             || (evidence.source().platform() == SourceFileKind.APPLICATION

@@ -21,6 +21,10 @@ import java.util.stream.Collectors;
  * Combines the facts of the parts of a cluster. Parts may differ in storage, placement and budget
  * without contradicting each other: the weakest decides, and parts that only vote have facts of
  * their own.
+ *
+ * <p>A part is a separately deployed workload of the cluster, such as {@code kafka-1}. A budget is
+ * a PodDisruptionBudget. A statement is one value of an attribute that one source gives for one
+ * part, and a source is a unit (files that are deployed together) in one environment.
  */
 final class ClusterFactMerger {
 
@@ -37,6 +41,7 @@ final class ClusterFactMerger {
           Attributes.STOPPED_PER_UPDATE,
           Attributes.MEMBERS_PER_NODE);
 
+  /** The statements about the whole cluster, which are combined in place. */
   private final FactCollector facts = new FactCollector();
 
   private ClusterFactMerger() {}
@@ -63,12 +68,12 @@ final class ClusterFactMerger {
             ObservedValue.stated(Attributes.JOINED, true, evidence.at()));
       }
     }
-    merger.place(dataParts, false, cluster);
+    merger.place(dataParts, /* ofVoters= */ false, cluster);
     merger.place(
         cluster.parts().stream()
             .filter(draft -> !dataParts.contains(draft) && onlyVotes(draft))
             .toList(),
-        true,
+        /* ofVoters= */ true,
         cluster);
     merger.combine();
     return merger.facts;
@@ -80,11 +85,14 @@ final class ClusterFactMerger {
    */
   private static Optional<Attribute<?>> attributeForDatalessPart(
       Attribute<?> attribute, boolean isVoter) {
+    // Attributes about deployment or placement differ from part to part, and so does a doubt, which
+    // names a setting that makes one of them unknown. All others describe the whole cluster.
     if (!DEPLOYMENT_ATTRIBUTES.contains(attribute)
         && !GroupPlacement.ATTRIBUTES.contains(attribute)
         && !GroupPlacement.isDoubt(attribute)) {
       return Optional.of(attribute);
     }
+    // A voter's deployment matters for the quorum, so it is kept under a separate attribute.
     return isVoter ? Optional.of(GroupPlacement.ofVoters(attribute)) : Optional.empty();
   }
 
@@ -92,14 +100,23 @@ final class ClusterFactMerger {
     return draft.role().filter(NonDataMemberRole.VOTER::equals).isPresent();
   }
 
-  /** What one source says about the placement of one part. */
+  /**
+   * What one source says about the placement of one part.
+   *
+   * @param basis one of its statements, which supplies the source and the location for derived
+   *     facts
+   * @param group its size and its spread over nodes and zones
+   */
   private record PlacedPart(ComponentDraft draft, Statement basis, GroupPlacement.Group group) {}
 
   /**
    * Combines the placement of parts that run together. As with their members, different files are
    * alternatives if one part appears in two of them.
+   *
+   * @param ofVoters whether the parts only vote, so that the result goes to the voters' attributes
    */
   private void place(List<ComponentDraft> parts, boolean ofVoters, ComponentDraft cluster) {
+    // These are the parts that are single members, as opposed to a deployment of the whole cluster.
     Set<ComponentDraft> members = Set.copyOf(cluster.members());
     Map<List<?>, List<PlacedPart>> partsByDeployment = new LinkedHashMap<>();
     for (ComponentDraft draft : parts) {
@@ -120,6 +137,8 @@ final class ClusterFactMerger {
       placedParts.stream()
           .collect(
               Collectors.groupingBy(
+                  // The constant key keeps all parts in one group; otherwise each unit is an
+                  // alternative.
                   placed -> isEachPartListedOnce ? "" : placed.basis().source().unit(),
                   LinkedHashMap::new,
                   Collectors.toList()))
@@ -133,6 +152,7 @@ final class ClusterFactMerger {
     Map<Evidence.Source, PlacedPart> bySource = new LinkedHashMap<>();
     for (Attribute<?> attribute : GroupPlacement.ATTRIBUTES) {
       for (List<Statement> statements : partFacts.byPart(attribute)) {
+        // The list holds the statements of one source, and the draft is a single part.
         Statement first = statements.get(0);
         bySource
             .computeIfAbsent(
@@ -165,8 +185,9 @@ final class ClusterFactMerger {
     Set<Evidence.Source> sources =
         parts.stream().map(placed -> placed.basis().source()).collect(Collectors.toSet());
     List<ObservedValue<?>> combinedFacts = new ArrayList<>();
+    // The parts' own statements about these attributes are replaced by the combined ones.
     Set<Attribute<?>> outdatedAttributes = new HashSet<>(GroupPlacement.ATTRIBUTES);
-    for (ObservedValue<?> fact : GroupPlacement.combine(groups, List.of())) {
+    for (ObservedValue<?> fact : GroupPlacement.combine(groups, /* otherGroups= */ List.of())) {
       // What all parts say stays with each of them, so that reports and fixes have every line.
       if (groups.stream()
           .allMatch(group -> group.value(fact.attribute()).equals(Optional.of(fact.value())))) {
@@ -186,6 +207,8 @@ final class ClusterFactMerger {
       sumBudgets(budget);
       sumBudgets(budget.ofVoters());
     }
+    // It is weaker to stop more members per update, to have a shorter grace period, not to restart,
+    // and to have a kind of storage that is declared earlier.
     keepWeakest(Attributes.STOPPED_PER_UPDATE, Comparator.reverseOrder());
     keepWeakest(Attributes.SHUTDOWN_GRACE, Comparator.naturalOrder());
     keepWeakest(Attributes.RESTARTS, Comparator.naturalOrder());
@@ -197,6 +220,12 @@ final class ClusterFactMerger {
     facts.byPart(attribute).forEach(parts -> keepWeakest(attribute, parts, order));
   }
 
+  /**
+   * Replaces the statements of one source by the weakest, if its parts disagree.
+   *
+   * @param parts one statement for each part
+   * @param order sorts the weakest value first
+   */
   private <T> void keepWeakest(Attribute<T> attribute, List<Statement> parts, Comparator<T> order) {
     if (parts.stream().map(part -> value(attribute, part)).distinct().count() > 1) {
       Statement weakest =
@@ -208,6 +237,7 @@ final class ClusterFactMerger {
   /** Budgets of different parts add up; one that selects several parts counts once. */
   private void sumBudgets(Attribute<Integer> limit) {
     for (List<Statement> parts : facts.byPart(limit)) {
+      // The location of a value identifies the budget that it comes from.
       Map<SourceLocation, Integer> budgetsByLocation = new HashMap<>();
       parts.forEach(
           part -> budgetsByLocation.merge(part.value().at(), value(limit, part), Integer::sum));
@@ -230,10 +260,12 @@ final class ClusterFactMerger {
         parts.stream()
             .collect(
                 Collectors.groupingBy(part -> value(Attributes.STORAGE, part).survivesRestart()));
+    // The durable parts if there are any, or else all parts.
     List<Statement> decidingParts = partsByDurability.getOrDefault(true, parts);
     // Either all parts are durable, or none is.
     if (partsByDurability.size() == 1) {
       keepWeakest(Attributes.STORAGE, parts, Comparator.naturalOrder());
+      // Several durable parts show that no member lacks storage, which is recorded as a count of 0.
       if (partsByDurability.containsKey(true) && parts.size() > 1) {
         facts.replace(
             parts.get(0),
@@ -257,6 +289,7 @@ final class ClusterFactMerger {
             first.value().directness()));
   }
 
+  /** The replica count that the same source gives for the same part; 1 if it gives none. */
   private int memberCount(Statement part) {
     return facts.byPart(Attributes.MEMBERS).stream()
         .flatMap(List::stream)

@@ -9,7 +9,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Counts the members of a cluster whose parts are deployed separately.
+ * Counts the members of a cluster whose parts are deployed separately. A unit is a set of files
+ * that are deployed together, such as one Compose project.
  *
  * <p>Parts from different files of one kind are summed only if no part appears in two of the files;
  * otherwise the files are alternatives. Another deployment of the whole cluster is always an
@@ -44,6 +45,8 @@ final class ClusterMemberCounter {
           .distinct()
           .forEach(
               unit -> {
+                // A part that is not a member is a deployment of the whole cluster, which stands
+                // alone.
                 if (members.contains(draft)) {
                   membersByUnit.computeIfAbsent(unit, unused -> new ArrayList<>()).add(draft);
                 } else {
@@ -88,6 +91,7 @@ final class ClusterMemberCounter {
           collector.addGap(first, Attributes.MEMBERS, gaps.get(0).cause(), gaps.get(0).why());
           return;
         }
+        // A part without a replica count has one member.
         ObservedValue<?> count =
             draft
                 .statements()
@@ -110,7 +114,13 @@ final class ClusterMemberCounter {
     }
   }
 
-  /** The evidence for the replica count of one part. */
+  /**
+   * The evidence for the replica count of one part.
+   *
+   * @param evidence the evidence that the part is deployed
+   * @param at where the count is written, or where the part is deployed if it has none
+   * @param inference whether the count is stated or inferred
+   */
   private record Count(Evidence evidence, SourceLocation at, InferenceLevel inference) {}
 
   private static List<Evidence> deployments(

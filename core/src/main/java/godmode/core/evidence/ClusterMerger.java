@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Merges the components that form a cluster, based on membership lists.
+ * Merges the components that form a cluster, based on membership lists. A draft is a component
+ * under construction, and a unit is a set of files that are deployed together.
  *
  * <p>Only deployed components of the list's technology count. A single component with the cluster's
  * name is an alternative deployment of that cluster, unless a unit deploys it together with the
@@ -32,6 +33,7 @@ final class ClusterMerger {
     for (Evidence evidence : allEvidence) {
       if (evidence.claim() instanceof Claim.ClusterSeen cluster) {
         Set<ComponentDraft> members = members(cluster, evidence, drafts, systems, types);
+        // A list that resolves to one component leaves nothing to merge.
         if (members.size() > 1) {
           clusters.add(members);
         }
@@ -120,6 +122,8 @@ final class ClusterMerger {
     if (clusterName.isEmpty() || technology.isEmpty()) {
       return Optional.empty();
     }
+    // The repository may hold several independent systems, each with a number. SHARED stands for
+    // all of them, so such a cluster can match a draft of any system.
     int system = cluster.iterator().next().system(systems);
     return drafts.all().stream()
         .filter(draft -> draft.system(systems) == system || system == ScopedComponentName.SHARED)

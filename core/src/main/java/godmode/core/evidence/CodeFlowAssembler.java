@@ -32,7 +32,10 @@ final class CodeFlowAssembler {
         if (owners.isEmpty()) {
           flows.add(
               detectedFlow(
-                  claim, evidence, "", new TreeSet<>(List.of(evidence.source().environment()))));
+                  claim,
+                  evidence,
+                  /* owner= */ "",
+                  new TreeSet<>(List.of(evidence.source().environment()))));
         }
         for (ComponentDraft owner : owners) {
           flows.add(

@@ -14,7 +14,8 @@ public enum CodeFlowKind {
   LOCKED_SECTION,
   /** From a lock attempt to the work that runs even if it fails. */
   REFUSED_LOCK,
-  /** The release of such a lock. */
+
+  /** The release of a distributed lock. */
   LOCK_RELEASE,
   /** Work that only a leader may do. */
   LED_WORK,

@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param names every name, sorted, the id included
  * @param technology catalog id
  * @param presence the strongest evidence that it exists
+ * @param type what it is for, such as a service or a database
  * @param members the deployed parts, where several of them form one cluster; otherwise empty
  * @param facts its facts in each environment that contains it
  * @param platforms which kinds of file deploy it in each environment

@@ -34,6 +34,8 @@ final class ComponentAliasGroups {
 
   /**
    * A name under which a unit, such as one Compose project, deploys something in one environment.
+   *
+   * @param namespace the Kubernetes namespace of the unit; empty if it is unknown
    */
   private record Slot(
       String unit, String namespace, Environment environment, ScopedComponentName name) {
@@ -76,6 +78,7 @@ final class ComponentAliasGroups {
         ScopedComponentName other = systems.key(sameAs.other(), item);
         names.add(one);
         names.add(other);
+        // A tie has no direction, so the same two names always form the same pair.
         ties.add(one.compareTo(other) <= 0 ? List.of(one, other) : List.of(other, one));
       }
     }
@@ -108,6 +111,8 @@ final class ComponentAliasGroups {
     deployedNamesByAlias.values().stream().filter(this::canBeOneComponent).forEach(this::uniteAll);
     for (ScopedComponentName name : names) {
       Set<ScopedComponentName> roots = new TreeSet<>();
+      // An alias belongs to the group of each deployed name that it is attached to. A deployed
+      // name, or an unattached one, belongs only to its own group.
       if (!deployed.contains(name)) {
         deployedNamesByAlias
             .getOrDefault(root(name), Collections.emptyNavigableSet())

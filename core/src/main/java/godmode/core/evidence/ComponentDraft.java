@@ -31,8 +31,16 @@ final class ComponentDraft {
   private final List<ComponentDraft> parts;
 
   private final List<Evidence> evidence = new ArrayList<>();
+
+  /** The environments in which something addresses it. */
   private final NavigableSet<Environment> addressedIn = new TreeSet<>();
+
+  /** Its id in the topology; empty until one is assigned. */
   private String id = "";
+
+  /**
+   * Whether this part is an alternative deployment of its whole cluster, as opposed to one member.
+   */
   private boolean isWholeCluster;
 
   ComponentDraft(ScopedComponentName key) {
@@ -112,6 +120,9 @@ final class ComponentDraft {
     return seen().stream().filter(item -> presenceOf(item) == presence).toList();
   }
 
+  /**
+   * The kind of evidence for a component; the weakest kind for a claim that is not about existence.
+   */
   static ExistenceEvidenceKind presenceOf(Evidence evidence) {
     return evidence.claim() instanceof Claim.ComponentSeen seen
         ? seen.presence()
@@ -122,6 +133,7 @@ final class ComponentDraft {
   ExistenceEvidenceKind presence() {
     return seen().stream()
         .map(ComponentDraft::presenceOf)
+        // The kinds are declared strongest first: deployed, built, addressed, used.
         .min(ExistenceEvidenceKind::compareTo)
         .orElse(ExistenceEvidenceKind.USED);
   }
@@ -156,6 +168,7 @@ final class ComponentDraft {
   NavigableSet<Environment> environments() {
     NavigableSet<Environment> environments = new TreeSet<>();
     seen(presence()).forEach(item -> environments.add(item.source().environment()));
+    // A component outside the repository takes part wherever it is addressed.
     if (!isOwn()) {
       environments.addAll(addressedIn);
     }
@@ -200,6 +213,7 @@ final class ComponentDraft {
   /** All statements about its attributes. */
   FactCollector statements() {
     FactCollector collector = new FactCollector();
+    // A single component has its own statements, and a cluster combines those of its parts.
     if (parts.isEmpty()) {
       for (Evidence item : evidence) {
         if (item.claim() instanceof Claim.AttributeSeen attributeClaim) {
@@ -238,6 +252,7 @@ final class ComponentDraft {
   int system(IndependentSystems systems) {
     Optional<Evidence> firstEvidence =
         seen(presence()).stream()
+            // SHARED marks evidence that belongs to all systems, and so identifies none.
             .filter(item -> systems.of(item) != ScopedComponentName.SHARED)
             .findFirst();
     return firstEvidence.map(systems::of).orElse(ScopedComponentName.SHARED);

@@ -11,12 +11,19 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The components under construction, indexed by all their names. */
+/**
+ * The components under construction, indexed by all their names. A name is scoped to one of the
+ * independent systems in the repository, and {@code systems.key} adds that scope.
+ */
 final class ComponentDraftIndex {
   private final List<ComponentDraft> allDrafts = new ArrayList<>();
   private final SortedMap<ScopedComponentName, List<ComponentDraft>> byName = new TreeMap<>();
 
-  /** The names to try for each host. Thousands of claims can name the same few. */
+  /**
+   * The component names that each host may stand for, most literal first: {@code kafka-0.kafka.svc}
+   * may be {@code kafka-0} or {@code kafka}. They are cached, because thousands of claims can name
+   * the same few hosts.
+   */
   private final Map<String, List<String>> candidateNamesByHost = new HashMap<>();
 
   /** Creates one draft for each group of names that has enough evidence for a component. */
@@ -26,6 +33,7 @@ final class ComponentDraftIndex {
     groups
         .all()
         .forEach(
+            // The owners are the names that represent the groups to which this name belongs.
             (name, owners) ->
                 owners.forEach(
                     owner -> byRoot.computeIfAbsent(owner, ComponentDraft::new).add(name)));
