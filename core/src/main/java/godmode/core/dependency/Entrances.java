@@ -18,8 +18,19 @@ import java.util.stream.Stream;
  * application through a gateway or another caller, that caller is on the way, whether or not its
  * routes were read.
  *
- * <p>A rule is a routing rule of an ingress, a load balancer or a gateway. A site serves the pages
- * that users open. A hidden application accepts connections only from its own deployment.
+ * <p>The terms used here mean the following:
+ *
+ * <ul>
+ *   <li>A rule, or entry, is a routing rule of an ingress, a load balancer or a gateway. A route is
+ *       an endpoint in the code of an application.
+ *   <li>A purposeful route does the real work of its application, unlike a health check or a login.
+ *   <li>A site serves the pages that users open. A tool is there for developers or operators.
+ *   <li>A mere gateway only passes requests on; other gateways answer them with calls of their own.
+ *   <li>A published application has a port that is open to the outside. A hidden one accepts
+ *       connections only from its own deployment.
+ * </ul>
+ *
+ * <p>The parameter {@code id} is the id of an application, and the lists hold such ids.
  */
 final class Entrances {
   /** A longer chain of callers is not followed. */
@@ -27,6 +38,8 @@ final class Entrances {
 
   private final DependencyGraph graph;
   private final Roles roles;
+
+  /** The calls between the applications. */
   private final Requests requests;
 
   /** The applications to which a published port or a rule leads. */
@@ -44,6 +57,9 @@ final class Entrances {
    */
   private final List<String> proxiesWithoutRules;
 
+  /**
+   * The gateways that are API gateway products or own code, unlike web servers and load balancers.
+   */
   private final List<String> apiGateways;
 
   /** Whether any application has a web API, or a name that suggests one. */
@@ -80,6 +96,7 @@ final class Entrances {
             .filter(it -> !roles.hasType(it, type -> type == ComponentType.AUTH_SERVER))
             .toList();
     this.unreadGateways = applications.stream().filter(this::isUnreadGateway).toList();
+    // A site with real routes may do its work itself, and one with rules has known targets.
     this.unreadSites =
         applications.stream()
             .filter(
@@ -101,10 +118,13 @@ final class Entrances {
     this.proxiesWithoutRules =
         entrances.stream().filter(it -> roles.isGateway(it) && !roles.hasRules(it)).toList();
     this.hasServer = applications.stream().anyMatch(this::isServer);
+    // A gateway with a single target may just stand in front of one application.
     this.hasRoutingGateway =
         unreadGateways.isEmpty()
             && applications.stream()
                 .anyMatch(it -> roles.isGateway(it) && requests.forwardsOf(it).size() > 1);
+    // An authentication server with a name such as "oauth2-proxy" checks requests on their way. If
+    // a rule names it, its place is known.
     this.unplacedGatekeepers =
         applications.stream()
             .filter(
@@ -122,6 +142,8 @@ final class Entrances {
    * opposed to a table of routes, can have further targets.
    */
   private boolean isUnreadGateway(String id) {
+    // Rules and forwarding edges show that the routing was read. Authentication servers and load
+    // balancers are not assumed to lead to applications that the files do not name.
     if (roles.hasRules(id)
         || roles.hasType(
             id, it -> it == ComponentType.AUTH_SERVER || it == ComponentType.LOAD_BALANCER)
@@ -137,10 +159,13 @@ final class Entrances {
 
   /** Whether users call an application's routes although other applications call it too. */
   boolean servesUsersToo(String id) {
+    // A site that has only pages does no work of its own, so the API behind it is what users use.
     boolean isApiOfSite =
         (roles.hasWebApi(id)
                 || (roles.isNamed(id, ServiceName::servesRequests) && !roles.isSite(id)))
             && requests.pagesCalling(id).anyMatch(requests::hasOnlyPages);
+    // Users also call a published gateway that has targets, and any web API to which a gateway or a
+    // site with unknown targets may pass their requests on.
     return isApiOfSite
         || (roles.isMereGateway(id) && roles.isPublished(id) && !requests.forwardsOf(id).isEmpty())
         || (roles.hasWebApi(id)
@@ -157,6 +182,8 @@ final class Entrances {
         requests.to(id).stream()
             .filter(it -> !roles.isSite(it.source()) && !roles.isGateway(it.source()))
             .toList();
+    // Only services may call it, no rule may lead to it, and it may not serve pages. Without a
+    // purposeful route, its real routes were not found, so nothing can be said about them.
     return !callsFromServices.isEmpty()
         && callsFromServices.size() == requests.to(id).size()
         && roles.entries(id).isEmpty()
@@ -164,6 +191,8 @@ final class Entrances {
         && roles.hasPurposefulRoute(id)
         // A gateway with known routes would have one to this application if users needed it.
         && (hasRoutingGateway
+            // Otherwise, each route that a browser could request must be explained by the call of a
+            // service.
             || roles
                 .routeNames(id)
                 .allMatch(
@@ -180,6 +209,8 @@ final class Entrances {
 
   /** The way to the first component of a rule, and from there to its handler. */
   Access accessBy(Wiring.Entry rule) {
+    // Gatekeepers are the authentication proxies that must admit each request. A rule can also name
+    // things that are not in the graph.
     List<String> passedComponents =
         Stream.concat(rule.through().stream(), rule.gatekeepers().stream())
             .filter(it -> graph.node(it).isPresent() && !it.equals(rule.handler()))
@@ -201,10 +232,12 @@ final class Entrances {
 
   /** The sites whose users may be the ones that ask an API. */
   List<String> sitesOf(String id) {
+    // Users open a site directly, not through another site.
     if (roles.isSite(id)) {
       return List.of();
     }
     List<String> callers = requests.pagesCalling(id).toList();
+    // If no site is known to call a web API, any site with unknown calls may do so.
     return callers.isEmpty() && roles.hasWebApi(id) ? unreadSites : callers;
   }
 
@@ -248,6 +281,8 @@ final class Entrances {
     if (!routedWays.isEmpty()) {
       return Access.anyOf(routedWays);
     }
+    // Any unread gateway may lead to the application, unless that is a gateway itself, and so at
+    // the front.
     List<String> gateways =
         roles.isGateway(id)
             ? List.of()
@@ -260,12 +295,15 @@ final class Entrances {
    * before an API, users take that way: the API's own port is published for developers.
    */
   private Access accessToPublished(String id, List<String> gateways) {
+    // Users open a site directly, and without a web API there is nothing for a gateway to route to.
     if (!roles.hasWebApi(id) || roles.isSite(id)) {
       // In a cloud, events that were not read can start what no route leads to.
       boolean isUnexplained =
           roles.isInCloud(id) && !roles.isNamed(id, ServiceName::servesRequests);
       return isUnexplained ? Access.UNKNOWN : Access.DIRECT;
     }
+    // A web server may just serve static files. A gateway that answers with its own code counts
+    // only if it is known to call this application.
     List<Access> ways =
         behindEach(
             gateways.stream()
@@ -281,6 +319,7 @@ final class Entrances {
 
   private Access accessToHidden(String id, List<String> gateways) {
     List<Access> waysThroughGateways = behindEach(gateways.stream());
+    // An application that serves users without an open port must be behind an unread gateway.
     if (isServer(id) && !waysThroughGateways.isEmpty() && !servesOnlyServices(id)) {
       return Access.anyOf(waysThroughGateways);
     }
@@ -288,6 +327,7 @@ final class Entrances {
       // The way in is not in the repository. It leads to the front, if there is one.
       boolean isFront =
           roles.isGateway(id) || roles.isSite(id) || (isServer(id) && requests.to(id).isEmpty());
+      // If no application looks like a server, the front cannot be told, so any of them may be it.
       return isFront || !hasServer ? Access.DIRECT : Access.UNKNOWN.perhapsPast(apiGateways);
     }
     if (balancesCallsOfServices(id)) {
@@ -311,6 +351,7 @@ final class Entrances {
     if (requests.uses(id, ComponentType.DATABASE) && !proxiesWithoutRules.isEmpty()) {
       return Access.UNKNOWN.perhapsPast(proxiesWithoutRules);
     }
+    // No known way leads here, so only an unread gateway could make the application reachable.
     return waysThroughGateways.isEmpty()
         ? Access.INTERNAL
         : Access.UNKNOWN.perhapsPast(

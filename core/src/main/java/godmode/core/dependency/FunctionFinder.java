@@ -21,8 +21,14 @@ import java.util.stream.Stream;
 
 /**
  * Finds the functions of a deployment, which are the pieces of work that requests, messages and
- * schedules start. A public entry is followed through proxies to the routes in the code, as far as
- * these are known. An application that nothing leads to is a function itself.
+ * schedules start. A public entry, such as an ingress rule, is followed through proxies to the
+ * routes in the code, as far as these are known. An application that nothing leads to is a function
+ * itself.
+ *
+ * <p>To enter a component means to add its routes as functions. A purposeful route does the real
+ * work of its application, unlike a health check or a login. A tool, such as a test runner or a
+ * console, is there for developers or operators. A declared function is one that people have listed
+ * in the design record.
  */
 final class FunctionFinder {
   private final Design design;
@@ -30,6 +36,8 @@ final class FunctionFinder {
   private final Roles roles;
   private final Requests requests;
   private final Entrances entrances;
+
+  /** The places where the work of each function begins, by the function's name. */
   private final Map<String, Set<SystemFunction.Start>> startsByFunction = new LinkedHashMap<>();
 
   /** The components whose functions have been added, or which an added function passes. */
@@ -46,6 +54,7 @@ final class FunctionFinder {
   List<SystemFunction> functions() {
     entries(Wiring.EntryKind.PUBLIC).forEach(this::addPublic);
     design.links().stream()
+        // A link from the user stands for a port that is open to the outside.
         .filter(it -> it.kind() == ConnectionKind.USER)
         // A port is not there for users if only other services or a gateway's code call it.
         .filter(
@@ -64,6 +73,7 @@ final class FunctionFinder {
             .flatMap(Set::stream)
             .anyMatch(it -> it.by() == SystemFunction.Cause.REQUEST);
     // Without any known request, the application that its workers call is the one that users reach.
+    // An application that another one calls is a helper, whose routes are not functions for users.
     Set<String> neededByApplications =
         graph.edges().stream()
             .filter(it -> roles.isApplication(it.source()))
@@ -78,6 +88,8 @@ final class FunctionFinder {
         applications.stream().anyMatch(it -> isDeployed(it) && !roles.routes(it.id()).isEmpty());
     applications.stream()
         .filter(
+            // Code that no file deploys counts only if nothing is deployed, or if it has a web API
+            // and no deployed application has routes.
             it ->
                 isDeployed(it)
                     || !isAnyDeployed
@@ -122,6 +134,8 @@ final class FunctionFinder {
         .filter(it -> graph.node(it).isPresent())
         .forEach(
             service -> {
+              // A service with real routes is entered for them. Any other becomes one function as a
+              // whole, unless a detected function already runs in it.
               if (!enteredComponents.contains(service) && roles.hasPurposefulRoute(service)) {
                 enter(
                     service,
@@ -143,6 +157,7 @@ final class FunctionFinder {
 
   /** A test runner or a base image is a function only in a deployment that has no other. */
   private void addUncalled(String service) {
+    // An application with routes in its code counts even if its name suggests a tool.
     if (startsByFunction.isEmpty() || !roles.routes(service).isEmpty() || !roles.isTool(service)) {
       addUnlessEntered(service, List.of());
     }
@@ -150,6 +165,8 @@ final class FunctionFinder {
 
   /** Load generators and bots call a site as its users do. */
   private boolean mayActAsUser(Edge edge) {
+    // A caller of a site is taken for a bot unless it is a proxy, or named like an API, a site or a
+    // gateway.
     return roles.isNamed(edge.source(), ServiceName::isTool)
         || (roles.isNamed(edge.target(), ServiceName::isSite)
             && !edge.forwards()
@@ -179,6 +196,10 @@ final class FunctionFinder {
         && graph.edgesFrom(route.handler()).stream().noneMatch(it -> it.route().equals("/*"));
   }
 
+  /**
+   * Whether a deployment file runs the service, which is what records an orchestrator or a
+   * platform.
+   */
   private static boolean isDeployed(Service service) {
     return service.facts().mentions(Attributes.ORCHESTRATOR)
         || service.facts().mentions(Attributes.PLATFORM);
@@ -247,6 +268,11 @@ final class FunctionFinder {
 
   /**
    * Adds the routes of a handler, those of the targets of a proxy, or else the handler as a whole.
+   *
+   * @param name the name that the function gets if it is the handler as a whole: that of the public
+   *     entry, or else the handler's id
+   * @param handler the id of the component that receives the requests
+   * @param visited the components already entered from this entry, so that a cycle of proxies ends
    */
   private void enter(
       String name,
@@ -261,7 +287,6 @@ final class FunctionFinder {
     for (Edge edge : forwardingEdges) {
       // A target with a rule is entered through that rule, which also names its authentication
       // proxies.
-      // A rule leads to its target by itself, and knows who admits the requests.
       if (!visited.contains(edge.target()) && !roles.hasRule(handler, edge.target())) {
         enter(
             // The name of the entry is kept only if it leads to a single target.
@@ -288,6 +313,8 @@ final class FunctionFinder {
         !forwardingEdges.isEmpty() || (roles.isGateway(handler) && roles.hasRules(handler));
     // Without routes that do real work, the application as a whole is the function.
     if (!isProxy && !roles.hasPurposefulRoute(handler)) {
+      // Neither a public entry, which would have given its name, nor a port, which would be
+      // evidence, leads here.
       boolean isUncalled = name.equals(handler) && evidence.isEmpty();
       SystemFunction.Cause cause =
           isUncalled ? causeOfUncalled(handler) : SystemFunction.Cause.REQUEST;
@@ -301,13 +328,14 @@ final class FunctionFinder {
     return new SystemFunction.Start(
         cause == SystemFunction.Cause.REQUEST ? access : Access.DIRECT,
         handler,
-        "",
+        /* route= */ "",
         cause,
         evidence);
   }
 
   /** Equal routes of two services are two functions. */
   private void add(String name, SystemFunction.Start start) {
+    // The start of all the work of a component has no route; several of those may share a function.
     boolean isNameTaken =
         !start.route().isEmpty()
             && startsByFunction.getOrDefault(name, Set.of()).stream()

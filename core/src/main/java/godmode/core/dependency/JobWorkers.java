@@ -34,6 +34,8 @@ public final class JobWorkers {
             .distinct()
             .collect(
                 Collectors.groupingBy(
+                    // The name, the kind of trigger and the source location identify a handler in
+                    // the code.
                     it -> List.of(it.name(), it.trigger().kind(), it.trigger().at()),
                     LinkedHashMap::new,
                     Collectors.toList()));
@@ -49,6 +51,7 @@ public final class JobWorkers {
   private static List<Handler> runningCopies(Design design, List<Handler> copies) {
     List<Handler> copiesInWorkers =
         copies.stream()
+            // A job library delivers tasks as messages.
             .filter(it -> it.trigger().kind() == Handler.TriggerKind.MESSAGE)
             .filter(
                 handler ->

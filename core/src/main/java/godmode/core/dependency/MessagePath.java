@@ -52,7 +52,9 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
   private static All findPaths(Design design) {
     List<MessagePath> paths = join(design);
     // Files that start no store at all say nothing about the brokers beside the code.
-    boolean startsStores = design.clusters().stream().anyMatch(Broker::isStarted);
+    boolean deploysAnyStore = design.clusters().stream().anyMatch(Broker::isStarted);
+    // A database or a cache that carries messages does not count here, nor does a broker that no
+    // file deploys.
     Set<String> componentsWithBroker =
         paths.stream()
             .filter(
@@ -68,7 +70,7 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
         paths.stream()
             .collect(
                 Collectors.partitioningBy(
-                    it -> startsStores && it.lacksBroker(design, componentsWithBroker),
+                    it -> deploysAnyStore && it.lacksBroker(design, componentsWithBroker),
                     Collectors.toUnmodifiableList()));
     return new All(
         pathsByMissingBroker.getOrDefault(false, List.of()),
@@ -76,7 +78,8 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
   }
 
   /**
-   * Code that has both ends of a path needs a broker somewhere, unless it can use another one.
+   * Whether the path is for a broker that the deployment does not have. Code that has both ends of
+   * a path needs a broker somewhere, so that path is kept, unless both ends can use another broker.
    *
    * @param componentsWithBroker the components whose code uses a broker of the deployment
    */
@@ -88,6 +91,7 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
                 && componentsWithBroker.contains(consumer())));
   }
 
+  /** Pairs each consumer with the producers that reach it. An end without a send is a consumer. */
   private static List<MessagePath> join(Design design) {
     List<ChannelEnd> ends =
         JobWorkers.handlersIn(design).stream().flatMap(it -> ChannelEnd.allOf(design, it)).toList();
@@ -196,6 +200,8 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
     Handler.Trigger trigger = send.handler().trigger();
     // A send that no route, message or schedule triggers cannot be assigned to a function.
     boolean isSentByFunction = trigger.kind() != Handler.TriggerKind.PROGRAM;
+    // The delay is certain only if a known function sends, the channel keeps the message, and
+    // nobody expects a reply.
     return new Edge(
         producer(),
         isSentByFunction ? trigger.function() : "",
@@ -205,8 +211,10 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
         send.expectsReply()
             ? EdgeType.UNKNOWN
             : dropsWithoutConsumer() ? EdgeType.OPTIONAL : EdgeType.QUEUED,
-        isSentByFunction && notDurable().isEmpty() && !send.expectsReply(),
-        false,
+        /* certain= */ isSentByFunction && notDurable().isEmpty() && !send.expectsReply(),
+        /* forwards= */ false,
+        // The edge is backed by code only if the sending function and the consumer's container are
+        // both known. Otherwise, only the connection is known.
         isSentByFunction && !consumer.hasPresumedOwner()
             ? Wiring.Basis.FILES
             : Wiring.Basis.CONNECTION,

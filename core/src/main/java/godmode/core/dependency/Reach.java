@@ -23,6 +23,11 @@ import java.util.function.Consumer;
  * Walks the dependency graph from the entry points of functions, such as {@code POST /orders}, to
  * find every component that they need. Each arrival at a component is a {@link Step}. Of several
  * ways to one component, the most harmful is the one on which its outage does the most damage.
+ *
+ * <p>The basis of an edge or a step is its kind of evidence: {@code CONNECTION} if only an address
+ * is known, {@code TOKENS} if the target is needed only to issue new access tokens, and {@code
+ * OPEN} if a gateway asks for no token. An edge without a route belongs to all the work of its
+ * source.
  */
 public final class Reach {
 
@@ -30,7 +35,10 @@ public final class Reach {
    * The parts of a {@link Step} that decide which edges lead on from it. Steps with equal states
    * are followed only once.
    *
+   * @param route the route, listener or schedule that runs in the component; empty if unknown
    * @param isPassed whether the request only passes through the component
+   * @param type what an outage of the component does to the function
+   * @param certain whether the work is known to take every edge on the way
    * @param isForTokens whether the component is needed only to issue new tokens
    * @param isOpen whether a gateway lets the request pass without a token
    * @param isCalled whether a caller asks the component for one piece of work
@@ -158,13 +166,15 @@ public final class Reach {
       previous =
           new Step(
               proxy,
-              "",
-              true,
+              /* route= */ "",
+              /* isPassed= */ true,
               type,
-              true,
+              /* certain= */ true,
               previous,
               "requests pass through " + proxy,
               start.evidence());
+      // If the handler's route is unknown, the function's name may still be a path that the gateway
+      // knows.
       if (passesWithoutToken(proxy, start.route().isEmpty() ? function.name() : start.route())) {
         previous = previous.withoutToken();
       }
@@ -177,6 +187,8 @@ public final class Reach {
   private boolean passesWithoutToken(String gateway, String route) {
     List<RequestPattern> rules = openPaths.getOrDefault(gateway, List.of());
     return !rules.isEmpty()
+        // The gateway may see the route behind a prefix, so a rule that ends with the route matches
+        // too.
         && RequestPattern.parse(route)
             .filter(
                 request ->
@@ -218,7 +230,8 @@ public final class Reach {
         continue;
       }
       if (edge.route().isEmpty()) {
-        // A request does not wait for the messages that other work of the service receives.
+        // A request does not wait for the messages that other work of the service receives. Such a
+        // subscription is a queued edge of which only the connection is known.
         if (!isRouteKnown
             || step.type() != EdgeType.WAITS
             || edge.type() != EdgeType.QUEUED
@@ -237,6 +250,8 @@ public final class Reach {
 
   /** The listeners and schedules of a service do nothing for its callers. */
   private boolean isOfBackgroundWork(Edge edge, Step call) {
+    // A queued edge without a route, of which only the connection is known, is a subscription to
+    // messages.
     return edge.route().isEmpty()
         ? edge.type() == EdgeType.QUEUED && edge.basis() == Wiring.Basis.CONNECTION
         : !edge.route().equals(call.route())
@@ -250,6 +265,8 @@ public final class Reach {
             .node(edge.target())
             .filter(it -> DependencyGraph.typeOf(it) == ComponentType.BROKER)
             .isPresent();
+    // A gateway may ask a service that signs users in about every request, so that edge stays. A
+    // site that serves pages is not assumed to do so.
     return edge.basis() == Wiring.Basis.CONNECTION
         && (isToBroker
             || (roles.isApplication(edge.target())

@@ -79,6 +79,8 @@ public record RequestPattern(String verb, List<String> path) {
    */
   OptionalInt fit(RequestPattern route) {
     int prefixLength = path.size() - route.path.size();
+    // A request for "/" fits the route "/", although reaches() rejects that route as the end of
+    // every path.
     if (!reaches(route) && !(path.isEmpty() && prefixLength == 0 && sharesVerb(route))) {
       return OptionalInt.empty();
     }
@@ -124,6 +126,7 @@ public record RequestPattern(String verb, List<String> path) {
   }
 
   private boolean matches(RequestPattern rule, BiPredicate<String, String> segmentsMatch) {
+    // A last "**" matches all remaining segments.
     for (int i = 0; i < rule.path.size(); i++) {
       if (rule.path.get(i).equals("**") && i == rule.path.size() - 1) {
         return true;

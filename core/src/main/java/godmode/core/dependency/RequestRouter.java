@@ -52,6 +52,8 @@ final class RequestRouter {
 
   private void add(Wiring.Entry entry) {
     Optional<RequestPattern> pattern = RequestPattern.parse(entry.function());
+    // A public entry is a routing rule of a gateway; all other entries are in the code of their
+    // handler.
     if (entry.kind() != Wiring.EntryKind.PUBLIC) {
       workNamesByHandler
           .computeIfAbsent(entry.handler(), unused -> new HashSet<>())
@@ -98,6 +100,8 @@ final class RequestRouter {
 
   private Way findWay(Step first) {
     RequestPattern request = RequestPattern.parse(first.route()).orElse(null);
+    // The name is no HTTP request, but that of a listener or a remote method, so no proxy routes
+    // it.
     if (request == null) {
       return new Way(List.of(), first.route());
     }
@@ -136,6 +140,7 @@ final class RequestRouter {
             .map(Rule::handler)
             .distinct()
             .toList();
+    // If no rule of the proxy matches, each of its targets is possible.
     List<String> candidates =
         handlers.isEmpty() ? List.copyOf(forwardsByTarget.keySet()) : handlers;
     // Among several targets, one with a matching route rules out those whose known routes do not

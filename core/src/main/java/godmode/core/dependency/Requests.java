@@ -12,7 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The requests that the applications of a deployment send each other, or pass on for users. */
+/**
+ * The requests that the applications of a deployment send each other, or pass on for users.
+ *
+ * <p>A mere gateway only passes requests on, while other gateways answer them with calls of their
+ * own. A site serves the pages that users open, and a tool is there for developers or operators.
+ * The parameter {@code id} is the id of an application.
+ */
 final class Requests {
   private final DependencyGraph graph;
   private final Roles roles;
@@ -33,6 +39,10 @@ final class Requests {
             it -> requestsByTarget.computeIfAbsent(it.target(), id -> new ArrayList<>()).add(it));
   }
 
+  /**
+   * The calls for whose response an application waits, or may wait because only an address is
+   * known.
+   */
   private Stream<Edge> requestsFrom(String id) {
     return graph.edgesFrom(id).stream()
         .filter(it -> it.type() == EdgeType.WAITS || it.type() == EdgeType.UNKNOWN)
@@ -58,7 +68,8 @@ final class Requests {
     String target = edge.target();
     // If the routing rules of a gateway are not in the files, each application that it connects to
     // counts as a target. Tools and authentication servers do not, because a gateway calls them for
-    // its own purposes.
+    // its own purposes. Neither do the calls that one of its own routes makes, nor edges that carry
+    // no request, such as a start order.
     return edge.forwards()
         || (roles.isMereGateway(edge.source())
             && !roles.hasRules(edge.source())
@@ -77,6 +88,7 @@ final class Requests {
    */
   private boolean isUpstream(Edge webServerEdge) {
     String target = webServerEdge.target();
+    // The target must look like a server of requests, or be the only one that the web server has.
     return !roles.isPublished(target)
         && (roles.hasWebApi(target)
             || roles.isNamed(target, ServiceName::servesRequests)
@@ -97,13 +109,17 @@ final class Requests {
   boolean isCalledByGatewayCode(String id) {
     return to(id).stream()
         .anyMatch(
+            // An edge with a route is a call that this route of the gateway's code makes.
             it ->
                 !it.route().isEmpty()
                     && roles.isGateway(it.source())
                     && !roles.isMereGateway(it.source()));
   }
 
-  /** A site with routes or a database of its own does the work itself. */
+  /**
+   * Whether a site only serves pages. One with a database, a broker, or routes other than health
+   * checks and logins does the work itself.
+   */
   boolean hasOnlyPages(String site) {
     return !roles.hasPurposefulRoute(site)
         && !uses(site, ComponentType.DATABASE)

@@ -124,6 +124,7 @@ final class Roles {
   boolean isSite(String id) {
     return hasType(id, it -> it == ComponentType.WEB_APP)
         || (hasType(id, it -> it == ComponentType.SERVICE || PROXIES.contains(it))
+            // A name with words of both kinds, such as "web-gateway", is that of a gateway.
             && isNamed(id, it -> it.isSite() && !it.isGateway()));
   }
 
@@ -132,6 +133,8 @@ final class Roles {
     // A name such as "frontend" makes a site even of a proxy product, since nginx often just serves
     // the pages.
     return !isSite(id)
+        // A service counts by its name, unless it is a gateway to one subject, such as
+        // "payment-gateway". An authentication server counts if it is named like "oauth2-proxy".
         && (hasType(id, PROXIES::contains)
             || (hasType(id, it -> it == ComponentType.SERVICE)
                 && isNamed(id, ServiceName::isGatewayOfSystem))
@@ -148,6 +151,7 @@ final class Roles {
                 .flatMap(Service::technology)
                 .filter(it -> it.id().equals("nginx"))
                 .isPresent();
+    // With routes in its code, it is an application that merely contains nginx.
     return isNginx
         && routes(id).isEmpty()
         && design.linksFrom(id).stream().anyMatch(it -> isApplication(it.target()));
@@ -159,6 +163,8 @@ final class Roles {
 
   /** Whether a gateway is a program of unknown kind, which may ask a target about every request. */
   boolean mayCheckWith(String gateway, String target) {
+    // If a rule leads to the target, it is an ordinary destination of requests. A gateway without a
+    // known technology is custom code.
     return signsUsersIn(target)
         && !hasRule(gateway, target)
         && design.service(gateway).flatMap(Service::technology).isEmpty();
@@ -167,6 +173,7 @@ final class Roles {
   /** Whether a gateway passes requests on, as opposed to answering them with calls of its own. */
   boolean isMereGateway(String id) {
     return isGateway(id)
+        // Catch-all routes are how code forwards requests, so they are not routes of its own.
         && (!hasPurposefulRoute(id)
             || routeNames(id).filter(it -> !CATCH_ALL.matcher(it).find()).count()
                 <= ROUTES_OF_MERE_GATEWAY_MAX);
@@ -186,6 +193,7 @@ final class Roles {
         && !hasPurposefulRoute(id)
         && (isBackground(id)
             || (servicesWithBackgroundWork.contains(id)
+                // The port 0 means that no published port is known by its number.
                 && highestPublishedPorts.getOrDefault(id, 0) == 0
                 && entries(id).isEmpty()));
   }
@@ -245,8 +253,10 @@ final class Roles {
             routeNames(id)
                 .anyMatch(
                     route ->
+                        // An entry that is no HTTP path, such as a gRPC method, always counts.
                         !RouteMeaning.isRoute(route)
-                            || RouteMeaning.of(route, "", service).showsPurposeOf(service)));
+                            || RouteMeaning.of(route, /* handler= */ "", service)
+                                .showsPurposeOf(service)));
   }
 
   boolean isNamed(String id, Predicate<ServiceName> nameTest) {

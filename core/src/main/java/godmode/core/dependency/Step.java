@@ -12,15 +12,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The arrival of a function's work at one component, linked to the steps that led there.
  *
- * @param route the route that runs here; empty if unknown
+ * @param component the id of the component
+ * @param route the route, listener or schedule that runs here; empty if unknown
  * @param isPassed whether a request only passes through, so that the other targets of a proxy do
  *     not count
  * @param type the weakest edge on the way: {@code waits}, {@code queued} or {@code optional}
- * @param certain whether every edge on the way is certain
+ * @param certain whether the work is known to take every edge on the way
  * @param previous the step before this one; null at the entry point
  * @param because why the previous component needs this one; empty for the handler
- * @param basis the kind of evidence for the last edge; behind the issuer of tokens it stays {@code
- *     TOKENS}
+ * @param evidence the places in the files that show the last edge
+ * @param basis the kind of evidence for the last edge. {@code TOKENS} means that the component is
+ *     needed only to issue new access tokens, and so holds for all later steps too.
  * @param isStart whether the function starts here, in its own handler
  */
 public record Step(
@@ -40,14 +42,14 @@ public record Step(
     return new Step(
         start.handler(),
         start.route(),
-        false,
+        /* isPassed= */ false,
         type,
         certain,
         previous,
-        "",
+        /* because= */ "",
         start.evidence(),
         Wiring.Basis.FILES,
-        true);
+        /* isStart= */ true);
   }
 
   /** A step that no edge leads to. */
@@ -70,7 +72,7 @@ public record Step(
         because,
         evidence,
         Wiring.Basis.FILES,
-        false);
+        /* isStart= */ false);
   }
 
   /** Orders steps from the least to the most harmful. */
@@ -92,19 +94,21 @@ public record Step(
     return new Step(
         edge.target(),
         edge.targetRoute(),
-        false,
+        /* isPassed= */ false,
+        // The types are ordered by harm, and a way is only as harmful as its weakest edge.
         edgeType.compareTo(type) < 0 ? edgeType : type,
         certain && edge.certain(),
         this,
         edge.because(),
         edge.evidence(),
         basis == Wiring.Basis.TOKENS ? basis : edge.basis(),
-        false);
+        /* isStart= */ false);
   }
 
   /** Whether a caller asks its component for one piece of work. */
   boolean isCalled() {
-    // Only a step that an edge leads to has a reason; the first handler has none.
+    // Only a step that an edge leads to has a reason; the first handler has none. Queued work
+    // arrives as a message, not as a call.
     return !isPassed && !because.isEmpty() && type != EdgeType.QUEUED;
   }
 
@@ -123,7 +127,16 @@ public record Step(
   /** Returns a copy in which the request only passes through the component. */
   Step passed() {
     return new Step(
-        component, "", true, type, certain, previous, because, evidence, basis, isStart);
+        component,
+        /* route= */ "",
+        /* isPassed= */ true,
+        type,
+        certain,
+        previous,
+        because,
+        evidence,
+        basis,
+        isStart);
   }
 
   /** Returns a copy in which the gateway asks for no token. */
@@ -162,22 +175,39 @@ public record Step(
     Step next = along(edge);
     boolean isCertain = certain && edge.type() != EdgeType.UNKNOWN;
     return new Step(
-        next.component, "", false, next.type, isCertain, this, next.because, next.evidence);
+        next.component,
+        /* route= */ "",
+        /* isPassed= */ false,
+        next.type,
+        isCertain,
+        this,
+        next.because,
+        next.evidence);
   }
 
   /** Returns a copy that ends at the given route of the component. */
   Step at(String newRoute) {
     return new Step(
-        component, newRoute, false, type, certain, previous, because, evidence, basis, isStart);
+        component,
+        newRoute,
+        /* isPassed= */ false,
+        type,
+        certain,
+        previous,
+        because,
+        evidence,
+        basis,
+        isStart);
   }
 
   /** The work that a schedule of the same component does later. */
   Step leftTo(String schedule) {
+    // The request does not wait for the schedule, so an outage only delays the work.
     EdgeType deferredType = type == EdgeType.WAITS ? EdgeType.QUEUED : type;
     return new Step(
         component,
         schedule,
-        false,
+        /* isPassed= */ false,
         deferredType,
         certain,
         previous,

@@ -21,6 +21,7 @@ public final class StoreProxies {
    * The proxy on the only known way to a store; empty if the source has the store's own address.
    */
   public Optional<String> before(String source, String store) {
+    // Stores are modeled as clusters, so any other id is no store.
     if (design.cluster(store).isEmpty()) {
       return Optional.empty();
     }
@@ -32,13 +33,15 @@ public final class StoreProxies {
 
   /** The stores to which a component passes connections on; empty if it is no such proxy. */
   public List<String> storesOf(String component) {
+    // Connection poolers such as PgBouncer have the type of a load balancer.
     boolean isProxy =
         design
             .service(component)
             .filter(it -> it.type() == ComponentType.LOAD_BALANCER)
             .isPresent();
     List<String> targets = isProxy ? targetsOf(component).toList() : List.of();
-    // A load balancer that also leads to a service is no proxy for stores.
+    // Stores are modeled as clusters. A load balancer that also leads to a service is no proxy for
+    // stores.
     return targets.stream().allMatch(it -> design.cluster(it).isPresent()) ? targets : List.of();
   }
 

@@ -44,6 +44,7 @@ public final class StoreUsers {
     while (!pending.isEmpty()) {
       for (DependencyLink link : DependencyGraph.of(design).usesOf(pending.remove())) {
         String caller = link.source();
+        // A store can itself call one of its users, but is not listed as a user of itself.
         if (SYNCHRONOUS.contains(link.kind())
             && !caller.equals(store)
             && isUser(design, caller)

@@ -30,6 +30,7 @@ public record SystemFunction(String name, List<Start> starts) {
    * Whether a file shows how requests or messages start it, as opposed to a schedule or nothing.
    */
   public boolean isAskedFor() {
+    // A start without evidence was only assumed, for an application that nothing is known to call.
     return starts.stream().anyMatch(it -> it.by() != Cause.SCHEDULE && !it.evidence().isEmpty());
   }
 
@@ -40,6 +41,7 @@ public record SystemFunction(String name, List<Start> starts) {
   public static List<SystemFunction> forUsers(List<SystemFunction> functions) {
     List<SystemFunction> reachable =
         functions.stream()
+            // Access is internal if none of the ways in leads to the handler.
             .filter(it -> it.starts.stream().anyMatch(start -> !start.access.isInternal()))
             .toList();
     return reachable.stream()
@@ -49,7 +51,10 @@ public record SystemFunction(String name, List<Start> starts) {
         : functions;
   }
 
-  /** Whether it belongs to one of these items of a design record, as {@link Cover} reads them. */
+  /**
+   * Whether one of the names covers this function. Each is an item of {@code covers} in the design
+   * record: a service, or an entry such as {@code POST /orders}.
+   */
   public boolean isCoveredBy(List<String> names) {
     return !Cover.members(names, List.of(this)).isEmpty();
   }

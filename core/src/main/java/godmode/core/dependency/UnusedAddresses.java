@@ -18,12 +18,18 @@ final class UnusedAddresses {
   private static final String OTHER_WORK = "other work";
 
   private final DependencyGraph graph;
+
+  /** The applications whose outgoing calls were all found in their code. */
   private final Set<String> fullyFollowedApplications = new HashSet<>();
+
+  /** The applications with a route, a listener or a schedule in their code. */
   private final Set<String> applicationsWithRoutes = new HashSet<>();
 
   UnusedAddresses(Design design, DependencyGraph graph) {
     this.graph = graph;
     for (DetectedWiring detected : design.wiring()) {
+      // The basis FOLLOWED marks a source whose outgoing calls are all known. A public entry is a
+      // rule of a gateway, not code of its handler.
       if (detected.wiring() instanceof Wiring.Need need && need.basis() == Wiring.Basis.FOLLOWED) {
         fullyFollowedApplications.add(need.source());
       } else if (detected.wiring() instanceof Wiring.Entry entry
@@ -39,6 +45,8 @@ final class UnusedAddresses {
    * followed may still take it.
    */
   Edge narrowed(Edge edge) {
+    // The edge must rest on an address alone: no code shows a use, an effect of an outage, or a
+    // route that needs it.
     boolean isUnused =
         fullyFollowedApplications.contains(edge.source())
             && edge.basis() == Wiring.Basis.CONNECTION
@@ -50,10 +58,10 @@ final class UnusedAddresses {
             edge.source(),
             OTHER_WORK,
             edge.target(),
-            "",
+            /* targetRoute= */ "",
             edge.type(),
-            false,
-            false,
+            /* certain= */ false,
+            /* forwards= */ false,
             edge.basis(),
             edge.because(),
             edge.evidence())
@@ -63,6 +71,8 @@ final class UnusedAddresses {
   /** Whether any use of the target would show as a send or a call in the code that was followed. */
   private boolean isOnlyCalledByCode(String target) {
     ComponentType type = DependencyGraph.typeOf(graph.node(target).orElseThrow());
+    // Only a service whose own routes were found counts, because others may be reached by protocols
+    // that are not followed.
     return type == ComponentType.BROKER
         || (type == ComponentType.SERVICE && applicationsWithRoutes.contains(target));
   }

@@ -22,6 +22,6 @@ public final class CitedLocationChooser {
   /** Whether its path marks it as a development file, as in {@code docker-compose.test.yml}. */
   public static boolean isForDevelopment(SourceLocation place) {
     return Arrays.stream(place.file().toLowerCase(Locale.ROOT).split("/", -1))
-        .anyMatch(part -> new Environment(part).isForDevelopment());
+        .anyMatch(pathSegment -> new Environment(pathSegment).isForDevelopment());
   }
 }
