@@ -41,9 +41,9 @@ public enum PartitionBehavior {
    */
   public static PartitionBehavior of(StoreAnalysis store) {
     Replication replication = store.replication();
-    // Such shards are therefore judged by the defaults of their product.
     // "Fenced" means that an isolated member stops accepting writes. The failure model assumes that
     // of every managed store, which is wrong for shards that never talk to each other.
+    // Such shards are therefore judged by the defaults of their product.
     boolean isManagedShards =
         replication.family().is(SHARDS)
             && store

@@ -84,8 +84,8 @@ public record Delivery(
   public boolean isNotification() {
     return isBroadcast()
         && path.receiver().stream()
-            .flatMap(delivery -> delivery.handler().effects().stream())
-            .noneMatch(delivery -> ReceiveStage.CHANGES.contains(delivery.kind()));
+            .flatMap(receiver -> receiver.handler().effects().stream())
+            .noneMatch(effect -> ReceiveStage.CHANGES.contains(effect.kind()));
   }
 
   public Guarantee guarantee() {
@@ -96,21 +96,21 @@ public record Delivery(
   public Optional<DeliveryCause> harmOfRepeat() {
     return whole().repeats().isEmpty()
         ? Optional.empty()
-        : path.receiver().flatMap(delivery -> ReceiveStage.harmOfRepeat(delivery.handler()));
+        : path.receiver().flatMap(receiver -> ReceiveStage.harmOfRepeat(receiver.handler()));
   }
 
   /** The causes of losses, then those of repeats, then the harm that a repeat does. */
   public List<DeliveryCause> causes() {
     Judgment whole = whole();
     return Stream.of(whole.losses().stream(), whole.repeats().stream(), harmOfRepeat().stream())
-        .flatMap(delivery -> delivery)
+        .flatMap(causes -> causes)
         .toList();
   }
 
   /** The lines of the causes, and then those of both ends. */
   public List<SourceLocation> evidence() {
     return Stream.concat(
-            causes().stream().flatMap(delivery -> delivery.at().stream()),
+            causes().stream().flatMap(cause -> cause.at().stream()),
             path.ends().stream().map(ChannelEnd::at))
         .distinct()
         .toList();

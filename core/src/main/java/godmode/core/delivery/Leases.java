@@ -59,15 +59,15 @@ public final class Leases {
     double heldSeconds =
         batchSize
             * limits.stream()
-                .flatMap(setting -> setting.number().stream())
-                .mapToDouble(setting -> setting)
+                .flatMap(limit -> limit.number().stream())
+                .mapToDouble(seconds -> seconds)
                 .sum();
     return options
         .get(HandlerOption.LEASE)
         // A time of 0 means that no limit is known, and a lease that is renewed does not expire.
         .filter(lease -> heldSeconds > 0 && !options.is(HandlerOption.LEASE_RENEWED, true))
         .flatMap(
-            lease -> lease.number().map(setting -> new Held(heldSeconds, limits, lease, setting)));
+            lease -> lease.number().map(seconds -> new Held(heldSeconds, limits, lease, seconds)));
   }
 
   /**
@@ -79,7 +79,7 @@ public final class Leases {
   static Optional<DeliveryCause> outlived(
       String owner, HandlerOptions options, List<Effect> effects) {
     return held(options, effects)
-        .filter(setting -> setting.seconds >= setting.leaseSeconds)
+        .filter(holding -> holding.seconds >= holding.leaseSeconds)
         .map(
             holding ->
                 Hazard.OUTLIVES_LEASE
@@ -102,7 +102,7 @@ public final class Leases {
       String owner, HandlerOptions options, Setting delay) {
     Stream<Setting> leaseSettings =
         Stream.of(HandlerOption.LEASE, HandlerOption.LEASE_RENEWED)
-            .flatMap(setting -> options.get(setting).stream());
+            .flatMap(option -> options.get(option).stream());
     return outlived(
         owner,
         new HandlerOptions(Stream.concat(Stream.of(delay), leaseSettings).toList()),
@@ -112,12 +112,12 @@ public final class Leases {
   private static List<Setting> explicitTimeouts(List<Effect> effects) {
     return effects.stream()
         // The lease ends with the acknowledgment, so later calls do not count.
-        .takeWhile(setting -> setting.kind() != Handler.EffectKind.ACKNOWLEDGE)
+        .takeWhile(effect -> effect.kind() != Handler.EffectKind.ACKNOWLEDGE)
         // A call that the handler does not wait for does not prolong its work.
         .filter(Effect::awaited)
-        .flatMap(setting -> setting.options().get(HandlerOption.TIMEOUT).stream())
+        .flatMap(effect -> effect.options().get(HandlerOption.TIMEOUT).stream())
         // Only a timeout that the authors wrote is taken as the duration of a call.
-        .filter(setting -> !setting.isDefault())
+        .filter(timeout -> !timeout.isDefault())
         .toList();
   }
 

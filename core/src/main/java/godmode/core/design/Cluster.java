@@ -10,12 +10,16 @@ import java.util.Optional;
  * A store, broker or coordinator, replicated or not.
  *
  * @param technology its catalog entry, if there is one
- * @param dataClass the class of data it holds, from the design record or the interview's proposal
- * @param onOneHost whether only Compose files deploy it, while manifests for a cluster exist beside
- *     them
- * @param declared facts from the design record
- * @param detected facts from the repository
- * @param facts both, with the vendor's defaults as a fallback
+ * @param members the names of the separately deployed containers or workloads that together form
+ *     this cluster; empty if it is deployed as one
+ * @param dataClass the class of data it holds, such as {@code orders}, from the design record or
+ *     the interview's proposal
+ * @param onOneHost whether it is taken to run on a single host: only Compose files deploy it,
+ *     although the repository also has manifests for a platform such as Kubernetes
+ * @param declared the facts that the user has stated in the design record
+ * @param detected the facts that were found in the repository
+ * @param facts the detected and the declared facts together, with the vendor's defaults as a
+ *     fallback
  */
 public record Cluster(
     String id,

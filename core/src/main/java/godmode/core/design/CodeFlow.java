@@ -8,8 +8,11 @@ import java.util.List;
 /**
  * A path through the code, from its trigger to its effects.
  *
- * @param owner the component that runs it; empty if none does
- * @param steps in the order in which they run
+ * @param id its name in reports
+ * @param kind what kind of path was traced
+ * @param owner the id of the component that runs it; empty if none does
+ * @param steps the steps in the order in which they run
+ * @param facts the properties of this path that rules can test
  */
 public record CodeFlow(
     String id, CodeFlowKind kind, String owner, List<CodeFlowStep> steps, Facts facts)

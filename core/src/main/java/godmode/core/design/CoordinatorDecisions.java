@@ -24,7 +24,8 @@ final class CoordinatorDecisions {
   static Facts of(Component component, Technology technology) {
     Facts.Collector facts = Facts.about(component.id());
     Optional<CapStance> consistentStance =
-        technology.cap().filter(it -> it.stance() == CapClass.CP);
+        technology.cap().filter(capStance -> capStance.stance() == CapClass.CP);
+    // A CP product, in terms of the CAP theorem, rejects requests on the minority side.
     if (component.type() == ComponentType.COORDINATION && consistentStance.isPresent()) {
       FactOrigin origin =
           new FactOrigin.VendorDefault(
@@ -34,6 +35,7 @@ final class CoordinatorDecisions {
       facts.add(Attributes.READS, "latest", origin);
       facts.add(Attributes.PARTITION, PartitionChoice.REFUSE, origin);
       facts.add(Attributes.ELSE, NormalOperationPriority.CONSISTENCY, origin);
+      // A consensus protocol such as Raft replicates each write to a quorum.
       if (technology.consensus().isPresent()) {
         facts.add(Attributes.REPLICATION_STYLE, ReplicationStyle.QUORUM, origin);
       }

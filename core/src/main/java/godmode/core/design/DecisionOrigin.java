@@ -13,15 +13,15 @@ public enum DecisionOrigin {
   /** Somebody wrote it into the record or an answers file. */
   WRITTEN("design record");
 
-  private final String words;
+  private final String label;
 
-  DecisionOrigin(String words) {
-    this.words = words;
+  DecisionOrigin(String label) {
+    this.label = label;
   }
 
   /** The source in reports. */
   public String words() {
-    return words;
+    return label;
   }
 
   /**
@@ -36,9 +36,11 @@ public enum DecisionOrigin {
             .orElse("");
     return switch (recordedOrigin) {
       case "answered" -> ANSWERED;
+      // In both cases the program proposed the value, and the user accepted it.
       case "defaulted", "detected" -> PROPOSAL;
       case "assumed" -> ASSUMED;
       case "implied" -> IMPLIED;
+      // A value without a recorded origin was written into the record directly.
       default -> WRITTEN;
     };
   }

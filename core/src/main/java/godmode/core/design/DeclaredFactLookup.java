@@ -18,7 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Finds the declared value of each attribute of each subject. */
+/**
+ * Turns the values that the user has declared in the design record into typed facts about stores,
+ * locks, operations and other subjects. {@code Attribute.record()} is the path of an attribute in
+ * the record, with {@code *} for the name of the subject; it is empty if the record has no place
+ * for the attribute.
+ */
 final class DeclaredFactLookup {
 
   /** The attributes whose value is the number of entries in a section of the record. */
@@ -32,10 +37,13 @@ final class DeclaredFactLookup {
   }
 
   /** Returns the data class under which the record lists this store. */
-  Optional<String> dataClassOf(String store) {
+  Optional<String> dataClassOf(String storeName) {
     return declarations.keys("data").stream()
         .filter(
-            name -> declarations.list(DesignRecordKey.of("data.*.stores", name)).contains(store))
+            dataClass ->
+                declarations
+                    .list(DesignRecordKey.of("data.*.stores", dataClass))
+                    .contains(storeName))
         .findFirst();
   }
 
@@ -57,14 +65,18 @@ final class DeclaredFactLookup {
     return facts.facts();
   }
 
-  Facts ofGuard(MutualExclusionKind kind, String guard) {
-    Facts.Collector facts = Facts.about(guard);
+  /**
+   * Returns the facts that the record declares for a guard: a lock, leader election or scheduled
+   * job.
+   */
+  Facts ofGuard(MutualExclusionKind kind, String guardName) {
+    Facts.Collector facts = Facts.about(guardName);
     for (Attribute<?> attribute : Attributes.all()) {
       // In the path of an attribute, "guard" stands for the section of the kind: locks, leaders or
       // schedules.
       if (attribute.record().startsWith("guard.*.")) {
         String field = attribute.record().substring("guard.*.".length());
-        add(facts, attribute, kind.section() + "." + DesignRecordKey.key(guard) + "." + field);
+        add(facts, attribute, kind.section() + "." + DesignRecordKey.key(guardName) + "." + field);
       }
     }
     return facts.facts();
@@ -75,7 +87,9 @@ final class DeclaredFactLookup {
     List<MutualExclusionGuard> guards = new ArrayList<>();
     for (MutualExclusionKind kind : MutualExclusionKind.values()) {
       for (String name : declarations.keys(kind.section())) {
-        guards.add(new MutualExclusionGuard(name, kind, "", Optional.empty(), ofGuard(kind, name)));
+        guards.add(
+            new MutualExclusionGuard(
+                name, kind, /* owner= */ "", Optional.empty(), ofGuard(kind, name)));
       }
     }
     return guards;
@@ -85,13 +99,16 @@ final class DeclaredFactLookup {
   List<DeclaredFunction> functions() {
     return declarations.keys("functions").stream()
         .map(this::function)
-        .filter(it -> !it.covers().equals(List.of(DeclaredFunction.DROPPED)))
+        // A user removes a function from the record by leaving only the word "none" under "covers".
+        .filter(function -> !function.covers().equals(List.of(DeclaredFunction.DROPPED)))
         .toList();
   }
 
   private DeclaredFunction function(String name) {
     Facts.Collector facts = Facts.about(name);
-    DeclaredFunction.PARTS.forEach(it -> add(facts, it, DesignRecordKey.of(it.record(), name)));
+    // PARTS are the attributes that the record can state for a function, such as "may-lose".
+    DeclaredFunction.PARTS.forEach(
+        attribute -> add(facts, attribute, DesignRecordKey.of(attribute.record(), name)));
     return new DeclaredFunction(
         name,
         declarations.list(DesignRecordKey.of(DeclaredFunction.COVERS, name)),
@@ -106,12 +123,12 @@ final class DeclaredFactLookup {
     for (String name : declarations.keys("operations")) {
       Facts.Collector facts = Facts.about(name);
       add(facts, Attributes.CONSISTENCY, DesignRecordKey.of("operations.*.consistency", name));
-      String duplicates = DesignRecordKey.of(Attributes.DUPLICATES.record(), name);
+      String duplicatesPath = DesignRecordKey.of(Attributes.DUPLICATES.record(), name);
       // An assumed value only stands in for a missing answer, so no finding may rest on it.
-      if (DecisionOrigin.of(declarations, duplicates) == DecisionOrigin.ASSUMED) {
+      if (DecisionOrigin.of(declarations, duplicatesPath) == DecisionOrigin.ASSUMED) {
         facts.unknown(Attributes.DUPLICATES, "nobody knew what a retry does");
       } else {
-        add(facts, Attributes.DUPLICATES, duplicates);
+        add(facts, Attributes.DUPLICATES, duplicatesPath);
       }
       String dataClass =
           declarations.text(DesignRecordKey.of("operations.*.data", name)).orElse("");
@@ -120,7 +137,10 @@ final class DeclaredFactLookup {
     return operations;
   }
 
-  /** The edges that the record declares, as in {@code needs.orders.optional: [search]}. */
+  /**
+   * Returns the dependencies that the record declares, as in {@code needs.orders.optional:
+   * [search]}, where {@code orders} is the source and {@code search} the target.
+   */
   List<DetectedWiring> needs(Topology topology, Environment environment) {
     List<DetectedWiring> needs = new ArrayList<>();
     UnaryOperator<String> idOfName = name -> topology.named(name).map(Component::id).orElse(name);
@@ -128,14 +148,14 @@ final class DeclaredFactLookup {
       for (EdgeType type : EdgeType.values()) {
         String path = DesignRecordKey.of("needs.*." + type, source);
         Optional<SourceLocation> firstItemLocation =
-            declarations.at(path + ".0").flatMap(it -> it.origin().place());
+            declarations.at(path + ".0").flatMap(firstItem -> firstItem.origin().place());
         for (String target : declarations.list(path)) {
           Wiring need =
               new Wiring.Need(
                   idOfName.apply(source),
-                  "",
+                  /* route= */ "",
                   idOfName.apply(target),
-                  "",
+                  /* targetRoute= */ "",
                   type,
                   "the design record says so",
                   Wiring.Basis.DECLARED);
@@ -151,6 +171,7 @@ final class DeclaredFactLookup {
     for (Attribute<?> attribute : Attributes.all()) {
       String path = attribute.record();
       // A path with a wildcard belongs to a single store, operation or other subject.
+      // Counted attributes are added below, because their paths hold sections instead of values.
       if (!path.isEmpty() && path.indexOf('*') < 0 && !COUNTED_ATTRIBUTES.contains(attribute)) {
         add(facts, attribute, path);
       }

@@ -10,17 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What people say that the outage of single components does to one function. It overrides what the
- * files suggest.
+ * What the user says in the design record that the outage of single components does to one function
+ * of the system, such as "place an order". It overrides what the files suggest.
  *
- * @param byComponent in the order of the design record, outcome by outcome
+ * @param byComponent the answers by the name of the component, with the worst outcomes first
  * @param isComplete whether the function needs nothing beyond these and what the files show
  */
 public record DeclaredNeeds(Map<String, Answer> byComponent, boolean isComplete) {
 
+  /** The path of {@code isComplete} in the design record; {@code *} is the function's name. */
   public static final String COMPLETE = "functions.*.needs-nothing-else";
 
-  public static final DeclaredNeeds NONE = new DeclaredNeeds(Map.of(), false);
+  public static final DeclaredNeeds NONE = new DeclaredNeeds(Map.of(), /* isComplete= */ false);
 
   public DeclaredNeeds {
     byComponent = Collections.unmodifiableMap(new LinkedHashMap<>(byComponent));
@@ -40,7 +41,10 @@ public record DeclaredNeeds(Map<String, Answer> byComponent, boolean isComplete)
       return "functions.*.without." + EnumSpelling.of(this);
     }
 
-    /** The type of an edge with this outcome; empty if there is no such edge. */
+    /**
+     * Returns the kind of dependency on a component whose outage has this outcome; empty if the
+     * function does not depend on it.
+     */
     public Optional<EdgeType> edgeType() {
       return switch (this) {
         case STOPS, STOPS_IN_PART -> Optional.of(EdgeType.WAITS);
@@ -71,10 +75,12 @@ public record DeclaredNeeds(Map<String, Answer> byComponent, boolean isComplete)
     for (Outcome outcome : Outcome.values()) {
       String path = DesignRecordKey.of(outcome.field(), function);
       List<SourceLocation> places =
-          declared.at(path + ".0").flatMap(it -> it.origin().place()).stream().toList();
+          declared.at(path + ".0").flatMap(firstItem -> firstItem.origin().place()).stream()
+              .toList();
       declared.list(path).stream()
-          .filter(it -> !it.equals(DeclaredValues.NO_NEEDS))
-          .forEach(it -> answers.putIfAbsent(it, new Answer(outcome, places)));
+          // The word "none" is a placeholder that clears the list; it names no component.
+          .filter(component -> !component.equals(DeclaredValues.NO_NEEDS))
+          .forEach(component -> answers.putIfAbsent(component, new Answer(outcome, places)));
     }
     return new DeclaredNeeds(
         answers, declared.text(DesignRecordKey.of(COMPLETE, function)).equals(Optional.of("true")));
@@ -92,6 +98,9 @@ public record DeclaredNeeds(Map<String, Answer> byComponent, boolean isComplete)
 
   /** The lines of the design record that hold the answers. */
   public List<SourceLocation> places() {
-    return byComponent.values().stream().flatMap(it -> it.places().stream()).distinct().toList();
+    return byComponent.values().stream()
+        .flatMap(answer -> answer.places().stream())
+        .distinct()
+        .toList();
   }
 }

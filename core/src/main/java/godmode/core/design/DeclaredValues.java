@@ -42,6 +42,7 @@ public final class DeclaredValues {
    * One declared value.
    *
    * @param text the scalar as written
+   * @param origin where the value comes from, such as a line of the design record
    */
   public record Declared(String text, FactOrigin origin) {}
 

@@ -16,6 +16,11 @@ final class DependencyLinkIndex extends AbstractList<DependencyLink> {
   private final List<DependencyLink> links;
   private final Map<String, List<DependencyLink>> bySource;
   private final Map<String, List<DependencyLink>> byTarget;
+
+  /**
+   * Caches structures that are computed from the design, such as its dependency graph, by their
+   * class.
+   */
   private final Map<Class<?>, Object> derivedByType = new HashMap<>();
 
   DependencyLinkIndex(Collection<DependencyLink> links) {
@@ -24,8 +29,9 @@ final class DependencyLinkIndex extends AbstractList<DependencyLink> {
     this.byTarget = groupedBy(DependencyLink::target);
   }
 
-  private Map<String, List<DependencyLink>> groupedBy(Function<DependencyLink, String> end) {
-    return links.stream().collect(Collectors.groupingBy(end, Collectors.toUnmodifiableList()));
+  private Map<String, List<DependencyLink>> groupedBy(Function<DependencyLink, String> endpointOf) {
+    return links.stream()
+        .collect(Collectors.groupingBy(endpointOf, Collectors.toUnmodifiableList()));
   }
 
   @Override

@@ -20,13 +20,24 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The detected and the declared facts of the system in one environment.
+ * The detected and the declared facts of the system in one environment. The declared facts come
+ * from the design record, the file in which users state their decisions.
  *
  * @param id name of the system
+ * @param classification the architectural style, such as microservices
+ * @param clusters the components that keep data: stores, brokers and coordinators
+ * @param services the components that keep no data of their own
+ * @param channels the topics and queues
+ * @param guards the locks, leader elections and scheduled jobs
+ * @param operations the business operations that the design record names
+ * @param links the connections between components
+ * @param flows the paths that were traced through the code
  * @param facts the decisions about the system as a whole
- * @param installations what the platform keeps for each component, by its id
- * @param wiring entries, shared parts and the evidence for the types of edges
- * @param functions those that the design record names
+ * @param installations the containers, workloads, releases or cloud resources that the platform
+ *     keeps for each component, by the component's id
+ * @param wiring the entry points of services, the resources that components share, and the evidence
+ *     for how strongly one component depends on another
+ * @param functions the functions for users, such as "place an order", that the design record names
  * @param dismissed the risks that the design record rules out
  */
 public record Design(
@@ -59,7 +70,7 @@ public record Design(
     dismissed = List.copyOf(dismissed);
   }
 
-  /** A design that no platform runs. */
+  /** Creates a design without installations, wiring, functions and dismissed risks. */
   public Design(
       String id,
       Environment environment,
@@ -118,12 +129,17 @@ public record Design(
 
   @Override
   public String component() {
+    // The system as a whole belongs to no component.
     return "";
   }
 
-  /** The same design without some components, and without what belongs to them. */
+  /**
+   * Returns the same design without some components, and without what belongs to them.
+   *
+   * @param isOmitted tests the id of a component
+   */
   public Design without(Predicate<String> isOmitted) {
-    Predicate<RuleSubject> isKept = it -> !isOmitted.test(it.component());
+    Predicate<RuleSubject> isKept = subject -> !isOmitted.test(subject.component());
     return new Design(
         id,
         environment,
@@ -134,7 +150,7 @@ public record Design(
         guards.stream().filter(isKept).toList(),
         operations.stream().filter(isKept).toList(),
         links.stream()
-            .filter(it -> !isOmitted.test(it.source()) && !isOmitted.test(it.target()))
+            .filter(link -> !isOmitted.test(link.source()) && !isOmitted.test(link.target()))
             .toList(),
         flows.stream().filter(isKept).toList(),
         facts,
@@ -175,7 +191,7 @@ public record Design(
   /** Whether a store holds only logs, metrics or traces: all its users are observability tools. */
   public boolean isObservabilityStore(Cluster store) {
     List<DependencyLink> uses = linksTo(store.id());
-    return !uses.isEmpty() && uses.stream().allMatch(use -> isObserving(use.source()));
+    return !uses.isEmpty() && uses.stream().allMatch(link -> isObservabilityTool(link.source()));
   }
 
   /**
@@ -197,22 +213,23 @@ public record Design(
   }
 
   /** Whether a store holds no application data in any of the designs that have it. */
-  public static boolean isInternalStore(List<Design> designs, String store) {
+  public static boolean isInternalStore(List<Design> designs, String storeId) {
     List<Design> designsWithStore =
-        designs.stream().filter(it -> it.cluster(store).isPresent()).toList();
+        designs.stream().filter(design -> design.cluster(storeId).isPresent()).toList();
     return !designsWithStore.isEmpty()
         && designsWithStore.stream()
             .allMatch(
                 design ->
                     design
-                        .cluster(store)
+                        .cluster(storeId)
                         .flatMap(cluster -> design.internalStoreReason(cluster))
                         .isPresent());
   }
 
-  /** Whether Sentinels run here, and the files do not show which store they watch. */
+  /** Whether Redis Sentinels run here, and the files do not show which store they watch. */
   public boolean hasUnassignedSentinels() {
     return clusters().stream().anyMatch(store -> InfrastructureOnlyStores.isSentinel(store, this))
+        // A store that is known to be watched has the number of its Sentinels as a fact.
         && clusters().stream().allMatch(store -> store.fact(Attributes.SENTINELS).isAbsent());
   }
 
@@ -221,7 +238,7 @@ public record Design(
     return new InfrastructureOnlyStores(store, this).owners();
   }
 
-  private boolean isObserving(String id) {
+  private boolean isObservabilityTool(String id) {
     return service(id).filter(service -> service.type().observes()).isPresent();
   }
 
@@ -237,6 +254,7 @@ public record Design(
     Map<String, ComponentType> types = new HashMap<>();
     services.forEach(service -> types.put(service.id(), service.type()));
     for (DependencyLink link : links) {
+      // A target that is not among the services, such as a store, gets the neutral type SERVICE.
       ComponentType targetType = types.getOrDefault(link.target(), ComponentType.SERVICE);
       connectedGroups.add(link.source(), link.target(), link.kind(), link.isNamed(), targetType);
     }

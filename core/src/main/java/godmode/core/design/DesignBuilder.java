@@ -26,20 +26,29 @@ import java.util.stream.Stream;
 
 /** Combines detected and declared facts into one design per environment. */
 public final class DesignBuilder {
-  private final String system;
+  private final String systemName;
   private final Topology topology;
   private final TechnologyLookup catalog;
+
+  /** The facts that the user has stated in the design record. */
   private final DeclaredFactLookup declaredFacts;
+
+  /** Finds the name under which the design record lists a store. */
   private final RecordedStoreNameResolver storeNames;
+
+  /**
+   * Proposes a class of data, such as {@code cache}, for stores that the record does not classify.
+   */
   private final ProposedDataClasses proposedDataClasses;
+
   private final List<DismissedRisk> dismissedRisks;
 
   /** Whether any component is deployed by manifests for a cluster, such as Kubernetes files. */
   private final boolean hasManifests;
 
   public DesignBuilder(
-      String system, Topology topology, DeclaredValues declarations, TechnologyLookup catalog) {
-    this.system = system;
+      String systemName, Topology topology, DeclaredValues declarations, TechnologyLookup catalog) {
+    this.systemName = systemName;
     this.topology = topology;
     this.catalog = catalog;
     this.declaredFacts = new DeclaredFactLookup(declarations);
@@ -60,19 +69,23 @@ public final class DesignBuilder {
 
   /** The design of each deployment, those of the default environment first; at least one. */
   public List<Design> designs() {
+    // A deployment is a set of components that run together. A topology that was not assembled from
+    // files has none, and gets one design per environment instead.
     if (!topology.deployments().isEmpty()) {
       return topology.deployments().stream()
-          .map(it -> design(it.environment(), it.topology()))
+          .map(deployment -> design(deployment.environment(), deployment.topology()))
           .toList();
     }
     List<Environment> environments =
         topology.environments().isEmpty()
             ? List.of(Environment.DEFAULT)
             : topology.environments().stream().sorted().toList();
-    return environments.stream().map(it -> design(it, topology)).toList();
+    return environments.stream().map(environment -> design(environment, topology)).toList();
   }
 
   private Design design(Environment deployment, Topology deploymentTopology) {
+    // One environment can hold several deployments, such as "default/compose". Facts are stored
+    // under the environment that the files name, here "default".
     Environment environment = deployment.base();
     List<Cluster> clusters = new ArrayList<>();
     List<Service> services = new ArrayList<>();
@@ -93,13 +106,14 @@ public final class DesignBuilder {
                 onOneHost(component, environment),
                 component
                     .facts(environment)
+                    // A fact becomes unknown if a setting that is not modelled can change it.
                     .withUnmodelledUnknown()
                     .over(platformFact(component, environment))
                     .over(thirdPartyImageFact(component, environment))));
       }
     }
     return new Design(
-        system,
+        systemName,
         deployment,
         topology.classification(),
         clusters,
@@ -109,7 +123,7 @@ public final class DesignBuilder {
         declaredFacts.operations(),
         links(deploymentTopology, environment),
         flows(deploymentTopology, environment),
-        declaredFacts.ofSystem(system).over(storeNames.facts(system)),
+        declaredFacts.ofSystem(systemName).over(storeNames.facts(systemName)),
         installations(deploymentTopology, environment),
         Stream.concat(
                 deploymentTopology.wiring().stream()
@@ -120,17 +134,26 @@ public final class DesignBuilder {
         dismissedRisks);
   }
 
-  /** An environment can hold several deployments, and each has only those of its own files. */
+  /**
+   * Returns the containers, workloads and cloud resources of the platform, by component id. An
+   * environment can hold several deployments, so only those of this deployment's components count.
+   */
   private static Map<String, List<Installation>> installations(
       Topology topology, Environment environment) {
     Set<String> components =
         topology.components().stream().map(Component::id).collect(Collectors.toSet());
     return topology.installations().stream()
-        .filter(it -> it.environment().equals(environment) && components.contains(it.component()))
+        .filter(
+            installation ->
+                installation.environment().equals(environment)
+                    && components.contains(installation.component()))
         .collect(Collectors.groupingBy(Installation::component));
   }
 
-  /** A database's admin console has its own type, never that of the database. */
+  /**
+   * Whether the component stores application data. A product that only monitors or administers
+   * other components does not count, even if its type is that of a store.
+   */
   private boolean keepsState(Component component) {
     return component.type().keepsState()
         && component
@@ -142,11 +165,11 @@ public final class DesignBuilder {
 
   private Cluster cluster(Component component, Environment environment) {
     Optional<Technology> technology = component.technology().flatMap(catalog::byId);
-    String name = storeNames.of(component);
+    String nameInRecord = storeNames.of(component);
     String dataClass =
-        declaredFacts.dataClassOf(name).orElseGet(() -> proposedDataClasses.of(component));
+        declaredFacts.dataClassOf(nameInRecord).orElseGet(() -> proposedDataClasses.of(component));
     Facts detected = component.facts(environment).withUnmodelledUnknown();
-    Facts recordedFacts = declaredFacts.ofStore(component.id(), name, dataClass);
+    Facts recordedFacts = declaredFacts.ofStore(component.id(), nameInRecord, dataClass);
     Facts facts = detected.over(recordedFacts).over(platformFact(component, environment));
     if (technology.isPresent()) {
       facts =
@@ -218,6 +241,7 @@ public final class DesignBuilder {
     Facts.Collector facts = Facts.about(component.id());
     // The detector "modules" reports the modules of a build, so the code of such a component is
     // here.
+    // UNANALYZED_CODE names the language of source code that was found but cannot be analyzed.
     boolean hasCode =
         component.facts(environment).get(Attributes.UNANALYZED_CODE).value().isPresent()
             || component.detectionSites().stream()
@@ -235,6 +259,7 @@ public final class DesignBuilder {
       Topology topology, Environment environment, List<Cluster> clusters) {
     List<MessageChannel> channels = new ArrayList<>();
     for (TopicDefinition topic : topology.topics()) {
+      // A topic has facts only for the environments in which it exists.
       Optional<Facts> facts = Optional.ofNullable(topic.facts().get(environment));
       for (Cluster cluster : clusters) {
         if (facts.isPresent() && cluster.id().equals(topic.broker())) {
@@ -245,6 +270,10 @@ public final class DesignBuilder {
     return channels;
   }
 
+  /**
+   * Returns the locks, leader elections and scheduled jobs: the detected ones, and then those that
+   * only the design record names.
+   */
   private List<MutualExclusionGuard> guards(Topology topology, Environment environment) {
     List<MutualExclusionGuard> guards = new ArrayList<>();
     topology.guards().stream()
@@ -324,6 +353,7 @@ public final class DesignBuilder {
                 connection.protocol(),
                 connection.facts(),
                 connection.isNamed(),
+                // Without an address, the evidence is the place where the connection was detected.
                 connection.addresses().isEmpty()
                     ? connection.detectionSites().stream().map(DetectionSite::at).toList()
                     : connection.addresses(),

@@ -12,6 +12,7 @@ public final class DesignRecordKey {
 
   /** A name as one key of a path, in quotes where it needs them. */
   public static String key(String name) {
+    // A key of digits alone would be read as the index of a list item.
     boolean isAllDigits = name.chars().allMatch(c -> c >= '0' && c <= '9');
     if (!isAllDigits && name.indexOf('.') < 0 && name.indexOf('"') < 0) {
       return name;
@@ -20,8 +21,8 @@ public final class DesignRecordKey {
   }
 
   /** Replaces the {@code *} in a path pattern, such as {@code data.*.reads}, with a name. */
-  public static String of(String pattern, String name) {
-    return pattern.replace("*", key(name));
+  public static String of(String pathPattern, String name) {
+    return pathPattern.replace("*", key(name));
   }
 
   /** Appends a key to a path, which is empty at the top level. */

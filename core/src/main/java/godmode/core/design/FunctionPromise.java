@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * The requirements that the design record states for a user function, such as "place an order". An
- * empty component is not decided yet.
+ * empty value is not decided yet.
  *
  * @param onFailure what the failure of one instance may do to the function
  * @param unreachable what it does when it cannot reach something that it needs
@@ -22,7 +22,13 @@ public record FunctionPromise(
     Optional<WhenUnreachable> unreachable,
     Optional<Boolean> mayLose,
     Optional<Boolean> mayRepeat) {
+
+  /**
+   * The path of a value in the design record, like the following three; {@code *} is the function's
+   * name.
+   */
   public static final String ON_FAILURE = "functions.*.on-failure";
+
   public static final String UNREACHABLE = "functions.*.unreachable";
   public static final String MAY_LOSE = "functions.*.may-lose";
   public static final String MAY_REPEAT = "functions.*.may-repeat";
@@ -67,7 +73,9 @@ public record FunctionPromise(
   }
 
   private static <T extends Enum<T>> Optional<T> constant(T[] constants, String word) {
-    return Stream.of(constants).filter(it -> EnumSpelling.of(it).equals(word)).findFirst();
+    return Stream.of(constants)
+        .filter(constant -> EnumSpelling.of(constant).equals(word))
+        .findFirst();
   }
 
   /** The decided parts as the design record holds them, by path. */

@@ -16,7 +16,11 @@ import java.util.TreeSet;
  * does during a partition.
  */
 final class InfrastructureOnlyStores {
-  /** Connections that only monitor or replicate a store do not imply ownership. */
+
+  /**
+   * Connections that only monitor, administer or replicate a store, or that come from a person, do
+   * not show that a component keeps data in it.
+   */
   private static final Set<ConnectionKind> NON_OWNING_KINDS =
       EnumSet.of(
           ConnectionKind.METRICS,
@@ -44,12 +48,12 @@ final class InfrastructureOnlyStores {
   private void classifyClient(DependencyLink link) {
     Optional<Cluster> clientStore = design.cluster(link.source());
     // Sentinels only watch a store and keep nothing in it.
-    if (clientStore.filter(it -> isSentinel(it, design)).isPresent()) {
+    if (clientStore.filter(client -> isSentinel(client, design)).isPresent()) {
       return;
     }
     if (clientStore.isPresent()) {
-      // A link between two stores of one product shows no ownership, unless the target is a
-      // controller.
+      // A link between two stores of one product is replication or clustering, not ownership,
+      // unless this store is the controller that keeps the other's metadata.
       if (!store.technology().equals(clientStore.get().technology())
           || isController(clientStore.get())) {
         owners.add(link.source());
@@ -57,9 +61,11 @@ final class InfrastructureOnlyStores {
       return;
     }
     Optional<ComponentType> clientType = design.service(link.source()).map(Service::type);
+    // Besides monitoring, neither an administration tool nor a mere start order shows use by the
+    // application.
     if (clientType.filter(ComponentType::observes).isPresent()) {
       isUsedByMonitoring = true;
-      // Neither an administration tool nor a mere start order shows use by the application.
+
     } else if (clientType.filter(ComponentType.ADMIN::equals).isEmpty()
         && !isOnlyStartOrder(link)) {
       isUsedByApplication = true;
@@ -71,34 +77,47 @@ final class InfrastructureOnlyStores {
     return link.kind() == ConnectionKind.DEPENDENCY && store.type() == ComponentType.COORDINATION;
   }
 
-  /** Whether it only votes on the metadata of brokers of the same product, as KRaft has it. */
+  /**
+   * Whether this store only votes on the metadata of the brokers, as Kafka's KRaft controllers do:
+   * the product has a controller quorum, this store has voters, and the brokers have none.
+   */
   private boolean isController(Cluster brokers) {
     return store.technology().flatMap(technology -> technology.quorum("controller")).isPresent()
         && store.fact(Attributes.VOTERS).value().isPresent()
         && brokers.fact(Attributes.VOTERS).value().isEmpty();
   }
 
-  /** Detectors report Sentinels as a coordinator without a product of its own. */
+  /**
+   * Whether the store is a group of Redis Sentinels. Detectors report them as a coordinator without
+   * a product of its own, and they only occur beside Redis or its fork Valkey.
+   */
   static boolean isSentinel(Cluster store, Design design) {
     return store.type() == ComponentType.COORDINATION
         && store.technology().isEmpty()
-        && design.clusters().stream().anyMatch(it -> it.runs("redis") || it.runs("valkey"));
+        && design.clusters().stream()
+            .anyMatch(cluster -> cluster.runs("redis") || cluster.runs("valkey"));
   }
 
   /**
    * Returns a clause that says why the store holds no application data; empty if it may hold some.
    */
   Optional<String> why() {
-    if (store.technology().filter(it -> it.primaryRole() == TechnologyRole.SCHEDULER).isPresent()) {
+    if (store
+        .technology()
+        .filter(product -> product.primaryRole() == TechnologyRole.SCHEDULER)
+        .isPresent()) {
       return Optional.of(store.id() + " schedules processes and holds no application data");
     }
     if (isSentinel(store, design)) {
       return Optional.of(
           store.id() + " runs Sentinels, which watch Redis and hold no application data");
     }
+    // Most cloud buckets without a known user hold logs, artifacts or Terraform's state.
     if (design.isUnattachedBucket(store)) {
       return Optional.of("no component is known to use " + store.id());
     }
+    // A topic that keeps no messages and has no connection to any component carries no application
+    // data.
     if (store.fact(Attributes.FORWARDS_ONLY).value().orElse(false)
         && design.linksTo(store.id()).isEmpty()
         && design.linksFrom(store.id()).isEmpty()) {

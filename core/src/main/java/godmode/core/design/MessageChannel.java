@@ -5,7 +5,9 @@ import godmode.core.fact.Facts;
 /**
  * A topic or queue.
  *
+ * @param id the name of the topic or queue
  * @param broker the cluster that hosts it
+ * @param facts its properties that rules can test, such as its replication factor
  */
 public record MessageChannel(String id, Cluster broker, Facts facts) implements RuleSubject {
   @Override

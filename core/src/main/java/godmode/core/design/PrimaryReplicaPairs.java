@@ -33,6 +33,10 @@ public final class PrimaryReplicaPairs {
     return counterpart(primary, PRIMARY, REPLICA, design);
   }
 
+  /**
+   * Finds the store of the same product whose name differs only in the word that marks its role, as
+   * {@code redis-replica} does from {@code redis-master}.
+   */
   private static Optional<Cluster> counterpart(
       Cluster store, Pattern storeMarker, Pattern counterpartMarker, Design design) {
     if (!storeMarker.matcher(store.id()).find()) {

@@ -45,6 +45,7 @@ public final class ProductDefaults {
   /**
    * The default of an attribute.
    *
+   * @param fact the default value, or the reason why it is unknown
    * @param conditions the facts that select it, such as the version
    */
   public record Default<T>(Fact<T> fact, List<Fact<?>> conditions) {}
@@ -59,7 +60,11 @@ public final class ProductDefaults {
       Variant variant, List<Fact<?>> conditions, Optional<Fact.Unknown<?>> unreadable) {}
 
   private final Technology product;
+
+  /** The facts that the files and the design record state about the component, without defaults. */
   private final Facts statedFacts;
+
+  /** The variants that apply or may apply, in order of precedence. */
   private final List<SelectedVariant> variants = new ArrayList<>();
 
   /** The defaults of a product that runs with these facts. */
@@ -67,6 +72,7 @@ public final class ProductDefaults {
     this.product = product;
     this.statedFacts = statedFacts;
     product.replication().ifPresent(profile -> profile.variants().forEach(this::select));
+    // The catalog's variants describe only the product's own way to replicate.
     if (deploymentReplacesReplication()) {
       variants.clear();
     }
@@ -79,8 +85,11 @@ public final class ProductDefaults {
 
   /** Whether the product has a trait in the mode in which it runs. */
   public boolean has(Trait trait) {
+    // A variant with an unreadable condition only may apply, so its traits do not count.
     return variants.stream()
-        .anyMatch(it -> it.unreadable().isEmpty() && it.variant().traits().contains(trait));
+        .anyMatch(
+            selected ->
+                selected.unreadable().isEmpty() && selected.variant().traits().contains(trait));
   }
 
   /** The default of an attribute; empty if the catalog has none. */
@@ -91,14 +100,18 @@ public final class ProductDefaults {
         variantsWithDefault.add(selected);
       }
     }
+    // Only the attributes that are copied into the design fall back to a setting's documented
+    // default.
     if (variantsWithDefault.isEmpty() && !COPIED_INTO_DESIGN.contains(attribute)) {
       return Optional.empty();
     }
     Optional<DocumentedSetting> setting = settingOf(attribute);
     Optional<SelectedVariant> firstCertainVariant =
-        variantsWithDefault.stream().filter(it -> it.unreadable().isEmpty()).findFirst();
+        variantsWithDefault.stream()
+            .filter(selected -> selected.unreadable().isEmpty())
+            .findFirst();
     Optional<String> certainDefault =
-        firstCertainVariant.map(it -> it.variant().defaults().get(attribute.name()));
+        firstCertainVariant.map(selected -> selected.variant().defaults().get(attribute.name()));
     for (SelectedVariant candidate : variantsWithDefault) {
       if (candidate.unreadable().isEmpty()) {
         return Optional.of(
@@ -138,6 +151,8 @@ public final class ProductDefaults {
   Facts applied() {
     Facts facts = statedFacts;
     for (Attribute<?> attribute : COPIED_INTO_DESIGN) {
+      // A value in the files, even an unreadable one, overrides the default; and only a product
+      // that has the setting has a default for it.
       if (!statedFacts.mentions(attribute) && settingOf(attribute).isPresent()) {
         Optional<? extends Fact<?>> knownDefault =
             of(attribute).map(Default::fact).filter(fact -> fact.value().isPresent());
@@ -147,12 +162,18 @@ public final class ProductDefaults {
     return facts;
   }
 
+  /**
+   * Turns the text of a default into a fact with its citation, or into an unknown fact if the
+   * default cannot be relied on.
+   */
   private <T> Default<T> resolve(
       Attribute<T> attribute,
-      String text,
+      String defaultText,
       Optional<DocumentedSetting> setting,
       List<Fact<?>> conditions) {
-    if (text.equals(ReplicationProfile.NO_DEFAULT)) {
+    // This marker stands for a value that the files must supply, such as the replication factor of
+    // a keyspace.
+    if (defaultText.equals(ReplicationProfile.NO_DEFAULT)) {
       return unknown(attribute, "it is not in the files");
     }
     // Configuration that could not be read may override the default.
@@ -163,8 +184,11 @@ public final class ProductDefaults {
     SourceCitations citations =
         setting
             .map(DocumentedSetting::provenance)
-            .orElseGet(() -> new SourceCitations(sources, sources.isEmpty(), Optional.empty()));
-    T value = attribute.parse(text).orElseThrow();
+            .orElseGet(
+                () ->
+                    new SourceCitations(
+                        sources, /* unverified= */ sources.isEmpty(), Optional.empty()));
+    T value = attribute.parse(defaultText).orElseThrow();
     return new Default<>(
         new Fact.Known<>(attribute, value, List.of(origin(citations))), conditions);
   }
@@ -184,6 +208,11 @@ public final class ProductDefaults {
         .map(ReplicationProfile.Setting::key);
   }
 
+  /**
+   * Returns the product's setting that determines the attribute. The replication profile names it;
+   * for an attribute that is copied into the design, the setting may instead name the attribute
+   * among its mappings.
+   */
   private Optional<DocumentedSetting> settingOf(Attribute<?> attribute) {
     return keyInProfile(attribute)
         .flatMap(product::setting)
@@ -196,10 +225,16 @@ public final class ProductDefaults {
                     : Optional.empty());
   }
 
+  /**
+   * Returns the defaults of a setting in the running version, or in all versions if that is unknown
+   * or a tag such as {@code latest}.
+   */
   private List<String> possibleValues(DocumentedSetting setting) {
     Optional<String> version = version().value().filter(VersionRange::isVersion);
     return setting.defaults().stream()
-        .filter(it -> version.isEmpty() || it.versions().includes(version.get()))
+        .filter(
+            versionedDefault ->
+                version.isEmpty() || versionedDefault.versions().includes(version.get()))
         .map(DocumentedSetting.Default::value)
         .distinct()
         .toList();
@@ -219,7 +254,11 @@ public final class ProductDefaults {
         product.id(), citations.sources().stream().findFirst().orElse(""), citations.verified());
   }
 
-  /** A provider or an operator can bring another mechanism than the product's own. */
+  /**
+   * Whether the deployment replicates in another way than the product does on its own. That is so
+   * if the files state a kind of replication, and either a cloud provider implements it or it
+   * differs from the product's default.
+   */
   private boolean deploymentReplacesReplication() {
     Optional<ReplicationFamily> family = statedFacts.get(Attributes.REPLICATION_FAMILY).value();
     return family.isPresent()
@@ -227,7 +266,9 @@ public final class ProductDefaults {
                 .get(Attributes.ORCHESTRATOR)
                 .value()
                 .equals(Optional.of(Orchestrator.MANAGED))
-            || !family.equals(of(Attributes.REPLICATION_FAMILY).flatMap(it -> it.fact().value())));
+            || !family.equals(
+                of(Attributes.REPLICATION_FAMILY)
+                    .flatMap(defaultFamily -> defaultFamily.fact().value())));
   }
 
   /** Adds the variant, unless a known fact or the version rules it out. */
@@ -241,12 +282,14 @@ public final class ProductDefaults {
       conditions.add(version());
     }
     for (Map.Entry<String, List<String>> condition : variant.when().entrySet()) {
+      // A condition names either a product-neutral attribute or a setting of the product.
       String name = condition.getKey();
       Fact<?> fact =
           statedFacts.get(
               Attributes.named(name).orElseGet(() -> Attribute.setting(product.id(), name)));
       if (meets(fact, condition.getValue())) {
         conditions.add(fact);
+        // The files set this value, but it cannot be read, so the variant may apply.
       } else if (fact instanceof Fact.Unknown<?> unknown && !fact.isAbsent()) {
         unreadable = Optional.of(unknown);
       } else {
@@ -265,7 +308,8 @@ public final class ProductDefaults {
       return accepted.contains(fact.isAbsent() ? "-" : "*");
     }
     return fact.value().stream()
-        .anyMatch(value -> accepted.stream().anyMatch(it -> meets(value.toString(), it)));
+        .anyMatch(
+            value -> accepted.stream().anyMatch(condition -> meets(value.toString(), condition)));
   }
 
   /**

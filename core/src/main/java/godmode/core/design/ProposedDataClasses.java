@@ -9,11 +9,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Proposes a data class for each store that the design record does not classify. Stores of one type
- * share a class unless they run different products, which behave differently in a partition.
+ * Proposes a data class, such as {@code cache}, for each store that the design record does not
+ * classify. Stores of one type share a class unless they run different products, which behave
+ * differently in a partition.
  */
 final class ProposedDataClasses {
+
+  /** The data classes that the design record mentions. */
   private final Set<String> recordedClasses = new HashSet<>();
+
+  /**
+   * The ids of the products of the unclassified stores, by the data class of their type; an unknown
+   * product has an empty id.
+   */
   private final Map<String, Set<String>> productsByClass = new HashMap<>();
 
   /**

@@ -29,6 +29,7 @@ public final class QuantityWithUnitParser {
           case "s" -> Duration.ofSeconds(amount);
           case "h" -> Duration.ofHours(amount);
           case "d" -> Duration.ofDays(amount);
+          // The remaining units are "m" and "min".
           default -> Duration.ofMinutes(amount);
         });
   }

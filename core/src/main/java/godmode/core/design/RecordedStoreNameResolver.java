@@ -29,14 +29,18 @@ final class RecordedStoreNameResolver {
     return component.names().stream()
         .filter(originsByName::containsKey)
         .filter(
-            name -> topology.named(name).filter(it -> it.id().equals(component.id())).isPresent())
+            name ->
+                topology
+                    .named(name)
+                    .filter(namedComponent -> namedComponent.id().equals(component.id()))
+                    .isPresent())
         .findFirst()
         .orElse(component.id());
   }
 
   /** How many stores the record names, and which of them are not in the repository. */
-  Facts facts(String system) {
-    Facts.Collector facts = Facts.about(system);
+  Facts facts(String systemName) {
+    Facts.Collector facts = Facts.about(systemName);
     Map<String, FactOrigin> originsByName = recordedStores();
     List<String> unresolvedNames =
         originsByName.keySet().stream().filter(name -> topology.named(name).isEmpty()).toList();
