@@ -14,13 +14,14 @@ public final class HybridClockRecipe implements PatternRecipe {
             Theme.CLOCK,
             "hybrid-clock",
             "causally ordered timestamps that stay close to wall-clock time")
-        .called("hlc")
-        .in(Flavour.JAVA, "HybridClock.java", "HybridClockTest.java")
-        .in(Flavour.PYTHON, "hybrid_clock.py", "test_hybrid_clock.py")
-        .in(Flavour.GO, "hybrid_clock.go", "hybrid_clock_test.go")
-        .without("never go back", "timestamps go backward when the clock is set back")
-        .without("follow what was heard", "an effect gets an earlier timestamp than its cause")
-        .without("refuse broken clocks", "one wrong clock pushes all other clocks forward")
-        .after("clocks.synchronised", "unmonitored", "unknown");
+        .withAliases("hlc")
+        .withFiles(Flavour.JAVA, "HybridClock.java", "HybridClockTest.java")
+        .withFiles(Flavour.PYTHON, "hybrid_clock.py", "test_hybrid_clock.py")
+        .withFiles(Flavour.GO, "hybrid_clock.go", "hybrid_clock_test.go")
+        .withMechanism("never go back", "timestamps go backward when the clock is set back")
+        .withMechanism(
+            "follow what was heard", "an effect gets an earlier timestamp than its cause")
+        .withMechanism("refuse broken clocks", "one wrong clock pushes all other clocks forward")
+        .selectedBy("clocks.synchronised", "unmonitored", "unknown");
   }
 }

@@ -14,11 +14,12 @@ public final class LamportClockRecipe implements PatternRecipe {
             Theme.CLOCK,
             "lamport-clock",
             "a logical clock that orders every event after its causes")
-        .in(Flavour.JAVA, "LamportClock.java", "LamportClockTest.java")
-        .in(Flavour.PYTHON, "lamport_clock.py", "test_lamport_clock.py")
-        .in(Flavour.GO, "lamport_clock.go", "lamport_clock_test.go")
-        .without("count every event", "two events of one process get the same number")
-        .without("follow what was heard", "an effect gets a lower number than its cause")
-        .without("break ties alike everywhere", "one of two events with the same number is lost");
+        .withFiles(Flavour.JAVA, "LamportClock.java", "LamportClockTest.java")
+        .withFiles(Flavour.PYTHON, "lamport_clock.py", "test_lamport_clock.py")
+        .withFiles(Flavour.GO, "lamport_clock.go", "lamport_clock_test.go")
+        .withMechanism("count every event", "two events of one process get the same number")
+        .withMechanism("follow what was heard", "an effect gets a lower number than its cause")
+        .withMechanism(
+            "break ties alike everywhere", "one of two events with the same number is lost");
   }
 }

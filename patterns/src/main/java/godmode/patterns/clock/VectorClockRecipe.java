@@ -14,12 +14,12 @@ public final class VectorClockRecipe implements PatternRecipe {
             Theme.CLOCK,
             "vector-clock",
             "detects whether events are causally related or concurrent")
-        .in(Flavour.JAVA, "VectorClock.java", "VectorClockTest.java")
-        .in(Flavour.PYTHON, "vector_clock.py", "test_vector_clock.py")
-        .in(Flavour.GO, "vector_clock.go", "vector_clock_test.go")
-        .without("know what the sender knew", "causes look unrelated to their effects")
-        .without("count every event", "concurrent writes look ordered, and one is lost")
-        .without("say when nobody knows", "concurrent writes look ordered, and one is lost")
-        .after("operations.*.consistency", "causal");
+        .withFiles(Flavour.JAVA, "VectorClock.java", "VectorClockTest.java")
+        .withFiles(Flavour.PYTHON, "vector_clock.py", "test_vector_clock.py")
+        .withFiles(Flavour.GO, "vector_clock.go", "vector_clock_test.go")
+        .withMechanism("know what the sender knew", "causes look unrelated to their effects")
+        .withMechanism("count every event", "concurrent writes look ordered, and one is lost")
+        .withMechanism("say when nobody knows", "concurrent writes look ordered, and one is lost")
+        .selectedBy("operations.*.consistency", "causal");
   }
 }

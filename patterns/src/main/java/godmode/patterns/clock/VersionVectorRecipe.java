@@ -12,13 +12,14 @@ public final class VersionVectorRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.CLOCK, "version-vector", "detects concurrent writes and keeps them as siblings")
-        .called("version-vectors")
-        .in(Flavour.JAVA, "VersionedValue.java", "VersionedValueTest.java")
-        .in(Flavour.PYTHON, "version_vector.py", "test_version_vector.py")
-        .in(Flavour.GO, "version_vector.go", "version_vector_test.go")
-        .without("keep what the writer had not read", "one of two concurrent writes is lost")
-        .without("replace what the writer had read", "overwritten values are returned forever")
-        .without("know what was replaced", "an old message restores an overwritten value")
-        .after("data.*.conflicts.strategy", "version-vectors");
+        .withAliases("version-vectors")
+        .withFiles(Flavour.JAVA, "VersionedValue.java", "VersionedValueTest.java")
+        .withFiles(Flavour.PYTHON, "version_vector.py", "test_version_vector.py")
+        .withFiles(Flavour.GO, "version_vector.go", "version_vector_test.go")
+        .withMechanism("keep what the writer had not read", "one of two concurrent writes is lost")
+        .withMechanism(
+            "replace what the writer had read", "overwritten values are returned forever")
+        .withMechanism("know what was replaced", "an old message restores an overwritten value")
+        .selectedBy("data.*.conflicts.strategy", "version-vectors");
   }
 }

@@ -14,19 +14,19 @@ public final class SessionTokenRecipe implements PatternRecipe {
             Theme.CONSISTENCY,
             "session-token",
             "lets clients read their own writes from lagging replicas")
-        .in(Flavour.JAVA, "SessionToken.java", "SessionTokenTest.java")
-        .in(Flavour.PYTHON, "session_token.py", "test_session_token.py")
-        .in(
+        .withFiles(Flavour.JAVA, "SessionToken.java", "SessionTokenTest.java")
+        .withFiles(Flavour.PYTHON, "session_token.py", "test_session_token.py")
+        .withFiles(
             Flavour.SPRING,
             "SessionToken.java",
             "SessionTokenFilter.java",
             "SessionTokenTest.java",
             "SessionTokenFilterTest.java")
         .needing(Flavour.SPRING, "org.springframework.boot:spring-boot-starter-web")
-        .without("pass over replicas that are behind", "a client does not see its own writes")
-        .without("never forget a write", "a client reads older data than before")
-        .without("give the token to the client", "a client does not see its own writes")
-        .without("take the token of the client", "a client does not see its own writes")
-        .after("operations.*.consistency", "session");
+        .withMechanism("pass over replicas that are behind", "a client does not see its own writes")
+        .withMechanism("never forget a write", "a client reads older data than before")
+        .withMechanism("give the token to the client", "a client does not see its own writes")
+        .withMechanism("take the token of the client", "a client does not see its own writes")
+        .selectedBy("operations.*.consistency", "session");
   }
 }

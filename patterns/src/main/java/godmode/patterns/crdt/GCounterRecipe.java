@@ -11,10 +11,10 @@ public final class GCounterRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(Theme.CRDT, "g-counter", "a replicated counter that only increases")
-        .in(Flavour.JAVA, "GrowOnlyCounter.java", "GrowOnlyCounterTest.java")
-        .in(Flavour.PYTHON, "g_counter.py", "test_g_counter.py")
-        .in(Flavour.GO, "g_counter.go", "g_counter_test.go")
-        .without("the highest of each replica", "a duplicate message is counted twice")
-        .after("data.*.conflicts.strategy", "crdt");
+        .withFiles(Flavour.JAVA, "GrowOnlyCounter.java", "GrowOnlyCounterTest.java")
+        .withFiles(Flavour.PYTHON, "g_counter.py", "test_g_counter.py")
+        .withFiles(Flavour.GO, "g_counter.go", "g_counter_test.go")
+        .withMechanism("the highest of each replica", "a duplicate message is counted twice")
+        .selectedBy("data.*.conflicts.strategy", "crdt");
   }
 }

@@ -11,9 +11,9 @@ public final class GSetRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(Theme.CRDT, "g-set", "a replicated set that only grows")
-        .in(Flavour.JAVA, "GrowOnlySet.java", "GrowOnlySetTest.java")
-        .in(Flavour.PYTHON, "g_set.py", "test_g_set.py")
-        .in(Flavour.GO, "g_set.go", "g_set_test.go")
-        .without("keep what either has", "one side of a partition loses its additions");
+        .withFiles(Flavour.JAVA, "GrowOnlySet.java", "GrowOnlySetTest.java")
+        .withFiles(Flavour.PYTHON, "g_set.py", "test_g_set.py")
+        .withFiles(Flavour.GO, "g_set.go", "g_set_test.go")
+        .withMechanism("keep what either has", "one side of a partition loses its additions");
   }
 }

@@ -12,12 +12,12 @@ public final class LwwMapRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.CRDT, "lww-map", "a replicated map in which the last write to each key wins")
-        .in(Flavour.JAVA, "LastWriterWinsMap.java", "LastWriterWinsMapTest.java")
-        .in(Flavour.PYTHON, "lww_map.py", "test_lww_map.py")
-        .in(Flavour.GO, "lww_map.go", "lww_map_test.go")
-        .without("stamp above what was seen", "a slow clock restores overwritten values")
-        .without("break ties alike everywhere", "replicas never converge")
-        .without("remember what was removed", "an old message restores a removed key")
-        .after("data.*.conflicts.strategy", "last-writer-wins");
+        .withFiles(Flavour.JAVA, "LastWriterWinsMap.java", "LastWriterWinsMapTest.java")
+        .withFiles(Flavour.PYTHON, "lww_map.py", "test_lww_map.py")
+        .withFiles(Flavour.GO, "lww_map.go", "lww_map_test.go")
+        .withMechanism("stamp above what was seen", "a slow clock restores overwritten values")
+        .withMechanism("break ties alike everywhere", "replicas never converge")
+        .withMechanism("remember what was removed", "an old message restores a removed key")
+        .selectedBy("data.*.conflicts.strategy", "last-writer-wins");
   }
 }

@@ -14,12 +14,12 @@ public final class LwwRegisterRecipe implements PatternRecipe {
             Theme.CRDT,
             "lww-register",
             "a replicated value in which the last write wins, despite clock skew")
-        .called("last-writer-wins")
-        .in(Flavour.JAVA, "LastWriterWinsRegister.java", "LastWriterWinsRegisterTest.java")
-        .in(Flavour.PYTHON, "lww_register.py", "test_lww_register.py")
-        .in(Flavour.GO, "lww_register.go", "lww_register_test.go")
-        .without("stamp above what was seen", "writes from a slow clock are lost")
-        .without("break ties alike everywhere", "replicas never converge")
-        .after("data.*.conflicts.strategy", "last-writer-wins");
+        .withAliases("last-writer-wins")
+        .withFiles(Flavour.JAVA, "LastWriterWinsRegister.java", "LastWriterWinsRegisterTest.java")
+        .withFiles(Flavour.PYTHON, "lww_register.py", "test_lww_register.py")
+        .withFiles(Flavour.GO, "lww_register.go", "lww_register_test.go")
+        .withMechanism("stamp above what was seen", "writes from a slow clock are lost")
+        .withMechanism("break ties alike everywhere", "replicas never converge")
+        .selectedBy("data.*.conflicts.strategy", "last-writer-wins");
   }
 }

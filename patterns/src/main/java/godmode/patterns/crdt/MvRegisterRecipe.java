@@ -14,12 +14,12 @@ public final class MvRegisterRecipe implements PatternRecipe {
             Theme.CRDT,
             "mv-register",
             "a replicated value that keeps concurrent writes until they are resolved")
-        .in(Flavour.JAVA, "MultiValueRegister.java", "MultiValueRegisterTest.java")
-        .in(Flavour.PYTHON, "mv_register.py", "test_mv_register.py")
-        .in(Flavour.GO, "mv_register.go", "mv_register_test.go")
-        .without("keep concurrent writes", "one side of a partition loses its writes")
-        .without("replace what was seen", "overwritten values return")
-        .without("remember what was replaced", "overwritten values return")
-        .after("data.*.conflicts.strategy", "crdt");
+        .withFiles(Flavour.JAVA, "MultiValueRegister.java", "MultiValueRegisterTest.java")
+        .withFiles(Flavour.PYTHON, "mv_register.py", "test_mv_register.py")
+        .withFiles(Flavour.GO, "mv_register.go", "mv_register_test.go")
+        .withMechanism("keep concurrent writes", "one side of a partition loses its writes")
+        .withMechanism("replace what was seen", "overwritten values return")
+        .withMechanism("remember what was replaced", "overwritten values return")
+        .selectedBy("data.*.conflicts.strategy", "crdt");
   }
 }

@@ -12,12 +12,12 @@ public final class OrMapRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.CRDT, "or-map", "a replicated map of mergeable values, with removable keys")
-        .in(Flavour.JAVA, "ObservedRemoveMap.java", "ObservedRemoveMapTest.java")
-        .in(Flavour.PYTHON, "or_map.py", "test_or_map.py")
-        .in(Flavour.GO, "or_map.go", "or_map_test.go")
-        .without("merge concurrent updates", "one side of a partition loses its writes")
-        .without("remember what was removed", "an old message restores a removed key")
-        .without("keep what was not seen", "a removal deletes concurrent additions")
-        .after("data.*.conflicts.strategy", "crdt");
+        .withFiles(Flavour.JAVA, "ObservedRemoveMap.java", "ObservedRemoveMapTest.java")
+        .withFiles(Flavour.PYTHON, "or_map.py", "test_or_map.py")
+        .withFiles(Flavour.GO, "or_map.go", "or_map_test.go")
+        .withMechanism("merge concurrent updates", "one side of a partition loses its writes")
+        .withMechanism("remember what was removed", "an old message restores a removed key")
+        .withMechanism("keep what was not seen", "a removal deletes concurrent additions")
+        .selectedBy("data.*.conflicts.strategy", "crdt");
   }
 }

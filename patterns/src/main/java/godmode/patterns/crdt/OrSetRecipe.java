@@ -14,11 +14,11 @@ public final class OrSetRecipe implements PatternRecipe {
             Theme.CRDT,
             "or-set",
             "a replicated set in which an addition wins over a concurrent removal")
-        .in(Flavour.JAVA, "ObservedRemoveSet.java", "ObservedRemoveSetTest.java")
-        .in(Flavour.PYTHON, "or_set.py", "test_or_set.py")
-        .in(Flavour.GO, "or_set.go", "or_set_test.go")
-        .without("remember what was removed", "an old message restores a removed key")
-        .without("keep what was not seen", "one side of a partition loses its additions")
-        .after("data.*.conflicts.strategy", "crdt");
+        .withFiles(Flavour.JAVA, "ObservedRemoveSet.java", "ObservedRemoveSetTest.java")
+        .withFiles(Flavour.PYTHON, "or_set.py", "test_or_set.py")
+        .withFiles(Flavour.GO, "or_set.go", "or_set_test.go")
+        .withMechanism("remember what was removed", "an old message restores a removed key")
+        .withMechanism("keep what was not seen", "one side of a partition loses its additions")
+        .selectedBy("data.*.conflicts.strategy", "crdt");
   }
 }

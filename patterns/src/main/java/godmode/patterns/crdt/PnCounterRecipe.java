@@ -12,11 +12,11 @@ public final class PnCounterRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.CRDT, "pn-counter", "a replicated counter that increases and decreases")
-        .in(Flavour.JAVA, "PositiveNegativeCounter.java", "PositiveNegativeCounterTest.java")
-        .in(Flavour.PYTHON, "pn_counter.py", "test_pn_counter.py")
-        .in(Flavour.GO, "pn_counter.go", "pn_counter_test.go")
-        .without("the highest of each replica", "a duplicate message is counted twice")
-        .without("count what is taken apart", "an old message undoes a decrement")
-        .after("data.*.conflicts.strategy", "crdt");
+        .withFiles(Flavour.JAVA, "PositiveNegativeCounter.java", "PositiveNegativeCounterTest.java")
+        .withFiles(Flavour.PYTHON, "pn_counter.py", "test_pn_counter.py")
+        .withFiles(Flavour.GO, "pn_counter.go", "pn_counter_test.go")
+        .withMechanism("the highest of each replica", "a duplicate message is counted twice")
+        .withMechanism("count what is taken apart", "an old message undoes a decrement")
+        .selectedBy("data.*.conflicts.strategy", "crdt");
   }
 }

@@ -12,14 +12,15 @@ public final class ReplicaSyncRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.CRDT, "replica-sync", "synchronizes the replicas of any CRDT over the network")
-        .called("anti-entropy")
-        .in(Flavour.JAVA, "ReplicaSync.java", "ReplicaSyncTest.java")
-        .in(Flavour.PYTHON, "replica_sync.py", "test_replica_sync.py")
+        .withAliases("anti-entropy")
+        .withFiles(Flavour.JAVA, "ReplicaSync.java", "ReplicaSyncTest.java")
+        .withFiles(Flavour.PYTHON, "replica_sync.py", "test_replica_sync.py")
         .warning(
             "its TCP transport has no encryption or authentication: use it only in a private network")
-        .without("merge, and replace nothing", "the additions of one side are lost")
-        .without("go on when one is down", "one failed peer blocks the exchange with the others")
-        .without("wait for nobody too long", "one hanging peer stops the exchange forever")
-        .without("learn from the answer", "an unreachable replica never gets updates");
+        .withMechanism("merge, and replace nothing", "the additions of one side are lost")
+        .withMechanism(
+            "go on when one is down", "one failed peer blocks the exchange with the others")
+        .withMechanism("wait for nobody too long", "one hanging peer stops the exchange forever")
+        .withMechanism("learn from the answer", "an unreachable replica never gets updates");
   }
 }

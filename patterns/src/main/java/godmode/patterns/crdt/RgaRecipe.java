@@ -12,16 +12,16 @@ public final class RgaRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.CRDT, "rga", "a replicated sequence, such as a text, with concurrent edits")
-        .in(Flavour.JAVA, "ReplicatedGrowableArray.java", "ReplicatedGrowableArrayTest.java")
-        .in(Flavour.PYTHON, "rga.py", "test_rga.py")
-        .in(Flavour.GO, "rga.go", "rga_test.go")
-        .without("leave a tombstone", "an insertion next to a removed element is lost")
-        .without("remember what was removed", "an old message restores a removed key")
-        .without(
+        .withFiles(Flavour.JAVA, "ReplicatedGrowableArray.java", "ReplicatedGrowableArrayTest.java")
+        .withFiles(Flavour.PYTHON, "rga.py", "test_rga.py")
+        .withFiles(Flavour.GO, "rga.go", "rga_test.go")
+        .withMechanism("leave a tombstone", "an insertion next to a removed element is lost")
+        .withMechanism("remember what was removed", "an old message restores a removed key")
+        .withMechanism(
             "tell insertions of one time apart", "one side of a partition loses its insertions")
-        .without("stamp above what was seen", "an insertion appears at the wrong position")
-        .without("the latest stands first", "an insertion appears at the wrong position")
-        .without("collect what all have removed", "the insertions of a slow replica are lost")
-        .after("data.*.conflicts.strategy", "crdt");
+        .withMechanism("stamp above what was seen", "an insertion appears at the wrong position")
+        .withMechanism("the latest stands first", "an insertion appears at the wrong position")
+        .withMechanism("collect what all have removed", "the insertions of a slow replica are lost")
+        .selectedBy("data.*.conflicts.strategy", "crdt");
   }
 }

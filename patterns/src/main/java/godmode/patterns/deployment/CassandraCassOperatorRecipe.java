@@ -14,8 +14,8 @@ public final class CassandraCassOperatorRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "cassandra-cass-operator",
             "Cassandra in three racks, for cass-operator")
-        .in(Flavour.DEPLOYMENT, "cassandra.yaml")
-        .without("as many nodes as copies", "`single-copy`")
-        .running("cassandra");
+        .withFiles(Flavour.DEPLOYMENT, "cassandra.yaml")
+        .withMechanism("as many nodes as copies", "`single-copy`")
+        .selectedByTechnology("cassandra");
   }
 }

@@ -14,8 +14,8 @@ public final class CassandraK8ssandraRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "cassandra-k8ssandra",
             "Cassandra in three racks, for the K8ssandra operator")
-        .in(Flavour.DEPLOYMENT, "cassandra.yaml")
-        .without("as many nodes as copies", "`single-copy`")
-        .running("cassandra");
+        .withFiles(Flavour.DEPLOYMENT, "cassandra.yaml")
+        .withMechanism("as many nodes as copies", "`single-copy`")
+        .selectedByTechnology("cassandra");
   }
 }

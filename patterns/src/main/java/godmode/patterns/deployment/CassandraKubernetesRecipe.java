@@ -14,9 +14,9 @@ public final class CassandraKubernetesRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "cassandra-kubernetes",
             "Cassandra as a StatefulSet with topology spread and a disruption budget")
-        .in(Flavour.DEPLOYMENT, "cassandra.yaml")
-        .without("as many nodes as copies", "`single-copy`")
-        .without("a volume for each member", "`volatile-store`")
-        .running("cassandra");
+        .withFiles(Flavour.DEPLOYMENT, "cassandra.yaml")
+        .withMechanism("as many nodes as copies", "`single-copy`")
+        .withMechanism("a volume for each member", "`volatile-store`")
+        .selectedByTechnology("cassandra");
   }
 }

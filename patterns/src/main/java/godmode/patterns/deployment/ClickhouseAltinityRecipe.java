@@ -14,11 +14,11 @@ public final class ClickhouseAltinityRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "clickhouse-altinity",
             "ClickHouse with Keeper, for the Altinity operator")
-        .in(Flavour.DEPLOYMENT, "clickhouse.yaml")
-        .without("an odd number of Keepers", "`even-membership`")
-        .without("one Keeper on each node", "`node-quorum-loss`, `zone-quorum-loss`")
-        .without("a copy on each server", "`single-copy`")
-        .without("a volume for each server", "`volatile-store`")
-        .running("clickhouse");
+        .withFiles(Flavour.DEPLOYMENT, "clickhouse.yaml")
+        .withMechanism("an odd number of Keepers", "`even-membership`")
+        .withMechanism("one Keeper on each node", "`node-quorum-loss`, `zone-quorum-loss`")
+        .withMechanism("a copy on each server", "`single-copy`")
+        .withMechanism("a volume for each server", "`volatile-store`")
+        .selectedByTechnology("clickhouse");
   }
 }

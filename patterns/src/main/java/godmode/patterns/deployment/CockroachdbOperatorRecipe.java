@@ -14,8 +14,8 @@ public final class CockroachdbOperatorRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "cockroachdb-operator",
             "CockroachDB for the original operator, which supports up to v27.2")
-        .in(Flavour.DEPLOYMENT, "cockroachdb.yaml")
-        .without("enough nodes for a majority", "`single-copy`")
-        .running("cockroachdb");
+        .withFiles(Flavour.DEPLOYMENT, "cockroachdb.yaml")
+        .withMechanism("enough nodes for a majority", "`single-copy`")
+        .selectedByTechnology("cockroachdb");
   }
 }

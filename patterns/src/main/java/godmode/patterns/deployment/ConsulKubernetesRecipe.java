@@ -11,11 +11,11 @@ public final class ConsulKubernetesRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(Theme.DEPLOYMENT, "consul-kubernetes", "Consul servers as a StatefulSet")
-        .in(Flavour.DEPLOYMENT, "consul.yaml")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .without("an odd number of members", "`even-membership`")
-        .without("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
-        .without("a volume for each member", "`volatile-store`")
-        .running("consul");
+        .withFiles(Flavour.DEPLOYMENT, "consul.yaml")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .withMechanism("an odd number of members", "`even-membership`")
+        .withMechanism("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
+        .withMechanism("a volume for each member", "`volatile-store`")
+        .selectedByTechnology("consul");
   }
 }

@@ -12,9 +12,10 @@ public final class ElasticsearchEckRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "elasticsearch-eck", "Elasticsearch for the Elastic operator (ECK)")
-        .in(Flavour.DEPLOYMENT, "elasticsearch.yaml")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .without("one node of the cluster on each node", "`node-quorum-loss`, `zone-quorum-loss`")
-        .running("elasticsearch");
+        .withFiles(Flavour.DEPLOYMENT, "elasticsearch.yaml")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .withMechanism(
+            "one node of the cluster on each node", "`node-quorum-loss`, `zone-quorum-loss`")
+        .selectedByTechnology("elasticsearch");
   }
 }

@@ -14,9 +14,10 @@ public final class EtcdComposeRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "etcd-compose",
             "etcd for local development, with production settings")
-        .in(Flavour.DEPLOYMENT, "compose.yaml")
-        .without("as many members as there are peers", "`mismatched-peers`, `even-membership`")
-        .without("a volume for each member", "`volatile-store`")
-        .running("etcd");
+        .withFiles(Flavour.DEPLOYMENT, "compose.yaml")
+        .withMechanism(
+            "as many members as there are peers", "`mismatched-peers`, `even-membership`")
+        .withMechanism("a volume for each member", "`volatile-store`")
+        .selectedByTechnology("etcd");
   }
 }

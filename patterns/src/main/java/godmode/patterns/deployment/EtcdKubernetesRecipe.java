@@ -14,11 +14,12 @@ public final class EtcdKubernetesRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "etcd-kubernetes",
             "etcd as a StatefulSet with topology spread and a disruption budget")
-        .in(Flavour.DEPLOYMENT, "etcd.yaml")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .without("as many members as there are peers", "`mismatched-peers`, `even-membership`")
-        .without("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
-        .without("a volume for each member", "`volatile-store`")
-        .running("etcd");
+        .withFiles(Flavour.DEPLOYMENT, "etcd.yaml")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .withMechanism(
+            "as many members as there are peers", "`mismatched-peers`, `even-membership`")
+        .withMechanism("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
+        .withMechanism("a volume for each member", "`volatile-store`")
+        .selectedByTechnology("etcd");
   }
 }

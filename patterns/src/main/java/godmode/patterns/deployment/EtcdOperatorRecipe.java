@@ -11,9 +11,9 @@ public final class EtcdOperatorRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(Theme.DEPLOYMENT, "etcd-operator", "etcd for the etcd project's operator")
-        .in(Flavour.DEPLOYMENT, "etcd.yaml")
-        .without("an odd number of members", "`even-membership`")
-        .without("a heartbeat well within the election timeout", "`hasty-election`")
-        .running("etcd");
+        .withFiles(Flavour.DEPLOYMENT, "etcd.yaml")
+        .withMechanism("an odd number of members", "`even-membership`")
+        .withMechanism("a heartbeat well within the election timeout", "`hasty-election`")
+        .selectedByTechnology("etcd");
   }
 }

@@ -14,9 +14,9 @@ public final class FoundationdbOperatorRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "foundationdb-operator",
             "FoundationDB in three zones, for its operator")
-        .in(Flavour.DEPLOYMENT, "foundationdb.yaml")
-        .without("two copies", "`single-copy`")
-        .without("a coordinator in each zone", "`node-quorum-loss`")
-        .running("foundationdb");
+        .withFiles(Flavour.DEPLOYMENT, "foundationdb.yaml")
+        .withMechanism("two copies", "`single-copy`")
+        .withMechanism("a coordinator in each zone", "`node-quorum-loss`")
+        .selectedByTechnology("foundationdb");
   }
 }

@@ -12,12 +12,12 @@ public final class GaleraMariadbRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "galera-mariadb", "MariaDB with Galera, for the MariaDB operator")
-        .in(Flavour.DEPLOYMENT, "galera.yaml")
-        .without("an odd number of members", "`even-membership`")
-        .without("one side of a partition stops", "`ignored-quorum`")
-        .without("one member on each node", "`node-quorum-loss`")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .without("volumes that outlive pods", "`volatile-store`")
-        .running("galera");
+        .withFiles(Flavour.DEPLOYMENT, "galera.yaml")
+        .withMechanism("an odd number of members", "`even-membership`")
+        .withMechanism("one side of a partition stops", "`ignored-quorum`")
+        .withMechanism("one member on each node", "`node-quorum-loss`")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .withMechanism("volumes that outlive pods", "`volatile-store`")
+        .selectedByTechnology("galera");
   }
 }

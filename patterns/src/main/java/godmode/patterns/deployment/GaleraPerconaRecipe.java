@@ -12,11 +12,11 @@ public final class GaleraPerconaRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "galera-percona", "MySQL with Galera, for the Percona operator")
-        .in(Flavour.DEPLOYMENT, "galera.yaml")
-        .without("an odd number of members", "`even-membership`")
-        .without("one side of a partition stops", "`ignored-quorum`")
-        .without("one member on each node", "`node-quorum-loss`")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .running("galera");
+        .withFiles(Flavour.DEPLOYMENT, "galera.yaml")
+        .withMechanism("an odd number of members", "`even-membership`")
+        .withMechanism("one side of a partition stops", "`ignored-quorum`")
+        .withMechanism("one member on each node", "`node-quorum-loss`")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .selectedByTechnology("galera");
   }
 }

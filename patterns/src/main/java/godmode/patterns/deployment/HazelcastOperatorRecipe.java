@@ -12,9 +12,9 @@ public final class HazelcastOperatorRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "hazelcast-operator", "Hazelcast Enterprise for its operator")
-        .in(Flavour.DEPLOYMENT, "hazelcast.yaml")
-        .without("one side of a partition stops", "`two-sided-writes`")
-        .without("a majority", "`two-sided-writes`")
-        .running("hazelcast");
+        .withFiles(Flavour.DEPLOYMENT, "hazelcast.yaml")
+        .withMechanism("one side of a partition stops", "`two-sided-writes`")
+        .withMechanism("a majority", "`two-sided-writes`")
+        .selectedByTechnology("hazelcast");
   }
 }

@@ -11,8 +11,8 @@ public final class InfinispanOperatorRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(Theme.DEPLOYMENT, "infinispan-operator", "Infinispan for its operator")
-        .in(Flavour.DEPLOYMENT, "infinispan.yaml")
-        .without("one side of a partition stops", "`two-sided-writes`")
-        .running("infinispan");
+        .withFiles(Flavour.DEPLOYMENT, "infinispan.yaml")
+        .withMechanism("one side of a partition stops", "`two-sided-writes`")
+        .selectedByTechnology("infinispan");
   }
 }

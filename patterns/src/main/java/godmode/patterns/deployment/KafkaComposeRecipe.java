@@ -14,11 +14,11 @@ public final class KafkaComposeRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "kafka-compose",
             "Kafka for local development, with production settings")
-        .in(Flavour.DEPLOYMENT, "compose.yaml")
-        .without("three copies", "`single-copy`, `min-isr-without-spare`")
-        .without("a spare copy", "`min-isr-without-spare`")
-        .without("leaders that have every record", "`unclean-leader-election`")
-        .without("a volume for each broker", "`volatile-store`")
-        .running("kafka");
+        .withFiles(Flavour.DEPLOYMENT, "compose.yaml")
+        .withMechanism("three copies", "`single-copy`, `min-isr-without-spare`")
+        .withMechanism("a spare copy", "`min-isr-without-spare`")
+        .withMechanism("leaders that have every record", "`unclean-leader-election`")
+        .withMechanism("a volume for each broker", "`volatile-store`")
+        .selectedByTechnology("kafka");
   }
 }

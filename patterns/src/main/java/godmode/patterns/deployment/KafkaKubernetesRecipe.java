@@ -14,14 +14,14 @@ public final class KafkaKubernetesRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "kafka-kubernetes",
             "Kafka in KRaft mode (without ZooKeeper) as a StatefulSet")
-        .in(Flavour.DEPLOYMENT, "kafka.yaml")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .without("as many members as there are peers", "`mismatched-peers`")
-        .without("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
-        .without("a volume for each member", "`volatile-store`")
-        .without("three copies", "`single-copy`, `min-isr-without-spare`")
-        .without("a spare copy", "`min-isr-without-spare`")
-        .without("leaders that have every record", "`unclean-leader-election`")
-        .running("kafka");
+        .withFiles(Flavour.DEPLOYMENT, "kafka.yaml")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .withMechanism("as many members as there are peers", "`mismatched-peers`")
+        .withMechanism("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
+        .withMechanism("a volume for each member", "`volatile-store`")
+        .withMechanism("three copies", "`single-copy`, `min-isr-without-spare`")
+        .withMechanism("a spare copy", "`min-isr-without-spare`")
+        .withMechanism("leaders that have every record", "`unclean-leader-election`")
+        .selectedByTechnology("kafka");
   }
 }

@@ -14,10 +14,10 @@ public final class KafkaStrimziRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "kafka-strimzi",
             "Kafka with an example topic, for the Strimzi operator")
-        .in(Flavour.DEPLOYMENT, "kafka.yaml")
-        .without("three copies", "`single-copy`, `min-isr-without-spare`")
-        .without("a spare copy", "`min-isr-without-spare`")
-        .without("leaders that have every record", "`unclean-leader-election`")
-        .running("kafka");
+        .withFiles(Flavour.DEPLOYMENT, "kafka.yaml")
+        .withMechanism("three copies", "`single-copy`, `min-isr-without-spare`")
+        .withMechanism("a spare copy", "`min-isr-without-spare`")
+        .withMechanism("leaders that have every record", "`unclean-leader-election`")
+        .selectedByTechnology("kafka");
   }
 }

@@ -14,11 +14,11 @@ public final class MongodbCommunityRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "mongodb-community",
             "a MongoDB replica set for the community operator")
-        .in(Flavour.DEPLOYMENT, "mongodb.yaml")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .without("an odd number of members", "`even-membership`")
-        .without("members that hold data", "`arbitrated-majority`")
-        .without("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
-        .running("mongodb");
+        .withFiles(Flavour.DEPLOYMENT, "mongodb.yaml")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .withMechanism("an odd number of members", "`even-membership`")
+        .withMechanism("members that hold data", "`arbitrated-majority`")
+        .withMechanism("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
+        .selectedByTechnology("mongodb");
   }
 }

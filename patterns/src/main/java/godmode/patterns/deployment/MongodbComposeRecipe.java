@@ -12,8 +12,8 @@ public final class MongodbComposeRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "mongodb-compose", "a MongoDB replica set for local development")
-        .in(Flavour.DEPLOYMENT, "compose.yaml")
-        .without("a volume for each member", "`volatile-store`")
-        .running("mongodb");
+        .withFiles(Flavour.DEPLOYMENT, "compose.yaml")
+        .withMechanism("a volume for each member", "`volatile-store`")
+        .selectedByTechnology("mongodb");
   }
 }

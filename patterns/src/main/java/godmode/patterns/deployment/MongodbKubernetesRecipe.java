@@ -12,12 +12,12 @@ public final class MongodbKubernetesRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "mongodb-kubernetes", "a MongoDB replica set as a StatefulSet")
-        .in(Flavour.DEPLOYMENT, "mongodb.yaml")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .without("an odd number of members", "`even-membership`")
-        .without("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
-        .without("a volume for each member", "`volatile-store`")
-        .without("members that hold data", "`arbitrated-majority`")
-        .running("mongodb");
+        .withFiles(Flavour.DEPLOYMENT, "mongodb.yaml")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .withMechanism("an odd number of members", "`even-membership`")
+        .withMechanism("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
+        .withMechanism("a volume for each member", "`volatile-store`")
+        .withMechanism("members that hold data", "`arbitrated-majority`")
+        .selectedByTechnology("mongodb");
   }
 }

@@ -12,11 +12,11 @@ public final class MongodbPerconaRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "mongodb-percona", "a MongoDB replica set for the Percona operator")
-        .in(Flavour.DEPLOYMENT, "mongodb.yaml")
-        .without("an odd number of members", "`even-membership`")
-        .without("members that hold data", "`arbitrated-majority`")
-        .without("one member on each node", "`node-quorum-loss`")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .running("mongodb");
+        .withFiles(Flavour.DEPLOYMENT, "mongodb.yaml")
+        .withMechanism("an odd number of members", "`even-membership`")
+        .withMechanism("members that hold data", "`arbitrated-majority`")
+        .withMechanism("one member on each node", "`node-quorum-loss`")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .selectedByTechnology("mongodb");
   }
 }

@@ -14,9 +14,9 @@ public final class MysqlOperatorRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "mysql-operator",
             "MySQL with Group Replication, for the MySQL operator")
-        .in(Flavour.DEPLOYMENT, "mysql.yaml")
-        .without("an odd number of members", "`even-membership`")
-        .without("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
-        .running("mysql-group-replication", "mysql");
+        .withFiles(Flavour.DEPLOYMENT, "mysql.yaml")
+        .withMechanism("an odd number of members", "`even-membership`")
+        .withMechanism("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
+        .selectedByTechnology("mysql-group-replication", "mysql");
   }
 }

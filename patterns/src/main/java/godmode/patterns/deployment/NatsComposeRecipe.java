@@ -12,8 +12,8 @@ public final class NatsComposeRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "nats-compose", "NATS with JetStream, for local development")
-        .in(Flavour.DEPLOYMENT, "compose.yaml")
-        .without("a volume for each member", "`volatile-store`")
-        .running("nats");
+        .withFiles(Flavour.DEPLOYMENT, "compose.yaml")
+        .withMechanism("a volume for each member", "`volatile-store`")
+        .selectedByTechnology("nats");
   }
 }

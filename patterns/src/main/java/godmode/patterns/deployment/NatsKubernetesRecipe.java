@@ -12,11 +12,11 @@ public final class NatsKubernetesRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "nats-kubernetes", "NATS with JetStream as a StatefulSet")
-        .in(Flavour.DEPLOYMENT, "nats.yaml")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .without("an odd number of members", "`even-membership`")
-        .without("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
-        .without("a volume for each member", "`volatile-store`")
-        .running("nats");
+        .withFiles(Flavour.DEPLOYMENT, "nats.yaml")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .withMechanism("an odd number of members", "`even-membership`")
+        .withMechanism("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
+        .withMechanism("a volume for each member", "`volatile-store`")
+        .selectedByTechnology("nats");
   }
 }

@@ -11,9 +11,10 @@ public final class OpensearchOperatorRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(Theme.DEPLOYMENT, "opensearch-operator", "OpenSearch for its operator")
-        .in(Flavour.DEPLOYMENT, "opensearch.yaml")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .without("one node of the cluster on each node", "`node-quorum-loss`, `zone-quorum-loss`")
-        .running("opensearch");
+        .withFiles(Flavour.DEPLOYMENT, "opensearch.yaml")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .withMechanism(
+            "one node of the cluster on each node", "`node-quorum-loss`, `zone-quorum-loss`")
+        .selectedByTechnology("opensearch");
   }
 }

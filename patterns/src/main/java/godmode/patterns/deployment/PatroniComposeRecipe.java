@@ -14,10 +14,11 @@ public final class PatroniComposeRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "patroni-compose",
             "PostgreSQL with Patroni and etcd, for local development")
-        .in(Flavour.DEPLOYMENT, "compose.yaml")
-        .without("commits that are on two members", "`lossy-failover`, where nothing may be lost")
-        .without("a lease that outlasts the retries", "`hasty-election`")
-        .without("a volume for each member", "`volatile-store`")
-        .running("patroni", "postgresql");
+        .withFiles(Flavour.DEPLOYMENT, "compose.yaml")
+        .withMechanism(
+            "commits that are on two members", "`lossy-failover`, where nothing may be lost")
+        .withMechanism("a lease that outlasts the retries", "`hasty-election`")
+        .withMechanism("a volume for each member", "`volatile-store`")
+        .selectedByTechnology("patroni", "postgresql");
   }
 }

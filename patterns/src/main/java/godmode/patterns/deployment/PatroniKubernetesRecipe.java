@@ -12,11 +12,12 @@ public final class PatroniKubernetesRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "patroni-kubernetes", "PostgreSQL with Patroni as a StatefulSet")
-        .in(Flavour.DEPLOYMENT, "patroni.yaml")
-        .without("commits that are on two members", "`lossy-failover`, where nothing may be lost")
-        .without("a lease that outlasts the retries", "`hasty-election`")
-        .without("commits that are on the disk", "`unsynced-writes`")
-        .without("a volume for each member", "`volatile-store`")
-        .running("patroni", "postgresql");
+        .withFiles(Flavour.DEPLOYMENT, "patroni.yaml")
+        .withMechanism(
+            "commits that are on two members", "`lossy-failover`, where nothing may be lost")
+        .withMechanism("a lease that outlasts the retries", "`hasty-election`")
+        .withMechanism("commits that are on the disk", "`unsynced-writes`")
+        .withMechanism("a volume for each member", "`volatile-store`")
+        .selectedByTechnology("patroni", "postgresql");
   }
 }

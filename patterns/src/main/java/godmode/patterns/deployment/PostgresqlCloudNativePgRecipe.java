@@ -14,9 +14,10 @@ public final class PostgresqlCloudNativePgRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "postgresql-cloudnativepg",
             "PostgreSQL for the CloudNativePG operator")
-        .in(Flavour.DEPLOYMENT, "cluster.yaml")
-        .without("commits that are on two members", "`lossy-failover`, where nothing may be lost")
-        .without("a spare standby", "`synchronous-without-spare`")
-        .running("cloudnativepg", "postgresql");
+        .withFiles(Flavour.DEPLOYMENT, "cluster.yaml")
+        .withMechanism(
+            "commits that are on two members", "`lossy-failover`, where nothing may be lost")
+        .withMechanism("a spare standby", "`synchronous-without-spare`")
+        .selectedByTechnology("cloudnativepg", "postgresql");
   }
 }

@@ -12,9 +12,10 @@ public final class PostgresqlCrunchyRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "postgresql-crunchy", "PostgreSQL for the Crunchy Data operator")
-        .in(Flavour.DEPLOYMENT, "postgresql.yaml")
-        .without("commits that are on two members", "`lossy-failover`, where nothing may be lost")
-        .without("commits that are on the disk", "`unsynced-writes`")
-        .running("patroni", "postgresql");
+        .withFiles(Flavour.DEPLOYMENT, "postgresql.yaml")
+        .withMechanism(
+            "commits that are on two members", "`lossy-failover`, where nothing may be lost")
+        .withMechanism("commits that are on the disk", "`unsynced-writes`")
+        .selectedByTechnology("patroni", "postgresql");
   }
 }

@@ -12,9 +12,10 @@ public final class PostgresqlZalandoRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "postgresql-zalando", "PostgreSQL for the Zalando operator")
-        .in(Flavour.DEPLOYMENT, "postgresql.yaml")
-        .without("commits that are on two members", "`lossy-failover`, where nothing may be lost")
-        .without("a lease that outlasts the retries", "`hasty-election`")
-        .running("patroni", "postgresql");
+        .withFiles(Flavour.DEPLOYMENT, "postgresql.yaml")
+        .withMechanism(
+            "commits that are on two members", "`lossy-failover`, where nothing may be lost")
+        .withMechanism("a lease that outlasts the retries", "`hasty-election`")
+        .selectedByTechnology("patroni", "postgresql");
   }
 }

@@ -14,9 +14,9 @@ public final class RabbitmqComposeRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "rabbitmq-compose",
             "RabbitMQ with quorum queues, for local development")
-        .in(Flavour.DEPLOYMENT, "compose.yaml", "rabbitmq.conf")
-        .without("an odd number of members", "`even-membership`")
-        .without("a volume for each member", "`volatile-store`")
-        .running("rabbitmq");
+        .withFiles(Flavour.DEPLOYMENT, "compose.yaml", "rabbitmq.conf")
+        .withMechanism("an odd number of members", "`even-membership`")
+        .withMechanism("a volume for each member", "`volatile-store`")
+        .selectedByTechnology("rabbitmq");
   }
 }

@@ -12,10 +12,10 @@ public final class RabbitmqOperatorRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "rabbitmq-operator", "RabbitMQ with quorum queues, for its operator")
-        .in(Flavour.DEPLOYMENT, "rabbitmq.yaml")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .without("an odd number of members", "`even-membership`")
-        .without("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
-        .running("rabbitmq");
+        .withFiles(Flavour.DEPLOYMENT, "rabbitmq.yaml")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .withMechanism("an odd number of members", "`even-membership`")
+        .withMechanism("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
+        .selectedByTechnology("rabbitmq");
   }
 }

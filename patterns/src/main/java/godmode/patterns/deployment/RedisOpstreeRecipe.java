@@ -12,10 +12,10 @@ public final class RedisOpstreeRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "redis-opstree", "Redis with Sentinel, for the Opstree operator")
-        .in(Flavour.DEPLOYMENT, "redis.yaml")
-        .without("a primary that nobody hears takes no writes", "`lossy-failover`")
-        .without("enough Sentinels for a majority", "`unsound-sentinel-quorum`")
-        .without("a majority of the Sentinels agrees", "`unsound-sentinel-quorum`")
-        .running("redis");
+        .withFiles(Flavour.DEPLOYMENT, "redis.yaml")
+        .withMechanism("a primary that nobody hears takes no writes", "`lossy-failover`")
+        .withMechanism("enough Sentinels for a majority", "`unsound-sentinel-quorum`")
+        .withMechanism("a majority of the Sentinels agrees", "`unsound-sentinel-quorum`")
+        .selectedByTechnology("redis");
   }
 }

@@ -14,11 +14,11 @@ public final class RedisSentinelComposeRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "redis-sentinel-compose",
             "Redis with Sentinel, for local development")
-        .in(Flavour.DEPLOYMENT, "compose.yaml", "sentinel.conf")
-        .without("a primary that nobody hears takes no writes", "`lossy-failover`")
-        .without("enough Sentinels for a majority", "`unsound-sentinel-quorum`")
-        .without("a majority of the Sentinels agrees", "`unsound-sentinel-quorum`")
-        .without("a volume for each member", "`emptied-replicas`")
-        .running("redis");
+        .withFiles(Flavour.DEPLOYMENT, "compose.yaml", "sentinel.conf")
+        .withMechanism("a primary that nobody hears takes no writes", "`lossy-failover`")
+        .withMechanism("enough Sentinels for a majority", "`unsound-sentinel-quorum`")
+        .withMechanism("a majority of the Sentinels agrees", "`unsound-sentinel-quorum`")
+        .withMechanism("a volume for each member", "`emptied-replicas`")
+        .selectedByTechnology("redis");
   }
 }

@@ -12,11 +12,11 @@ public final class RedisSentinelKubernetesRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "redis-sentinel-kubernetes", "Redis with Sentinel as StatefulSets")
-        .in(Flavour.DEPLOYMENT, "redis.yaml")
-        .without("a primary that nobody hears takes no writes", "`lossy-failover`")
-        .without("a majority of the Sentinels agrees", "`unsound-sentinel-quorum`")
-        .without("enough Sentinels for a majority", "`unsound-sentinel-quorum`")
-        .without("a volume for each member", "`emptied-replicas`")
-        .running("redis");
+        .withFiles(Flavour.DEPLOYMENT, "redis.yaml")
+        .withMechanism("a primary that nobody hears takes no writes", "`lossy-failover`")
+        .withMechanism("a majority of the Sentinels agrees", "`unsound-sentinel-quorum`")
+        .withMechanism("enough Sentinels for a majority", "`unsound-sentinel-quorum`")
+        .withMechanism("a volume for each member", "`emptied-replicas`")
+        .selectedByTechnology("redis");
   }
 }

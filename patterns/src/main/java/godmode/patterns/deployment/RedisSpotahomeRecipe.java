@@ -14,9 +14,9 @@ public final class RedisSpotahomeRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "redis-spotahome",
             "Redis with Sentinel, for the Spotahome operator (unmaintained)")
-        .in(Flavour.DEPLOYMENT, "redis.yaml")
-        .without("enough Sentinels for a majority", "`unsound-sentinel-quorum`")
-        .without("a primary that nobody hears takes no writes", "`lossy-failover`")
-        .running("redis");
+        .withFiles(Flavour.DEPLOYMENT, "redis.yaml")
+        .withMechanism("enough Sentinels for a majority", "`unsound-sentinel-quorum`")
+        .withMechanism("a primary that nobody hears takes no writes", "`lossy-failover`")
+        .selectedByTechnology("redis");
   }
 }

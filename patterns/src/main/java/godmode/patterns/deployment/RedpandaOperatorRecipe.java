@@ -11,11 +11,11 @@ public final class RedpandaOperatorRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(Theme.DEPLOYMENT, "redpanda-operator", "Redpanda for its operator")
-        .in(Flavour.DEPLOYMENT, "redpanda.yaml")
-        .without("three copies", "`single-copy`")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .without("one broker on each node", "`node-quorum-loss`, `zone-quorum-loss`")
-        .without("a volume for each broker", "`volatile-store`")
-        .running("redpanda");
+        .withFiles(Flavour.DEPLOYMENT, "redpanda.yaml")
+        .withMechanism("three copies", "`single-copy`")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .withMechanism("one broker on each node", "`node-quorum-loss`, `zone-quorum-loss`")
+        .withMechanism("a volume for each broker", "`volatile-store`")
+        .selectedByTechnology("redpanda");
   }
 }

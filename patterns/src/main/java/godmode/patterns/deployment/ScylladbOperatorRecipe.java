@@ -12,8 +12,8 @@ public final class ScylladbOperatorRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "scylladb-operator", "ScyllaDB in three racks, for its operator")
-        .in(Flavour.DEPLOYMENT, "scylladb.yaml")
-        .without("as many nodes as copies", "`single-copy`")
-        .running("scylladb");
+        .withFiles(Flavour.DEPLOYMENT, "scylladb.yaml")
+        .withMechanism("as many nodes as copies", "`single-copy`")
+        .selectedByTechnology("scylladb");
   }
 }

@@ -11,11 +11,11 @@ public final class TidbOperatorRecipe implements PatternRecipe {
   @Override
   public Pattern pattern() {
     return Pattern.named(Theme.DEPLOYMENT, "tidb-operator", "TiDB for its operator")
-        .in(Flavour.DEPLOYMENT, "tidb.yaml")
-        .without("three copies", "`single-copy`")
-        .without("an odd number of members", "`even-membership`")
-        .without("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .running("tidb");
+        .withFiles(Flavour.DEPLOYMENT, "tidb.yaml")
+        .withMechanism("three copies", "`single-copy`")
+        .withMechanism("an odd number of members", "`even-membership`")
+        .withMechanism("one member on each node", "`node-quorum-loss`, `zone-quorum-loss`")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .selectedByTechnology("tidb");
   }
 }

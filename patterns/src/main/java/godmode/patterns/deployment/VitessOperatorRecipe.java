@@ -14,9 +14,10 @@ public final class VitessOperatorRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "vitess-operator",
             "Vitess in three cells, for the PlanetScale operator")
-        .in(Flavour.DEPLOYMENT, "vitess.yaml")
-        .without("commits that are on two members", "`lossy-failover`, where nothing may be lost")
-        .without("a spare tablet", "`synchronous-without-spare`")
-        .running("vitess");
+        .withFiles(Flavour.DEPLOYMENT, "vitess.yaml")
+        .withMechanism(
+            "commits that are on two members", "`lossy-failover`, where nothing may be lost")
+        .withMechanism("a spare tablet", "`synchronous-without-spare`")
+        .selectedByTechnology("vitess");
   }
 }

@@ -14,9 +14,10 @@ public final class ZookeeperComposeRecipe implements PatternRecipe {
             Theme.DEPLOYMENT,
             "zookeeper-compose",
             "ZooKeeper for local development, with production settings")
-        .in(Flavour.DEPLOYMENT, "compose.yaml")
-        .without("as many members as there are peers", "`mismatched-peers`, `even-membership`")
-        .without("a volume for each member", "`volatile-store`")
-        .running("zookeeper");
+        .withFiles(Flavour.DEPLOYMENT, "compose.yaml")
+        .withMechanism(
+            "as many members as there are peers", "`mismatched-peers`, `even-membership`")
+        .withMechanism("a volume for each member", "`volatile-store`")
+        .selectedByTechnology("zookeeper");
   }
 }

@@ -12,11 +12,11 @@ public final class ZookeeperOperatorRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.DEPLOYMENT, "zookeeper-operator", "ZooKeeper for the Pravega operator")
-        .in(Flavour.DEPLOYMENT, "zookeeper.yaml")
-        .without("an odd number of members", "`even-membership`")
-        .without("a budget for disruptions", "`disruption-below-quorum`")
-        .without("volumes that outlive pods", "`volatile-store`")
-        .without("one member on each node", "`node-quorum-loss`")
-        .running("zookeeper");
+        .withFiles(Flavour.DEPLOYMENT, "zookeeper.yaml")
+        .withMechanism("an odd number of members", "`even-membership`")
+        .withMechanism("a budget for disruptions", "`disruption-below-quorum`")
+        .withMechanism("volumes that outlive pods", "`volatile-store`")
+        .withMechanism("one member on each node", "`node-quorum-loss`")
+        .selectedByTechnology("zookeeper");
   }
 }

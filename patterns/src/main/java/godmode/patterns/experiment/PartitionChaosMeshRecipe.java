@@ -14,7 +14,7 @@ public final class PartitionChaosMeshRecipe implements PatternRecipe {
             Theme.EXPERIMENT,
             "partition-chaos-mesh",
             "injects partitions, delay and packet loss on Kubernetes with Chaos Mesh")
-        .in(
+        .withFiles(
             Flavour.DEPLOYMENT,
             "one-member.yaml",
             "halves.yaml",
@@ -23,19 +23,22 @@ public final class PartitionChaosMeshRecipe implements PatternRecipe {
             "loss.yaml",
             "schedule.yaml",
             "experiment.sh")
-        .without("an end of its own", "the fault remains if the script dies")
-        .without("one run at a time", "a scheduled run overlaps the previous one")
-        .without("sides by the names of pods", "members of one side are cut off from each other")
-        .without("refuses another cluster", "the fault hits whichever cluster kubectl points to")
-        .without("asks before it starts", "a mistyped command cuts the network")
-        .without(
+        .withMechanism("an end of its own", "the fault remains if the script dies")
+        .withMechanism("one run at a time", "a scheduled run overlaps the previous one")
+        .withMechanism(
+            "sides by the names of pods", "members of one side are cut off from each other")
+        .withMechanism(
+            "refuses another cluster", "the fault hits whichever cluster kubectl points to")
+        .withMechanism("asks before it starts", "a mistyped command cuts the network")
+        .withMechanism(
             "a whole cluster before it starts",
             "the fault adds to an existing one, and the majority is lost")
-        .without("waits until the fault is there", "the experiment passes although nothing was cut")
-        .without("heals on exit", "the fault remains after the script stops")
-        .without("what must hold meanwhile", "failing clients go unnoticed")
-        .without("a look at the end", "a member that does not recover goes unnoticed")
-        .running(
+        .withMechanism(
+            "waits until the fault is there", "the experiment passes although nothing was cut")
+        .withMechanism("heals on exit", "the fault remains after the script stops")
+        .withMechanism("what must hold meanwhile", "failing clients go unnoticed")
+        .withMechanism("a look at the end", "a member that does not recover goes unnoticed")
+        .selectedByTechnology(
             "cassandra",
             "consul",
             "etcd",

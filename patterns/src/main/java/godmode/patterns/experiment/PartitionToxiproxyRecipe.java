@@ -14,17 +14,17 @@ public final class PartitionToxiproxyRecipe implements PatternRecipe {
             Theme.EXPERIMENT,
             "partition-toxiproxy",
             "injects partitions and delay into a local etcd with Toxiproxy")
-        .in(Flavour.DEPLOYMENT, "compose.yaml", "experiment.sh")
-        .without("an end", "an invalid or very long duration keeps the fault in place")
-        .without("both directions", "traffic still flows in one direction")
-        .without("refuses a Docker elsewhere", "the fault hits a remote Docker host")
-        .without("asks before it starts", "a mistyped command cuts the network")
-        .without(
+        .withFiles(Flavour.DEPLOYMENT, "compose.yaml", "experiment.sh")
+        .withMechanism("an end", "an invalid or very long duration keeps the fault in place")
+        .withMechanism("both directions", "traffic still flows in one direction")
+        .withMechanism("refuses a Docker elsewhere", "the fault hits a remote Docker host")
+        .withMechanism("asks before it starts", "a mistyped command cuts the network")
+        .withMechanism(
             "a whole cluster before it starts",
             "the fault adds to an existing one, and the majority is lost")
-        .without("heals on exit", "the fault remains after the script stops")
-        .without("what must hold meanwhile", "a split brain or a full outage goes unnoticed")
-        .without("a look at the end", "a member that does not recover goes unnoticed")
-        .running("etcd");
+        .withMechanism("heals on exit", "the fault remains after the script stops")
+        .withMechanism("what must hold meanwhile", "a split brain or a full outage goes unnoticed")
+        .withMechanism("a look at the end", "a member that does not recover goes unnoticed")
+        .selectedByTechnology("etcd");
   }
 }

@@ -12,9 +12,9 @@ public final class HealthEndpointsRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.HEALTH, "health-endpoints", "separate liveness and readiness endpoints")
-        .called("health-check", "health-checks", "healthcheck")
-        .in(Flavour.JAVA, "HealthEndpoints.java", "HealthEndpointsTest.java")
-        .in(
+        .withAliases("health-check", "health-checks", "healthcheck")
+        .withFiles(Flavour.JAVA, "HealthEndpoints.java", "HealthEndpointsTest.java")
+        .withFiles(
             Flavour.SPRING,
             "HealthConfiguration.java",
             "Progress.java",
@@ -24,12 +24,13 @@ public final class HealthEndpointsRecipe implements PatternRecipe {
             Flavour.SPRING,
             "org.springframework.boot:spring-boot-starter-actuator",
             "org.springframework.boot:spring-boot-starter-web")
-        .without("never ask others whether to live", "a failed dependency restarts all instances")
-        .without("tell when it is stuck", "a stuck instance is never restarted")
-        .without(
+        .withMechanism(
+            "never ask others whether to live", "a failed dependency restarts all instances")
+        .withMechanism("tell when it is stuck", "a stuck instance is never restarted")
+        .withMechanism(
             "ask what every request needs", "requests go to an instance that cannot serve them")
-        .without("answer in time", "a hanging dependency makes the probe hang")
-        .without("say no before the end", "requests go to an instance that is about to stop")
-        .without("let requests end", "running requests are aborted");
+        .withMechanism("answer in time", "a hanging dependency makes the probe hang")
+        .withMechanism("say no before the end", "requests go to an instance that is about to stop")
+        .withMechanism("let requests end", "running requests are aborted");
   }
 }

@@ -12,9 +12,9 @@ public final class EtcdLockRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.LOCK, "etcd-lock", "a lock with a lease and a fencing token in etcd, over HTTP")
-        .in(Flavour.JAVA, "EtcdLock.java", "EtcdLockTest.java")
+        .withFiles(Flavour.JAVA, "EtcdLock.java", "EtcdLockTest.java")
         .needing(Flavour.JAVA, "com.fasterxml.jackson.core:jackson-databind")
-        .in(
+        .withFiles(
             Flavour.SPRING,
             "EtcdLock.java",
             "EtcdLockedWork.java",
@@ -26,16 +26,18 @@ public final class EtcdLockRecipe implements PatternRecipe {
             "org.springframework.boot:spring-boot-starter-actuator",
             "com.fasterxml.jackson.core:jackson-databind")
         .warning(LockWarnings.PAUSED)
-        .without("one at a time", "two clients hold the lock")
-        .without("end with its holder", "a crashed holder keeps the lock forever")
-        .without("a higher token each time", "old tokens are accepted")
-        .without("leave no lease behind", "each failed attempt leaks a lease in etcd")
-        .without("notice that the lease is gone", "a paused holder continues without the lock")
-        .without("count from before the request", "a holder overestimates its remaining lease")
-        .without(
+        .withMechanism("one at a time", "two clients hold the lock")
+        .withMechanism("end with its holder", "a crashed holder keeps the lock forever")
+        .withMechanism("a higher token each time", "old tokens are accepted")
+        .withMechanism("leave no lease behind", "each failed attempt leaks a lease in etcd")
+        .withMechanism(
+            "notice that the lease is gone", "a paused holder continues without the lock")
+        .withMechanism(
+            "count from before the request", "a holder overestimates its remaining lease")
+        .withMechanism(
             "renew while it is needed", "long work continues after another client got the lock")
-        .without("free it after a failure", "a failure blocks the lock until the lease ends")
-        .afterWord("locks.*.mechanism", "etcd")
-        .afterWord("leaders.*.mechanism", "etcd");
+        .withMechanism("free it after a failure", "a failure blocks the lock until the lease ends")
+        .selectedByWord("locks.*.mechanism", "etcd")
+        .selectedByWord("leaders.*.mechanism", "etcd");
   }
 }

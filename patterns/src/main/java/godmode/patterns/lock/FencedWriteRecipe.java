@@ -13,10 +13,10 @@ public final class FencedWriteRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.LOCK, "fenced-write", "rejects database writes from stale lock holders")
-        .in(Flavour.JAVA, "FencedWrites.java", "fence.sql", "FencedWritesTest.java")
+        .withFiles(Flavour.JAVA, "FencedWrites.java", "fence.sql", "FencedWritesTest.java")
         .needing(Flavour.JAVA, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.JAVA, Scope.TEST, "com.h2database:h2")
-        .in(
+        .withFiles(
             Flavour.SPRING,
             "FencedWrites.java",
             "FenceConfiguration.java",
@@ -25,14 +25,16 @@ public final class FencedWriteRecipe implements PatternRecipe {
         .needing(Flavour.SPRING, "org.springframework.boot:spring-boot-starter-jdbc")
         .needing(Flavour.SPRING, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.SPRING, Scope.TEST, "com.h2database:h2")
-        .without("refuse old tokens", "a paused holder overwrites the writes of its successor")
-        .without(
+        .withMechanism(
+            "refuse old tokens", "a paused holder overwrites the writes of its successor")
+        .withMechanism(
             "remember the highest", "a stale holder writes, because the newer token is not stored")
-        .without("check in the transaction", "a holder that pauses after the check still writes")
-        .without("each resource for itself", "the tokens of two resources block each other")
-        .after("locks.*.purpose", "correctness")
-        .after("leaders.*.purpose", "correctness")
-        .after("leaders.*.two-at-once", "corruption")
-        .after("schedules.*.purpose", "correctness");
+        .withMechanism(
+            "check in the transaction", "a holder that pauses after the check still writes")
+        .withMechanism("each resource for itself", "the tokens of two resources block each other")
+        .selectedBy("locks.*.purpose", "correctness")
+        .selectedBy("leaders.*.purpose", "correctness")
+        .selectedBy("leaders.*.two-at-once", "corruption")
+        .selectedBy("schedules.*.purpose", "correctness");
   }
 }

@@ -14,14 +14,16 @@ public final class FencingTokenRecipe implements PatternRecipe {
             Theme.LOCK,
             "fencing-token",
             "rejects writes from a lock holder whose lease expired during a pause")
-        .in(Flavour.JAVA, "Fence.java", "FenceTest.java")
-        .in(Flavour.PYTHON, "fence.py", "test_fence.py")
-        .in(Flavour.GO, "fence.go", "fence_test.go")
-        .without("refuse old tokens", "a paused holder overwrites the writes of its successor")
-        .without("remember over a restart", "a stale holder writes after the resource restarts")
-        .after("locks.*.purpose", "correctness")
-        .after("leaders.*.purpose", "correctness")
-        .after("leaders.*.two-at-once", "corruption")
-        .after("schedules.*.purpose", "correctness");
+        .withFiles(Flavour.JAVA, "Fence.java", "FenceTest.java")
+        .withFiles(Flavour.PYTHON, "fence.py", "test_fence.py")
+        .withFiles(Flavour.GO, "fence.go", "fence_test.go")
+        .withMechanism(
+            "refuse old tokens", "a paused holder overwrites the writes of its successor")
+        .withMechanism(
+            "remember over a restart", "a stale holder writes after the resource restarts")
+        .selectedBy("locks.*.purpose", "correctness")
+        .selectedBy("leaders.*.purpose", "correctness")
+        .selectedBy("leaders.*.two-at-once", "corruption")
+        .selectedBy("schedules.*.purpose", "correctness");
   }
 }

@@ -14,15 +14,15 @@ public final class KubernetesLeaderElectionRecipe implements PatternRecipe {
             Theme.LOCK,
             "kubernetes-leader-election",
             "leader election with a Kubernetes Lease and a fencing token")
-        .called("leader-election")
-        .in(
+        .withAliases("leader-election")
+        .withFiles(
             Flavour.JAVA,
             "LeaderElection.java",
             "LeaseStore.java",
             "KubernetesLeaseStore.java",
             "LeaderElectionTest.java")
         .needing(Flavour.JAVA, "com.fasterxml.jackson.core:jackson-databind")
-        .in(
+        .withFiles(
             Flavour.SPRING,
             "LeaderElection.java",
             "LeaseStore.java",
@@ -36,16 +36,18 @@ public final class KubernetesLeaderElectionRecipe implements PatternRecipe {
             "org.springframework.boot:spring-boot-starter-actuator",
             "com.fasterxml.jackson.core:jackson-databind")
         .warning(LockWarnings.PAUSED)
-        .without("compare the version", "two candidates take an expired lease, and both lead")
-        .without("wait by its own clock", "a fast clock creates a second leader")
-        .without("stop before the lease is over", "an isolated leader overlaps with its successor")
-        .without(
+        .withMechanism("compare the version", "two candidates take an expired lease, and both lead")
+        .withMechanism("wait by its own clock", "a fast clock creates a second leader")
+        .withMechanism(
+            "stop before the lease is over", "an isolated leader overlaps with its successor")
+        .withMechanism(
             "count from before the request",
             "a slow response lets a leader overlap with its successor")
-        .without("a higher token each time", "a paused leader cannot be told from its successor")
-        .without("a name for each process", "two processes with the same name both lead")
-        .without("go on after a failure", "one lost response ends the election forever")
-        .without("resign at the end", "each deployment leaves no leader until the lease ends")
-        .afterWord("leaders.*.mechanism", "kubernetes", "lease");
+        .withMechanism(
+            "a higher token each time", "a paused leader cannot be told from its successor")
+        .withMechanism("a name for each process", "two processes with the same name both lead")
+        .withMechanism("go on after a failure", "one lost response ends the election forever")
+        .withMechanism("resign at the end", "each deployment leaves no leader until the lease ends")
+        .selectedByWord("leaders.*.mechanism", "kubernetes", "lease");
   }
 }

@@ -13,10 +13,10 @@ public final class PostgresLockRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.LOCK, "postgres-lock", "a lock with a lease and a fencing token in PostgreSQL")
-        .in(Flavour.JAVA, "PostgresLock.java", "lock.sql", "PostgresLockTest.java")
+        .withFiles(Flavour.JAVA, "PostgresLock.java", "lock.sql", "PostgresLockTest.java")
         .needing(Flavour.JAVA, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.JAVA, Scope.TEST, "com.h2database:h2")
-        .in(
+        .withFiles(
             Flavour.SPRING,
             "PostgresLock.java",
             "LockConfiguration.java",
@@ -26,14 +26,16 @@ public final class PostgresLockRecipe implements PatternRecipe {
         .needing(Flavour.SPRING, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.SPRING, Scope.TEST, "com.h2database:h2")
         .warning(LockWarnings.PAUSED)
-        .without("one at a time", "two clients hold the lock")
-        .without("take over when the time is up", "a crashed holder keeps the lock forever")
-        .without("a higher token each time", "a paused holder cannot be told from its successor")
-        .without("never start over", "tokens from before a release are accepted")
-        .without(
+        .withMechanism("one at a time", "two clients hold the lock")
+        .withMechanism("take over when the time is up", "a crashed holder keeps the lock forever")
+        .withMechanism(
+            "a higher token each time", "a paused holder cannot be told from its successor")
+        .withMechanism("never start over", "tokens from before a release are accepted")
+        .withMechanism(
             "touch only what is one's own", "a paused holder releases the lock of its successor")
-        .without("count from before the request", "a holder overestimates its remaining lease")
-        .afterWord("locks.*.mechanism", "postgres", "postgresql")
-        .afterWord("leaders.*.mechanism", "postgres", "postgresql");
+        .withMechanism(
+            "count from before the request", "a holder overestimates its remaining lease")
+        .selectedByWord("locks.*.mechanism", "postgres", "postgresql")
+        .selectedByWord("leaders.*.mechanism", "postgres", "postgresql");
   }
 }

@@ -14,18 +14,20 @@ public final class RedlockRecipe implements PatternRecipe {
             Theme.LOCK,
             "redlock",
             "a best-effort lock across several Redis servers; cannot protect data")
-        .in(Flavour.JAVA, "Redlock.java", "RedlockTest.java")
+        .withFiles(Flavour.JAVA, "Redlock.java", "RedlockTest.java")
         .warning(
             "it cannot guarantee mutual exclusion: a pause, a clock jump or a server that lost its data can cause two holders, and there is no fencing token; to protect data, use etcd-lock, zookeeper-lock or postgres-lock with fenced-write")
-        .without("ask for a majority", "two clients that reach different servers both get the lock")
-        .without("delete only one's own", "a paused holder releases the lock of its successor")
-        .without(
+        .withMechanism(
+            "ask for a majority", "two clients that reach different servers both get the lock")
+        .withMechanism(
+            "delete only one's own", "a paused holder releases the lock of its successor")
+        .withMechanism(
             "count from before the first request", "a holder overestimates its remaining lease")
-        .without(
+        .withMechanism(
             "allow for clocks that run faster",
             "a server grants the lock again while its holder continues")
-        .without(
+        .withMechanism(
             "free what was not enough", "a failed attempt blocks everybody until the lease ends")
-        .afterWord("locks.*.mechanism", "redlock");
+        .selectedByWord("locks.*.mechanism", "redlock");
   }
 }

@@ -13,10 +13,10 @@ public final class ZookeeperLockRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.LOCK, "zookeeper-lock", "a lock with a fencing token in ZooKeeper, using Curator")
-        .in(Flavour.JAVA, "ZooKeeperLock.java", "ZooKeeperLockTest.java")
+        .withFiles(Flavour.JAVA, "ZooKeeperLock.java", "ZooKeeperLockTest.java")
         .needing(Flavour.JAVA, "org.apache.curator:curator-recipes")
         .needing(Flavour.JAVA, Scope.TEST, "org.apache.curator:curator-test")
-        .in(
+        .withFiles(
             Flavour.SPRING,
             "ZooKeeperLock.java",
             "ZooKeeperLockConfiguration.java",
@@ -28,14 +28,15 @@ public final class ZookeeperLockRecipe implements PatternRecipe {
             "org.apache.curator:curator-recipes")
         .needing(Flavour.SPRING, Scope.TEST, "org.apache.curator:curator-test")
         .warning(LockWarnings.PAUSED)
-        .without("a token that never starts over", "old tokens are accepted")
-        .without("stop while suspended", "two clients hold the lock while one is disconnected")
-        .without(
+        .withMechanism("a token that never starts over", "old tokens are accepted")
+        .withMechanism(
+            "stop while suspended", "two clients hold the lock while one is disconnected")
+        .withMechanism(
             "stay lost", "a client resumes after reconnecting, although another holds the lock")
-        .without(
+        .withMechanism(
             "end the session with the application",
             "its locks stay blocked until the session expires")
-        .afterWord("locks.*.mechanism", "zookeeper", "curator")
-        .afterWord("leaders.*.mechanism", "zookeeper", "curator");
+        .selectedByWord("locks.*.mechanism", "zookeeper", "curator")
+        .selectedByWord("leaders.*.mechanism", "zookeeper", "curator");
   }
 }

@@ -14,12 +14,12 @@ public final class ConsistentHashingRecipe implements PatternRecipe {
             Theme.MEMBERSHIP,
             "consistent-hashing",
             "maps keys to nodes, and moves few keys when nodes join or leave")
-        .called("hash-ring")
-        .in(Flavour.JAVA, "ConsistentHashing.java", "ConsistentHashingTest.java")
-        .in(Flavour.PYTHON, "consistent_hashing.py", "test_consistent_hashing.py")
-        .without("the ring", "removing a node moves the keys of other nodes")
-        .without("many points for each node", "one node gets several times its share")
-        .without("copies on different nodes", "the loss of one node loses several replicas")
-        .after("sharding.strategy", "consistent-hashing");
+        .withAliases("hash-ring")
+        .withFiles(Flavour.JAVA, "ConsistentHashing.java", "ConsistentHashingTest.java")
+        .withFiles(Flavour.PYTHON, "consistent_hashing.py", "test_consistent_hashing.py")
+        .withMechanism("the ring", "removing a node moves the keys of other nodes")
+        .withMechanism("many points for each node", "one node gets several times its share")
+        .withMechanism("copies on different nodes", "the loss of one node loses several replicas")
+        .selectedBy("sharding.strategy", "consistent-hashing");
   }
 }

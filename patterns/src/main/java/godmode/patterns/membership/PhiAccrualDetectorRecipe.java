@@ -14,12 +14,12 @@ public final class PhiAccrualDetectorRecipe implements PatternRecipe {
             Theme.MEMBERSHIP,
             "phi-accrual-detector",
             "suspects a node when its heartbeats are unusually late")
-        .called("failure-detector")
-        .in(Flavour.JAVA, "PhiAccrualDetector.java", "PhiAccrualDetectorTest.java")
-        .in(Flavour.PYTHON, "phi_accrual_detector.py", "test_phi_accrual_detector.py")
-        .without("learn the intervals", "a slow network looks like a failure")
-        .without("tolerate a pause", "a garbage collection looks like a failure")
-        .without(
+        .withAliases("failure-detector")
+        .withFiles(Flavour.JAVA, "PhiAccrualDetector.java", "PhiAccrualDetectorTest.java")
+        .withFiles(Flavour.PYTHON, "phi_accrual_detector.py", "test_phi_accrual_detector.py")
+        .withMechanism("learn the intervals", "a slow network looks like a failure")
+        .withMechanism("tolerate a pause", "a garbage collection looks like a failure")
+        .withMechanism(
             "expect some deviation",
             "after very regular heartbeats, one late heartbeat looks like a failure");
   }

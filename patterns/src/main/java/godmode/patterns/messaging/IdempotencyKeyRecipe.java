@@ -13,7 +13,7 @@ public final class IdempotencyKeyRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.MESSAGING, "idempotency-key", "replays the stored response to a retried request")
-        .in(
+        .withFiles(
             Flavour.JAVA,
             "IdempotencyKeys.java",
             "IdempotentHandler.java",
@@ -21,7 +21,7 @@ public final class IdempotencyKeyRecipe implements PatternRecipe {
             "IdempotencyKeysTest.java")
         .needing(Flavour.JAVA, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.JAVA, Scope.TEST, "com.h2database:h2")
-        .in(
+        .withFiles(
             Flavour.SPRING,
             "IdempotencyKeys.java",
             "IdempotencyFilter.java",
@@ -34,15 +34,17 @@ public final class IdempotencyKeyRecipe implements PatternRecipe {
             "org.springframework.boot:spring-boot-starter-web")
         .needing(Flavour.SPRING, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.SPRING, Scope.TEST, "com.h2database:h2")
-        .without("answer again", "a retry cannot get the response of the first request")
-        .without("store with the effect", "a crash in between makes a request take effect twice")
-        .without("one at a time", "two concurrent requests both start, and one is wasted")
-        .without("refuse another request", "a request gets the response of a different one")
-        .without("take over from the dead", "a request cannot be retried after a crash")
-        .without("shut out who was overtaken", "a paused request takes effect a second time")
-        .without("begin anew after a failure", "a failed request cannot be retried for minutes")
-        .without("keep callers apart", "one caller gets the response of another")
-        .without("forget in the end", "a key that is reused next year gets an old response")
-        .after("operations.*.duplicates", "idempotency-key");
+        .withMechanism("answer again", "a retry cannot get the response of the first request")
+        .withMechanism(
+            "store with the effect", "a crash in between makes a request take effect twice")
+        .withMechanism("one at a time", "two concurrent requests both start, and one is wasted")
+        .withMechanism("refuse another request", "a request gets the response of a different one")
+        .withMechanism("take over from the dead", "a request cannot be retried after a crash")
+        .withMechanism("shut out who was overtaken", "a paused request takes effect a second time")
+        .withMechanism(
+            "begin anew after a failure", "a failed request cannot be retried for minutes")
+        .withMechanism("keep callers apart", "one caller gets the response of another")
+        .withMechanism("forget in the end", "a key that is reused next year gets an old response")
+        .selectedBy("operations.*.duplicates", "idempotency-key");
   }
 }

@@ -15,22 +15,24 @@ public final class IdempotentConsumerRecipe implements PatternRecipe {
             Theme.MESSAGING,
             "idempotent-consumer",
             "deduplicates redelivered messages, so that each takes effect once")
-        .called("inbox")
-        .in(Flavour.JAVA, "Inbox.java", "inbox.sql", "InboxTest.java")
+        .withAliases("inbox")
+        .withFiles(Flavour.JAVA, "Inbox.java", "inbox.sql", "InboxTest.java")
         .needing(Flavour.JAVA, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.JAVA, Scope.TEST, "com.h2database:h2")
-        .in(Flavour.SPRING, "Inbox.java", "InboxConfiguration.java", "inbox.sql", "InboxTest.java")
+        .withFiles(
+            Flavour.SPRING, "Inbox.java", "InboxConfiguration.java", "inbox.sql", "InboxTest.java")
         .needing(Flavour.SPRING, "org.springframework.boot:spring-boot-starter-jdbc")
         .needing(Flavour.SPRING, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.SPRING, Scope.TEST, "com.h2database:h2")
-        .without("know it again", "a message that is delivered twice takes effect twice")
-        .without("remember with the effect", "a crash in between loses the effect of a message")
-        .without(
+        .withMechanism("know it again", "a message that is delivered twice takes effect twice")
+        .withMechanism(
+            "remember with the effect", "a crash in between loses the effect of a message")
+        .withMechanism(
             "remember before the effect",
             "two consumers that get a message at once both process it")
-        .without("remember for each consumer", "the second consumer skips the message")
-        .after("messages.*.duplicates", "must-not")
-        .after("operations.*.duplicates", "deduplicated")
-        .afterWord("choices.*.chosen", "inbox", "saga");
+        .withMechanism("remember for each consumer", "the second consumer skips the message")
+        .selectedBy("messages.*.duplicates", "must-not")
+        .selectedBy("operations.*.duplicates", "deduplicated")
+        .selectedByWord("choices.*.chosen", "inbox", "saga");
   }
 }

@@ -14,8 +14,8 @@ public final class KafkaClientRecipe implements PatternRecipe {
             Theme.MESSAGING,
             "kafka-client",
             "a Kafka producer and consumer with settings, retries and dead letters")
-        .called("event-bus", "kafka-event-bus")
-        .in(
+        .withAliases("event-bus", "kafka-event-bus")
+        .withFiles(
             Flavour.JAVA,
             "KafkaSettings.java",
             "KafkaSender.java",
@@ -24,8 +24,8 @@ public final class KafkaClientRecipe implements PatternRecipe {
             "KafkaSettingsTest.java",
             "KafkaReceiverTest.java")
         .needing(Flavour.JAVA, "org.apache.kafka:kafka-clients")
-        .in(Flavour.PYTHON, "event_bus.py", "test_event_bus.py")
-        .in(
+        .withFiles(Flavour.PYTHON, "event_bus.py", "test_event_bus.py")
+        .withFiles(
             Flavour.SPRING,
             "KafkaSettings.java",
             "KafkaSender.java",
@@ -40,25 +40,28 @@ public final class KafkaClientRecipe implements PatternRecipe {
             "com.fasterxml.jackson.core:jackson-databind")
         .warning(
             "records that were processed but not committed are redelivered, so processing must be idempotent (idempotent-consumer)")
-        .without("wait for all copies in sync", "a failover loses acknowledged records")
-        .without("number what is sent", "a retry duplicates and reorders records")
-        .without("give up before the caller", "a record is sent minutes after the caller gave up")
-        .without("wait for the answer", "failed sends go unnoticed")
-        .without("commit by hand", "records are committed before they are processed")
-        .without("begin with the oldest", "records from before the first start are skipped")
-        .without("pass over what was taken back", "records of aborted transactions are processed")
-        .without(
+        .withMechanism("wait for all copies in sync", "a failover loses acknowledged records")
+        .withMechanism("number what is sent", "a retry duplicates and reorders records")
+        .withMechanism(
+            "give up before the caller", "a record is sent minutes after the caller gave up")
+        .withMechanism("wait for the answer", "failed sends go unnoticed")
+        .withMechanism("commit by hand", "records are committed before they are processed")
+        .withMechanism("begin with the oldest", "records from before the first start are skipped")
+        .withMechanism(
+            "pass over what was taken back", "records of aborted transactions are processed")
+        .withMechanism(
             "ask again in time",
             "a slow consumer is removed from its group, and its work is repeated")
-        .without("move only what must move", "all consumers stop when one joins or leaves")
-        .without("commit after the effect", "a crash loses unprocessed records")
-        .without("tell a message by its id", "a duplicate message is processed twice")
-        .without("pause between tries", "a short outage sends all records to the dead-letter topic")
-        .without("end after some tries", "one bad record blocks all later ones")
-        .without("keep what cannot be done", "bad records are lost")
-        .without("read again what is not done", "a later commit skips an unprocessed record")
-        .without("outlive the loss of a partition", "a rebalance stops the consumer")
-        .after("stores.*.technology", "kafka")
-        .afterWord("choices.*.chosen", "kafka");
+        .withMechanism("move only what must move", "all consumers stop when one joins or leaves")
+        .withMechanism("commit after the effect", "a crash loses unprocessed records")
+        .withMechanism("tell a message by its id", "a duplicate message is processed twice")
+        .withMechanism(
+            "pause between tries", "a short outage sends all records to the dead-letter topic")
+        .withMechanism("end after some tries", "one bad record blocks all later ones")
+        .withMechanism("keep what cannot be done", "bad records are lost")
+        .withMechanism("read again what is not done", "a later commit skips an unprocessed record")
+        .withMechanism("outlive the loss of a partition", "a rebalance stops the consumer")
+        .selectedBy("stores.*.technology", "kafka")
+        .selectedByWord("choices.*.chosen", "kafka");
   }
 }

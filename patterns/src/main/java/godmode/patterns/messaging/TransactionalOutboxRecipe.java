@@ -15,11 +15,11 @@ public final class TransactionalOutboxRecipe implements PatternRecipe {
             Theme.MESSAGING,
             "transactional-outbox",
             "sends a message if and only if a change is committed")
-        .called("outbox")
-        .in(Flavour.JAVA, "Outbox.java", "OutboxRelay.java", "outbox.sql", "OutboxTest.java")
+        .withAliases("outbox")
+        .withFiles(Flavour.JAVA, "Outbox.java", "OutboxRelay.java", "outbox.sql", "OutboxTest.java")
         .needing(Flavour.JAVA, Scope.RUNTIME, "org.postgresql:postgresql")
         .needing(Flavour.JAVA, Scope.TEST, "com.h2database:h2")
-        .in(
+        .withFiles(
             Flavour.SPRING,
             "Outbox.java",
             "OutboxRelay.java",
@@ -31,14 +31,15 @@ public final class TransactionalOutboxRecipe implements PatternRecipe {
         .needing(Flavour.SPRING, Scope.TEST, "com.h2database:h2")
         .warning(
             "messages are delivered at least once, so consumers must deduplicate them (idempotent-consumer)")
-        .without("refuse without a transaction", "a crash leaves the change without its message")
-        .without("mark after the send", "a message is lost when the relay is killed")
-        .without("claim before the send", "two relays send the same message")
-        .without("pass over what others send", "one slow send blocks every relay")
-        .without("keep the order of a key", "a message overtakes an earlier one that failed")
-        .without("pause after a failure", "one undeliverable message blocks all others")
-        .after("dual-writes.*.after-crash", "both")
-        .after("dependencies.*.when-down", "queue")
-        .afterWord("choices.*.chosen", "outbox", "saga");
+        .withMechanism(
+            "refuse without a transaction", "a crash leaves the change without its message")
+        .withMechanism("mark after the send", "a message is lost when the relay is killed")
+        .withMechanism("claim before the send", "two relays send the same message")
+        .withMechanism("pass over what others send", "one slow send blocks every relay")
+        .withMechanism("keep the order of a key", "a message overtakes an earlier one that failed")
+        .withMechanism("pause after a failure", "one undeliverable message blocks all others")
+        .selectedBy("dual-writes.*.after-crash", "both")
+        .selectedBy("dependencies.*.when-down", "queue")
+        .selectedByWord("choices.*.chosen", "outbox", "saga");
   }
 }

@@ -12,15 +12,16 @@ public final class BulkheadRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.RESILIENCE, "bulkhead", "keeps one slow dependency from exhausting all threads")
-        .in(Flavour.JAVA, "Bulkhead.java", "BulkheadTest.java")
-        .in(Flavour.PYTHON, "bulkhead.py", "test_bulkhead.py")
-        .in(Flavour.SPRING, "BulkheadConfiguration.java", "BulkheadConfigurationTest.java")
+        .withFiles(Flavour.JAVA, "Bulkhead.java", "BulkheadTest.java")
+        .withFiles(Flavour.PYTHON, "bulkhead.py", "test_bulkhead.py")
+        .withFiles(Flavour.SPRING, "BulkheadConfiguration.java", "BulkheadConfigurationTest.java")
         .needing(
             Flavour.SPRING,
             "io.github.resilience4j:resilience4j-bulkhead",
             "org.springframework.boot:spring-boot-starter-web")
-        .without("refuse when full", "a hanging dependency uses up all threads")
-        .without("give the place back after a failure", "failed calls leak permits")
-        .without("wait for no place", "callers wait as long for a permit as for the dependency");
+        .withMechanism("refuse when full", "a hanging dependency uses up all threads")
+        .withMechanism("give the place back after a failure", "failed calls leak permits")
+        .withMechanism(
+            "wait for no place", "callers wait as long for a permit as for the dependency");
   }
 }

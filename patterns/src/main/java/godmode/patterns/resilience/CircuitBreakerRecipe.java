@@ -12,9 +12,9 @@ public final class CircuitBreakerRecipe implements PatternRecipe {
   public Pattern pattern() {
     return Pattern.named(
             Theme.RESILIENCE, "circuit-breaker", "stops calling a dependency that keeps failing")
-        .in(Flavour.JAVA, "CircuitBreaker.java", "CircuitBreakerTest.java")
-        .in(Flavour.PYTHON, "circuit_breaker.py", "test_circuit_breaker.py")
-        .in(
+        .withFiles(Flavour.JAVA, "CircuitBreaker.java", "CircuitBreakerTest.java")
+        .withFiles(Flavour.PYTHON, "circuit_breaker.py", "test_circuit_breaker.py")
+        .withFiles(
             Flavour.SPRING,
             "CircuitBreakerConfiguration.java",
             "CircuitBreakerConfigurationTest.java")
@@ -22,14 +22,15 @@ public final class CircuitBreakerRecipe implements PatternRecipe {
             Flavour.SPRING,
             "io.github.resilience4j:resilience4j-circuitbreaker",
             "org.springframework.boot:spring-boot-starter-web")
-        .without("refuse while open", "a failed dependency keeps getting calls")
-        .without("try with one call", "all callers rush to a dependency that is just recovering")
-        .without(
+        .withMechanism("refuse while open", "a failed dependency keeps getting calls")
+        .withMechanism(
+            "try with one call", "all callers rush to a dependency that is just recovering")
+        .withMechanism(
             "ignore calls from before", "a late response closes a breaker that has opened since")
-        .without("count slow calls", "a hanging dependency is called until all threads wait")
-        .without(
+        .withMechanism("count slow calls", "a hanging dependency is called until all threads wait")
+        .withMechanism(
             "do not count bad requests",
             "one client with invalid requests opens the breaker for all")
-        .after("dependencies.*.when-down", "fail", "stale", "degrade");
+        .selectedBy("dependencies.*.when-down", "fail", "stale", "degrade");
   }
 }

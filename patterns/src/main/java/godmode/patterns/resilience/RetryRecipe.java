@@ -14,23 +14,23 @@ public final class RetryRecipe implements PatternRecipe {
             Theme.RESILIENCE,
             "retry",
             "retries with exponential backoff and jitter, within a time limit")
-        .in(Flavour.JAVA, "Retry.java", "RetryTest.java")
-        .in(Flavour.PYTHON, "retry.py", "test_retry.py")
-        .in(Flavour.SPRING, "RetryConfiguration.java", "RetryConfigurationTest.java")
+        .withFiles(Flavour.JAVA, "Retry.java", "RetryTest.java")
+        .withFiles(Flavour.PYTHON, "retry.py", "test_retry.py")
+        .withFiles(Flavour.SPRING, "RetryConfiguration.java", "RetryConfigurationTest.java")
         .needing(
             Flavour.SPRING,
             "io.github.resilience4j:resilience4j-retry",
             "org.springframework.boot:spring-boot-starter-web")
         .warning(
             "a request whose response was lost may have been executed: retry only idempotent requests, or add idempotency-key")
-        .without("draw the pauses", "callers that failed together retry together")
-        .without(
+        .withMechanism("draw the pauses", "callers that failed together retry together")
+        .withMechanism(
             "double the pauses",
             "a dependency in a long outage is retried as often as after a glitch")
-        .without("cap the pauses", "a caller sleeps long after the dependency has recovered")
-        .without("end within the time of the caller", "retries outlast the caller's deadline")
-        .without("stop after the last attempt", "callers retry forever")
-        .without("try again only what may pass", "invalid requests are retried")
-        .after("dependencies.*.when-down", "fail", "stale", "degrade");
+        .withMechanism("cap the pauses", "a caller sleeps long after the dependency has recovered")
+        .withMechanism("end within the time of the caller", "retries outlast the caller's deadline")
+        .withMechanism("stop after the last attempt", "callers retry forever")
+        .withMechanism("try again only what may pass", "invalid requests are retried")
+        .selectedBy("dependencies.*.when-down", "fail", "stale", "degrade");
   }
 }

@@ -14,14 +14,14 @@ public final class TimeoutsRecipe implements PatternRecipe {
             Theme.RESILIENCE,
             "timeouts",
             "propagates a deadline, so that all calls end within the caller's timeout")
-        .called("timeout")
-        .in(
+        .withAliases("timeout")
+        .withFiles(
             Flavour.JAVA,
             "Deadline.java",
             "DeadlineClient.java",
             "DeadlineTest.java",
             "DeadlineClientTest.java")
-        .in(
+        .withFiles(
             Flavour.SPRING,
             "Deadline.java",
             "DeadlineFilter.java",
@@ -30,16 +30,16 @@ public final class TimeoutsRecipe implements PatternRecipe {
             "DeadlineTest.java",
             "DeadlineConfigurationTest.java")
         .needing(Flavour.SPRING, "org.springframework.boot:spring-boot-starter-web")
-        .without(
+        .withMechanism(
             "wait no longer than the caller", "the last call ends after the caller has given up")
-        .without("begin nothing when time is up", "work starts after the deadline")
-        .without("leave time to answer", "the fallback arrives after the caller has given up")
-        .without("give no caller more than the most", "a caller holds a thread for an hour")
-        .without(
+        .withMechanism("begin nothing when time is up", "work starts after the deadline")
+        .withMechanism("leave time to answer", "the fallback arrives after the caller has given up")
+        .withMechanism("give no caller more than the most", "a caller holds a thread for an hour")
+        .withMechanism(
             "tell the callee what is left",
             "dependencies keep working after their callers have given up")
-        .without("count the body, too", "a slow body blocks a thread forever")
-        .without("end each call", "a hanging dependency blocks a thread forever")
-        .after("dependencies.*.when-down", "fail", "stale", "degrade");
+        .withMechanism("count the body, too", "a slow body blocks a thread forever")
+        .withMechanism("end each call", "a hanging dependency blocks a thread forever")
+        .selectedBy("dependencies.*.when-down", "fail", "stale", "degrade");
   }
 }

@@ -14,20 +14,21 @@ public final class SagaRecipe implements PatternRecipe {
             Theme.TRANSACTION,
             "saga",
             "compensates completed steps when one fails, even across crashes")
-        .in(Flavour.JAVA, "Saga.java", "SagaTest.java")
-        .in(Flavour.PYTHON, "saga.py", "test_saga.py")
-        .in(Flavour.GO, "saga.go", "saga_test.go")
+        .withFiles(Flavour.JAVA, "Saga.java", "SagaTest.java")
+        .withFiles(Flavour.PYTHON, "saga.py", "test_saga.py")
+        .withFiles(Flavour.GO, "saga.go", "saga_test.go")
         .warning(
             "sagas have no isolation: each step is visible before the saga ends, even if it is compensated later")
-        .without("undo what may have happened", "a step whose response was lost is not compensated")
-        .without(
+        .withMechanism(
+            "undo what may have happened", "a step whose response was lost is not compensated")
+        .withMechanism(
             "remember that it failed",
             "after a crash during compensation, the saga continues forward")
-        .without("do not repeat what is done", "every restart starts at the first step")
-        .without(
+        .withMechanism("do not repeat what is done", "every restart starts at the first step")
+        .withMechanism(
             "undo in reverse order", "a step is compensated before the steps that depend on it")
-        .without("ignore half an entry", "a torn log entry counts as a completed step")
-        .without("go on past a failing undo", "one failing compensation blocks the others")
-        .afterWord("choices.*.chosen", "saga");
+        .withMechanism("ignore half an entry", "a torn log entry counts as a completed step")
+        .withMechanism("go on past a failing undo", "one failing compensation blocks the others")
+        .selectedByWord("choices.*.chosen", "saga");
   }
 }

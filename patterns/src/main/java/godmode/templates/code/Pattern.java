@@ -91,7 +91,7 @@ public record Pattern(
   }
 
   /** A copy with these aliases. */
-  public Pattern called(String... newAliases) {
+  public Pattern withAliases(String... newAliases) {
     return new Pattern(
         theme, name, List.of(newAliases), about, variants, mechanisms, decisions, caution);
   }
@@ -102,7 +102,7 @@ public record Pattern(
   }
 
   /** A copy with these files in a flavor, without libraries. */
-  public Pattern in(Flavour flavour, String... files) {
+  public Pattern withFiles(Flavour flavour, String... files) {
     return with(flavour, new Variant(List.of(files), List.of()));
   }
 
@@ -140,7 +140,7 @@ public record Pattern(
   }
 
   /** A copy with one more mechanism, and the consequence of omitting it. */
-  public Pattern without(String mechanism, String consequence) {
+  public Pattern withMechanism(String mechanism, String consequence) {
     List<Mechanism> extendedMechanisms = new ArrayList<>(mechanisms);
     extendedMechanisms.add(new Mechanism(mechanism, consequence));
     return new Pattern(
@@ -148,21 +148,21 @@ public record Pattern(
   }
 
   /** A copy that is selected by one of these values at a path of the design record. */
-  public Pattern after(String path, String... values) {
-    return after(path, false, values);
+  public Pattern selectedBy(String path, String... values) {
+    return selectedBy(path, false, values);
   }
 
   /** A copy that is selected if a text in the design record contains one of these words. */
-  public Pattern afterWord(String path, String... words) {
-    return after(path, true, words);
+  public Pattern selectedByWord(String path, String... words) {
+    return selectedBy(path, true, words);
   }
 
-  /** A copy that deploys one of these technologies, given by catalog id. */
-  public Pattern running(String... technologies) {
-    return after(TECHNOLOGY, technologies);
+  /** A copy that is selected if a store runs one of these technologies, given by catalog id. */
+  public Pattern selectedByTechnology(String... technologies) {
+    return selectedBy(TECHNOLOGY, technologies);
   }
 
-  private Pattern after(String path, boolean matchesWord, String... values) {
+  private Pattern selectedBy(String path, boolean matchesWord, String... values) {
     List<Decision> extendedDecisions = new ArrayList<>(decisions);
     for (String value : values) {
       extendedDecisions.add(new Decision(path, value, matchesWord));
