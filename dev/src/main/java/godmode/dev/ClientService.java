@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One process of a form. Like a container with {@code restart: always}, it runs until killed. */
+/**
+ * One process, the API or the worker, of a {@link ClientForm}: a small application that sends and
+ * receives messages in one way. Like a container with {@code restart: always}, it runs until
+ * killed.
+ */
 final class ClientService {
   private final Sandbox sandbox;
   private final String name;
@@ -80,7 +84,9 @@ final class ClientService {
   }
 
   /** Describes a failure with the end of the log. */
-  String failure(String what) {
-    return process == null ? name + " " + what : String.valueOf(process.failure(what).getMessage());
+  String failure(String event) {
+    return process == null
+        ? name + " " + event
+        : String.valueOf(process.failure(event).getMessage());
   }
 }

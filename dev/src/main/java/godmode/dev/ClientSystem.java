@@ -14,7 +14,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A running form: places orders, and counts what becomes of them. */
+/**
+ * A running {@link ClientForm}: an API that takes orders and sends them through a broker to a
+ * worker, which inserts a row for each. This class places orders, and counts those that are lost or
+ * repeated.
+ */
 final class ClientSystem {
   /** How long a request may take while the broker runs. */
   static final Duration PATIENT = Duration.ofSeconds(15);
@@ -24,8 +28,8 @@ final class ClientSystem {
    */
   static final Duration LEASE_AND_MORE = Duration.ofSeconds(10);
 
-  private static final Duration RECOVERY = Duration.ofSeconds(60);
-  private static final int ORDERS = 5;
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
+  private static final int ORDERS_PER_BATCH = 5;
 
   /** Together 6 MB. By default, Linux lets the send buffer of a socket grow to 4 MB. */
   private static final int BACKLOG_ORDERS = 300;
@@ -51,12 +55,12 @@ final class ClientSystem {
    */
   record Counts(int placed, int accepted, long lost, long repeated) {}
 
-  ClientSystem(Sandbox sandbox, ClientForm form, ShipmentTable table, List<String> shared)
+  ClientSystem(Sandbox sandbox, ClientForm form, ShipmentTable table, List<String> sharedVariables)
       throws IOException {
     this.form = form;
     this.table = table;
     this.port = sandbox.port();
-    List<String> variables = new ArrayList<>(shared);
+    List<String> variables = new ArrayList<>(sharedVariables);
     variables.addAll(
         List.of("HOST=" + Sandbox.HOST, "PORT=" + port, "DATABASE_URL=" + table.url()));
     this.api = ClientService.build(sandbox, form, "api", variables);
@@ -76,7 +80,7 @@ final class ClientSystem {
   }
 
   void placeOrders(Duration timeout, int noteLength) {
-    for (int i = 0; i < ORDERS; i++) {
+    for (int i = 0; i < ORDERS_PER_BATCH; i++) {
       place(noteLength, timeout);
     }
   }
@@ -103,7 +107,7 @@ final class ClientSystem {
   void placeOrdersAndHold() throws IOException {
     table.hold(lastOrder + 2);
     placeOrders(PATIENT);
-    if (!await(RECOVERY, table::isHolding)) {
+    if (!await(RECOVERY_TIMEOUT, table::isHolding)) {
       throw new IllegalStateException(worker.failure("did not start the work"));
     }
   }
@@ -112,12 +116,13 @@ final class ClientSystem {
   void placeOrderAndHoldCommit(Duration length) throws IOException {
     table.hold(lastOrder + 1);
     place(0, length);
-    if (!await(RECOVERY, table::isHolding)) {
+    if (!await(RECOVERY_TIMEOUT, table::isHolding)) {
       throw new IllegalStateException(api.failure("did not commit the order"));
     }
   }
 
   void idle(Duration length) {
+    // Waiting for a condition that never holds keeps restarting the services that end.
     boolean unused = await(length, () -> false);
   }
 
@@ -129,6 +134,7 @@ final class ClientSystem {
     Deadline.Condition isComplete = () -> table.orders().containsAll(accepted);
     drain();
     if (form.storesOrders()) {
+      // An order that the API stored counts as accepted even if its response was lost.
       table.storedOrders().stream().filter(placed::contains).forEach(accepted::add);
     }
     if (!await(LEASE_AND_MORE, isComplete)) {
@@ -151,9 +157,10 @@ final class ClientSystem {
   /** Places uncounted orders until one arrives. Like a liveness probe, it restarts what hangs. */
   void drain() throws IOException {
     for (int round = 0; round < 3; round++) {
-      int before = lastOrder;
-      Deadline.Condition hasArrived = () -> table.orders().stream().anyMatch(it -> it > before);
-      Deadline deadline = new Deadline(RECOVERY);
+      int lastEarlierOrder = lastOrder;
+      Deadline.Condition hasArrived =
+          () -> table.orders().stream().anyMatch(it -> it > lastEarlierOrder);
+      Deadline deadline = new Deadline(RECOVERY_TIMEOUT);
       while (!deadline.hasPassed()) {
         int status = post(++lastOrder, 0, PATIENT);
         if (status >= HttpURLConnection.HTTP_INTERNAL_ERROR) {

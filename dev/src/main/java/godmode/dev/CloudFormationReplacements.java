@@ -36,43 +36,45 @@ public final class CloudFormationReplacements {
     CloudFormationReplacements table = new CloudFormationReplacements();
     Json.list(schema.path("typeDefinition"), "entities")
         .forEach(it -> table.definitions.put(Json.text(it, "$id"), it));
-    String holders = ReplacementTables.dataHolders();
+    String dataHolderTypes = ReplacementTables.dataHolders();
     for (JsonNode resource : Json.list(schema.path("resource"), "entities")) {
       String type = Json.text(resource, "cloudFormationType");
       // The package marks every property of SAM's types, which CloudFormation itself never sees.
-      if (holders.contains('"' + type + '"') && !type.matches("AWS::(Serverless|SNS)::.*")) {
+      if (dataHolderTypes.contains('"' + type + '"')
+          && !type.matches("AWS::(Serverless|SNS)::.*")) {
         table.add(type + "\t", resource, 1);
         table.dropUpdatable(type, registrySchema(Path.of(args[1]), type));
       }
     }
-    JsonNode about = Json.read(Files.readString(folder.resolve("package.json")));
+    JsonNode packageJson = Json.read(Files.readString(folder.resolve("package.json")));
     ReplacementTables.write(
         "cloudformation",
         "CloudFormationReplacements from "
-            + Json.text(about, "name")
+            + Json.text(packageJson, "name")
             + " "
-            + Json.text(about, "version")
+            + Json.text(packageJson, "version")
             + " and the schemas of cfn-lint",
         table.rows.stream().sorted().toList());
   }
 
   private static JsonNode registrySchema(Path schemas, String type) throws Exception {
     String index = Files.readString(schemas.resolve("providers/us_east_1.py"));
-    String name =
+    // The index has entries such as "AWS::S3::Bucket": "0a1b2c", which name the schema's file.
+    String schemaName =
         Pattern.compile('"' + type + "\": \"(\\w+)\"")
             .matcher(index)
             .results()
             .findFirst()
             .orElseThrow()
             .group(1);
-    return Json.read(Files.readString(schemas.resolve("resources/" + name + ".json")));
+    return Json.read(Files.readString(schemas.resolve("resources/" + schemaName + ".json")));
   }
 
   private void dropUpdatable(String type, JsonNode schema) {
-    List<String> fixed = new ArrayList<>(Json.texts(schema, "createOnlyProperties"));
-    fixed.addAll(Json.texts(schema, "conditionalCreateOnlyProperties"));
+    List<String> createOnly = new ArrayList<>(Json.texts(schema, "createOnlyProperties"));
+    createOnly.addAll(Json.texts(schema, "conditionalCreateOnlyProperties"));
     for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
-      if (!fixed.contains("/properties/" + property.getKey())) {
+      if (!createOnly.contains("/properties/" + property.getKey())) {
         rows.removeIf(row -> row.startsWith(type + "\t" + property.getKey() + "\tany"));
       }
     }
@@ -81,21 +83,21 @@ public final class CloudFormationReplacements {
   private void add(String prefix, JsonNode owner, int depth) {
     for (Map.Entry<String, JsonNode> entry : owner.path("properties").properties()) {
       JsonNode property = entry.getValue();
-      String replaces = Json.text(property, "causesReplacement");
+      String causesReplacement = Json.text(property, "causesReplacement");
       JsonNode type = property.path("type");
-      if (replaces.equals("yes") || replaces.equals("maybe")) {
-        String changes = replaces.equals("yes") ? "any" : "some";
-        rows.add(prefix + entry.getKey() + "\t" + changes + "\t" + unset(property));
+      if (causesReplacement.equals("yes") || causesReplacement.equals("maybe")) {
+        String changes = causesReplacement.equals("yes") ? "any" : "some";
+        rows.add(prefix + entry.getKey() + "\t" + changes + "\t" + meaningIfUnset(property));
       } else if (depth < DEPTH_MAX && type.has("reference")) {
         // Items of lists come and go in place, which a change of their properties would hide.
-        JsonNode inner = definitions.getOrDefault(type.at("/reference/$ref").asText(), type);
-        add(prefix + entry.getKey() + ".", inner, depth + 1);
+        JsonNode definition = definitions.getOrDefault(type.at("/reference/$ref").asText(), type);
+        add(prefix + entry.getKey() + ".", definition, depth + 1);
       }
     }
   }
 
   /** The schemas rarely give the default of a switch; writing it out may be no change. */
-  private static String unset(JsonNode property) {
+  private static String meaningIfUnset(JsonNode property) {
     if (property.has("defaultValue")) {
       return "=" + Json.read(Json.text(property, "defaultValue")).asText();
     }

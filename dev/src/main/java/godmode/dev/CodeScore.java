@@ -23,25 +23,27 @@ import java.util.TreeMap;
 public final class CodeScore {
   private static final int LINES_MAX = 10;
 
+  /** One line of a file that a finding points to. */
   private record Seen(String rule, String file, int line) {}
 
+  /** One labelled place; {@code positive} says that the pattern occurs there. */
   private record Row(boolean positive, String pattern, String repository, String file, int line) {}
 
   private static final class Count {
-    int hits;
-    int misses;
-    int wrong;
-    int right;
+    int truePositives;
+    int falseNegatives;
+    int falsePositives;
+    int trueNegatives;
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    Map<String, List<String>> rules = new HashMap<>();
+    Map<String, List<String>> rulesByPattern = new HashMap<>();
     Table.read(Table.LABELS.resolve("code-rules.tsv"))
-        .forEach(row -> rules.put(row.get("pattern"), row.words("rules")));
+        .forEach(row -> rulesByPattern.put(row.get("pattern"), row.words("rules")));
     Path checkouts = Path.of(arguments[1]);
-    Map<String, List<Seen>> findings = new HashMap<>();
-    Map<String, Count> counts = new TreeMap<>();
-    Count all = new Count();
+    Map<String, List<Seen>> findingsByRepository = new HashMap<>();
+    Map<String, Count> countsByPattern = new TreeMap<>();
+    Count total = new Count();
     for (Table.Row cells : Table.read(Path.of(arguments[0]))) {
       Row row =
           new Row(
@@ -58,34 +60,35 @@ public final class CodeScore {
         System.out.println("left out  " + row.repository + " " + row.file);
         continue;
       }
-      if (!findings.containsKey(row.repository)) {
-        findings.put(row.repository, findings(checkout));
+      if (!findingsByRepository.containsKey(row.repository)) {
+        findingsByRepository.put(row.repository, findings(checkout));
       }
-      List<String> wanted = rules.get(row.pattern);
-      if (wanted == null) {
+      List<String> expectedRules = rulesByPattern.get(row.pattern);
+      if (expectedRules == null) {
         throw new IllegalStateException("dev/labels/code-rules.tsv has no line for " + row.pattern);
       }
-      boolean hit =
-          findings.getOrDefault(row.repository, List.of()).stream()
+      boolean isHit =
+          findingsByRepository.getOrDefault(row.repository, List.of()).stream()
               .anyMatch(
-                  seen ->
-                      wanted.contains(seen.rule)
-                          && seen.file.equals(row.file)
-                          && Math.abs(seen.line - row.line) <= LINES_MAX);
-      for (Count count : List.of(all, counts.computeIfAbsent(row.pattern, unused -> new Count()))) {
+                  place ->
+                      expectedRules.contains(place.rule)
+                          && place.file.equals(row.file)
+                          && Math.abs(place.line - row.line) <= LINES_MAX);
+      for (Count count :
+          List.of(total, countsByPattern.computeIfAbsent(row.pattern, unused -> new Count()))) {
         if (row.positive) {
-          count.hits += hit ? 1 : 0;
-          count.misses += hit ? 0 : 1;
+          count.truePositives += isHit ? 1 : 0;
+          count.falseNegatives += isHit ? 0 : 1;
         } else {
-          count.wrong += hit ? 1 : 0;
-          count.right += hit ? 0 : 1;
+          count.falsePositives += isHit ? 1 : 0;
+          count.trueNegatives += isHit ? 0 : 1;
         }
       }
-      if (hit != row.positive) {
+      if (isHit != row.positive) {
         System.out.printf(
             Locale.ROOT,
             "%-9s %s %s %s:%d%n",
-            hit ? "wrong" : "missed",
+            isHit ? "wrong" : "missed",
             row.pattern,
             row.repository,
             row.file,
@@ -93,8 +96,8 @@ public final class CodeScore {
       }
     }
     System.out.printf(Locale.ROOT, "%n%-28s %9s %6s%n", "pattern", "precision", "recall");
-    counts.forEach(CodeScore::print);
-    print("all", all);
+    countsByPattern.forEach(CodeScore::print);
+    print("all", total);
   }
 
   private static void print(String name, Count count) {
@@ -102,12 +105,12 @@ public final class CodeScore {
         Locale.ROOT,
         "%-28s %9s %6s   %d of %d positive, %d of %d negative hit%n",
         name,
-        ratio(count.hits, count.hits + count.wrong),
-        ratio(count.hits, count.hits + count.misses),
-        count.hits,
-        count.hits + count.misses,
-        count.wrong,
-        count.wrong + count.right);
+        ratio(count.truePositives, count.truePositives + count.falsePositives),
+        ratio(count.truePositives, count.truePositives + count.falseNegatives),
+        count.truePositives,
+        count.truePositives + count.falseNegatives,
+        count.falsePositives,
+        count.falsePositives + count.trueNegatives);
   }
 
   private static String ratio(int part, int whole) {
@@ -116,13 +119,13 @@ public final class CodeScore {
 
   /** Every place of every finding, including the steps of its path. */
   private static List<Seen> findings(Path checkout) throws IOException, InterruptedException {
-    List<Seen> found = new ArrayList<>();
+    List<Seen> places = new ArrayList<>();
     for (JsonNode finding : Json.list(Launcher.fromEnvironment().validate(checkout), "findings")) {
       for (JsonNode place : finding.findParents("line")) {
         String file = Json.text(place, "file");
-        found.add(new Seen(Json.text(finding, "rule"), file, place.path("line").asInt()));
+        places.add(new Seen(Json.text(finding, "rule"), file, place.path("line").asInt()));
       }
     }
-    return found;
+    return places;
   }
 }

@@ -27,6 +27,8 @@ import java.util.stream.IntStream;
  * </ul>
  */
 public final class ControlPlaneAnswers {
+
+  /** The number of workloads that share one cluster. */
   private static final int BATCH = 75;
 
   /** How long a pod is awaited after its node has died. */
@@ -63,11 +65,12 @@ public final class ControlPlaneAnswers {
         if (lines.isEmpty()) {
           lines.add("seed\tnumber\tnode\tzone\tdrain\tupdate\tworkload, on " + cluster.version());
         }
-        List<Map<String, Long>> ready = new ControlPlaneAnswers(cluster, batch).runFaults();
+        List<Map<String, Long>> readyPodsByFault =
+            new ControlPlaneAnswers(cluster, batch).runFaults();
         for (int i = 0; i < batch.size(); i++) {
           String name = batch.get(i).name();
           String counts =
-              ready.stream()
+              readyPodsByFault.stream()
                   .map(it -> String.valueOf(it.get(name)))
                   .collect(Collectors.joining("\t"));
           lines.add(seed + "\t" + (first + i) + "\t" + counts + "\t" + batch.get(i).description());
@@ -80,19 +83,19 @@ public final class ControlPlaneAnswers {
   /** Lost nodes return before their pods are evicted, so each fault finds the first placement. */
   private List<Map<String, Long>> runFaults() throws Exception {
     deploy();
-    Map<String, Long> node = new HashMap<>();
-    for (String lost : SimulatedCluster.NODES) {
-      lose(List.of(lost), node);
+    Map<String, Long> fewestAfterNodeLoss = new HashMap<>();
+    for (String lostNode : SimulatedCluster.NODES) {
+      lose(List.of(lostNode), fewestAfterNodeLoss);
     }
-    Map<String, Long> zone = new HashMap<>();
-    for (String lost : SimulatedCluster.ZONES) {
+    Map<String, Long> fewestAfterZoneLoss = new HashMap<>();
+    for (String lostZone : SimulatedCluster.ZONES) {
       lose(
           SimulatedCluster.NODES.stream()
-              .filter(it -> SimulatedCluster.zoneOf(it).equals(lost))
+              .filter(it -> SimulatedCluster.zoneOf(it).equals(lostZone))
               .toList(),
-          zone);
+          fewestAfterZoneLoss);
     }
-    return List.of(node, zone, drain(), updateBadly());
+    return List.of(fewestAfterNodeLoss, fewestAfterZoneLoss, drain(), updateBadly());
   }
 
   private void deploy() throws Exception {
@@ -110,16 +113,16 @@ public final class ControlPlaneAnswers {
         () -> {
           List<Pod> pods = cluster.runKubelets();
           return pods.stream().allMatch(Pod::serves)
-              && workloads.stream().allMatch(it -> ready(it, pods) == it.replicas());
+              && workloads.stream().allMatch(it -> readyCount(it, pods) == it.replicas());
         });
   }
 
-  private static long ready(DrawnWorkload workload, List<Pod> pods) {
+  private static long readyCount(DrawnWorkload workload, List<Pod> pods) {
     return pods.stream().filter(pod -> pod.serves() && pod.app().equals(workload.name())).count();
   }
 
-  private void note(List<Pod> pods, Map<String, Long> fewest) {
-    workloads.forEach(it -> fewest.merge(it.name(), ready(it, pods), Math::min));
+  private void recordFewest(List<Pod> pods, Map<String, Long> fewest) {
+    workloads.forEach(it -> fewest.merge(it.name(), readyCount(it, pods), Math::min));
   }
 
   private void lose(List<String> nodes, Map<String, Long> fewest) throws Exception {
@@ -130,7 +133,7 @@ public final class ControlPlaneAnswers {
         () ->
             cluster.runKubelets().stream()
                 .noneMatch(pod -> pod.serves() && nodes.contains(pod.node())));
-    note(cluster.pods(), fewest);
+    recordFewest(cluster.pods(), fewest);
     cluster.revive();
     awaitAllReady();
   }
@@ -143,11 +146,11 @@ public final class ControlPlaneAnswers {
         () ->
             cluster.list("/apis/policy/v1/poddisruptionbudgets").stream()
                 .allMatch(
-                    it ->
-                        it.at("/status/currentHealthy").asInt()
-                                == replicasOf(it.at("/metadata/name").asText())
-                            && it.at("/status/expectedPods").asInt()
-                                == it.at("/status/currentHealthy").asInt()));
+                    budget ->
+                        budget.at("/status/currentHealthy").asInt()
+                                == replicasOf(budget.at("/metadata/name").asText())
+                            && budget.at("/status/expectedPods").asInt()
+                                == budget.at("/status/currentHealthy").asInt()));
     Map<String, List<Pod>> byApp = cluster.pods().stream().collect(Collectors.groupingBy(Pod::app));
     List<Pod> evicted =
         byApp.values().stream().flatMap(pods -> onFullestNode(pods).stream()).toList();
@@ -161,7 +164,7 @@ public final class ControlPlaneAnswers {
       cluster.cordon(node, false);
     }
     Map<String, Long> fewest = new HashMap<>();
-    note(cluster.pods(), fewest);
+    recordFewest(cluster.pods(), fewest);
     awaitAllReady();
     return fewest;
   }
@@ -186,15 +189,15 @@ public final class ControlPlaneAnswers {
       cluster.apply(workload.badUpdate());
     }
     Map<String, Long> fewest = new HashMap<>();
-    List<List<Pod>> history = new ArrayList<>();
+    List<List<Pod>> equalRounds = new ArrayList<>();
     SimulatedCluster.await(
         "the updates are stuck",
         () -> {
           List<Pod> pods = cluster.runKubelets();
-          note(pods, fewest);
-          history.removeIf(earlier -> !earlier.equals(pods));
-          history.add(pods);
-          return history.size() >= QUIET_ROUNDS
+          recordFewest(pods, fewest);
+          equalRounds.removeIf(earlier -> !earlier.equals(pods));
+          equalRounds.add(pods);
+          return equalRounds.size() >= QUIET_ROUNDS
               && pods.stream().filter(Pod::isBroken).map(Pod::app).distinct().count()
                   == workloads.size();
         });
@@ -212,34 +215,38 @@ public final class ControlPlaneAnswers {
               + OBSERVED_SECONDS
               + "\tworkload, on "
               + cluster.version());
-      for (DrawnWorkload it : workloads) {
-        lines.add(Objects.toString(seconds.get(it.name()), "never") + "\t" + it.description());
+      for (DrawnWorkload workload : workloads) {
+        lines.add(
+            Objects.toString(seconds.get(workload.name()), "never")
+                + "\t"
+                + workload.description());
       }
       return lines;
     }
   }
 
   private Map<String, Long> loseForGood() throws Exception {
-    String lost = SimulatedCluster.NODES.get(0);
+    String lostNode = SimulatedCluster.NODES.get(0);
+    // All pods are placed on the node that will be lost.
     for (String node : SimulatedCluster.NODES) {
-      cluster.cordon(node, !node.equals(lost));
+      cluster.cordon(node, !node.equals(lostNode));
     }
     deploy();
     for (String node : SimulatedCluster.NODES) {
       cluster.cordon(node, false);
     }
-    cluster.kill(List.of(lost));
+    cluster.kill(List.of(lostNode));
     long start = System.nanoTime();
-    Map<String, Long> seconds = new HashMap<>();
-    for (long now = 0; now < OBSERVED_SECONDS; Thread.sleep(1000)) {
+    Map<String, Long> secondsByApp = new HashMap<>();
+    for (long elapsedSeconds = 0; elapsedSeconds < OBSERVED_SECONDS; Thread.sleep(1000)) {
       List<Pod> pods = cluster.runKubelets();
-      now = Duration.ofNanos(System.nanoTime() - start).toSeconds();
+      elapsedSeconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
       for (Pod pod : pods) {
-        if (pod.serves() && !pod.node().equals(lost)) {
-          seconds.putIfAbsent(pod.app(), now);
+        if (pod.serves() && !pod.node().equals(lostNode)) {
+          secondsByApp.putIfAbsent(pod.app(), elapsedSeconds);
         }
       }
     }
-    return seconds;
+    return secondsByApp;
   }
 }

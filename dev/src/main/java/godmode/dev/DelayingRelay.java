@@ -16,13 +16,13 @@ final class DelayingRelay implements AutoCloseable {
 
   private final ServerSocket listener = new ServerSocket();
 
-  DelayingRelay(int target) throws IOException {
+  DelayingRelay(int targetPort) throws IOException {
     listener.bind(Sandbox.address(0));
     inBackground(
         () -> {
           while (!listener.isClosed()) {
             Socket client = listener.accept();
-            inBackground(() -> connect(client, target));
+            inBackground(() -> connect(client, targetPort));
           }
         });
   }
@@ -31,10 +31,10 @@ final class DelayingRelay implements AutoCloseable {
     return listener.getLocalPort();
   }
 
-  private static void connect(Socket client, int target) throws IOException {
+  private static void connect(Socket client, int targetPort) throws IOException {
     try (client;
         Socket server = new Socket()) {
-      server.connect(Sandbox.address(target));
+      server.connect(Sandbox.address(targetPort));
       inBackground(
           () -> {
             copy(client, server);

@@ -38,31 +38,32 @@ public final class DeliveryScore {
         score.add(label, Launcher.fromEnvironment().keptFailures(checkout, Path.of(args[1])));
       }
     }
-    score.counts.forEach((what, count) -> System.out.println(what + ": " + count));
+    score.counts.forEach((outcome, count) -> System.out.println(outcome + ": " + count));
   }
 
   private void add(Table.Row label, JsonNode report) {
-    Set<String> main =
+    Set<String> mainEnvironments =
         Json.list(report, "environments").stream()
             .filter(it -> it.path("main").asBoolean())
             .map(it -> Json.text(it, "name"))
             .collect(Collectors.toSet());
-    Optional<JsonNode> found =
+    Optional<JsonNode> delivery =
         Json.list(report, "deliveries").stream()
             .filter(it -> hasChannel(it, label) || citesConsumer(it, label))
             .max(
-                Comparator.comparingLong((JsonNode it) -> fit(it, label))
-                    .thenComparing(it -> main.contains(Json.text(it, "environment"))));
-    String said = found.map(it -> Json.text(it, "guarantee")).orElse("not found");
+                Comparator.comparingLong((JsonNode it) -> matchingAspects(it, label))
+                    .thenComparing(it -> mainEnvironments.contains(Json.text(it, "environment"))));
+    String reported = delivery.map(it -> Json.text(it, "guarantee")).orElse("not found");
     String result =
-        said.equals(label.get("guarantee"))
+        reported.equals(label.get("guarantee"))
             ? "right"
-            : found.isEmpty() || said.equals("unknown") ? "unknown" : "wrong";
+            : delivery.isEmpty() || reported.equals("unknown") ? "unknown" : "wrong";
     count("guarantee " + result);
-    count(found.isPresent() ? "paths found" : "paths not found");
+    count(delivery.isPresent() ? "paths found" : "paths not found");
     List<String> differences = new ArrayList<>();
     for (String stage : STAGES) {
-      String loses = found.map(it -> loses(Json.text(it, stage + "Guarantee"))).orElse("unknown");
+      String loses =
+          delivery.map(it -> loses(Json.text(it, stage + "Guarantee"))).orElse("unknown");
       boolean agrees = loses.equals(label.get(stage + "_loses"));
       count("stages " + (agrees ? "right" : loses.equals("unknown") ? "unknown" : "wrong"));
       if (!agrees) {
@@ -74,13 +75,13 @@ public final class DeliveryScore {
         label.get("repository"),
         label.get("channel"),
         result,
-        said,
+        reported,
         label.get("guarantee"),
-        found.isPresent() ? differences : "");
+        delivery.isPresent() ? differences : "");
   }
 
-  private void count(String what) {
-    counts.merge(what, 1, Integer::sum);
+  private void count(String outcome) {
+    counts.merge(outcome, 1, Integer::sum);
   }
 
   private static String loses(String guarantee) {
@@ -91,29 +92,31 @@ public final class DeliveryScore {
     };
   }
 
-  private static long fit(JsonNode delivery, Table.Row label) {
+  private static long matchingAspects(JsonNode delivery, Table.Row label) {
     return Stream.of(
             hasChannel(delivery, label),
             citesConsumer(delivery, label),
-            names(label.get("producer"), Json.text(delivery, "producer")),
-            names(label.get("consumer"), Json.text(delivery, "consumer")))
+            mentions(label.get("producer"), Json.text(delivery, "producer")),
+            mentions(label.get("consumer"), Json.text(delivery, "consumer")))
         .filter(it -> it)
         .count();
   }
 
   private static boolean hasChannel(JsonNode delivery, Table.Row label) {
-    return names(label.get("channel"), Json.text(delivery, "channel"));
+    return mentions(label.get("channel"), Json.text(delivery, "channel"));
   }
 
   /** Whether a label has a name as a whole word. */
-  private static boolean names(String labelled, String name) {
+  private static boolean mentions(String labelled, String name) {
     return !name.isEmpty()
+        // A hyphen belongs to a word, so "orders" is not found in "orders-db".
         && Pattern.compile("(?i)(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])")
             .matcher(labelled)
             .find();
   }
 
   private static boolean citesConsumer(JsonNode delivery, Table.Row label) {
+    // Drops the line number of "path:12".
     String file = label.get("consumer_at").replaceFirst(":.*", "");
     return !Json.text(delivery, "consumer").isEmpty()
         && delivery.findValuesAsText("file").contains(file);

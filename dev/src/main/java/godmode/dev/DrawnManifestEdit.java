@@ -30,9 +30,12 @@ record DrawnManifestEdit(int number, String description, ObjectNode before, Obje
   /** A field and the values that it can have. */
   private record Choice(String pointer, List<String> values) {}
 
+  /** A kind of object: its fixed JSON, and the fields that are drawn. */
   private record Shape(String skeleton, List<Choice> choices) {}
 
   static {
+    // A line of the file is "always JSON", "WEIGHT JSON" to begin a shape, or "/pointer a | b"
+    // for a field of the shape above it. A shape is listed WEIGHT times, to be drawn that often.
     List<Choice> choices = new ArrayList<>();
     for (String line : lines()) {
       String[] words = line.replace('\'', '"').split(" +", 2);
@@ -59,27 +62,34 @@ record DrawnManifestEdit(int number, String description, ObjectNode before, Obje
 
   /** The same number always gives the same edit: of one field, or sometimes of two. */
   static DrawnManifestEdit draw(long seed, int number) {
+    // Similar seeds give similar first numbers, so the seed is scrambled once.
     Random random = new Random(new Random(seed * 1_000_003 + number).nextLong());
     Shape shape = SHAPES.get(random.nextInt(SHAPES.size()));
     List<Choice> choices = shape.choices();
-    int[] before = choices.stream().mapToInt(it -> random.nextInt(it.values().size())).toArray();
-    int[] after = before.clone();
+    int[] valuesBefore =
+        choices.stream().mapToInt(it -> random.nextInt(it.values().size())).toArray();
+    int[] valuesAfter = valuesBefore.clone();
     for (int edits = random.nextInt(5) == 0 ? 2 : 1; edits > 0; edits--) {
       int field = random.nextInt(choices.size());
-      int count = choices.get(field).values().size();
-      after[field] = (before[field] + 1 + random.nextInt(count - 1)) % count;
+      int valueCount = choices.get(field).values().size();
+      // Any value but the current one.
+      valuesAfter[field] = (valuesBefore[field] + 1 + random.nextInt(valueCount - 1)) % valueCount;
     }
     List<String> changes = new ArrayList<>();
-    for (int i = 0; i < before.length; i++) {
-      if (before[i] != after[i]) {
+    for (int i = 0; i < valuesBefore.length; i++) {
+      if (valuesBefore[i] != valuesAfter[i]) {
         List<String> values = choices.get(i).values();
         changes.add(
-            choices.get(i).pointer() + " " + values.get(before[i]) + " -> " + values.get(after[i]));
+            choices.get(i).pointer()
+                + " "
+                + values.get(valuesBefore[i])
+                + " -> "
+                + values.get(valuesAfter[i]));
       }
     }
-    ObjectNode old = object(shape, before, number);
-    String description = Json.text(old, "kind") + " " + String.join("; ", changes);
-    return new DrawnManifestEdit(number, description, old, object(shape, after, number));
+    ObjectNode original = object(shape, valuesBefore, number);
+    String description = Json.text(original, "kind") + " " + String.join("; ", changes);
+    return new DrawnManifestEdit(number, description, original, object(shape, valuesAfter, number));
   }
 
   String name() {
@@ -89,6 +99,7 @@ record DrawnManifestEdit(int number, String description, ObjectNode before, Obje
   private static ObjectNode object(Shape shape, int[] picked, int number) {
     ObjectNode object = (ObjectNode) Json.read(shape.skeleton());
     object.withObject("/metadata").put("name", "edit-" + number);
+    // These two kinds belong to no namespace.
     if (!List.of("PersistentVolume", "StorageClass").contains(Json.text(object, "kind"))) {
       object.withObject("/metadata").put("namespace", NAMESPACE);
     }
@@ -106,9 +117,10 @@ record DrawnManifestEdit(int number, String description, ObjectNode before, Obje
             .set(pointer.last().getMatchingProperty(), Json.read(filled));
       }
     }
-    JsonNode claim = object.at("/spec/volumeClaimTemplates/0/metadata/name");
-    if (claim.isTextual()) {
-      object.withObject("/spec/template/spec/containers/0/volumeMounts/0").set("name", claim);
+    JsonNode claimName = object.at("/spec/volumeClaimTemplates/0/metadata/name");
+    // A mount must have the name of its claim template.
+    if (claimName.isTextual()) {
+      object.withObject("/spec/template/spec/containers/0/volumeMounts/0").set("name", claimName);
     }
     return object;
   }

@@ -16,6 +16,7 @@ final class DrawnStore {
 
   private DrawnStore(Random random) {
     this.random = random;
+    // Three of four stores have volumes.
     this.hasVolumes = random.nextInt(4) > 0;
   }
 
@@ -107,7 +108,7 @@ final class DrawnStore {
   }
 
   private void service(
-      String name, String image, String command, String data, List<String> variables) {
+      String name, String image, String command, String dataPath, List<String> variables) {
     services.append("  ").append(name).append(":\n    image: ").append(image).append('\n');
     if (!command.isEmpty()) {
       services.append("    command: ").append(command).append('\n');
@@ -116,8 +117,8 @@ final class DrawnStore {
       services.append("    environment:\n");
       variables.forEach(variable -> services.append("      - ").append(variable).append('\n'));
     }
-    if (hasVolumes && !data.isEmpty()) {
-      services.append("    volumes: ['").append(name).append(':').append(data).append("']\n");
+    if (hasVolumes && !dataPath.isEmpty()) {
+      services.append("    volumes: ['").append(name).append(':').append(dataPath).append("']\n");
       volumes.add("  " + name + ":\n");
     }
   }

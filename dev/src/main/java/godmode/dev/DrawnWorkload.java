@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * A workload with drawn replicas, constraints, strategy, budget and autoscaler. All its pods fit
- * into the nodes of {@link SimulatedCluster}.
+ * into the nodes of {@link SimulatedCluster}. Its JSON is written with single quotes, and a word
+ * such as {@code apart} or {@code pinned} names each placement that {@code constraints} builds.
  *
  * @param description the choices that were drawn
  * @param objects the workload first, then its budget and its autoscaler
@@ -21,15 +22,18 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
   private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 
   static DrawnWorkload draw(long seed, int number) {
+    // Similar seeds give similar first numbers, so the seed is scrambled once.
     Random random = new Random(new Random(seed * 1_000_003 + number).nextLong());
     String name = "app-" + number;
     String kind = pick(random, "Deployment", "Deployment", "Deployment", "StatefulSet");
     int replicas = pick(random, 1, 2, 3, 4, 5);
-    String nodes =
+    String nodePlacement =
         pick(random, "free", "preferred", "apart", "spread", "port", "pinned", "together");
-    String zones = pick(random, "free", "preferred", "apart", "spread", "three", "pinned", "two");
-    while (!fits(replicas, nodes, zones)) {
-      zones = pick(random, "free", "preferred", "apart", "spread", "three", "pinned", "two");
+    String zonePlacement =
+        pick(random, "free", "preferred", "apart", "spread", "three", "pinned", "two");
+    while (!fits(replicas, nodePlacement, zonePlacement)) {
+      zonePlacement =
+          pick(random, "free", "preferred", "apart", "spread", "three", "pinned", "two");
     }
     String update =
         kind.equals("Deployment")
@@ -57,20 +61,24 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
     } else if (!update.equals("default")) {
       spec.add("'strategy': {'rollingUpdate': {'maxUnavailable': " + quantity(update) + "}}");
     }
+    // Each workload has a host port of its own, so it conflicts only with its own pods.
     String port =
-        nodes.equals("port")
+        nodePlacement.equals("port")
             ? ", 'ports': [{'containerPort': 80, 'hostPort': " + (10_000 + number) + "}]"
             : "";
     List<JsonNode> objects =
-        new ArrayList<>(List.of(workload(kind, name, spec, port, constraints(name, nodes, zones))));
+        new ArrayList<>(
+            List.of(
+                workload(kind, name, spec, port, constraints(name, nodePlacement, zonePlacement))));
     if (!budget.equals("none")) {
-      String[] limit = budget.split(" ", -1);
+      String[] fieldAndValue = budget.split(" ", -1);
       objects.add(
           object(
               "policy/v1",
               "PodDisruptionBudget",
               name,
-              "'%s': %s, 'selector': %s".formatted(limit[0], quantity(limit[1]), selector(name))));
+              "'%s': %s, 'selector': %s"
+                  .formatted(fieldAndValue[0], quantity(fieldAndValue[1]), selector(name))));
     }
     if (isScaled) {
       String scaler =
@@ -84,37 +92,44 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
     }
     String description =
         "%s of %s%d, nodes %s, zones %s, update %s, budget %s"
-            .formatted(kind, isScaled ? "at least " : "", replicas, nodes, zones, update, budget);
+            .formatted(
+                kind,
+                isScaled ? "at least " : "",
+                replicas,
+                nodePlacement,
+                zonePlacement,
+                update,
+                budget);
     return new DrawnWorkload(name, replicas, description, objects);
   }
 
   /** Workloads of one pod that differ in what happens to it on a dead node. */
   static List<DrawnWorkload> timed() {
-    List<DrawnWorkload> all = new ArrayList<>();
+    List<DrawnWorkload> workloads = new ArrayList<>();
     String toleration =
         "'tolerations': [{'key': 'node.kubernetes.io/unreachable', 'operator': 'Exists', 'effect': 'NoExecute'%s}]";
-    all.add(single(0, "Deployment", "", List.of(), List.of()));
-    all.add(
+    workloads.add(single(0, "Deployment", "", List.of(), List.of()));
+    workloads.add(
         single(
             1, "Deployment", ", Recreate", List.of("'strategy': {'type': 'Recreate'}"), List.of()));
     for (int seconds : List.of(0, 10, 30, 60, 90, 120, 200, 280)) {
-      all.add(
+      workloads.add(
           single(
-              all.size(),
+              workloads.size(),
               "Deployment",
               ", tolerates " + seconds + " s",
               List.of(),
               List.of(toleration.formatted(", 'tolerationSeconds': " + seconds))));
     }
-    all.add(
+    workloads.add(
         single(
             10,
             "Deployment",
             ", tolerates without a limit",
             List.of(),
             List.of(toleration.formatted(""))));
-    all.add(single(11, "StatefulSet", "", List.of(), List.of()));
-    return all;
+    workloads.add(single(11, "StatefulSet", "", List.of(), List.of()));
+    return workloads;
   }
 
   private static DrawnWorkload single(
@@ -128,35 +143,37 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
     return Json.read(objects.get(0).toString().replace(IMAGE, SimulatedCluster.BROKEN_IMAGE));
   }
 
-  private static boolean fits(int replicas, String nodes, String zones) {
-    if (nodes.equals("pinned") || nodes.equals("together")) {
-      return zones.equals("free") || zones.equals("preferred");
+  private static boolean fits(int replicas, String nodePlacement, String zonePlacement) {
+    // Pods on one node cannot meet a requirement about zones.
+    if (nodePlacement.equals("pinned") || nodePlacement.equals("together")) {
+      return zonePlacement.equals("free") || zonePlacement.equals("preferred");
     }
-    int room =
-        switch (zones) {
+    int availableNodes =
+        switch (zonePlacement) {
           case "pinned" -> SimulatedCluster.NODES_PER_ZONE;
           case "two" -> 2 * SimulatedCluster.NODES_PER_ZONE;
           default -> Integer.MAX_VALUE;
         };
-    boolean isOnePerNode = nodes.equals("apart") || nodes.equals("port");
-    return (!isOnePerNode || replicas <= room)
-        && (!zones.equals("apart") || replicas <= SimulatedCluster.ZONES.size());
+    boolean isOnePerNode = nodePlacement.equals("apart") || nodePlacement.equals("port");
+    return (!isOnePerNode || replicas <= availableNodes)
+        && (!zonePlacement.equals("apart") || replicas <= SimulatedCluster.ZONES.size());
   }
 
-  private static List<String> constraints(String name, String nodes, String zones) {
-    List<String> apart = new ArrayList<>();
-    List<String> preferred = new ArrayList<>();
+  private static List<String> constraints(String name, String nodePlacement, String zonePlacement) {
+    List<String> requiredTerms = new ArrayList<>();
+    List<String> preferredTerms = new ArrayList<>();
     List<String> spread = new ArrayList<>();
     List<String> affinity = new ArrayList<>();
     List<String> pod = new ArrayList<>();
     for (String key : List.of(HOST, ZONE)) {
       String term = "'topologyKey': '%s', 'labelSelector': %s".formatted(key, selector(name));
-      String even = "{" + term + ", 'maxSkew': 1, 'whenUnsatisfiable': 'DoNotSchedule'";
-      switch (key.equals(HOST) ? nodes : zones) {
-        case "preferred" -> preferred.add("{'weight': 100, 'podAffinityTerm': {" + term + "}}");
-        case "apart" -> apart.add("{" + term + "}");
-        case "spread" -> spread.add(even + "}");
-        case "three" -> spread.add(even + ", 'minDomains': 3}");
+      String evenSpread = "{" + term + ", 'maxSkew': 1, 'whenUnsatisfiable': 'DoNotSchedule'";
+      switch (key.equals(HOST) ? nodePlacement : zonePlacement) {
+        case "preferred" ->
+            preferredTerms.add("{'weight': 100, 'podAffinityTerm': {" + term + "}}");
+        case "apart" -> requiredTerms.add("{" + term + "}");
+        case "spread" -> spread.add(evenSpread + "}");
+        case "three" -> spread.add(evenSpread + ", 'minDomains': 3}");
         case "together" -> affinity.add("'podAffinity': {'%s': [{%s}]}".formatted(REQUIRED, term));
         case "pinned" ->
             pod.add("'nodeSelector': {'%s': '%s'}".formatted(key, key.equals(HOST) ? "b-1" : "a"));
@@ -169,7 +186,7 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
     }
     affinity.add(
         "'podAntiAffinity': {'%s': %s, 'preferredDuringSchedulingIgnoredDuringExecution': %s}"
-            .formatted(REQUIRED, apart, preferred));
+            .formatted(REQUIRED, requiredTerms, preferredTerms));
     pod.add("'affinity': {" + String.join(", ", affinity) + "}");
     pod.add("'topologySpreadConstraints': " + spread);
     return pod;

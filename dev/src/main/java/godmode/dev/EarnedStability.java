@@ -44,7 +44,7 @@ public final class EarnedStability {
   /** Only findings that the rule still reports count. Facts from Java code are never stated. */
   static Stability of(Rule rule, List<FindingLabel> labels) {
     String name = Rules.name(rule);
-    boolean checked =
+    boolean isChecked =
         COMPARISONS.matcher(name).matches()
             || (Rules.metadata(rule).checked().length > 0
                 && !RuleInputs.subject(rule).equals("flow"));
@@ -53,25 +53,30 @@ public final class EarnedStability {
             .filter(label -> label.reported() && label.rule().equals(name))
             .map(FindingLabel::verdict)
             .toList(),
-        checked);
+        isChecked);
   }
 
   /**
-   * @param checked whether the rule rests on stated facts, and its consequence was checked at the
+   * Computes the stability from the verdicts on a rule's findings.
+   *
+   * @param isChecked whether the rule rests on stated facts, and its consequence was checked at the
    *     source
    */
-  static Stability of(List<Verdict> verdicts, boolean checked) {
-    int all = verdicts.size();
+  static Stability of(List<Verdict> verdicts, boolean isChecked) {
+    int total = verdicts.size();
     int useful = Collections.frequency(verdicts, Verdict.USEFUL);
     int wrong = Collections.frequency(verdicts, Verdict.WRONG);
-    boolean stable =
-        all >= LABELS_ENOUGH
-            ? 100 * wrong <= 5 * all && 100 * useful >= 70 * all
-            : checked && wrong == 0 && (all < LABELS_MIN || 2 * useful >= all);
-    if (stable) {
+    // With enough labels, at most 5% may be wrong and 70% must be useful. With fewer, the rule
+    // must be checked, never wrong, and useful in half of the cases.
+    boolean isStable =
+        total >= LABELS_ENOUGH
+            ? 100 * wrong <= 5 * total && 100 * useful >= 70 * total
+            : isChecked && wrong == 0 && (total < LABELS_MIN || 2 * useful >= total);
+    if (isStable) {
       return Stability.STABLE;
     }
-    return all >= LABELS_MIN && 100 * wrong <= 10 * all
+    // Up to 10% of wrong findings are tolerable on the lines that a change touches.
+    return total >= LABELS_MIN && 100 * wrong <= 10 * total
         ? Stability.CHANGED_LINES
         : Stability.PREVIEW;
   }

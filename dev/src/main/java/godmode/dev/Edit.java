@@ -23,6 +23,7 @@ record Edit(Kind kind, String where, Map<String, String> written, List<String> d
     MOVE;
 
     boolean isHarmful() {
+      // The harmful kinds are declared first.
       return compareTo(RENAME) < 0;
     }
   }

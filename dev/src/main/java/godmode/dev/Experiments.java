@@ -37,7 +37,7 @@ final class Experiments {
     ExecutorService pool = Executors.newFixedThreadPool(threads);
     ThreadLocal<Programs> programs =
         ThreadLocal.withInitial(
-            () -> new Programs(List.of(), Programs.standardCache(), what -> false));
+            () -> new Programs(List.of(), Programs.standardCache(), download -> false));
     try {
       List<Future<?>> runs =
           experiments.stream()

@@ -55,13 +55,14 @@ public final class FailureOracle {
   /** The experiments of so many configurations, or of as many as there are. */
   static List<Experiment> draw(String product, int count, long seed) throws IOException {
     Random random = new Random(seed);
-    Set<String> files = new HashSet<>();
+    Set<String> distinctFiles = new HashSet<>();
     List<Experiment> experiments = new ArrayList<>();
     Path folder = Files.createTempDirectory("oracle");
     try {
-      for (int i = 0; i < count * DRAWS_PER_CONFIGURATION && files.size() < count; i++) {
+      // Draws repeat, and a product may have fewer configurations than are asked for.
+      for (int i = 0; i < count * DRAWS_PER_CONFIGURATION && distinctFiles.size() < count; i++) {
         String compose = DrawnStore.compose(product, random);
-        if (files.add(compose)) {
+        if (distinctFiles.add(compose)) {
           Files.writeString(folder.resolve("compose.yaml"), compose);
           Experiments.planner(folder).forRows(Optional.empty()).stream()
               .filter(experiment -> experiment.plan() instanceof Trial)

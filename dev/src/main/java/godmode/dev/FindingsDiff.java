@@ -31,13 +31,13 @@ public final class FindingsDiff {
         System.out.println("missing: " + repository + " at " + commits.get(repository));
         continue;
       }
-      List<FindingLabel> own =
+      List<FindingLabel> repositoryLabels =
           labels.stream().filter(label -> label.repository().equals(repository)).toList();
       List<String> lines =
           difference(
               new Launcher(arguments[0]).validate(checkout),
               new Launcher(arguments[1]).validate(checkout),
-              own);
+              repositoryLabels);
       System.out.println(repository + ": " + lines.size() + " differences");
       lines.forEach(line -> System.out.println("  " + line));
     }
@@ -52,10 +52,10 @@ public final class FindingsDiff {
   }
 
   private static List<JsonNode> onlyIn(JsonNode report, JsonNode other) {
-    List<String> known =
+    List<String> otherFingerprints =
         Json.list(other, "findings").stream().map(it -> Json.text(it, "fingerprint")).toList();
     return Json.list(report, "findings").stream()
-        .filter(finding -> !known.contains(Json.text(finding, "fingerprint")))
+        .filter(finding -> !otherFingerprints.contains(Json.text(finding, "fingerprint")))
         .toList();
   }
 

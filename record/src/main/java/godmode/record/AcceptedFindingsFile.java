@@ -52,7 +52,8 @@ public final class AcceptedFindingsFile {
 
   /** Reads a text. */
   public static ReadResult read(String file, String text) {
-    ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, /* whole= */ true);
+    ValidatingReader.Read read =
+        ValidatingReader.read(file, text, SHAPE, /* isCompleteFile= */ true);
     DeclaredValues declared = read.declarations();
     List<Acceptance> acceptances = new ArrayList<>();
     for (String index : declared.keys("")) {

@@ -92,7 +92,8 @@ public record Baseline(String system, int unread, List<Entry> entries) {
 
   /** Reads a text. */
   public static ReadResult read(String file, String text) {
-    ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, /* whole= */ true);
+    ValidatingReader.Read read =
+        ValidatingReader.read(file, text, SHAPE, /* isCompleteFile= */ true);
     DeclaredValues declared = read.declarations();
     List<Entry> entries = new ArrayList<>();
     for (String index : declared.keys("findings")) {

@@ -159,7 +159,8 @@ public record Config(
 
   /** Reads a text. */
   public static ReadResult read(String file, String text) {
-    ValidatingReader.Read read = ValidatingReader.read(file, text, SHAPE, /* whole= */ true);
+    ValidatingReader.Read read =
+        ValidatingReader.read(file, text, SHAPE, /* isCompleteFile= */ true);
     DeclaredValues declared = read.declarations();
     List<EnvironmentFiles> environments = new ArrayList<>();
     for (String index : declared.keys("environments")) {

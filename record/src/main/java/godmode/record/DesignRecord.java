@@ -66,8 +66,8 @@ public final class DesignRecord {
             file,
             migration.text(),
             DesignRecordSchema.shape(),
-            /* whole= */ kind == Kind.RECORD,
-            /* mayNotKnow= */ kind == Kind.ANSWERS);
+            /* isCompleteFile= */ kind == Kind.RECORD,
+            /* allowsDontKnow= */ kind == Kind.ANSWERS);
     List<ValidationError> problems = new ArrayList<>(read.problems());
     checkDecidedKeys(read.declarations(), problems);
     problems.sort(Comparator.comparing(ValidationError::at));
