@@ -159,7 +159,6 @@ final class AddressResolver {
     }
     // A short host name also counts as external if the repository runs no server of that
     // technology. A loopback address names no particular server.
-
     if (!HostNameClassifier.isLoopback(host) && runsElsewhere(protocol, evidence)) {
       return List.of(externalStore(host, evidence, protocol));
     }

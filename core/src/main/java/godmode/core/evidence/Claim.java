@@ -62,10 +62,6 @@ public sealed interface Claim {
   record AttributeSeen(String component, ObservedValue<?> said) implements Claim {}
 
   /**
-   * @param
-   */
-
-  /**
    * A property of a component that exists and cannot be read.
    *
    * @param why one clause: {@code ${REPLICAS} has no value}

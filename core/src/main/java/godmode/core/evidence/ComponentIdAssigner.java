@@ -12,15 +12,25 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Gives each component its id and its names. */
+/**
+ * Gives each component its id and its names. A draft is a component under construction, and its
+ * keys are all the names that files use for it. Detectors generate names with a colon where the
+ * files give none, such as {@code path:services/order}, or {@code cloud:…} for a cloud resource.
+ */
 final class ComponentIdAssigner {
   private static final String USER = "user";
 
+  /** The ids that are assigned so far, in lower case. */
   private final Set<String> takenIds = new HashSet<>();
 
   private ComponentIdAssigner() {}
 
-  /** Assigns ids. If two components would get the same id, the one that appears first keeps it. */
+  /**
+   * Assigns ids. If two components would get the same id, the one that appears first keeps it.
+   *
+   * @param preferredIds gives the id that a component should get if it is still free, such as the
+   *     one it has in the whole repository
+   */
   static void give(
       ComponentDraftIndex drafts,
       IndependentSystems systems,
@@ -35,12 +45,14 @@ final class ComponentIdAssigner {
                         (ComponentDraft draft) -> draft.key().name().startsWith("cloud:"))
                     .thenComparing(ComponentIdAssigner::isBucket)
                     .thenComparing(ComponentIdAssigner::isCluster)
+                    // Stronger evidence comes first: deployed, then built, then only addressed.
                     .thenComparing(ComponentDraft::presence)
                     .thenComparing(draft -> draft.seen().get(0).at())
                     .thenComparing(ComponentDraft::key))
             .toList();
     List<ComponentDraft> draftsWithoutId = new ArrayList<>();
     for (ComponentDraft draft : draftsByPriority) {
+      // The members of a cluster need names too, which need not be unique.
       draft.parts().stream()
           .filter(part -> part.id().isEmpty())
           .forEach(part -> part.name(preferredName(part)));
@@ -85,6 +97,7 @@ final class ComponentIdAssigner {
     }
     String baseName = candidates.get(candidates.size() - 1);
     String systemName = systems.title(draft.system(systems), baseName);
+    // A system at the root of the repository has no name.
     if (!systemName.isEmpty()) {
       candidates.add(systemName + "-" + baseName);
     }
@@ -123,6 +136,7 @@ final class ComponentIdAssigner {
         .map(ScopedComponentName::name)
         .filter(
             alias ->
+                // The alias must be a real name that extends "user", such as user-service.
                 !ScopedComponentName.isMade(alias) && alias.startsWith(USER) && !alias.equals(USER))
         .min(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
         .orElse(name);
@@ -130,6 +144,8 @@ final class ComponentIdAssigner {
 
   /** The name that most units deploy it under; else the one by which most evidence calls it. */
   private static String mostUsedName(ComponentDraft draft) {
+    // The uses are the distinct units (files that are deployed together) or places that use a name.
+    // Both maps have lower-case names as keys.
     Map<String, Set<String>> usesByName = new LinkedHashMap<>();
     Map<String, String> spellingByName = new LinkedHashMap<>();
     for (Evidence evidence : draft.seen(draft.presence())) {
@@ -142,6 +158,7 @@ final class ComponentIdAssigner {
         spellingByName.putIfAbsent(ScopedComponentName.fold(name), name);
       }
     }
+    // If it is only seen under generated names, its alias claims may supply a real one.
     if (usesByName.isEmpty()) {
       for (Evidence item : draft.evidence()) {
         if (item.claim() instanceof Claim.SameAs sameAs) {

@@ -34,15 +34,15 @@ public final class ConnectedApplicationGroups {
   private final Map<String, String> parents = new HashMap<>();
 
   /**
-   * Adds a connection.
+   * Adds a connection between the components with the ids {@code from} and {@code to}.
    *
    * @param isNamed whether the address identifies the target
-   * @param target the type of the called component
+   * @param targetType the type of the called component
    */
   public void add(
-      String from, String to, ConnectionKind kind, boolean isNamed, ComponentType target) {
+      String from, String to, ConnectionKind kind, boolean isNamed, ComponentType targetType) {
     // Unrelated systems can use the same external service.
-    if (isNamed && LINKING_KINDS.contains(kind) && target != ComponentType.EXTERNAL_SERVICE) {
+    if (isNamed && LINKING_KINDS.contains(kind) && targetType != ComponentType.EXTERNAL_SERVICE) {
       parents.put(root(from), root(to));
     }
   }
@@ -54,6 +54,7 @@ public final class ConnectedApplicationGroups {
         parent = parents.get(root)) {
       root = parent;
     }
+    // Map.put returns the former parent, so the loop walks up while it points each id at the root.
     for (String current = id; current != null && !current.equals(root); ) { // path compression
       current = parents.put(current, root);
     }

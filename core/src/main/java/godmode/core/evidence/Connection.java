@@ -60,7 +60,7 @@ public record Connection(
         environments,
         facts,
         detectionSites,
-        true,
+        /* isNamed= */ true,
         detectionSites.stream().map(DetectionSite::at).toList());
   }
 

@@ -14,6 +14,10 @@ import java.util.stream.Stream;
 /**
  * Turns claims about names into connections between components, and merges or drops those that a
  * more specific connection explains.
+ *
+ * <p>The kind {@code DEPENDENCY} marks a connection of which it is unknown what flows over it.
+ * Without a protocol it is only a start order, such as {@code depends_on} in Compose; with one it
+ * is an address.
  */
 final class ConnectionAssembler {
   /** The types of first-party applications. */
@@ -28,6 +32,8 @@ final class ConnectionAssembler {
 
   private final Map<ComponentDraft, List<ConnectionDraft>> bySource = new LinkedHashMap<>();
   private final Map<ComponentDraft, ResolvedComponentType> resolvedTypes = new HashMap<>();
+
+  /** Gives the component type of a technology, such as database for postgresql. */
   private final TechnologyTypeLookup types;
 
   private ConnectionAssembler(TechnologyTypeLookup types) {
@@ -40,7 +46,8 @@ final class ConnectionAssembler {
     ConnectionAssembler connections = new ConnectionAssembler(types);
     for (Evidence item : evidence) {
       if (item.claim() instanceof Claim.ConnectionSeen claim
-          // Client libraries name no target, so they are added after all addresses.
+          // The user is not a component draft. Client libraries name no target, so they are added
+          // after all addresses.
           && claim.kind() != ConnectionKind.USER
           && !AddressResolver.isClient(claim.target())) {
         connections.add(item, claim, addresses);
@@ -89,6 +96,7 @@ final class ConnectionAssembler {
     for (Evidence item : evidence) {
       if (item.claim() instanceof Claim.ConnectionSeen claim
           && AddressResolver.isClient(claim.target())) {
+        // For each component that has the library, its connections to the library's technology.
         List<List<ConnectionDraft>> matchesBySource =
             addresses.owners(claim.source(), item).stream()
                 .map(
@@ -102,6 +110,7 @@ final class ConnectionAssembler {
           additions.add(() -> add(item, claim, addresses));
         }
         matchesBySource.stream()
+            // The library can supply the kind only if it knows more than "dependency" itself.
             .filter(
                 connections ->
                     claim.kind() != ConnectionKind.DEPENDENCY && isOneDependency(connections))
@@ -120,6 +129,10 @@ final class ConnectionAssembler {
                     && connection.target() == connections.get(0).target());
   }
 
+  /**
+   * Adds a connection of the library's kind to the common target, with the evidence of the plain
+   * dependencies.
+   */
   private void refine(
       List<ConnectionDraft> connections, Evidence evidence, Claim.ConnectionSeen claim) {
     ComponentDraft target = connections.get(0).target();
@@ -199,6 +212,7 @@ final class ConnectionAssembler {
     for (ConnectionDraft connection : all()) {
       boolean isSuperseded =
           connection.kind() == ConnectionKind.DEPENDENCY
+              // The start order may point against the direction of the real connection.
               && Stream.of(from(connection.source()), from(connection.target()))
                   .flatMap(List::stream)
                   .anyMatch(
@@ -245,6 +259,8 @@ final class ConnectionAssembler {
    * Whether a connection of this kind is more specific than a plain call to a target of this type.
    */
   private static boolean explainsCall(ConnectionKind kind, ComponentType target) {
+    // A route replaces any call. Other specific kinds, such as data, replace it only for an
+    // off-the-shelf target, since an application may be called for further reasons.
     return kind == ConnectionKind.ROUTE
         || (kind != ConnectionKind.CALL
             && kind != ConnectionKind.DEPENDENCY
@@ -254,12 +270,14 @@ final class ConnectionAssembler {
   /** An external component exists in every environment in which something addresses it. */
   private void recordEnvironmentsOnTargets() {
     for (ConnectionDraft connection : all()) {
+      // A component is "own" if this repository deploys or builds it.
       if (!connection.target().isOwn()) {
         connection.target().addressedIn(connection.environments(from(connection.source())));
       }
     }
   }
 
+  /** The finished connections, sorted. */
   List<Connection> made() {
     return all().stream().map(draft -> draft.connection(from(draft.source()))).sorted().toList();
   }

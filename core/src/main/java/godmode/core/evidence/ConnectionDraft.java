@@ -16,6 +16,8 @@ final class ConnectionDraft {
   private final ComponentDraft target;
   private final ConnectionKind kind;
   private final String protocol;
+
+  /** The connection claims that show it. */
   private final List<Evidence> evidence = new ArrayList<>();
 
   ConnectionDraft(
@@ -66,6 +68,8 @@ final class ConnectionDraft {
     NavigableSet<Environment> environments = new TreeSet<>();
     for (Evidence item : evidence) {
       Environment statedIn = item.source().environment();
+      // A general setting spreads to other environments, except where a setting written for that
+      // environment names another target.
       ClaimEnvironments.of(item, sharedEnvironments).stream()
           .filter(
               environment ->
@@ -81,13 +85,18 @@ final class ConnectionDraft {
    */
   private NavigableSet<Environment> environmentsOfBothEnds() {
     NavigableSet<Environment> environments = new TreeSet<>(source.environments());
+    // A target is "own" if this repository deploys or builds it.
     if (target.isOwn()) {
       environments.retainAll(target.environments());
     }
     return environments;
   }
 
-  /** Whether the other connection overrides this one in that environment. */
+  /**
+   * Whether the other connection overrides this one in that environment: it has the same purpose,
+   * of which there can be only one, and only it is configured for that environment. A profile's
+   * datasource thus replaces the default one.
+   */
   private boolean replaces(ConnectionDraft other, Environment environment) {
     return other != this
         && EXCLUSIVE_KINDS.contains(kind)
@@ -130,6 +139,7 @@ final class ConnectionDraft {
     Claim.ConnectionSeen claim = (Claim.ConnectionSeen) evidence.claim();
     return !claim.target().startsWith(AddressResolver.TECHNOLOGY)
         && !AddressResolver.isClient(claim.target())
+        // A dependency without a protocol is a start order, such as depends_on in Compose.
         && (claim.kind() != ConnectionKind.DEPENDENCY || !claim.protocol().isEmpty());
   }
 
@@ -146,6 +156,8 @@ final class ConnectionDraft {
         || !target.seen(ExistenceEvidenceKind.BUILT).isEmpty()
         || evidence.stream()
             .map(item -> (Claim.ConnectionSeen) item.claim())
+            // A local address, such as localhost:5432, is recorded as a technology instead of a
+            // name.
             .anyMatch(claim -> !claim.target().startsWith(AddressResolver.TECHNOLOGY));
   }
 }

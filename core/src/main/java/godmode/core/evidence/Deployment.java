@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
  * Things that run together: one Compose invocation, or the manifests, releases and Terraform roots
  * of one environment.
  *
- * @param environment its name; the topology has its facts under {@link Environment#base()}
+ * @param environment its name, such as {@code default/compose}; the topology has its facts under
+ *     {@link Environment#base()}
  * @param files the folders and files that deploy it, sorted; empty if only source code describes it
  * @param appliedBy what shows that it really runs: {@code Flux applies clusters/prod}
  * @param extent whether it stands on its own

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
  * Decides which programs, and which stores that only their code suggests, belong to a deployment.
  * Its own files cannot tell, so this also looks at the whole repository.
  *
+ * <p>A component has facts for each environment in which it takes part, and platforms for each in
+ * which files deploy it. {@code Environment.DEFAULT} holds the settings that name no environment.
+ *
  * @param whole the topology of the whole repository
  * @param environment the environment of the deployment
  */
@@ -27,6 +30,9 @@ record DeploymentContents(Topology whole, Environment environment) {
     Set<String> deployedIds = ids(topology, it -> it.facts().containsKey(environment));
     Set<String> manuallyStartedIds = new HashSet<>(deployedIds);
     manuallyStartedIds.removeAll(ids(assembled, it -> it.facts().containsKey(environment)));
+    // Guards are locks, leader elections and schedules. A guard or flow without an owner lies in a
+    // library that no component is known to use, and stays in every deployment. The empty lists are
+    // the unread input, the possible connections and the deployments.
     return new Topology(
         whole.classification(),
         topology.components(),
@@ -49,7 +55,10 @@ record DeploymentContents(Topology whole, Environment environment) {
             .toList());
   }
 
-  /** A program that is started by hand has the wiring of its default configuration. */
+  /**
+   * A program that is started by hand has the wiring (entry points and dependencies) of its default
+   * configuration.
+   */
   private DetectedWiring inThisEnvironment(
       DetectedWiring detected, Set<String> manuallyStartedIds) {
     return owners(detected.wiring()).anyMatch(manuallyStartedIds::contains)
@@ -61,6 +70,8 @@ record DeploymentContents(Topology whole, Environment environment) {
   /** The components whose configuration or code contains a piece of wiring. */
   private static Stream<String> owners(Wiring wiring) {
     if (wiring instanceof Wiring.Entry entry) {
+      // A route through proxies is written in their configuration, and a direct one in the
+      // handler's code.
       return entry.through().isEmpty() ? Stream.of(entry.handler()) : entry.through().stream();
     }
     if (wiring instanceof Wiring.Need need) {
@@ -77,12 +88,14 @@ record DeploymentContents(Topology whole, Environment environment) {
    * only the code suggests it here, and the repository deploys its product elsewhere.
    */
   private Topology withoutOptionalStores(Topology topology) {
+    // These are external to the whole repository, too, so their product is not deployed elsewhere.
     Set<String> externalIds =
         ids(
             whole,
             component ->
                 component.presence() == ExistenceEvidenceKind.ADDRESSED
                     && component.facts().containsKey(environment));
+    // These have an explicit address, as opposed to a client library or a local address.
     Set<String> addressedIds =
         topology.connections().stream()
             .filter(it -> !it.addresses().isEmpty())
@@ -117,6 +130,7 @@ record DeploymentContents(Topology whole, Environment environment) {
     }
     Set<String> storeIds =
         ids(topology, it -> it.type().keepsState() && it.platforms().containsKey(environment));
+    // The repository builds these programs, and they do not take part in this environment yet.
     Set<String> undeployedPrograms =
         ids(
             topology,
@@ -135,6 +149,7 @@ record DeploymentContents(Topology whole, Environment environment) {
         .forEach(it -> clients.add(it.source()));
     addPeers(clients, undeployedPrograms, defaultConnections);
     Set<String> deployedIds = ids(topology, it -> it.platforms().containsKey(environment));
+    // A started program brings its connections from users, and those to components that run here.
     Set<Connection> clientConnections =
         defaultConnections.stream()
             .filter(

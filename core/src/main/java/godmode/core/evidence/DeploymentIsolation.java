@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * Assembles each deployment from its own evidence, so that no fact crosses from one to another.
  * Components keep the ids that they have in the whole repository, because records and baselines
  * refer to these.
+ *
+ * <p>A unit is a set of files that are read as a whole, such as a Compose project, and a group is
+ * the units of one deployment.
  */
 final class DeploymentIsolation {
   /** Assembles sorted evidence, and gives each component the preferred id if it has one. */
@@ -26,7 +29,8 @@ final class DeploymentIsolation {
   /**
    * All that the topology of a deployment is assembled from.
    *
-   * @param ids for each piece of evidence, the id of the component that it shows to exist
+   * @param ids for each piece of evidence, the id of the component that it shows to exist, or an
+   *     empty string
    */
   private record Input(List<Evidence> evidence, List<String> ids) {
     /** Hashing all evidence would cost every review what only a comparison needs. */
@@ -47,7 +51,9 @@ final class DeploymentIsolation {
   /** The result of assembling the whole repository. */
   private final Assembly assembly;
 
+  /** Selects the evidence from source code that belongs to a deployment. */
   private final SourceCodeEvidence sourceCode;
+
   private final Map<Evidence.Source, List<Evidence>> bySource;
 
   /** The component of the whole repository that each claim of existence is about. */
@@ -98,6 +104,8 @@ final class DeploymentIsolation {
               Stream.concat(
                       group.omissions().stream(),
                       codeEvidenceOfGroup.apply(group).stream()
+                          // Omissions are parts that the review misses. The group has those of its
+                          // deployment files, and this adds those that source code shows.
                           .filter(it -> it.source().platform() == SourceFileKind.APPLICATION)
                           .flatMap(Omission::in))
                   .toList()));
@@ -140,6 +148,9 @@ final class DeploymentIsolation {
       // path.
       boolean appliesToGroup =
           claim.cluster().isPresent()
+              // The unit must be in the group, in the group's environment, and among the files that
+              // deploy it. A path may be one of these files, a folder above one, or a file in one
+              // of the folders.
               ? group.sources().contains(evidence.source())
                   && evidence.source().environment().selects(group.environment())
                   && group.files().containsAll(evidence.source().paths())
@@ -180,6 +191,7 @@ final class DeploymentIsolation {
         if (evidence.claim() instanceof Claim.ComponentSeen workload) {
           ComponentDraft component = componentsByEvidence.get(key(evidence));
           // What other units show about a workload's source code holds in this deployment too.
+          // A cluster, which has parts, and a component that no file deploys are no such workloads.
           if (component != null && component.parts().isEmpty() && component.isDeployed()) {
             groupEvidence.addAll(sourceCode.shownElsewhere(component, workload.name(), evidence));
           }

@@ -26,14 +26,24 @@ import java.util.stream.Stream;
  * component: then they are alternatives. What GitOps applies to one cluster stays together. A
  * Compose project runs with another only if they are parts of one system or address each other, and
  * never with a cluster or a cloud.
+ *
+ * <p>A unit's {@code deploys} are the components that it deploys, its {@code servers} are those
+ * without jobs, and its {@code clusters} are the Kubernetes clusters to which GitOps applies it.
  */
 final class DeploymentSplitter {
 
   /**
-   * The units of one deployment. {@link Deployment} describes the other components.
+   * The units of one deployment.
    *
+   * @param environment the name of the deployment, such as {@code default/compose}
    * @param sources its own units, and those of the default environment that it refers to
-   * @param systems the {@linkplain IndependentSystems systems} that these belong to
+   * @param systems the numbers of the {@linkplain IndependentSystems systems} that these belong to
+   * @param files the folders and files that deploy it, sorted
+   * @param extent whether it stands on its own or extends another deployment
+   * @param shared the ids of the components that it has from another environment
+   * @param formerContents the ids of the components that earlier releases reported under another
+   *     environment, by that environment
+   * @param omissions what belongs to it and could not be reviewed, such as a missing chart
    */
   record Group(
       Environment environment,
@@ -55,6 +65,8 @@ final class DeploymentSplitter {
     DeploymentSplitter splitter = new DeploymentSplitter();
     assembly.evidence().forEach(evidence -> splitter.recordEvidence(evidence, assembly));
     assembly.drafts().all().forEach(splitter::noteDeployed);
+    // The default environment holds the files that name none. Other environments may share its
+    // units.
     List<List<PlacedUnit>> defaultGroups =
         groupUnits(splitter.unitsByEnvironment.getOrDefault(Environment.DEFAULT, List.of()));
     List<Group> groups = new ArrayList<>();
@@ -65,6 +77,7 @@ final class DeploymentSplitter {
               : groupUnits(splitter.unitsByEnvironment.getOrDefault(environment, List.of()));
       List<String> labels = labels(unitGroups);
       for (int i = 0; i < unitGroups.size(); i++) {
+        // Several deployments in one environment need a label each, as in default/compose.
         Environment name = unitGroups.size() == 1 ? environment : environment.part(labels.get(i));
         groups.add(splitter.group(name, unitGroups.get(i), defaultGroups));
       }
@@ -88,6 +101,7 @@ final class DeploymentSplitter {
     }
     if (evidence.claim() instanceof Claim.ConnectionSeen connection) {
       assembly.drafts().addressed(connection.target(), evidence, assembly.systems()).stream()
+          // An address in one namespace does not lead to a namesake in another.
           .filter(it -> assembly.systems().mayReach(evidence, it))
           .forEach(unit.addresses::add);
     } else if (evidence.claim() instanceof Claim.ComponentSeen component
@@ -102,6 +116,7 @@ final class DeploymentSplitter {
       unit.formerEnvironments.add(former.environment());
     } else if (evidence.claim() instanceof Claim.WiringSeen wiringClaim
         && wiringClaim.wiring() instanceof Wiring.Part) {
+      // Other parts are things that are no components, such as a NAT gateway or a virtual machine.
       unit.hasOtherParts = true;
     } else if (evidence.claim() instanceof Claim.Omitted) {
       unit.hasOtherParts = true;
@@ -109,6 +124,10 @@ final class DeploymentSplitter {
     }
   }
 
+  /**
+   * Records the component in each unit that deploys it. A cluster has parts, each of which is one
+   * member or another deployment of the whole cluster.
+   */
   private void noteDeployed(ComponentDraft component) {
     for (ComponentDraft draft :
         component.parts().isEmpty() ? List.of(component) : component.parts()) {
@@ -129,6 +148,7 @@ final class DeploymentSplitter {
             unit.servers.addAll(covered);
           }
           unit.components.add(component);
+          // The same unit with another source is that unit in another environment.
           unit.isInSeveralEnvironments |=
               deploymentEvidence.stream()
                   .anyMatch(
@@ -177,11 +197,15 @@ final class DeploymentSplitter {
     for (List<PlacedUnit> cluster : byCluster.values()) {
       for (List<PlacedUnit> part : splitIntoAlternatives(cluster, new ArrayList<>())) {
         groups.stream()
+            // A unit that both lists contain is not deployed twice, so only the other units are
+            // compared.
             .filter(group -> !overlaps(without(group, part), without(part, group)))
             .findFirst()
             .ifPresentOrElse(group -> group.addAll(without(part, group)), () -> groups.add(part));
       }
     }
+    // These are archived or passed over by GitOps, and so form groups of their own. The remaining
+    // units without GitOps join the applied groups.
     List<PlacedUnit> unapplied = UnappliedUnits.among(units);
     splitIntoAlternatives(
         without(units.stream().filter(it -> it.clusters.isEmpty()).toList(), unapplied), groups);
@@ -210,6 +234,7 @@ final class DeploymentSplitter {
         Stream.concat(units.stream(), groups.stream().flatMap(List::stream))
             .flatMap(unit -> unit.servers.stream())
             .collect(Collectors.groupingBy(draft -> draft, Collectors.counting()));
+    // The key is true for the units that deploy a component which another unit deploys too.
     Map<Boolean, List<PlacedUnit>> byOverlap =
         units.stream()
             .collect(
@@ -217,6 +242,7 @@ final class DeploymentSplitter {
                     unit ->
                         unit.servers.stream()
                             .anyMatch(draft -> deploymentCounts.getOrDefault(draft, 0L) > 1)));
+    // The groups that were passed in are those that GitOps applies.
     List<List<PlacedUnit>> appliedGroups = groups.stream().map(List::copyOf).toList();
     for (PlacedUnit unit : byOverlap.getOrDefault(true, List.of())) {
       join(unit, groups.stream().filter(group -> !overlaps(group, List.of(unit))).toList(), groups);
@@ -225,6 +251,8 @@ final class DeploymentSplitter {
     List<List<PlacedUnit>> joinableGroups =
         appliedGroups.isEmpty() ? groups.stream().map(List::copyOf).toList() : appliedGroups;
     for (PlacedUnit unit : byOverlap.getOrDefault(false, List.of())) {
+      // With no group yet, the units gather in one. Without GitOps, a unit that is unrelated to all
+      // alternatives is a deployment of its own.
       if (joinableGroups.isEmpty()) {
         join(unit, groups, groups);
       } else if (appliedGroups.isEmpty() && isUnrelated(unit, joinableGroups)) {
@@ -248,6 +276,10 @@ final class DeploymentSplitter {
                         || unit.refersTo(other));
   }
 
+  /**
+   * Adds the unit to the nearest of the candidates, or as a new group to {@code groups} if there is
+   * no candidate.
+   */
   private static void join(
       PlacedUnit unit, List<List<PlacedUnit>> candidates, List<List<PlacedUnit>> groups) {
     if (candidates.isEmpty()) {
@@ -274,6 +306,10 @@ final class DeploymentSplitter {
     return groups;
   }
 
+  /**
+   * Whether two Compose projects are in one system, address each other, or deploy parts of the same
+   * component, such as members of one cluster.
+   */
   private static boolean belongTogether(PlacedUnit project, PlacedUnit otherProject) {
     return project.system == otherProject.system
         || project.refersTo(otherProject)
@@ -358,6 +394,8 @@ final class DeploymentSplitter {
     return Stream.of(
             platform,
             commonClusters.stream()
+                // A cluster is named by its folder. An empty name is the root of the repository,
+                // and a folder called "flux" would not tell clusters apart.
                 .findFirst()
                 .map(name -> name.isEmpty() ? "gitops" : FolderPaths.title(name, "flux"))
                 .orElse(""),
@@ -377,11 +415,15 @@ final class DeploymentSplitter {
       Environment environment, List<PlacedUnit> ownUnits, List<List<PlacedUnit>> defaultGroups) {
     List<PlacedUnit> allUnits = new ArrayList<>(ownUnits);
     allUnits.addAll(SharedUnits.ofDefault(environment, ownUnits, defaultGroups));
+    // The bases are the Compose projects that this one extends, such as the services that start
+    // without its profile.
     List<PlacedUnit> bases = SharedUnits.composeBases(ownUnits, bySource.values());
     allUnits.addAll(bases);
     Map<Environment, Set<String>> formerContents = new HashMap<>();
     for (PlacedUnit unit : ownUnits) {
       for (Environment former : unit.formerEnvironments) {
+        // A former name matters only if the unit has components and the name no longer selects this
+        // deployment.
         if (!unit.components.isEmpty() && !former.selects(environment)) {
           formerContents.computeIfAbsent(former, it -> new HashSet<>()).addAll(ids(List.of(unit)));
         }
@@ -400,6 +442,10 @@ final class DeploymentSplitter {
         omissions(allUnits));
   }
 
+  /**
+   * Whether a deployment stands on its own. A fragment is a Compose file that only changes services
+   * of other files, so a deployment that rests only on fragments cannot be started.
+   */
   private static Deployment.Extent extent(List<PlacedUnit> ownUnits, List<PlacedUnit> bases) {
     if (!bases.isEmpty()) {
       return bases.stream().allMatch(PlacedUnit::isFragment)

@@ -8,7 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The contents of a deployment unit, used to decide whether two units deploy the same system. */
+/**
+ * The contents of a deployment unit, used to decide whether two units deploy the same system. A
+ * unit is a set of files that are read as a whole, such as a Compose project. All names are in
+ * lower case.
+ */
 final class DeploymentUnit {
   /** Generic names that any system may use. */
   private static final Set<String> GENERIC_NAMES =
@@ -29,12 +33,15 @@ final class DeploymentUnit {
           "webapp",
           "worker");
 
+  /** The name of the unit, such as its folder or {@code compose:compose.yaml}. */
   private final String name;
+
   private final Set<String> deployedNames = new TreeSet<>();
 
   /** The deployed names that are first-party services, as opposed to infrastructure. */
   private final Set<String> services = new TreeSet<>();
 
+  /** The catalog id of each deployed store, by its deployed name. */
   private final Map<String, String> technologyByStore = new HashMap<>();
 
   /**
@@ -42,11 +49,19 @@ final class DeploymentUnit {
    */
   private final Set<String> modules = new TreeSet<>();
 
+  /** The modules from which each service is built, by its deployed name. */
   private final Map<String, Set<String>> modulesByService = new HashMap<>();
+
+  /** The other real names of a component, by each of its names. */
   private final Map<String, Set<String>> aliases = new HashMap<>();
+
   private final Set<SourceFileKind> platforms = new TreeSet<>();
   private final Set<Environment> environments = new TreeSet<>();
+
+  /** The places where it deploys components. */
   private final List<SourceLocation> places = new ArrayList<>();
+
+  /** The cached result of {@link #folder()}. */
   private String folder = "";
 
   /**
@@ -82,6 +97,10 @@ final class DeploymentUnit {
     }
   }
 
+  /**
+   * Records that two names mean the same component. {@code isMade} tells a name that a detector
+   * generated from one that a file uses.
+   */
   private void addTie(String componentName, String alias) {
     if (!ScopedComponentName.isMade(componentName) && !ScopedComponentName.isMade(alias)) {
       aliases.computeIfAbsent(componentName, unused -> new TreeSet<>()).add(alias);
@@ -135,6 +154,8 @@ final class DeploymentUnit {
     if (folder().equals(other.folder()) || isOneTree(other)) {
       return true;
     }
+    // Two units that could run side by side, and use one store name for different products, are
+    // separate samples. Alternatives of one system may well use different products.
     if (hasOtherStores(other) && !isAlternative(other)) {
       return false;
     }
@@ -168,6 +189,7 @@ final class DeploymentUnit {
                 key ->
                     namesOf(key).stream()
                         .filter(otherNames::contains)
+                        // A generic name such as "app" is a match only between alternatives.
                         .anyMatch(name -> !GENERIC_NAMES.contains(name) || isAlternative(other)))
             .filter(key -> !buildDifferently(key, other))
             .count();
@@ -199,6 +221,7 @@ final class DeploymentUnit {
 
   /** Whether one manifest folder is below the other. */
   private boolean isOneTree(DeploymentUnit other) {
+    // CLUSTER is the kind of Kubernetes manifests, charts and overlays.
     return platforms.contains(SourceFileKind.CLUSTER)
         && other.platforms.contains(SourceFileKind.CLUSTER)
         && (FolderPaths.isBelow(folder(), other.folder())

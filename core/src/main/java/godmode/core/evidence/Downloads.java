@@ -6,7 +6,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The charts and modules that the lock file names. Looking one up uses no network. */
+/**
+ * The Helm charts and Terraform modules from outside the repository that godmode's lock file names.
+ * Looking one up uses no network.
+ */
 @FunctionalInterface
 public interface Downloads {
 
@@ -66,12 +69,13 @@ public interface Downloads {
    *
    * @param isLocked whether the lock file names it, so that nothing else may stand in for it
    * @param files their contents by path within the chart or module; empty if it cannot be read
-   * @param problem what to list as not checked
+   * @param problem why it cannot be used, which the report lists as not checked
    */
   record Lookup(boolean isLocked, Map<String, byte[]> files, Optional<String> problem) {
 
     /** An item that the lock file says nothing about. */
-    public static final Lookup UNLISTED = new Lookup(false, Map.of(), Optional.empty());
+    public static final Lookup UNLISTED =
+        new Lookup(/* isLocked= */ false, Map.of(), Optional.empty());
 
     public boolean isReadable() {
       return !files.isEmpty();

@@ -48,7 +48,7 @@ public record Environment(String name, boolean declaredProduction, String baseNa
       Pattern.compile("(?<![a-z])(prod|production|prd|live)(?![a-z])");
 
   public Environment(String name) {
-    this(name, false, name);
+    this(name, /* declaredProduction= */ false, /* baseName= */ name);
   }
 
   /** One of several deployments that share this environment: {@code default/compose}. */
@@ -71,7 +71,7 @@ public record Environment(String name, boolean declaredProduction, String baseNa
 
   /** The same environment, which the configuration lists as production. */
   public Environment asDeclaredProduction() {
-    return new Environment(name, true, baseName);
+    return new Environment(name, /* declaredProduction= */ true, baseName);
   }
 
   /** The environment a name stands for; the usual short forms mean the same. */
@@ -98,6 +98,7 @@ public record Environment(String name, boolean declaredProduction, String baseNa
 
   /** Whether its name has a word for production, as {@code eu-prod2} has. */
   public boolean isNamedLikeProduction() {
+    // A name such as "non-prod" or "prod-test" has the word, and is still not production.
     return !isBeforeProduction() && LIKE_PRODUCTION.matcher(name).find();
   }
 
@@ -112,6 +113,7 @@ public record Environment(String name, boolean declaredProduction, String baseNa
    * {@code demo-mysql}. A variant that names its own environment keeps it.
    */
   public Environment within(Environment setup) {
+    // The default environment is no variant, so it is the setup itself.
     if (equals(DEFAULT)) {
       return setup;
     }

@@ -21,6 +21,7 @@ public record Evidence(
    *
    * @param unit what is read as a whole, such as one Compose project; two units of one environment
    *     may contradict each other, and one unit cannot
+   * @param platform the kind of file: cloud stack, Kubernetes manifest, Compose file or application
    */
   public record Source(String unit, SourceFileKind platform, Environment environment) {
     /** The files of a Compose project, or else the one folder or file that names the unit. */
@@ -29,6 +30,7 @@ public record Evidence(
       String path = unit.replaceFirst("^(compose|stack):", "");
       return platform == SourceFileKind.COMPOSE
           ? List.of(path.split("\\+", -1))
+          // A unit with an empty path lies at the root of the repository.
           : List.of(path.isEmpty() ? "." : path.replaceFirst(" in [\\w.-]+$", ""));
     }
   }
