@@ -6,8 +6,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A canonical order of evidence, so that results do not depend on the order of detectors. */
+/**
+ * A canonical order of evidence, so that results do not depend on the order of detectors. A piece
+ * of evidence is one claim that a detector makes about a place in a file. The order has no meaning
+ * beyond being stable, so cheap keys are compared first.
+ */
 final class EvidenceOrder {
+
+  /**
+   * The last resort: the kind of file, its environment, the unit that was read (such as one Compose
+   * project), and whether the claim was stated or inferred.
+   */
   private static final Comparator<Evidence> BY_SOURCE =
       Comparator.comparing((Evidence evidence) -> evidence.source().platform())
           .thenComparing(evidence -> evidence.source().environment())
@@ -17,17 +26,17 @@ final class EvidenceOrder {
   /** Evidence with the text of its claim, which is expensive and therefore written only once. */
   private static final class SortKey implements Comparable<SortKey> {
     private final Evidence evidence;
-    private @Nullable String text;
+    private @Nullable String claimText;
 
     SortKey(Evidence evidence) {
       this.evidence = evidence;
     }
 
     private String text() {
-      if (text == null) {
-        text = evidence.claim().toString();
+      if (claimText == null) {
+        claimText = evidence.claim().toString();
       }
-      return text;
+      return claimText;
     }
 
     @Override
@@ -39,7 +48,8 @@ final class EvidenceOrder {
       if (order == 0) {
         order = claimType().compareTo(other.claimType());
       }
-      // The resources of one module share a line, and their text is long.
+      // The claims about the cloud resources of one Terraform module share a line, and their text
+      // is long. The names of their owners are cheaper to compare.
       if (order == 0
           && evidence.claim() instanceof Claim.AboutInstallation thisClaim
           && other.evidence.claim() instanceof Claim.AboutInstallation otherClaim) {
@@ -60,6 +70,9 @@ final class EvidenceOrder {
      * of a record's {@code toString} is slow.
      */
     private String briefText() {
+      // An AttributeSeen gives a property of a component, a ComponentSeen says that a component
+      // exists, and a WiringSeen describes its work, such as a timeout (Limit) or a request
+      // handler.
       if (evidence.claim() instanceof Claim.AttributeSeen seen) {
         return seen.component() + "," + seen.said().attribute() + "," + seen.said().value() + ",";
       }

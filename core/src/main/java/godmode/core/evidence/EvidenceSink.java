@@ -8,12 +8,24 @@ import godmode.core.fact.SourceLocation;
 public interface EvidenceSink {
   void accept(Evidence evidence);
 
-  /** A sink bound to one unit and one detector. */
+  /**
+   * Returns a sink that attributes all claims to one detector and one source.
+   *
+   * @param detector the name of the detector
+   * @param source the kind of file, the environment and the unit (such as one Compose project) that
+   *     is being read
+   */
   default Scoped of(String detector, Evidence.Source source) {
     return new Scoped(this, detector, source);
   }
 
-  /** A sink bound to its detector and source. */
+  /**
+   * A sink bound to its detector and source.
+   *
+   * @param sink the sink that receives the evidence
+   * @param detector the name of the detector
+   * @param source the kind of file, the environment and the unit that is being read
+   */
   record Scoped(EvidenceSink sink, String detector, Evidence.Source source) {
     /** Reports a claim that the file states explicitly. */
     public void stated(Claim claim, SourceLocation location) {
@@ -37,7 +49,10 @@ public interface EvidenceSink {
           source);
     }
 
-    /** Reports an attribute of a component, with the directness of its value. */
+    /**
+     * Reports an attribute of the named component. The value itself tells whether it is stated, a
+     * default or inferred.
+     */
     public void attribute(String component, ObservedValue<?> value) {
       Claim claim = new Claim.AttributeSeen(component, value);
       sink.accept(new Evidence(claim, value.at(), detector, value.directness(), source));

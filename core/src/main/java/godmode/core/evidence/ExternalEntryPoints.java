@@ -18,6 +18,10 @@ import java.util.TreeSet;
 /**
  * Adds the user and the entry points of each system: its externally reachable gateways, load
  * balancers and web applications, or its services if it has none of these.
+ *
+ * <p>A repository can hold several independent systems, which are identified by numbers. A draft is
+ * a component that is still being assembled from evidence. It is "own" if the repository deploys or
+ * builds it, rather than only having its address.
  */
 final class ExternalEntryPoints {
 
@@ -29,13 +33,18 @@ final class ExternalEntryPoints {
           ComponentType.WEB_APP,
           ComponentType.WEB_SERVER);
 
+  /** The id of the component that stands for the users. */
   private final String userId;
 
   /** The entries by their key, which is the id of the target followed by the protocol. */
   private final SortedMap<List<String>, Entry> entries =
       new TreeMap<>(ExternalEntryPoints::compareKeys);
 
-  /** The evidence that one component can be reached in one way. */
+  /**
+   * The evidence that one component can be reached in one way.
+   *
+   * @param protocol the protocol that users speak; empty if unknown
+   */
   private record Entry(ComponentDraft target, String protocol, List<Evidence> evidence) {}
 
   private ExternalEntryPoints(String userId) {
@@ -59,6 +68,7 @@ final class ExternalEntryPoints {
     ExternalEntryPoints entryPoints = new ExternalEntryPoints(isUserIdTaken ? "end-user" : "user");
     Map<ComponentDraft, List<Evidence>> evidenceByPublishedTarget = new LinkedHashMap<>();
     for (Evidence item : evidence) {
+      // A connection from the user is claimed for a published port or an ingress.
       if (item.claim() instanceof Claim.ConnectionSeen claim
           && claim.kind() == ConnectionKind.USER) {
         addresses.owners(claim.target(), item).stream()
@@ -117,7 +127,10 @@ final class ExternalEntryPoints {
             .filter(draft -> !systemsWithFront.contains(draft.system(systems)))
             .toList();
     for (ComponentDraft gateway : unpublishedGateways) {
-      gateway.seen(gateway.presence()).forEach(evidence -> add(gateway, evidence, ""));
+      // The gateway's own existence is the only evidence, so the strongest kind of it is cited.
+      gateway
+          .seen(gateway.presence())
+          .forEach(evidence -> add(gateway, evidence, /* protocol= */ ""));
       systemsWithFront.add(gateway.system(systems));
     }
   }
@@ -163,24 +176,28 @@ final class ExternalEntryPoints {
     if (entries.isEmpty()) {
       return Optional.empty();
     }
-    SortedMap<Environment, Facts> facts = new TreeMap<>();
-    SortedMap<Environment, List<SourceFileKind>> platforms = new TreeMap<>();
-    List<DetectionSite> sightings = new ArrayList<>();
+    SortedMap<Environment, Facts> factsByEnvironment = new TreeMap<>();
+    SortedMap<Environment, List<SourceFileKind>> deployingFilesByEnvironment = new TreeMap<>();
+    List<DetectionSite> detectionSites = new ArrayList<>();
     for (Connection connection : connections()) {
-      connection.environments().forEach(environment -> facts.put(environment, Facts.none(userId)));
-      connection.environments().forEach(environment -> platforms.put(environment, List.of()));
-      sightings.addAll(connection.detectionSites());
+      connection
+          .environments()
+          .forEach(environment -> factsByEnvironment.put(environment, Facts.none(userId)));
+      connection
+          .environments()
+          .forEach(environment -> deployingFilesByEnvironment.put(environment, List.of()));
+      detectionSites.addAll(connection.detectionSites());
     }
     return Optional.of(
         new Component(
             userId,
-            userId.equals("user") ? List.of(userId) : List.of(userId, "user"),
+            /* names= */ userId.equals("user") ? List.of(userId) : List.of(userId, "user"),
             ComponentType.USER,
-            Optional.empty(),
+            /* technology= */ Optional.empty(),
             ExistenceEvidenceKind.ADDRESSED,
-            List.of(),
-            facts,
-            platforms,
-            sightings.stream().sorted().distinct().toList()));
+            /* members= */ List.of(),
+            factsByEnvironment,
+            deployingFilesByEnvironment,
+            detectionSites.stream().sorted().distinct().toList()));
   }
 }

@@ -22,27 +22,37 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Collects the evidence about one subject and resolves it into facts.
+ * Collects the evidence about one subject, such as a component or a lock, and resolves it into
+ * facts.
  *
  * <p>Within an environment, manifests override Compose files, which override application files.
- * Files of one kind that disagree make the fact disputed. Within a unit (what is read as a whole,
- * such as one Compose project), stated values override inferred ones, then the earlier location
- * wins. An unreadable value (a "gap") does not fall back to a weaker kind of file. A component that
- * manifests deploy takes no facts from Compose files alone, because those describe another
- * deployment.
+ * This kind of file is called the platform of a source. Files of one kind that disagree make the
+ * fact disputed. Within a unit (what is read as a whole, such as one Compose project), stated
+ * values override inferred ones, then the earlier location wins. An unreadable value (a "gap") does
+ * not fall back to a weaker kind of file. A component that manifests deploy takes no facts from
+ * Compose files alone, because those describe another deployment.
+ *
+ * <p>A part is one of the separately deployed workloads that form a cluster, such as {@code
+ * kafka-1}. The parameter {@code owner} is the name of the subject.
  */
 final class FactCollector {
   private final List<Statement> statements = new ArrayList<>();
   private final List<Gap> gaps = new ArrayList<>();
 
   /**
-   * A value.
+   * A value that a file gives to an attribute.
    *
-   * @param about which of several names is meant: members of one cluster may differ
+   * @param about the name under which the file mentions the subject; the parts of one cluster have
+   *     different names, and may have different values
+   * @param detector the name of the detector that read it
    */
   record Statement(String about, Evidence.Source source, ObservedValue<?> value, String detector) {}
 
-  /** A value that could not be read. */
+  /**
+   * A value that could not be read.
+   *
+   * @param why the reason, as text for the report
+   */
   record Gap(
       Evidence.Source source,
       Attribute<?> attribute,
@@ -52,6 +62,7 @@ final class FactCollector {
 
   void add(String about, Evidence evidence, ObservedValue<?> value) {
     statements.add(new Statement(about, evidence.source(), value, evidence.detector()));
+    // A kind of storage also tells whether the data is persistent.
     Persistence.impliedBy(value).ifPresent(implied -> add(about, evidence, implied));
   }
 
@@ -75,6 +86,8 @@ final class FactCollector {
    */
   Facts facts(String owner, Environment environment) {
     Facts environmentFacts = facts(owner, source -> source.environment().equals(environment));
+    // Files that name no environment belong to DEFAULT, which therefore has nothing to fall back
+    // to.
     return environment.equals(Environment.DEFAULT)
         ? environmentFacts
         : environmentFacts.over(
@@ -107,7 +120,9 @@ final class FactCollector {
         .map(
             gap ->
                 new UnreadInput(
-                    gap.at, gap.attribute + " of " + owner + " is unknown: " + gap.why, true))
+                    gap.at,
+                    gap.attribute + " of " + owner + " is unknown: " + gap.why,
+                    /* isDetail= */ true))
         .toList();
   }
 
@@ -130,6 +145,8 @@ final class FactCollector {
     attributes.addAll(gapsByAttribute.keySet());
     Facts.Collector collector = Facts.about(owner);
     String membersAttribute = Attributes.MEMBERS.name();
+    // The kind CLUSTER stands for Kubernetes manifests, and a file that deploys a component also
+    // gives its number of members.
     boolean isDeployedByManifests =
         platforms(
                 statementsByAttribute.getOrDefault(membersAttribute, List.of()),
@@ -162,20 +179,21 @@ final class FactCollector {
       SourceFileKind strongestPlatform,
       List<Statement> statements,
       List<Gap> gaps) {
-    List<Statement> believedStatements = believed(statements, strongestPlatform);
-    for (Statement statement : believedStatements) {
+    List<Statement> winningStatements = winningStatements(statements, strongestPlatform);
+    for (Statement statement : winningStatements) {
       add(collector, statement.value, statement.detector);
     }
     // An overridden statement with the same value still counts as evidence for that value.
     for (Statement other : statements) {
       boolean agrees =
-          believedStatements.stream()
-              .anyMatch(
-                  believedStatement -> believedStatement.value.value().equals(other.value.value()));
+          winningStatements.stream()
+              .anyMatch(winner -> winner.value.value().equals(other.value.value()));
       if (agrees) {
         add(collector, other.value, other.detector);
       }
     }
+    // If a file of the strongest kind has an unreadable value, the collector learns why; one reason
+    // is enough.
     gaps.stream()
         .filter(gap -> gap.source.platform() == strongestPlatform)
         .min(Comparator.comparing(Gap::at).thenComparing(Gap::why))
@@ -183,7 +201,8 @@ final class FactCollector {
   }
 
   /** Selects the statement that wins for each unit and name, among those of one platform. */
-  private static List<Statement> believed(List<Statement> statements, SourceFileKind platform) {
+  private static List<Statement> winningStatements(
+      List<Statement> statements, SourceFileKind platform) {
     Map<List<String>, Statement> winnersByUnitAndName = new LinkedHashMap<>();
     statements.stream()
         .filter(statement -> statement.source.platform() == platform)
@@ -277,7 +296,7 @@ final class FactCollector {
         value.key());
   }
 
-  /** For each source, the believed statement of each part about an attribute. */
+  /** For each source, the winning statement of each part about an attribute. */
   Collection<List<Statement>> byPart(Attribute<?> attribute) {
     Map<Evidence.Source, List<Statement>> bySource = new LinkedHashMap<>();
     statements.stream()
@@ -288,7 +307,9 @@ final class FactCollector {
                     .computeIfAbsent(statement.source, unused -> new ArrayList<>())
                     .add(statement));
     return bySource.entrySet().stream()
-        .map(sourceEntry -> believed(sourceEntry.getValue(), sourceEntry.getKey().platform()))
+        .map(
+            sourceEntry ->
+                winningStatements(sourceEntry.getValue(), sourceEntry.getKey().platform()))
         .toList();
   }
 

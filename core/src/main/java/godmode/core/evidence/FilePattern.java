@@ -10,7 +10,7 @@ import java.nio.file.PathMatcher;
  * ({@code **}{@code /application-*.yml}). It is relative to the reviewed directory, and a leading
  * {@code ./} is ignored.
  *
- * @param text without {@code ./}, empty and doubled segments
+ * @param text the pattern, without {@code ./} and doubled slashes
  */
 public record FilePattern(String text) {
   public FilePattern {
@@ -55,7 +55,8 @@ public record FilePattern(String text) {
     try {
       PathMatcher matcher = FileSystems.getDefault().getPathMatcher("glob:" + text);
       return matcher.matches(Path.of(file));
-    } catch (InvalidPathException noPath) {
+      // PLACEHOLDER
+    } catch (InvalidPathException invalidPath) {
       return false;
     }
   }

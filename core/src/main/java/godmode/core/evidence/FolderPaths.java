@@ -74,6 +74,7 @@ final class FolderPaths {
     int sharedSegments = 0;
     for (int index = 0; ; index++) {
       boolean isSegmentEnd = index == folder.length() || folder.charAt(index) == '/';
+      // If only one path ends its segment here, the two segments differ.
       if (isSegmentEnd != (index == otherFolder.length() || otherFolder.charAt(index) == '/')) {
         return sharedSegments;
       }
@@ -88,9 +89,11 @@ final class FolderPaths {
   }
 
   /**
-   * A name for a folder's contents: its last segment that is not conventional.
+   * A name for a folder's contents: its last segment that is not conventional, or else its very
+   * last segment.
    *
-   * @param except the name to be disambiguated, which the result must differ from
+   * @param except a name that the result should differ from, such as that of the component which it
+   *     is to qualify
    */
   static String title(String folder, String except) {
     String currentFolder = folder;

@@ -27,6 +27,10 @@ import java.util.stream.Stream;
  * StatefulSets or Swarm services. Each group has its own zones, and the cluster has their union. A
  * spread constraint keeps apart only the groups that it counts, so the members that different
  * constraints allow in one place (a node or a zone) add up.
+ *
+ * <p>Three constraints keep members apart: {@code EXISTING} spreads them over the places that
+ * happen to exist, {@code EVEN} over a fixed number of places, and {@code ONE_EACH} allows one
+ * member in each place. {@code PINNED} forces members together.
  */
 public final class GroupPlacement {
   /** What groups say about their placement, and what {@link #combine} replaces. */
@@ -40,6 +44,10 @@ public final class GroupPlacement {
           Attributes.ZONE_NAMES,
           Attributes.ZONES);
 
+  /**
+   * The attributes that only serve to combine groups, also in their form for voters that run apart
+   * from the members, such as Redis Sentinels.
+   */
   private static final Set<Attribute<?>> OF_GROUPS_ONLY =
       Stream.<Attribute<?>>of(
               Attributes.NODE_SPREAD_SCOPE,
@@ -59,7 +67,10 @@ public final class GroupPlacement {
               Stream.of(Attributes.MAX_UNAVAILABLE, Attributes.STOPPED_PER_UPDATE))
           .collect(Collectors.toUnmodifiableMap(Attribute::unmodelled, attribute -> attribute));
 
-  /** An even spread over nodes is only stated with at least this {@code minDomains}. */
+  /**
+   * The number of nodes that an even spread is known to use: detectors report {@code EVEN} for
+   * nodes only with at least this {@code minDomains}.
+   */
   private static final int EVEN_NODES = 3;
 
   /**
@@ -87,6 +98,7 @@ public final class GroupPlacement {
   /**
    * The attributes that describe placement at one level, that of nodes or that of zones.
    *
+   * @param spread gives the spread constraint
    * @param scope tells which pods the spread constraint counts
    * @param names lists the nodes or zones to which a group is confined, separated by commas
    */
@@ -123,8 +135,12 @@ public final class GroupPlacement {
     }
   }
 
+  /** The groups whose combined placement is computed. */
   private final List<Group> groups;
+
+  /** Further pods of the cluster, which a spread constraint may count together with the groups. */
   private final List<Group> otherGroups;
+
   private final List<ObservedValue<?>> combinedFacts = new ArrayList<>();
 
   private GroupPlacement(List<Group> groups, List<Group> otherGroups) {
@@ -138,6 +154,7 @@ public final class GroupPlacement {
    * @param otherGroups further pods of the cluster, which a spread constraint may count with them
    */
   public static List<ObservedValue<?>> combine(List<Group> groups, List<Group> otherGroups) {
+    // A group that is scaled to zero does not affect the placement.
     List<Group> running = groups.stream().filter(group -> size(group) != 0).toList();
     GroupPlacement placement =
         new GroupPlacement(running.isEmpty() ? groups : running, otherGroups);
@@ -191,14 +208,15 @@ public final class GroupPlacement {
       stateUnknown(Attributes.ZONE_SPREAD, "zones that placeholders name", Level.ZONE);
       return;
     }
+    // The combined number of zones cites the first group that states one.
     zoneCount.ifPresent(
         count ->
             firstFact(Attributes.ZONES)
                 .ifPresent(
-                    basis ->
+                    citedFact ->
                         combinedFacts.add(
                             new ObservedValue<>(
-                                Attributes.ZONES, count, basis.at(), basis.directness()))));
+                                Attributes.ZONES, count, citedFact.at(), citedFact.directness()))));
     if (!needsCounting(Level.ZONE)) {
       weakest(Level.ZONE).ifPresent(combinedFacts::add);
       return;
@@ -219,6 +237,7 @@ public final class GroupPlacement {
     boolean isEven =
         maxMembersPerZone == divideRoundingUp(totalMembers(), zoneCount.orElse(USUAL_ZONES));
     // Without a number of zones, the computed maximum rests on USUAL_ZONES and must not be stated.
+    // If one zone can hold all members, there is no spread, whatever that number is.
     if (isZoneCountUnknown && maxMembersPerZone < totalMembers()) {
       if (isEven) {
         state(Attributes.ZONE_SPREAD, EVEN, Level.ZONE);
@@ -258,6 +277,7 @@ public final class GroupPlacement {
     boolean isPinned = groups.stream().allMatch(group -> Level.NODE.spreadOf(group) == PINNED);
     SpreadConstraint spread = maxMembersPerNode == 1 ? ONE_EACH : isPinned ? PINNED : NONE;
     state(Attributes.NODE_SPREAD, spread, Level.NODE);
+    // The spread alone already tells a maximum of one member, or of all members.
     if (maxMembersPerNode > 1 && maxMembersPerNode < totalMembers()) {
       state(Attributes.MEMBERS_PER_NODE, maxMembersPerNode, Level.NODE);
     }
@@ -363,12 +383,17 @@ public final class GroupPlacement {
     return groups.stream().flatMap(group -> group.fact(attribute).stream()).findFirst();
   }
 
+  /**
+   * Adds a combined fact. It cites the list of places, or else the spread constraint, of the first
+   * group that has one.
+   */
   private <T> void state(Attribute<T> attribute, T value, Level level) {
     SourceLocation location =
         firstFact(level.names).or(() -> firstFact(level.spread)).orElseThrow().at();
     combinedFacts.add(ObservedValue.stated(attribute, value, location));
   }
 
+  /** Adds the fact that an attribute is unknown; {@code cause} names what is not modeled. */
   private void stateUnknown(Attribute<?> attribute, String cause, Level level) {
     state(attribute.unmodelled(), cause, level);
   }

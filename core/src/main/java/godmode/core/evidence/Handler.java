@@ -25,8 +25,10 @@ public record Handler(
    * What starts a handler.
    *
    * @param function the name of its {@link Wiring.Entry}, such as {@code POST /orders}
-   * @param broker for messages, as a {@link Wiring.Need} names a target; otherwise empty
-   * @param library such as {@code pika}
+   * @param broker for messages, the broker's component, or its product as in {@code
+   *     technology:kafka}; otherwise empty
+   * @param library the library that calls the handler, such as {@code pika}
+   * @param options what the library is configured to do, such as when it acknowledges
    */
   public record Trigger(
       TriggerKind kind,
@@ -39,9 +41,12 @@ public record Handler(
   /**
    * One thing that a handler does outside its process.
    *
-   * @param target as a {@link Wiring.Need} names it; empty if it has none or is unknown
+   * @param target the component that it acts on, or its product as in {@code technology:redis};
+   *     empty if it has none or is unknown
    * @param route the route that is called; empty if unknown
    * @param awaited false if the handler goes on, and ends, without waiting for it
+   * @param library the client library through which it is done
+   * @param options what the library is configured to do, such as its timeout
    * @param function the function in the code that holds the call
    */
   public record Effect(
@@ -117,14 +122,14 @@ public record Handler(
   }
 
   /** The same handler with other names for its owner and for the targets of its effects. */
-  Handler renamed(String newOwner, UnaryOperator<String> targets) {
-    List<Effect> renamed =
+  Handler renamed(String newOwner, UnaryOperator<String> renameTarget) {
+    List<Effect> renamedEffects =
         effects.stream()
             .map(
                 effect ->
                     new Effect(
                         effect.kind(),
-                        targets.apply(effect.target()),
+                        renameTarget.apply(effect.target()),
                         effect.route(),
                         effect.awaited(),
                         effect.onError(),
@@ -133,6 +138,6 @@ public record Handler(
                         effect.function(),
                         effect.at()))
             .toList();
-    return new Handler(newOwner, name, trigger, renamed, afterFailure);
+    return new Handler(newOwner, name, trigger, renamedEffects, afterFailure);
   }
 }

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The options of a trigger or an effect. One that is absent does not apply, or is unknown. */
+/**
+ * The options with which code uses a library to receive work (a trigger) or to act on another
+ * component (an effect), such as a timeout. One that is absent does not apply, or is unknown.
+ */
 public record HandlerOptions(List<Setting> settings) {
   public static final HandlerOptions NONE = new HandlerOptions(List.of());
 
@@ -19,8 +22,8 @@ public record HandlerOptions(List<Setting> settings) {
    * The value of one option.
    *
    * @param isDefault whether it is the library's default, which counts like a written value
-   * @param change how to make it safe in this library, as a sentence without a full stop; may be
-   *     empty
+   * @param change advice on how to give the option a safe value in this library, as a sentence
+   *     without a full stop; may be empty
    * @param at where it is written; for a default, the call that leaves it out
    */
   public record Setting(

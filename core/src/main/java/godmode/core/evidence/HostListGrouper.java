@@ -15,7 +15,13 @@ import java.util.TreeSet;
  */
 final class HostListGrouper {
 
-  /** Identifies one setting by its place, the client that has it, and its protocol. */
+  /**
+   * Identifies one setting by its place, the client that has it, and its protocol.
+   *
+   * @param source the kind of file, the environment and the unit (such as one Compose project) in
+   *     which it was read
+   * @param client the name of the component that connects to the hosts
+   */
   private record Setting(
       Evidence.Source source, SourceLocation at, String client, String protocol) {}
 

@@ -5,7 +5,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Classifies host names by their form. */
+/**
+ * Classifies host names by their form. {@code ScopedComponentName.fold} strips a name and converts
+ * it to lowercase, and {@code isMade} recognizes the names that detectors generate, such as {@code
+ * tech:redis}, which are no hosts.
+ */
 final class HostNameClassifier {
   private static final Pattern PORT_SUFFIX = Pattern.compile(":\\d+$");
 
@@ -24,7 +28,10 @@ final class HostNameClassifier {
 
   private HostNameClassifier() {}
 
-  /** The name without its port. Generated names are unchanged. */
+  /**
+   * The name without its port. Names that detectors generate, such as {@code path:services/order}
+   * for a module or {@code tech:redis} for a product, are unchanged.
+   */
   static String withoutPort(String host) {
     String trimmedHost = host.strip();
     if (trimmedHost.startsWith("path:") || trimmedHost.startsWith("tech:")) {
@@ -85,6 +92,8 @@ final class HostNameClassifier {
       return candidates;
     }
     List<String> labels = List.of(name.split("\\.", -1));
+    // The endpoint of a cloud service has the name of the store, and at least three labels of the
+    // provider's domain.
     if (labels.size() > 3) {
       // A managed store is known by its name and its service: ledger.rds.amazonaws.com.
       // ElastiCache puts a role before the name, as in

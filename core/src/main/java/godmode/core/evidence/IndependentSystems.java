@@ -16,17 +16,27 @@ import java.util.TreeSet;
 /**
  * Finds the independent systems of a repository, such as ten samples that each have their own
  * database. A system is a group of deployment units (Compose projects, folders of manifests) and is
- * identified by a number.
+ * identified by a number. The number {@code SHARED} stands for no system in particular.
  *
  * <p>Only names that several systems define are scoped. All other names are global, so a system may
  * span any number of files.
  */
 final class IndependentSystems {
   private final Map<String, Integer> systemsByUnit = new HashMap<>();
+
+  /**
+   * The systems that build each source module, by the module's name in the form {@code
+   * path:services/order}.
+   */
   private final SortedMap<String, NavigableSet<Integer>> systemsByModule = new TreeMap<>();
+
   private final SortedMap<Integer, String> commonFolderBySystem = new TreeMap<>();
   private final SortedMap<Integer, List<String>> unitFoldersBySystem = new TreeMap<>();
+
+  /** The systems that deploy or build a component of each name, in lowercase. */
   private final SortedMap<String, NavigableSet<Integer>> systemsByDefinedName = new TreeMap<>();
+
+  /** Qualifies the names that occur in several Kubernetes namespaces. */
   private NamespacedNames namespaces = NamespacedNames.NONE;
 
   /** Finds the systems in sorted evidence. */
@@ -39,6 +49,7 @@ final class IndependentSystems {
     systems.numberSystems(
         units.values().stream()
             .filter(DeploymentUnit::isDeploying)
+            // The order of the units' first source locations gives the systems stable numbers.
             .sorted(Comparator.comparing(DeploymentUnit::first).thenComparing(DeploymentUnit::name))
             .toList());
     systems.collectDefinedNames(evidence);
@@ -78,7 +89,11 @@ final class IndependentSystems {
             commonFolderBySystem.put(system, FolderPaths.common(systemFolders)));
   }
 
-  /** Assigns an infrastructure-only group to the one system that it shares names with. */
+  /**
+   * Assigns an infrastructure-only group to the one system that it shares names with.
+   *
+   * @param orphan the index of a unit whose group may have only infrastructure, such as databases
+   */
   private static void adopt(List<DeploymentUnit> units, int[] groupOfUnit, int orphan) {
     NavigableSet<Integer> groupsSharingName = new TreeSet<>();
     for (int i = 0; i < groupOfUnit.length; i++) {
@@ -117,6 +132,7 @@ final class IndependentSystems {
         continue;
       }
       for (String name : namesDefinedBy(item.claim())) {
+        // A name that a detector generated, such as "tech:redis", is not one that a system defines.
         if (!ScopedComponentName.isMade(name)) {
           systemsByDefinedName
               .computeIfAbsent(ScopedComponentName.fold(name), unused -> new TreeSet<>())
@@ -208,7 +224,8 @@ final class IndependentSystems {
         evidence.claim() instanceof Claim.ConnectionSeen connection
             ? namespaces.meant(connection.target(), evidence)
             : "";
-    // Only two known and different namespaces rule the connection out.
+    // Only two known and different namespaces rule the connection out. A component that no file
+    // deploys has no known namespace.
     return addressedNamespace.isEmpty()
         || !target.isDeployed()
         || target.seen(ExistenceEvidenceKind.DEPLOYED).stream()
@@ -224,7 +241,10 @@ final class IndependentSystems {
     return folder.isEmpty() ? "." : folder;
   }
 
-  /** A name for a system; empty where it lies at the root. */
+  /**
+   * A name for a system, taken from its folder and different from {@code except} if possible; empty
+   * where it lies at the root.
+   */
   String title(int system, String except) {
     return FolderPaths.title(commonFolderBySystem.getOrDefault(system, ""), except);
   }

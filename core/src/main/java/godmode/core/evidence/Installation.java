@@ -14,7 +14,15 @@ import java.util.Optional;
  *
  * @param name as its files call it
  * @param component the id of its component; its name if it belongs to none
- * @param product catalog id; empty if unknown
+ * @param product the id of its product in the catalog of technologies; empty if unknown
+ * @param source the kind of file, the environment and the unit (such as one Compose project) that
+ *     declare it
+ * @param server the program that reads the data, with its version and settings; empty if none is
+ *     known
+ * @param resources the objects that last from one deployment to the next, such as volumes
+ * @param possibleEdits how certain changes to those resources would be written in the files
+ * @param precautions the measures against the loss of its data, such as backups
+ * @param at where it is declared
  */
 public record Installation(
     String name,

@@ -10,10 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Groups the claims about resources and servers by what they belong to. */
+/**
+ * Groups the claims about resources and servers by the container, workload or cloud resource that
+ * they belong to, which is called an installation. A draft is a component that is still being
+ * assembled from evidence.
+ */
 final class InstallationAssembler {
   private InstallationAssembler() {}
 
+  /** Identifies an installation by the files that declare it, and its name there. */
   private record Owner(Evidence.Source source, String name) {}
 
   static List<Installation> of(
@@ -30,6 +35,8 @@ final class InstallationAssembler {
     List<Installation> installations = new ArrayList<>();
     byOwner.forEach(
         (owner, claims) -> {
+          // Independent systems of one repository can use the same name, so the evidence decides
+          // which component it means.
           List<ComponentDraft> matchingDrafts =
               drafts.named(systems.key(owner.name(), claims.get(0)));
           installations.add(installation(owner, claims, matchingDrafts.stream().findFirst()));
@@ -77,6 +84,7 @@ final class InstallationAssembler {
   }
 
   private static Optional<String> productOf(ComponentDraft component) {
+    // seen() returns only the claims that the component exists, so the cast is safe.
     return component.seen().stream()
         .flatMap(evidence -> ((Claim.ComponentSeen) evidence.claim()).technology().stream())
         .findFirst();

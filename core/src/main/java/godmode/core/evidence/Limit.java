@@ -9,7 +9,8 @@ import java.util.Optional;
  * A time limit or a capacity of one program. A written value replaces the default of the same
  * program, and a limit for one target or route replaces the limit for all.
  *
- * @param owner the component or {@link Wiring.Part} that the program belongs to
+ * @param owner the name of the component, or of the shared infrastructure ({@link Wiring.Part}),
+ *     that the program belongs to
  * @param product the program, as people call it: {@code nginx}, {@code ALB}, {@code HikariCP}
  */
 public record Limit(
@@ -49,6 +50,8 @@ public record Limit(
     SERVER,
     /** Towards what it connects to. */
     CLIENT,
+
+    /** For the process as a whole, whatever its connections. */
     PROCESS;
 
     @Override
@@ -60,17 +63,18 @@ public record Limit(
   /**
    * The connections to which a limit applies.
    *
-   * @param target of a client, as a {@link Wiring.Need} names it. If it is empty, a proxy means the
-   *     next layer of its owner, or else everything that the owner passes requests to.
+   * @param target what a client connects to: a component, or a product as in {@code
+   *     technology:redis}. If it is empty, a proxy means the next layer of its owner, or else
+   *     everything that the owner passes requests to.
    * @param route a path such as {@code /export}; empty for all requests
    */
   public record Scope(Side side, String target, String route) {
-    public static final Scope SERVER = new Scope(Side.SERVER, "", "");
-    public static final Scope PROCESS = new Scope(Side.PROCESS, "", "");
+    public static final Scope SERVER = new Scope(Side.SERVER, /* target= */ "", /* route= */ "");
+    public static final Scope PROCESS = new Scope(Side.PROCESS, /* target= */ "", /* route= */ "");
 
     /** All requests of a client to a target. */
     public static Scope towards(String target) {
-      return new Scope(Side.CLIENT, target, "");
+      return new Scope(Side.CLIENT, target, /* route= */ "");
     }
   }
 
@@ -184,8 +188,8 @@ public record Limit(
    *
    * @param name as the file spells it, or as a user would add it: {@code --keep-alive}
    * @param text the value as written, such as {@code 60s}; empty for a default, and for an amount
-   *     that is computed from several settings. {@code fix} replaces this text.
-   * @param at the value; for a default, the line that shows that the program is used
+   *     that is computed from several settings. The {@code fix} command replaces this text.
+   * @param at the place of the value; for a default, the line that shows that the program is used
    * @param minimum the smallest amount that the product accepts
    * @param overflow the setting of a pool that allows further connections, which the amount
    *     includes. It has the same place if it can be added there as a keyword argument.
@@ -198,7 +202,7 @@ public record Limit(
       long minimum,
       Optional<Setting> overflow) {
     public Setting(String name, String text, Unit unit, SourceLocation at) {
-      this(name, text, unit, at, 0, Optional.empty());
+      this(name, text, unit, at, /* minimum= */ 0, /* overflow= */ Optional.empty());
     }
   }
 
@@ -218,7 +222,7 @@ public record Limit(
 
   /** The same limit, whose real amount may be lower. */
   public Limit asUpperBound() {
-    Value bound = new Value(value.origin(), value.amount(), true);
+    Value bound = new Value(value.origin(), value.amount(), /* isUpperBound= */ true);
     return new Limit(owner, layer, product, scope, kind, bound, setting);
   }
 

@@ -23,8 +23,16 @@ final class MutualExclusionAssembler {
   private final SortedMap<GuardKey, NavigableSet<Environment>> environmentsByGuard =
       new TreeMap<>(ORDER);
   private final SortedMap<GuardKey, List<Evidence>> evidenceByGuard = new TreeMap<>(ORDER);
+
+  /** The notes for the report about guards whose owner is no component. */
   private final NavigableSet<UnreadInput> unread = new TreeSet<>();
 
+  /**
+   * Identifies a guard.
+   *
+   * @param owner the id of the component that uses it
+   * @param guard the name of the lock, election or schedule
+   */
   private record GuardKey(String owner, String guard, MutualExclusionKind kind) {}
 
   static MutualExclusionAssembler of(Collection<Evidence> allEvidence, AddressResolver addresses) {
@@ -37,6 +45,7 @@ final class MutualExclusionAssembler {
     return assembler;
   }
 
+  /** Records a guard for each of its {@code owners}, which are the components that run its code. */
   private void add(Evidence evidence, Claim.GuardSeen claim, List<ComponentDraft> owners) {
     if (owners.isEmpty()) {
       unread.add(
@@ -47,7 +56,7 @@ final class MutualExclusionAssembler {
                   claim.kind().name().toLowerCase(Locale.ROOT),
                   claim.guard(),
                   ScopedComponentName.shown(claim.owner())),
-              true));
+              /* isDetail= */ true));
     }
     for (ComponentDraft owner : owners) {
       GuardKey guardKey = new GuardKey(owner.id(), claim.guard(), claim.kind());
@@ -65,7 +74,7 @@ final class MutualExclusionAssembler {
 
   /** Returns the assembled guards, ordered by owner, name and kind. */
   List<DetectedMutualExclusion> made() {
-    List<DetectedMutualExclusion> sites = new ArrayList<>();
+    List<DetectedMutualExclusion> guards = new ArrayList<>();
     evidenceByGuard.forEach(
         (guardKey, guardEvidence) -> {
           FactCollector collector = new FactCollector();
@@ -74,7 +83,7 @@ final class MutualExclusionAssembler {
                 .properties()
                 .forEach(observed -> collector.add(guardKey.guard(), item, observed));
           }
-          sites.add(
+          guards.add(
               new DetectedMutualExclusion(
                   guardKey.guard(),
                   guardKey.kind(),
@@ -83,6 +92,6 @@ final class MutualExclusionAssembler {
                   collector.facts(guardKey.guard()),
                   EvidenceOrder.sightings(guardEvidence)));
         });
-    return sites;
+    return guards;
   }
 }

@@ -9,6 +9,7 @@ public enum MutualExclusionKind {
   /** A scheduled job. */
   SCHEDULE("schedules");
 
+  /** The key under which the design record lists mechanisms of this kind. */
   private final String section;
 
   MutualExclusionKind(String section) {
