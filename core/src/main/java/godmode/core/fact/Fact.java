@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The state of one attribute of one subject, which may be unknown. There is deliberately no getter
- * with a default, so a rule cannot act on a guess.
+ * The state of one attribute of one subject, such as the number of members of a store, which may be
+ * unknown. There is deliberately no getter with a default, so a rule cannot act on a guess.
  */
 public sealed interface Fact<T> {
   /** What the fact is about. */
@@ -39,6 +39,8 @@ public sealed interface Fact<T> {
   /** The key that sets it, as the file spells it; empty if no named setting does. */
   default Optional<String> key() {
     return origins().stream()
+        // Only a value that was read from a file has a key, and that key is empty if the value
+        // comes from no named setting.
         .map(origin -> origin instanceof FactOrigin.Detected detected ? detected.key() : "")
         .filter(key -> !key.isEmpty())
         .findFirst();
@@ -56,7 +58,7 @@ public sealed interface Fact<T> {
    * One value, with every reason for it.
    *
    * @param known the value
-   * @param reasons at least one
+   * @param reasons the sources that give this value; at least one
    */
   record Known<T>(Attribute<T> attribute, T known, List<FactOrigin> reasons) implements Fact<T> {
     public Known {
@@ -80,7 +82,8 @@ public sealed interface Fact<T> {
    * Files of one environment that contradict each other.
    *
    * @param owner id of the subject it is about
-   * @param sides at least two, in the order in which they were met
+   * @param sides the different values with their sources; at least two, in the order in which they
+   *     were met
    */
   record Disputed<T>(Attribute<T> attribute, String owner, List<Known<T>> sides)
       implements Fact<T> {
@@ -101,6 +104,7 @@ public sealed interface Fact<T> {
    * No source gives a value.
    *
    * @param owner id of the subject
+   * @param cause the kind of gap, such as a value that no file mentions or one that cannot be read
    * @param why one clause for a report, such as {@code ${REPLICAS} has no value}
    * @param unmodelledSettings where settings are written that can change the value, and that are
    *     not modelled; empty if it is unknown for another reason

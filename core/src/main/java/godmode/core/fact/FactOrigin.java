@@ -56,12 +56,17 @@ public sealed interface FactOrigin {
   /**
    * A detector read it in the repository.
    *
+   * @param at where it was read; in a template, this includes the places in values files that the
+   *     text is copied from
+   * @param detector the name of the detector, as reports show it
+   * @param directness whether the file states the value, or it is a default or an interpretation
    * @param key the setting as the file spells it: {@code KAFKA_MIN_INSYNC_REPLICAS}; may be empty
    */
   record Detected(SourceLocation at, String detector, InferenceLevel directness, String key)
       implements FactOrigin {
     public Detected {
-      // Origins that are not cited must not make one place look like several.
+      // If a report would cite the template line itself, the places in values files are dropped.
+      // Otherwise two reasons that are printed alike would count as different ones.
       at = at.cited().equals(at.withoutOrigins()) ? at.withoutOrigins() : at;
     }
 
@@ -100,7 +105,11 @@ public sealed interface FactOrigin {
     }
   }
 
-  /** Answered in this session or on the command line, and not yet saved. */
+  /**
+   * Answered in this session or on the command line, and not yet saved.
+   *
+   * @param question what was answered, such as the path of a decision or a command-line option
+   */
   record Answered(String question) implements FactOrigin {
     @Override
     public Confidence confidence() {

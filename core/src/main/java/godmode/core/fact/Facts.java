@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
 public final class Facts {
   private static final String NOT_FOUND = "not found in the repository";
 
+  /** The ID of the subject, such as a component. */
   private final String owner;
+
+  /** The facts by the name of their attribute. */
   private final Map<String, Fact<?>> byName;
 
   private Facts(String owner, Map<String, Fact<?>> byName) {
@@ -81,17 +84,18 @@ public final class Facts {
   public Facts withUnmodelledUnknown() {
     Map<String, Fact<?>> result = new LinkedHashMap<>(byName);
     byName.forEach(
-        (name, settings) -> {
-          // Such a fact is stored under the prefix plus the name of the attribute that it can
-          // change, and its value names the settings.
-          if (name.startsWith(Attribute.UNMODELLED) && !settings.origins().isEmpty()) {
+        (name, fact) -> {
+          // A setting whose effect godmode does not compute is stored as a fact of its own, under
+          // the prefix plus the name of the attribute that it can change. Its value names the
+          // settings. Without an origin, no file sets any of them.
+          if (name.startsWith(Attribute.UNMODELLED) && !fact.origins().isEmpty()) {
             Attribute<?> affectedAttribute =
                 Attributes.named(name.substring(Attribute.UNMODELLED.length())).orElseThrow();
-            String why = "godmode does not model " + namesIn(settings);
+            String why = "godmode does not model " + namesIn(fact);
             result.put(
                 affectedAttribute.name(),
                 new Fact.Unknown<>(
-                    affectedAttribute, owner, UnknownCause.UNREADABLE, why, settings.origins()));
+                    affectedAttribute, owner, UnknownCause.UNREADABLE, why, fact.origins()));
           }
         });
     return new Facts(owner, Collections.unmodifiableMap(result));
@@ -167,6 +171,7 @@ public final class Facts {
       List<Fact.Known<T>> sides = new ArrayList<>();
       ((Fact<T>) existing)
           // An unknown fact contributes no side, so the statement replaces it.
+          // The boolean results are ignored; match only needs some return value.
           .match(sides::add, disputed -> sides.addAll(disputed.sides()), unknown -> false);
       boolean agrees = false;
       for (int i = 0; i < sides.size(); i++) {

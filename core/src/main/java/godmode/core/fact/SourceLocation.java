@@ -31,6 +31,8 @@ public record SourceLocation(String file, int line, int column, ValueOrigins ori
 
   /** The location to show: that of the one value which a template prints here, else this one. */
   public SourceLocation cited() {
+    // Without parts, nothing here is copied from a values file. With several, no single value can
+    // be cited.
     return origins.parts().isEmpty() ? this : origins.only().orElseGet(this::withoutOrigins);
   }
 

@@ -7,9 +7,9 @@ import java.util.Optional;
 /**
  * Which parts of a rendered text a template copied from values files.
  *
- * @param length of the text
+ * @param length the number of characters of the rendered text
  * @param isOneValue whether the text is a single value, and not a script or a whole file
- * @param parts in the order of the text
+ * @param parts the copied ranges, in the order of the text
  */
 public record ValueOrigins(int length, boolean isOneValue, List<Part> parts) {
   /** A text that is written where it is used. */
@@ -24,6 +24,7 @@ public record ValueOrigins(int length, boolean isOneValue, List<Part> parts) {
 
   /** A key, a mapping or a list that is copied as a whole. */
   public static ValueOrigins whole(SourceLocation origin) {
+    // There are no characters to count, so a length of 1 stands for the whole.
     return new ValueOrigins(1, true, List.of(new Part(0, 1, origin)));
   }
 
@@ -33,6 +34,7 @@ public record ValueOrigins(int length, boolean isOneValue, List<Part> parts) {
    */
   ValueOrigins within(String text, int start, int end) {
     if (text.length() != length) {
+      // A text that was copied as a whole still has that one origin, whatever the offsets are.
       return isCopied() ? this : NONE;
     }
     List<Part> partsInRange = overlapping(parts, start, end);
@@ -68,6 +70,8 @@ public record ValueOrigins(int length, boolean isOneValue, List<Part> parts) {
 
   /** The only value that contributes to it, such as the number in {@code 512Mi}. */
   Optional<SourceLocation> only() {
+    // One value that is inserted into a script or a file does not account for the rest of that
+    // text.
     return parts.size() == 1 && (isOneValue || isCopied())
         ? Optional.of(parts.get(0).origin())
         : Optional.empty();

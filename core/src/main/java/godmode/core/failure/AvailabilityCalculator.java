@@ -35,6 +35,7 @@ final class AvailabilityCalculator {
     if (lostMembers >= memberCount) {
       nothingRemains(outcome, memberCount);
     }
+    // A store with one member has no other copies to check.
     if (lostMembers > 0 && memberCount > 1) {
       checkCopies(outcome, lostMembers);
     }
@@ -63,6 +64,7 @@ final class AvailabilityCalculator {
   /** Checks whether enough copies of each item remain for writes and reads. */
   private void checkCopies(PartialOutcome outcome, int lostMembers) {
     DerivedValue<Integer> copies = replication.copies();
+    // This is the number of copies that a write waits for.
     DerivedValue<Integer> needed = replication.copiesNeeded();
     if (!copies.isKnown() || !needed.isKnown()) {
       outcome.writesUnknown(copies.isKnown() ? needed : copies);
@@ -71,6 +73,7 @@ final class AvailabilityCalculator {
     }
     int copyCount = copies.get();
     DerivedValue<Boolean> unreadable = replication.isUnreadableWithout(lostMembers);
+    // Reads are only unaffected if every item is known to stay readable.
     if (!unreadable.is(false)) {
       outcome.reads(unreadable.isKnown() ? Reads.STOP : Reads.UNKNOWN);
     }
@@ -81,6 +84,8 @@ final class AvailabilityCalculator {
             0,
             (facts.has(Trait.REPLACES_COPIES) ? replication.members().get() : copyCount)
                 - lostMembers);
+    // Erasure coding spreads data and parity blocks over a set of members, which is then the number
+    // of copies. A set of one member fails like a single copy.
     if (facts.has(Trait.ERASURE_CODED) && copyCount > 1) {
       checkErasureSet(outcome, remainingCount, copyCount, needed);
     } else if (remainingCount >= needed.get()) {
@@ -94,8 +99,8 @@ final class AvailabilityCalculator {
               + needed.get());
     } else if (copyCount == 1) {
       outcome.stops(Cause.SINGLE_COPY, singleCopyReason(), copies);
-      // With arbiters, the copies are not all the voters, so too few copies do not mean a lost
-      // quorum.
+      // In a consensus store, too few copies mean a lost quorum, unless arbiters vote as well,
+      // which hold no copy.
     } else if (replication.family().is(CONSENSUS) && !facts.states(Attributes.ARBITERS)) {
       outcome.stops(
           Cause.NO_MAJORITY, noQuorum(remainingCount, copyCount, "copies", needed.get()), copies);
@@ -134,7 +139,8 @@ final class AvailabilityCalculator {
     if (replication.family().is(SINGLE_NODE)) {
       return "its " + memberCount + " instances do not replicate";
     }
-    // The replication factor is only blamed in a product that has a setting for it.
+    // The replication factor is only blamed in a product that has a setting for it, and not in one
+    // that always keeps each item on a single shard.
     return replication.family().is(SHARDS)
             || facts.settingOf(Attributes.REPLICATION_FACTOR).isEmpty()
         ? "each item is on one of its " + memberCount + " members"
@@ -147,6 +153,8 @@ final class AvailabilityCalculator {
             Attributes.MIN_INSYNC_REPLICAS,
             Attributes.MIN_REPLICAS_TO_WRITE,
             Attributes.WRITE_QUORUM)
+        // The product must have a setting of its own for the attribute, and its value must be
+        // known.
         .filter(it -> facts.settingOf(it).isPresent() && facts.most(it).isKnown())
         .map(it -> facts.nameOf(it) + "=" + facts.most(it).get())
         .findFirst()
@@ -157,8 +165,8 @@ final class AvailabilityCalculator {
   private boolean checkVoters(PartialOutcome outcome, int lostMembers, int lostVoters) {
     DerivedValue<Integer> voters = replication.voters();
     boolean hasSentinels = facts.states(Attributes.SENTINELS);
-    // Sentinels only vote on a failover, so they do not matter while no member is lost, or if there
-    // is no replica to promote.
+    // A store without voters has no quorum to lose. Sentinels only vote on a failover, so they do
+    // not matter while no member is lost, or if there is no replica to promote.
     if (voters.is(0)
         || (hasSentinels && lostMembers == 0)
         || (hasSentinels && replication.members().is(1))) {
@@ -172,6 +180,8 @@ final class AvailabilityCalculator {
     int remainingCount = Math.max(0, voters.get() - lostVoters);
     String noun = hasSentinels ? "Sentinels" : "voters";
     if (remainingCount >= needed.get()) {
+      // Only in a consensus store is the quorum the reason why writes continue; elsewhere voters
+      // merely elect a leader.
       if (replication.family().is(CONSENSUS) && lostVoters > 0) {
         outcome.continues(
             remainingCount
@@ -240,9 +250,11 @@ final class AvailabilityCalculator {
     }
     outcome.failedOver = canElect;
     outcome.consider(automatic, replication.clientsFollow());
+    // The other kinds of stores keep the reason that the check of their copies or voters gave.
     if (replication.family().is(PRIMARY_REPLICA)) {
       outcome.continues("a replica takes over automatically");
     }
+    // Whether clients find the new primary only matters if one can be elected.
     if (canElect && replication.clientsFollow().is(false)) {
       outcome.stops(
           Cause.CLIENT_DOES_NOT_FOLLOW,
@@ -258,6 +270,8 @@ final class AvailabilityCalculator {
     if (!replication.members().isKnown()) {
       return replication.members();
     }
+    // A store that sends writes to substitute members can use all members, and not only the usual
+    // copies of an item.
     DerivedValue<Integer> spare =
         facts.has(Trait.REPLACES_COPIES)
             ? replication
@@ -270,8 +284,8 @@ final class AvailabilityCalculator {
           afterOneFailure.writes == Writes.STOP ? Optional.of(0) : Optional.empty(),
           afterOneFailure.facts());
     }
-    // Sentinels on their own machines fail independently of the members, and writes do not wait for
-    // them.
+    // Only the copies count if there are no voters, or if these are Sentinels on their own
+    // machines, which fail independently of the members and which writes do not wait for.
     if (replication.voters().is(0)
         || (facts.states(Attributes.SENTINELS) && replication.dedicatedVoters())) {
       return spare;
@@ -281,6 +295,7 @@ final class AvailabilityCalculator {
 
   /** The effect of so many failures, which hit members or voters, whichever is worse. */
   PartialOutcome afterFailures(int count) {
+    // Where the members are the voters, each failure takes one of both.
     if (!replication.dedicatedVoters()) {
       return without(count, count);
     }

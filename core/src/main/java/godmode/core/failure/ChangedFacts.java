@@ -35,13 +35,12 @@ final class ChangedFacts {
           Attributes.ZONE_AWARE, "zone awareness",
           Attributes.SURVIVES_DOMAIN, "the required failure domain");
 
-  /**
-   * The value of one attribute in the earlier revision ({@code was}) and in the later one ({@code
-   * now}).
-   */
+  /** The value of one attribute in the earlier revision and in the later one. */
   private record ChangedFact(
       Attribute<?> attribute, DerivedValue<?> oldValue, DerivedValue<?> newValue) {
     boolean differs() {
+      // A value that is not set and one that is unreadable are both empty, but are different
+      // states.
       return !oldValue.value().equals(newValue.value())
           || oldValue.isAbsent() != newValue.isAbsent();
     }
@@ -51,8 +50,12 @@ final class ChangedFacts {
     }
   }
 
+  /** The analyses of the store in both revisions. */
   private final StoreBeforeAndAfter store;
+
+  /** The difference to explain, with the facts behind its old and its new state. */
   private final StoreDifference difference;
+
   private final List<ChangedFact> changed;
 
   ChangedFacts(StoreBeforeAndAfter store, StoreDifference difference) {
@@ -60,6 +63,7 @@ final class ChangedFacts {
     this.difference = difference;
     this.changed =
         Stream.concat(difference.after().stream(), difference.before().stream())
+            // A fact without a place in a file is a default or is missing.
             .filter(fact -> !DerivedValue.of(fact).evidence().isEmpty())
             .<Attribute<?>>map(Fact::attribute)
             .distinct()
@@ -75,8 +79,10 @@ final class ChangedFacts {
 
   private static DerivedValue<?> valueOf(
       Attribute<?> attribute, List<Fact<?>> usedFacts, StoreAnalysis store) {
+    // A disruption budget can also give this limit as a minimum of available pods, so the computed
+    // number of pods that a drain may evict is used.
     if (attribute.equals(Attributes.MAX_UNAVAILABLE)) {
-      return store.placement().drainTakes(); // A budget can also give it as a minimum.
+      return store.placement().drainTakes();
     }
     // Some facts, such as the acknowledgment level, belong to the connection of a client.
     Stream<DerivedValue<?>> clientValues =
@@ -115,7 +121,8 @@ final class ChangedFacts {
     boolean isResized = changed.stream().anyMatch(it -> it.attribute.equals(Attributes.MEMBERS));
     String causes =
         changed.stream()
-            // Without a budget, the limit of a drain is the number of members.
+            // Without a budget, the limit of a drain is the number of members, so it would only
+            // repeat a change of size.
             .filter(it -> !isResized || !it.attribute.equals(Attributes.MAX_UNAVAILABLE))
             .filter(it -> !it.attribute.isSetting()) // A raw setting may hold a secret.
             .limit(MAX_NAMED_FACTS)

@@ -27,6 +27,7 @@ final class Coordinators {
   private static Optional<? extends RuleSubject> coordinator(
       Design design, DependencyLink link, RuleSubject store) {
     Optional<? extends RuleSubject> discovery =
+        // Discovery services are modeled as services and all other coordinators as clusters.
         design.service(link.target()).filter(it -> it.type() == ComponentType.DISCOVERY);
     return discovery.isPresent()
         ? discovery.filter(FailureModel::isStateful)
@@ -35,6 +36,8 @@ final class Coordinators {
             .filter(
                 target ->
                     target.type() == ComponentType.COORDINATION
+                        // The owners of a cluster are the stores that keep their own state in it,
+                        // if nothing else uses it.
                         || (target.technology().equals(EffectiveFacts.productOf(store))
                             && design.ownersOf(target).contains(store.id())));
   }

@@ -16,15 +16,21 @@ import godmode.core.vocabulary.Storage;
  */
 final class DataLossCalculator {
 
+  /** Adds no clause to an unknown loss, which is then explained by the missing fact alone. */
+  private static final String NO_OWN_REASON = "";
+
   private final EffectiveFacts facts;
   private final Replication replication;
+
+  /** Where the members keep their data: the least durable place, or that of the primary. */
   private final DerivedValue<Storage> storage;
 
   DataLossCalculator(
       EffectiveFacts facts, Replication replication, DerivedValue<Storage> weakestStorage) {
     this.facts = facts;
     this.replication = replication;
-    // Replicas copy their primary, so its storage counts. Files define the primary first.
+    // Members with different storage make the fact disputed. Replicas copy their primary, so its
+    // storage counts, and files define the primary first.
     this.storage =
         replication.family().is(PRIMARY_REPLICA)
                 && facts.store().fact(Attributes.STORAGE) instanceof Fact.Disputed<Storage> disputed
@@ -55,6 +61,7 @@ final class DataLossCalculator {
     // While no replica lags, a write is on all in-sync replicas, however few are required.
     return replication.family().is(IN_SYNC_REPLICAS) && replication.synchronous().is(true)
         ? holdAllCopies(lostMembers).given(replication.synchronous())
+        // The number of acknowledgments is how many copies are sure to have an acknowledged write.
         : replication.acknowledgments().map(copies -> lostMembers >= copies);
   }
 
@@ -65,12 +72,15 @@ final class DataLossCalculator {
     } else if (facts.has(Trait.SNAPSHOTS)
         && !facts.states(Attributes.FLUSH)
         && holdAllCopies(lostMembers).is(true)) {
+      // A product that saves snapshots, such as Redis, keeps later writes only in memory unless the
+      // files set a flush policy. The lookup then yields its default, or the raw setting that
+      // cannot be read.
       DerivedValue<FlushPolicy> flush = flush(facts);
       if (flush.isKnown()) {
         String reason = "writes since the last snapshot are only in memory";
         outcome.loses(Loss.RECENT, Cause.UNFLUSHED, reason, flush);
       } else if (flush.isUnreadable()) {
-        outcome.lossUnknown(flush, "");
+        outcome.lossUnknown(flush, NO_OWN_REASON);
       }
     }
     // A setting that is not modeled, or an unreadable one of a managed service, may turn
@@ -79,7 +89,7 @@ final class DataLossCalculator {
         storage.isUnmodelled()
             || (storage.isUnreadable() && facts.orchestrator().is(Orchestrator.MANAGED));
     if (mayBeInMemory && !holdAllCopies(lostMembers).is(false)) {
-      outcome.lossUnknown(storage, "");
+      outcome.lossUnknown(storage, NO_OWN_REASON);
     }
     // Kubernetes replaces a crashed container, while Docker starts the same one again.
     if (storage.is(Storage.CONTAINER)
@@ -93,6 +103,8 @@ final class DataLossCalculator {
   /** Commits that wait in the memory of the primary have reached neither a disk nor a replica. */
   private void bufferedCommits(PartialOutcome outcome, int lostMembers) {
     DerivedValue<Boolean> buffered = facts.most(Attributes.BUFFERED_COMMITS).orElse(false);
+    // The buffer matters if the lost member may be the only primary, or if the lost members are the
+    // only ones that have the latest write.
     if (buffered.is(false)
         || !(replication.family().is(PRIMARY_REPLICA) || holdLatestWrite(lostMembers).is(true))) {
       return;
@@ -101,13 +113,14 @@ final class DataLossCalculator {
       outcome.loses(
           Loss.RECENT, Cause.UNFLUSHED, "the latest commits are only in its memory", buffered);
     } else {
-      outcome.lossUnknown(buffered, "");
+      outcome.lossUnknown(buffered, NO_OWN_REASON);
     }
   }
 
   /** The members are gone without warning, and others may have taken over. */
   void failover(PartialOutcome outcome, int lostMembers) {
     bufferedCommits(outcome, lostMembers);
+    // Regional storage is replicated across zones by the provider.
     if (storage.is(Storage.REGIONAL) && replication.synchronous().is(true)) {
       outcome.consider(storage, replication.synchronous());
       return; // The storage has every write, however many members are gone.
@@ -115,7 +128,7 @@ final class DataLossCalculator {
     if (!outcome.failedOver) {
       // If it is unknown whether a replica takes over, it is also unknown whether writes are lost.
       if (outcome.writes == Writes.UNKNOWN && !holdLatestWrite(lostMembers).is(false)) {
-        outcome.lossUnknown(replication.automaticFailover(), "");
+        outcome.lossUnknown(replication.automaticFailover(), NO_OWN_REASON);
       }
       return;
     }
@@ -123,6 +136,7 @@ final class DataLossCalculator {
     DerivedValue<Boolean> uncleanElection = facts.most(Attributes.UNCLEAN_LEADER_ELECTION);
     outcome.consider(survivorsMayLag);
     if (survivorsMayLag.is(true)) {
+      // Even synchronous replication loses a write if all members that acknowledged it are gone.
       String reason =
           replication.synchronous().is(true)
               ? "the remaining copies may lack the latest writes"
@@ -140,10 +154,11 @@ final class DataLossCalculator {
           "a replica that lags may become leader",
           uncleanElection);
     } else if (!survivorsMayLag.isKnown()) {
-      outcome.lossUnknown(survivorsMayLag, "");
+      outcome.lossUnknown(survivorsMayLag, NO_OWN_REASON);
     } else if (uncleanElection.isUnreadable()
         && !replication.spareCopies().matches(spare -> spare <= 0)) {
-      outcome.lossUnknown(uncleanElection, "");
+      // The same loss is possible if it cannot be read whether unclean elections are allowed.
+      outcome.lossUnknown(uncleanElection, NO_OWN_REASON);
     }
   }
 
@@ -151,6 +166,8 @@ final class DataLossCalculator {
   void machinesAreLost(PartialOutcome outcome, int lostMembers) {
     failover(outcome, lostMembers);
     DerivedValue<Boolean> losesAllCopies = holdAllCopies(lostMembers);
+    // Members that hold every copy also hold the latest write. If a setting whose effect is not
+    // computed leaves the former unknown, the latter is unknown too.
     DerivedValue<Boolean> losesLatestWrite =
         losesAllCopies.is(true) || losesAllCopies.isUnmodelled()
             ? losesAllCopies
@@ -160,8 +177,10 @@ final class DataLossCalculator {
       return;
     }
     if (!storage.isKnown() || !losesLatestWrite.isKnown()) {
-      outcome.lossUnknown(storage.isKnown() ? losesLatestWrite : storage, "");
+      outcome.lossUnknown(storage.isKnown() ? losesLatestWrite : storage, NO_OWN_REASON);
     } else if (storage.is(Storage.CLAIM)) {
+      // This is a volume claim whose storage class the files do not describe, so it may be a local
+      // disk or a network volume.
       outcome.lossUnknown(storage, "add its StorageClass to show whether the volumes survive");
     } else if (storage.get().compareTo(Storage.NODE) > 0) {
       // Storage beyond NODE outlives the machine, so only the page cache is lost.
@@ -182,7 +201,7 @@ final class DataLossCalculator {
     DerivedValue<FlushPolicy> flush = flush(facts);
     outcome.consider(flush);
     if (!flush.isKnown()) {
-      outcome.lossUnknown(flush, "");
+      outcome.lossUnknown(flush, NO_OWN_REASON);
     } else if (!flush.is(FlushPolicy.EACH_WRITE)) {
       outcome.loses(
           Loss.RECENT, Cause.UNFLUSHED, "it acknowledges writes before they are on disk", flush);
@@ -191,6 +210,8 @@ final class DataLossCalculator {
 
   /** All containers are deleted and created again. */
   void restart(PartialOutcome outcome) {
+    // This is the number of members without durable storage, in a store whose other members have
+    // some.
     DerivedValue<Integer> volatileMembers = facts.most(Attributes.VOLATILE_MEMBERS);
     outcome.consider(storage, volatileMembers);
     if (volatileMembers.matches(count -> count > 0 && holdAllCopies(count).is(true))) {
@@ -202,7 +223,7 @@ final class DataLossCalculator {
       outcome.loses(
           Loss.ALL, Cause.VOLATILE_STORAGE, reason, volatileMembers, replication.copies());
     } else if (!storage.isKnown()) {
-      outcome.lossUnknown(storage, "");
+      outcome.lossUnknown(storage, NO_OWN_REASON);
     } else if (storage.get().survivesRestart()) {
       outcome.continues(describe(storage.get()));
     } else {
@@ -226,7 +247,7 @@ final class DataLossCalculator {
     if (storage.isKnown() && losesAllCopies.isKnown()) {
       outcome.loses(Loss.ALL, Cause.VOLATILE_STORAGE, describe(storage.get()), storage);
     } else {
-      outcome.lossUnknown(storage.isKnown() ? losesAllCopies : storage, "");
+      outcome.lossUnknown(storage.isKnown() ? losesAllCopies : storage, NO_OWN_REASON);
     }
   }
 

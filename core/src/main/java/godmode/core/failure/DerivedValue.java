@@ -105,6 +105,8 @@ public record DerivedValue<T>(Optional<T> value, List<Fact<?>> facts) {
       return this;
     }
     DerivedValue<T> fallback = alternative.get();
+    // A value without facts names nothing that is missing, so the fallback is at least as
+    // informative.
     return fallback.isAbsent() && !facts.isEmpty() ? this : fallback;
   }
 

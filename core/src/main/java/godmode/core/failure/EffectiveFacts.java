@@ -25,6 +25,10 @@ final class EffectiveFacts {
   /** The product's own setting for each attribute, by the name of the attribute. */
   private final Map<String, Setting> settings;
 
+  /**
+   * The defaults of the product for the version and mode of this store; empty if the product is
+   * unknown.
+   */
   private final Optional<ProductDefaults> defaults;
 
   EffectiveFacts(RuleSubject store) {
@@ -86,8 +90,8 @@ final class EffectiveFacts {
   DerivedValue<Orchestrator> orchestrator() {
     Fact<Orchestrator> stated = store.fact(Attributes.ORCHESTRATOR);
     Fact<Orchestrator> platform = store.fact(Attributes.PLATFORM);
-    // A component that only Compose deploys has a platform, even if no detector named its
-    // orchestrator.
+    // The platform is only set for a component that nothing but Compose files deploy. It settles
+    // the question if no detector named an orchestrator.
     return stated.isAbsent() && platform.value().equals(Optional.of(Orchestrator.COMPOSE))
         ? DerivedValue.constant(Orchestrator.COMPOSE)
         : DerivedValue.of(stated);
@@ -96,12 +100,14 @@ final class EffectiveFacts {
   /** What users call an attribute: the product's setting, else our name in words. */
   String nameOf(Attribute<?> attribute) {
     Setting setting = settings.get(attribute.name());
+    // Every user knows the term "replication factor", so it is preferred to the name of a setting.
     boolean hasProductNeutralName = attribute.equals(Attributes.REPLICATION_FACTOR);
     // Only a number is read from the setting directly, so only then do both names mean the same
     // value.
     if (setting != null && attribute.type() == Integer.class && !hasProductNeutralName) {
       return setting.key();
     }
+    // An attribute that is itself a raw setting of a product is shown with its key.
     return attribute.isSetting() ? attribute.label() : attribute.name().replace('-', ' ');
   }
 
@@ -117,11 +123,13 @@ final class EffectiveFacts {
   /** Reads a number from the product's own setting. */
   private <T> DerivedValue<T> bySetting(Attribute<T> attribute) {
     Setting setting = settings.get(attribute.name());
+    // The setting behind zone awareness names a rack, such as broker.rack, so it is not read as a
+    // number.
     if (setting != null && attribute.equals(Attributes.ZONE_AWARE)) {
       return racksDiffer(store.fact(settingAttribute(setting.key()))).map(attribute.type()::cast);
     }
-    // The setting says nothing about a deployment that replicates in another way than the catalog
-    // documents.
+    // Other settings are only read as numbers. A setting says nothing about a deployment that
+    // replicates in another way than the catalog documents.
     if (setting == null
         || attribute.type() != Integer.class
         || !defaults.orElseThrow().replicatesAsDocumented()) {
@@ -143,7 +151,9 @@ final class EffectiveFacts {
     if (rack.isAbsent()) {
       return DerivedValue.unknown();
     }
+    // A rack that is set but has no single value differs between members, or is a placeholder.
     boolean hasSeveralRacks = rack.value().isEmpty();
+    // A known fact needs an origin, and an unreadable setting has none.
     return rack.origins().isEmpty()
         ? DerivedValue.constant(hasSeveralRacks)
         : DerivedValue.of(new Fact.Known<>(Attributes.ZONE_AWARE, hasSeveralRacks, rack.origins()));
@@ -155,6 +165,8 @@ final class EffectiveFacts {
         .map(
             productDefault ->
                 DerivedValue.of(productDefault.fact())
+                    // The facts that select this default, such as a version or mode, are added as
+                    // evidence.
                     .given(new DerivedValue<>(Optional.empty(), productDefault.conditions())))
         .orElseGet(DerivedValue::unknown);
   }

@@ -22,16 +22,21 @@ record ErasureSet(int members, int neededToRead, int neededToWrite) {
   /**
    * Returns one number of the set, such as {@code neededToRead}. If the number of drives is
    * unknown, the result is still known if it is the same for every possible number.
+   *
+   * @param members how many servers the store has
+   * @param property selects the number to return
    */
   static DerivedValue<Integer> number(
       EffectiveFacts facts, DerivedValue<Integer> members, ToIntFunction<ErasureSet> property) {
-    DerivedValue<Integer> drives = facts.least(Attributes.DRIVES_PER_MEMBER);
+    DerivedValue<Integer> drivesPerServer = facts.least(Attributes.DRIVES_PER_MEMBER);
     DerivedValue<Integer> parity = facts.least(Attributes.PARITY);
+    // A parity that is not set has a default, while one that is set but unreadable could be
+    // anything.
     if (!members.isKnown() || parity.isUnreadable()) {
       return (members.isKnown() ? parity : members).withoutValue();
     }
     int[] possibleResults =
-        drives
+        drivesPerServer
             .value()
             .map(IntStream::of)
             .orElse(IntStream.rangeClosed(1, MAX_DRIVES))
@@ -42,11 +47,11 @@ record ErasureSet(int members, int neededToRead, int neededToWrite) {
             .distinct()
             .toArray();
     if (possibleResults.length > 1) {
-      return drives.withoutValue();
+      return drivesPerServer.withoutValue();
     }
     DerivedValue<Integer> result = DerivedValue.constant(possibleResults[0]);
     result = parity.isKnown() ? result.given(parity) : result;
-    return (drives.isKnown() ? result.given(drives) : result).given(members);
+    return (drivesPerServer.isKnown() ? result.given(drivesPerServer) : result).given(members);
   }
 
   private static ErasureSet of(int servers, int drivesEach, Optional<Integer> configuredParity) {
@@ -55,11 +60,13 @@ record ErasureSet(int members, int neededToRead, int neededToWrite) {
     int parity = Math.min(drives / 2, configuredParity.orElse(MAX_DEFAULT_PARITY));
     // With as many parity blocks as data blocks, a write needs one more, or both halves could
     // write.
-    int spareForWrites = 2 * parity == drives ? parity - 1 : parity;
+    int spareDrivesForWrites = 2 * parity == drives ? parity - 1 : parity;
     int members = Math.min(servers, drives);
     int drivesPerMember = (drives + members - 1) / members;
     return new ErasureSet(
-        members, members - parity / drivesPerMember, members - spareForWrites / drivesPerMember);
+        members,
+        members - parity / drivesPerMember,
+        members - spareDrivesForWrites / drivesPerMember);
   }
 
   /** The largest set that divides all drives, and that the servers share evenly. */

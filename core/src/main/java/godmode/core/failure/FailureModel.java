@@ -47,7 +47,10 @@ public final class FailureModel {
     return component instanceof Cluster || isStateful(component);
   }
 
-  /** Whether a service has a data volume, or runs a product that keeps data. */
+  /**
+   * Whether a service has a data volume, or runs a product that keeps data. The catalog describes
+   * the replication of just those products.
+   */
   static boolean isStateful(RuleSubject service) {
     return service.facts().mentions(Attributes.STORAGE)
         || EffectiveFacts.productOf(service).flatMap(Technology::replication).isPresent();

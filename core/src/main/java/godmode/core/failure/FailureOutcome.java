@@ -9,10 +9,14 @@ import java.util.Set;
 /**
  * The worst that the files allow to happen to one store under one fault.
  *
+ * @param writes whether writes continue, stop, or are accepted on both sides of a partition
+ * @param reads whether reads continue, may be stale, or stop
+ * @param loss which acknowledged writes are lost: none, the latest ones, or all
  * @param certain false if it depends on chance, such as where the scheduler puts pods
  * @param pauseSeconds how long an automatic failover takes, where settings show it
  * @param affects the services that use the store, and those that call them synchronously
- * @param reason for an unknown outcome, the missing fact and how to supply it
+ * @param reason the clauses that explain it; for an unknown outcome, the missing fact and how to
+ *     supply it
  * @param evidence where the facts are written, the most telling first
  * @param causes why writes stop or split, or data is lost; empty for a good or unknown outcome
  * @param facts what it was computed from, including the facts that are missing

@@ -30,6 +30,9 @@ final class FaultEffects {
   /** No store keeps more copies, so larger numbers of lost members give no other outcome. */
   private static final int MAX_CASES = 16;
 
+  /** Adds no clause to an unknown loss, which is then explained by the missing fact alone. */
+  private static final String NO_OWN_REASON = "";
+
   private final EffectiveFacts facts;
   private final Replication replication;
   private final Placement memberPlacement;
@@ -65,6 +68,7 @@ final class FaultEffects {
     return Optional.of(
         switch (fault) {
           case MEMBER -> member();
+          // The 0 says that a node or a zone takes no members outside of one zone.
           case NODE -> placed(Placement::onOneNode, 0, durability::machinesAreLost);
           case ZONE -> placed(Placement::inOneZone, 0, durability::machinesAreLost);
           case PARTITION -> partition();
@@ -76,17 +80,21 @@ final class FaultEffects {
   private boolean applies(Fault fault) {
     DerivedValue<Orchestrator> orchestrator = facts.orchestrator();
     boolean isServerless = replication.family().is(SERVERLESS);
-    // A store that is scaled to zero has nothing to lose, and a provider restarts and updates a
-    // managed store itself.
+    // A store that is scaled to zero has nothing to lose. A serverless store, such as DynamoDB,
+    // shows no members that could be partitioned, restarted or updated, and a provider restarts and
+    // updates a managed store itself.
     return !replication.members().is(0)
         && switch (fault) {
           case MEMBER, NODE -> true;
+          // Zones are only considered if the provider or the files spread the store over them.
           case ZONE -> isServerless || memberPlacement.mentionsZones();
+          // A partition needs several members that replicate to each other.
           case PARTITION ->
               !isServerless
                   && !replication.members().is(1)
                   && !replication.family().is(SINGLE_NODE);
           case RESTART -> !isServerless && !orchestrator.is(Orchestrator.MANAGED);
+          // Only these orchestrators have rolling updates and node drains.
           case MAINTENANCE ->
               !isServerless
                   && (orchestrator.is(Orchestrator.KUBERNETES)
@@ -98,7 +106,7 @@ final class FaultEffects {
     PartialOutcome outcome = new PartialOutcome();
     outcome.writesUnknown(lacking);
     outcome.reads(Reads.UNKNOWN);
-    outcome.lossUnknown(lacking, "");
+    outcome.lossUnknown(lacking, NO_OWN_REASON);
     return outcome;
   }
 
@@ -111,6 +119,8 @@ final class FaultEffects {
       outcome.reads(Reads.STOP);
       return outcome;
     }
+    // If no file limits the zones, the provider is taken to use several; an unreadable number may
+    // be 1.
     if (fault == Fault.ZONE && zones.isUnreadable()) {
       outcome.writesUnknown(zones);
       outcome.reads(Reads.UNKNOWN);
@@ -126,7 +136,7 @@ final class FaultEffects {
           "replication is asynchronous",
           replication.synchronous());
     } else if (!replication.synchronous().isKnown()) {
-      outcome.lossUnknown(replication.synchronous(), "");
+      outcome.lossUnknown(replication.synchronous(), NO_OWN_REASON);
     }
     return outcome;
   }
@@ -142,7 +152,7 @@ final class FaultEffects {
    * allows.
    *
    * @param shareTaken how many of a group the fault takes
-   * @param inAnyZone how many members it may take that are not in one zone
+   * @param inAnyZone how many members it may take regardless of their zones, as an update does
    * @param addLoss adds the data loss for a number of lost members to an outcome
    */
   private PartialOutcome placed(
@@ -152,8 +162,12 @@ final class FaultEffects {
     Share lostMembers = shareTaken.apply(memberPlacement);
     Share lostCopies = memberPlacement.copiesAmong(lostMembers, inAnyZone);
     boolean isManaged = facts.orchestrator().is(Orchestrator.MANAGED);
+    // Voters are placed independently of the members if they are separate processes, or if a
+    // provider runs them.
     boolean areVotersApart =
         (replication.dedicatedVoters() || isManaged) && voterPlacement.size().matches(n -> n > 0);
+    // Otherwise the voters are members: some of them with placement rules of their own, or all of
+    // them.
     Share lostVotes =
         areVotersApart
             ? shareTaken.apply(voterPlacement)
@@ -171,7 +185,8 @@ final class FaultEffects {
         availability.without(lostCopies.worst(), lostVotes.worst() + extraArbiters);
     addLoss.accept(best, lostCopies.best());
     addLoss.accept(worst, lostCopies.worst());
-    // The placement is unknown, so only what holds for every possible placement is reported.
+    // A share has no reason if its placement is unknown. Then only what holds for every possible
+    // placement is reported.
     if (!lostCopies.reason().isKnown()) {
       // The worst loss can lie in between: a failover loses writes, and a full stop does not.
       for (int lost = lostCopies.best() + 1;
@@ -187,10 +202,14 @@ final class FaultEffects {
     }
     PartialOutcome withLuckyVoters = availability.without(lostCopies.worst(), lostVotes.best());
     addLoss.accept(withLuckyVoters, lostCopies.worst());
+    // If the placement of the voters is unknown, only what also holds with their luckiest placement
+    // is reported.
     PartialOutcome outcome =
         lostVotes.reason().isKnown() ? worst : withLuckyVoters.orUnknown(worst, lostVotes.reason());
     // The message cites the placement of the voters if their loss decides the outcome, else that of
-    // the copies.
+    // the copies. They decide if separate voters would change the fate of writes with more luck.
+    // They also decide a lost quorum, unless they are separate and zone awareness does not reduce
+    // the lost copies, in which case the members lost that quorum.
     boolean votersDecide =
         (areVotersApart && withLuckyVoters.writes != outcome.writes)
             || ((!areVotersApart || !lostCopies.equals(lostMembers))
@@ -198,7 +217,8 @@ final class FaultEffects {
     outcome
         .consider(lostCopies.reason(), lostVotes.reason())
         .within((votersDecide ? lostVotes : lostCopies).reason());
-    // Certain is what also happens with the luckiest placement.
+    // Only what also happens with the luckiest placement is certain. An unknown loss claims
+    // nothing, so it does not count as a difference.
     if (outcome.writes != best.writes
         || (outcome.loss != best.loss && outcome.loss != Loss.UNKNOWN)) {
       outcome.certain = false;
@@ -213,19 +233,24 @@ final class FaultEffects {
   }
 
   private PartialOutcome partition() {
+    // A store is fenced if an isolated leader stops accepting writes.
     DerivedValue<Boolean> fenced = replication.fenced();
     // Shards that clients address one by one, as with Memcached, have no traffic that a partition
-    // could cut.
+    // could cut, and nothing is stated about their fencing.
     if (replication.family().is(SHARDS) && fenced.isAbsent()) {
       PartialOutcome outcome = new PartialOutcome().consider(replication.family());
       outcome.continues("its members do not talk to each other");
       return outcome;
     }
+    // The isolated leader is one lost member, and also one lost voter unless the voters are
+    // separate processes.
     PartialOutcome majoritySide = availability.without(1, replication.dedicatedVoters() ? 0 : 1);
+    // The other side writes if it elects a new leader, or needs none.
     boolean majoritySideWrites =
         majoritySide.failedOver
             || replication.family().is(LEADERLESS)
             || replication.family().is(SHARDS);
+    // Writes stop on the other side because nothing there replaces the primary.
     if (replication.family().is(PRIMARY_REPLICA)
         && !majoritySideWrites
         && majoritySide.writes == Writes.STOP) {
@@ -243,6 +268,8 @@ final class FaultEffects {
     } else if (!fenced.is(true) || readsLocally) {
       majoritySide.reads(majoritySide.writes == Writes.UNKNOWN ? Reads.UNKNOWN : Reads.STALE);
     }
+    // Split brain needs both sides to write, which is only claimed if it is known for the majority
+    // side.
     if (majoritySideWrites && majoritySide.writes != Writes.UNKNOWN && fenced.is(false)) {
       String reason = "the isolated member keeps accepting writes, and so do the others";
       majoritySide.writes(Writes.SPLIT, Cause.UNFENCED, reason, fenced);
@@ -254,7 +281,7 @@ final class FaultEffects {
     } else if (majoritySideWrites && !fenced.isKnown()) {
       majoritySide.writesUnknown(fenced);
       if (!replication.family().is(LEADERLESS)) {
-        majoritySide.lossUnknown(fenced, "");
+        majoritySide.lossUnknown(fenced, NO_OWN_REASON);
       }
     }
     return majoritySide;
@@ -269,7 +296,12 @@ final class FaultEffects {
     if (replication.copiesNeeded().matches(copies -> copies > 1)) {
       String reason = "the isolated primary waits for a replica, and nothing replaces it";
       outcome.stops(Cause.TOO_FEW_COPIES, reason, replication.copiesNeeded());
-    } else if (replication.automaticFailover().is(true) && replication.fenced().is(true)) {
+    } else if (replication.automaticFailover().is(true)
+        && replication
+            .fenced()
+            .is(
+                true)) { // Failover is automatic and did not happen, so the quorum for it is
+                         // missing.
       String reason = "the isolated primary stops, and the others have no quorum to replace it";
       outcome.stops(Cause.NO_MAJORITY, reason, replication.voters(), replication.fenced());
     } else if (!replication.copiesNeeded().isKnown()) {
@@ -282,6 +314,8 @@ final class FaultEffects {
     PartialOutcome outcome = new PartialOutcome();
     durability.restart(outcome);
     DerivedValue<Storage> voterStorage = voterPlacement.storage();
+    // Some products keep the metadata of the cluster in their voters, and do not start if it is
+    // lost. That is not worth reporting if all data is lost anyway.
     if (outcome.loss != Loss.ALL
         && facts.has(Trait.METADATA_IN_VOTERS)
         && voterStorage.matches(it -> !it.survivesRestart())) {
@@ -302,6 +336,8 @@ final class FaultEffects {
   /** Checks whether the members form a cluster again after all of them have stopped. */
   private void checkColdStart(PartialOutcome outcome) {
     DerivedValue<Boolean> restartsUnaided = facts.least(Attributes.RESTARTS_UNAIDED).orElse(true);
+    // A single member has no cluster to form again, so the need for a manual bootstrap only affects
+    // several.
     if (restartsUnaided.is(false)
         && replication.members().matches(memberCount -> memberCount > 1)) {
       outcome.stops(
@@ -359,8 +395,8 @@ final class FaultEffects {
   static DerivedValue<Boolean> updateOverlaps(EffectiveFacts facts) {
     DerivedValue<String> claim = facts.least(Attributes.SHARED_CLAIM);
     boolean isStore = facts.store() instanceof Cluster;
-    // Instances of a service may share a volume that every node can mount; those of a store may
-    // not.
+    // An absent claim means that the instances share no volume. Instances of a service may share a
+    // volume that every node can mount; those of a store may not.
     if (claim.isAbsent()
         || (!isStore && facts.get(Attributes.CLAIM_ACCESS).is(VolumeAccess.ANY_NODE))) {
       return DerivedValue.constant(false);
