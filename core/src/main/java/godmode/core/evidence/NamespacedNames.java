@@ -17,12 +17,19 @@ import java.util.stream.Stream;
 final class NamespacedNames {
   static final NamespacedNames NONE = new NamespacedNames();
 
+  /** The namespace of each unit, that is, of each set of files that are applied together. */
   private final Map<Evidence.Source, String> namespacesByUnit = new HashMap<>();
+
+  /** The namespaces in which a workload or Service of that name is deployed. */
   private final Map<Name, Set<String>> namespacesByName = new HashMap<>();
+
+  /** The names that some environment deploys in more than one namespace. */
   private final Set<String> ambiguousNames = new HashSet<>();
 
+  /** The namespace that an address spells out, such as {@code shop} in {@code db.shop}. */
   private final Map<Address, String> namespacesByAddress = new HashMap<>();
 
+  /** One use of a component's name as an address, at one place in a file. */
   private record Address(Evidence.Source source, SourceLocation at, String name) {
     static Address of(String name, Evidence evidence) {
       return new Address(evidence.source(), evidence.at(), ScopedComponentName.fold(name));
@@ -63,11 +70,14 @@ final class NamespacedNames {
 
   /** The names that a claim puts into its namespace: that of a workload, or of its Service. */
   private static List<String> definedNames(Claim claim) {
+    // This claim gives two names of one component. A name that a detector made up, such as
+    // "path:api", is no Kubernetes name and so lies in no namespace.
     if (claim instanceof Claim.SameAs sameAs) {
       return Stream.of(sameAs.name(), sameAs.other())
           .filter(name -> !ScopedComponentName.isMade(name))
           .toList();
     }
+    // A component that is only built or addressed here has no workload in the namespace.
     return claim instanceof Claim.ComponentSeen component
             && component.presence() == ExistenceEvidenceKind.DEPLOYED
         ? List.of(component.name())

@@ -15,6 +15,7 @@ final class NonProductionEnvironments {
   private final Map<Evidence.Source, Environment> environmentsByUnit = new HashMap<>();
   private final Map<Owner, Environment> environmentsByComponent = new HashMap<>();
 
+  /** A component, by its normalized name, in the set of files ({@code source}) that deploys it. */
   private record Owner(Evidence.Source source, String component) {}
 
   private NonProductionEnvironments() {}
@@ -24,13 +25,14 @@ final class NonProductionEnvironments {
    * environments.
    */
   static Collection<Evidence> apart(Collection<Evidence> evidence) {
-    NonProductionEnvironments setups = new NonProductionEnvironments();
-    evidence.forEach(setups::recordSetup);
-    if (setups.environmentsByUnit.isEmpty() && setups.environmentsByComponent.isEmpty()) {
+    NonProductionEnvironments nonProduction = new NonProductionEnvironments();
+    evidence.forEach(nonProduction::recordSetup);
+    if (nonProduction.environmentsByUnit.isEmpty()
+        && nonProduction.environmentsByComponent.isEmpty()) {
       return evidence;
     }
     List<Evidence> moved = new ArrayList<>(evidence.size());
-    evidence.forEach(original -> moved.add(setups.move(original)));
+    evidence.forEach(original -> moved.add(nonProduction.move(original)));
     return moved;
   }
 
@@ -39,6 +41,8 @@ final class NonProductionEnvironments {
    * differ, the environment that sorts first wins, so their order does not matter.
    */
   private void recordSetup(Evidence evidence) {
+    // A "setup" is a deployment for development, tests or demos. A claim that names no component
+    // covers its whole unit, that is, all the files that are applied together.
     if (evidence.claim() instanceof Claim.SetupSeen setup) {
       if (setup.component().isEmpty()) {
         environmentsByUnit.merge(
@@ -68,6 +72,8 @@ final class NonProductionEnvironments {
                           new Owner(source, ScopedComponentName.fold(name))))
               .orElse(null);
     }
+    // The files' own environment is kept as a variant of the setup: "mysql" in a demo becomes
+    // "demo-mysql".
     return setupEnvironment == null
         ? evidence
         : evidence.in(source.environment().within(setupEnvironment));

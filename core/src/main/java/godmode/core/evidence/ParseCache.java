@@ -78,6 +78,7 @@ public final class ParseCache {
    * @param size the characters of text that it was parsed from
    */
   public <T> void keep(Class<T> type, Object input, T result, long size) {
+    // A result that this review has already stored is not counted a second time.
     if (cachedCharacters.get() + size < maxCharacters
         && currentResults.put(Map.entry(type, input), result) == null) {
       cachedCharacters.addAndGet(size);

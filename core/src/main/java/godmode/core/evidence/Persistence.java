@@ -7,6 +7,10 @@ import java.util.Optional;
 
 /** Derives {@link Attributes#PERSISTENT} from the storage, so that the two cannot disagree. */
 public final class Persistence {
+
+  /**
+   * Holds the name of a setting that can change the storage and whose effect godmode cannot tell.
+   */
   private static final Attribute<String> UNMODELLED_STORAGE = Attributes.STORAGE.unmodelled();
 
   private Persistence() {}
@@ -22,6 +26,8 @@ public final class Persistence {
   /** What a statement implies about persistence, with the same evidence. */
   static Optional<ObservedValue<?>> impliedBy(ObservedValue<?> statement) {
     Attribute<?> attribute = statement.attribute();
+    // UNUSED_STORAGE is the volume of a server that keeps its data only in memory. That volume
+    // still decides whether the data directory outlives a restart.
     if (statement.value() instanceof Storage storage
         && (attribute.equals(Attributes.STORAGE) || attribute.equals(Attributes.UNUSED_STORAGE))) {
       return of(storage)

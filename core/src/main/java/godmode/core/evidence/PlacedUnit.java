@@ -13,6 +13,8 @@ import java.util.TreeSet;
  * a set of files that are applied together, such as a Compose project or a Helm release.
  */
 final class PlacedUnit {
+
+  /** The name, the kind of file and the environment of the unit. */
   final Evidence.Source source;
 
   /** The number of the independent system that it belongs to. */
@@ -42,21 +44,29 @@ final class PlacedUnit {
   /** The folder of a Compose file, or the path of any other unit. */
   final String folder;
 
+  /** Whether the same files are deployed in another environment too. */
   boolean isInSeveralEnvironments;
+
+  /** Whether it deploys a component that keeps state, such as a database. */
   boolean hasStore;
 
   /** Whether it creates something that is no component, such as a NAT gateway or a machine. */
   boolean hasOtherParts;
 
+  /** What it deploys that is missing from the review, such as a chart outside the repository. */
   final List<Omission> omissions = new ArrayList<>();
 
-  /** Empty for a profile of a Compose project, and on other platforms. */
+  /**
+   * How a Compose project is started; empty for the services of a Compose profile, and on other
+   * platforms.
+   */
   Optional<Claim.ComposeStart> start = Optional.empty();
 
   PlacedUnit(Evidence.Source source, int system) {
     this.source = source;
     this.system = system;
     String path = source.paths().get(0);
+    // The path "." stands for the root of the repository, whose folder is the empty string.
     this.folder =
         source.platform() == SourceFileKind.COMPOSE || path.equals(".")
             ? FolderPaths.of(path)
@@ -71,6 +81,7 @@ final class PlacedUnit {
     return source.platform() == SourceFileKind.CLOUD;
   }
 
+  /** Whether it is a Compose file that only changes services that other files define. */
   boolean isFragment() {
     return start.filter(Claim.ComposeStart::isFragment).isPresent();
   }

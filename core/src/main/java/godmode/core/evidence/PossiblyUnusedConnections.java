@@ -9,6 +9,8 @@ import java.util.Set;
 
 /** Resolves addresses that are configured for a component but may be unused. */
 final class PossiblyUnusedConnections {
+
+  /** The caller ({@code source}) and the called component ({@code target}) of a connection. */
   private record Ends(ComponentDraft source, ComponentDraft target) {}
 
   private PossiblyUnusedConnections() {}
@@ -23,10 +25,13 @@ final class PossiblyUnusedConnections {
         connection -> connectedPairs.add(List.of(connection.source(), connection.target())));
     Map<Ends, ConnectionDraft> drafts = new LinkedHashMap<>();
     for (Evidence evidence : allEvidence) {
+      // This claim is an address in settings that several programs share, so this one may never
+      // read it.
       if (evidence.claim() instanceof Claim.PossibleConnection possible) {
         Claim.ConnectionSeen claim = possible.connection();
         for (ComponentDraft source : addresses.owners(claim.source(), evidence)) {
           for (ComponentDraft target : addresses.owners(claim.target(), evidence)) {
+            // Shared settings also give a component its own address, which is no dependency.
             if (source != target && !connectedPairs.contains(List.of(source.id(), target.id()))) {
               drafts
                   .computeIfAbsent(
@@ -44,6 +49,9 @@ final class PossiblyUnusedConnections {
         }
       }
     }
-    return drafts.values().stream().map(draft -> draft.connection(List.of())).sorted().toList();
+    return drafts.values().stream()
+        .map(draft -> draft.connection(/* siblings= */ List.of()))
+        .sorted()
+        .toList();
   }
 }

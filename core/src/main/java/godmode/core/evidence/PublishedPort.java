@@ -5,6 +5,7 @@ import java.util.Set;
 /**
  * A component accepts connections from outside its deployment.
  *
+ * @param owner the name or id of the component
  * @param number the port of the container; 0 if it is unknown
  */
 public record PublishedPort(String owner, int number) implements Wiring {

@@ -34,7 +34,7 @@ public interface RepositorySnapshot {
     return List.of();
   }
 
-  /** The charts and modules that the lock file names. */
+  /** The remote charts and modules that {@code godmode download} has listed in its lock file. */
   default Downloads downloads() {
     return Downloads.NONE;
   }

@@ -12,6 +12,7 @@ import java.util.function.Function;
  * over addressed, stated over inferred, infrastructure over plain service, then the earlier
  * location.
  *
+ * @param technology the catalog id of the product or framework; empty if unknown
  * @param recognized whether a file names the technology, or it is inferred
  * @param contradictions equally strong evidence that disagrees
  */
@@ -27,9 +28,16 @@ record ResolvedComponentType(
   /**
    * One statement of the type or the technology.
    *
+   * @param value the stated type, or the catalog id of the stated technology
    * @param isPlain whether it says only that the component is a service, or names its framework
    */
   private record Vote<T>(T value, Evidence evidence, boolean isPlain) {
+
+    /**
+     * Whether the votes tie in everything that ranks them: how the component is known to exist
+     * (deployed, built or addressed), whether the value is stated or inferred, and how specific it
+     * is.
+     */
     boolean isAsStrongAs(Vote<T> other) {
       return ComponentDraft.presenceOf(evidence) == ComponentDraft.presenceOf(other.evidence)
           && evidence.directness() == other.evidence.directness()
@@ -73,12 +81,17 @@ record ResolvedComponentType(
   }
 
   private static ComponentType defaultType(ComponentDraft draft) {
+    // A component that the repository neither deploys nor builds is run by somebody else.
     return draft.isOwn() ? ComponentType.SERVICE : ComponentType.EXTERNAL_SERVICE;
   }
 
+  /**
+   * Returns the value of the strongest vote, and adds equally strong dissent to {@code
+   * contradictions}.
+   */
   private static <T> Optional<T> strongest(
       List<Vote<T>> votes,
-      String id,
+      String componentId,
       Function<T, String> displayName,
       List<UnreadInput> contradictions) {
     List<Vote<T>> strongestFirst =
@@ -99,11 +112,11 @@ record ResolvedComponentType(
                 vote.evidence.at(),
                 String.format(
                     "%s is called %s here and %s at %s, which counts because it comes first",
-                    id,
+                    componentId,
                     displayName.apply(vote.value),
                     displayName.apply(best.value),
                     best.evidence.at()),
-                true));
+                /* isDetail= */ true));
       }
     }
     return Optional.of(best.value);

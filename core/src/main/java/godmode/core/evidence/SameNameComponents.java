@@ -55,6 +55,10 @@ public final class SameNameComponents {
     return distinctIds;
   }
 
+  /**
+   * Whether the first name is that of a background worker, and the other belongs to the same
+   * application.
+   */
   private static boolean isWorkerOf(String worker, String otherName) {
     Matcher workerMatcher = WORKER_NAME.matcher(worker);
     if (!workerMatcher.matches()) {

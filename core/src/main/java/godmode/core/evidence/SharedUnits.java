@@ -32,10 +32,14 @@ final class SharedUnits {
       Environment environment,
       List<PlacedUnit> ownUnits,
       List<List<PlacedUnit>> defaultDeployments) {
+    // The default environment is that of files which name none. Its deployments already hold their
+    // own units.
     if (environment.base().equals(Environment.DEFAULT)) {
       return List.of();
     }
     List<PlacedUnit> allUnits = new ArrayList<>(ownUnits);
+    // Compose projects run on a host of their own, so they share nothing with a cluster or a cloud
+    // account.
     List<PlacedUnit> clusterUnits = ownUnits.stream().filter(unit -> !unit.isCompose()).toList();
     for (List<PlacedUnit> group : defaultDeployments) {
       boolean isSameCluster =
@@ -64,6 +68,8 @@ final class SharedUnits {
       List<PlacedUnit> clusterUnits,
       Environment environment,
       boolean isSameCluster) {
+    // The set "clusters" of a unit names those to which GitOps (Argo CD or Flux) applies it, so an
+    // empty set means that GitOps does not apply the unit.
     boolean isKubernetes = unit.source.platform() == SourceFileKind.CLUSTER;
     if (unit.isInSeveralEnvironments && unit.clusters.isEmpty() && isKubernetes) {
       return false; // It is released for each environment that wants it, as in a Helmfile.
@@ -73,16 +79,20 @@ final class SharedUnits {
       return false;
     }
     boolean sharesCluster = DeploymentSplitter.sharesCluster(unit, clusterUnits);
+    // Production must not inherit a unit whose clusters are all named like staging or development.
+    // This can be told only if the clusters of the deployment are known too.
     if (!unit.clusters.isEmpty()
         && unit.clusters.stream().allMatch(cluster -> new Environment(cluster).isBeforeProduction())
         && clusterUnits.stream().anyMatch(it -> !it.clusters.isEmpty())) {
       return sharesCluster; // GitOps applies it to stages only, whoever else has its address.
     }
+    // The deployment uses the address of something that this unit deploys, so it needs the unit.
     if (clusterUnits.stream().anyMatch(it -> it.refersTo(unit))) {
       return true;
     }
     if (environment.isBeforeProduction()) {
-      // In a cluster with several stages, what names none is production.
+      // A unit that names no environment and goes to one cluster is taken for production. A stage
+      // gets it only if GitOps applies it to several clusters, the stage's among them.
       return unit.clusters.size() > 1 && sharesCluster;
     }
     boolean isFullEnvironment =
@@ -91,16 +101,21 @@ final class SharedUnits {
       return isFullEnvironment && sharesCluster;
     }
     // Where GitOps fills a cluster, manifests that it does not apply are not known to run there.
+    // Cloud resources, and Kubernetes objects declared in a .tf file, are applied by other tools.
     boolean mayBeApplied = !isKubernetes || unit.folder.endsWith(".tf");
+    // A unit in the same folder as one of the deployment's is taken to be applied together with it.
     return !unit.deploys.isEmpty()
         && ((isFullEnvironment && isSameCluster && mayBeApplied)
             || clusterUnits.stream().anyMatch(it -> it.folder.equals(unit.folder)));
   }
 
   /**
-   * Variants of one add-on are environments, too, but the rest of the cluster is no part of them.
+   * Whether the environment stands for a whole cluster. Variants of one add-on are environments,
+   * too, but the rest of the cluster is no part of them.
    */
   private static boolean isWholeEnvironment(PlacedUnit unit, Environment environment) {
+    // An empty cluster name stands for the cluster that the GitOps tool itself runs in. Only a
+    // named one shows that the environment has a cluster of its own.
     return environment.isNamedLikeProduction()
         || unit.clusters.stream().anyMatch(it -> !it.isEmpty())
         || ENVIRONMENT_FOLDER.matcher(unit.folder).find();
@@ -112,6 +127,7 @@ final class SharedUnits {
    */
   static List<PlacedUnit> composeBases(List<PlacedUnit> ownUnits, Collection<PlacedUnit> allUnits) {
     List<PlacedUnit> selectedUnits = new ArrayList<>(ownUnits);
+    // A Compose project has a "start"; the services of a Compose profile are a unit without one.
     List<PlacedUnit> projects =
         allUnits.stream().filter(it -> it.start.isPresent() && !it.deploys.isEmpty()).toList();
     for (PlacedUnit unit : ownUnits) {
@@ -147,6 +163,8 @@ final class SharedUnits {
         base.folder.equals(unit.folder)
             && unit.refersTo(base)
             && !unit.source.environment().isNamedLikeProduction();
+    // A base supplies the missing stores. One that deploys a component which is already selected is
+    // an alternative instead.
     return base.hasStore
         && (isAddressed || isStartedWith(unit, base))
         && !DeploymentSplitter.overlaps(selectedUnits, List.of(base));

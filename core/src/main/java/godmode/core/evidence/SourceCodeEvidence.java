@@ -12,13 +12,18 @@ import java.util.regex.Pattern;
  * belongs to each deployment that runs the code.
  */
 final class SourceCodeEvidence {
+
+  /** Starts the name by which a code module is known, such as {@code path:services/order}. */
   private static final String MODULE_PREFIX = "path:";
 
   /** Matches the path of a source file, such as {@code api/server.ts}. */
   private static final Pattern SOURCE_FILE =
       Pattern.compile(".*\\.(java|kt|scala|py|[cm]?[jt]sx?|go|cs|rb|php|rs|exs?)");
 
-  /** A claim of an application, with the system that its file belongs to. */
+  /**
+   * A claim of an application, with the number of the independent system that its file belongs to.
+   * A repository can hold several systems that share nothing.
+   */
   private record ApplicationClaim(Evidence evidence, int system) {}
 
   private final Assembly assembly;
@@ -30,6 +35,8 @@ final class SourceCodeEvidence {
   SourceCodeEvidence(Assembly assembly) {
     this.assembly = assembly;
     for (Evidence evidence : assembly.evidence()) {
+      // APPLICATION evidence comes from the build files, settings and code of a module. Other
+      // evidence that lies in a source file was found through the build context of a container.
       if (evidence.source().platform() == SourceFileKind.APPLICATION) {
         applicationClaims.add(new ApplicationClaim(evidence, assembly.systems().of(evidence)));
       } else if (evidence.claim() instanceof Claim.ConnectionSeen connection
@@ -54,8 +61,9 @@ final class SourceCodeEvidence {
       List<ComponentDraft> programs =
           programsByUnit.computeIfAbsent(
               unit, moduleName -> assembly.drafts().named(ScopedComponentName.shared(moduleName)));
-      // A file that belongs to no program goes by its system, except that a component it names is
-      // always kept.
+      // The "unit" is the name of a code module, and its programs are the components that run it. A
+      // file that no component runs goes by its system, where SHARED stands for all systems. A
+      // component that such a file names is always kept.
       boolean belongs =
           programs.isEmpty()
               ? claim.system() == ScopedComponentName.SHARED
@@ -86,6 +94,8 @@ final class SourceCodeEvidence {
    */
   List<Evidence> shownElsewhere(ComponentDraft workload, String name, Evidence deployingEvidence) {
     List<Evidence> borrowedEvidence = new ArrayList<>();
+    // If the workload's own files say which module it runs, no other deployment is consulted for
+    // that.
     boolean namesItsModule =
         workload.evidence().stream()
             .filter(evidence -> evidence.source().unit().equals(deployingEvidence.source().unit()))
@@ -94,13 +104,13 @@ final class SourceCodeEvidence {
                     evidence.claim() instanceof Claim.SameAs sameAs
                         && (sameAs.name().startsWith(MODULE_PREFIX)
                             || sameAs.other().startsWith(MODULE_PREFIX)));
-    for (ScopedComponentName key : workload.keys()) {
+    for (ScopedComponentName alias : workload.keys()) {
       if (!namesItsModule
-          && key.name().startsWith(MODULE_PREFIX)
-          && !wouldMerge(key, workload, deployingEvidence.source())) {
+          && alias.name().startsWith(MODULE_PREFIX)
+          && !wouldMerge(alias, workload, deployingEvidence.source())) {
         borrowedEvidence.add(
             new Evidence(
-                new Claim.SameAs(name, key.name()),
+                new Claim.SameAs(name, alias.name()),
                 deployingEvidence.at(),
                 deployingEvidence.detector(),
                 InferenceLevel.INFERRED,
@@ -138,6 +148,7 @@ final class SourceCodeEvidence {
         .map(
             other ->
                 other.seen(ExistenceEvidenceKind.DEPLOYED).stream()
+                    // The same platform and environment put both programs into one deployment.
                     .map(Evidence::source)
                     .filter(otherSource -> otherSource.platform() == source.platform())
                     .filter(otherSource -> otherSource.environment().equals(source.environment()))

@@ -19,6 +19,12 @@ final class TopicAssembler {
       new TreeMap<>(ORDER);
   private final SortedMap<TopicKey, List<Evidence>> evidenceByTopic = new TreeMap<>(ORDER);
 
+  /**
+   * Identifies a topic or queue.
+   *
+   * @param broker the id of the broker component, or an unresolved name such as {@code tech:kafka}
+   * @param channel the name of the topic or queue
+   */
   private record TopicKey(String broker, String channel) {}
 
   /**
@@ -36,9 +42,12 @@ final class TopicAssembler {
   }
 
   private void add(Evidence evidence, Claim.ChannelSeen claim, AddressResolver addresses) {
-    List<ComponentDraft> brokers = addresses.targets(claim.broker(), evidence, List.of(), "");
+    List<ComponentDraft> brokers =
+        addresses.targets(claim.broker(), evidence, /* callers= */ List.of(), /* protocol= */ "");
     NavigableSet<Environment> sourceEnvironment =
         new TreeSet<>(List.of(evidence.source().environment()));
+    // A name such as "tech:kafka" gives only the product. The topic is kept under that name if no
+    // single component runs it.
     if (brokers.isEmpty() && claim.broker().startsWith("tech:")) {
       add(new TopicKey(claim.broker(), claim.channel()), evidence, sourceEnvironment);
     }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  *
  * @param broker id of the component it lives on
  * @param facts what is known of it in each environment
- * @param detectionSites sorted by place
+ * @param detectionSites the places in the files that define it, sorted
  */
 public record TopicDefinition(
     String name,

@@ -9,19 +9,23 @@ import java.util.function.Predicate;
 /**
  * The detected structure of the system across all environments.
  *
+ * @param classification the architectural style, such as {@code not-distributed}
  * @param components sorted by id
  * @param connections sorted
  * @param possibleConnections configured addresses that may be unused; sorted
  * @param topics sorted by broker and name
- * @param guards sorted by owner and name
- * @param flows sorted by kind and place
+ * @param guards the locks, leader elections and scheduled jobs; sorted by owner and name
+ * @param flows the paths traced through the code, from a trigger to its effects; sorted by kind and
+ *     place
  * @param environments the default one first
- * @param unread sorted by place
+ * @param unread the input that was found but could not be interpreted; sorted by place
  * @param chartValueOrigins the chart values that an installer can override
  * @param deployments what runs together, each with a topology of its own; empty if this topology
  *     was not assembled from files, or is that of one deployment
- * @param installations what the platforms keep between two deployments, in all environments
- * @param wiring entries, shared parts and the evidence for the types of edges
+ * @param installations the containers, workloads and cloud resources, with what their platform
+ *     keeps of them from one release to the next; in all environments
+ * @param wiring how work enters the system, the shared infrastructure on its way (such as a NAT
+ *     gateway), and what happens to a caller whose dependency is down
  */
 public record Topology(
     ArchitectureStyle classification,

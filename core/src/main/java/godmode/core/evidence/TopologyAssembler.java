@@ -42,6 +42,8 @@ public final class TopologyAssembler {
   /** The same, without assembling again the deployments that the cache has from equal evidence. */
   public Topology assemble(Collection<Evidence> evidence, ParseCache cache) {
     Assembly assembly =
+        // The first pass has no ids to prefer. Each deployment later prefers the ids that this pass
+        // gives.
         assemble(
             EvidenceOrder.of(NonProductionEnvironments.apart(evidence)), draft -> Optional.empty());
     return assembly
@@ -54,6 +56,11 @@ public final class TopologyAssembler {
                 cache));
   }
 
+  /**
+   * Runs all steps once.
+   *
+   * @param preferredIds the id that a component should get, if an earlier pass has given it one
+   */
   private Assembly assemble(
       List<Evidence> sortedEvidence, Function<ComponentDraft, Optional<String>> preferredIds) {
     IndependentSystems systems = IndependentSystems.of(sortedEvidence, types);
@@ -69,19 +76,19 @@ public final class TopologyAssembler {
         new AddressResolver(drafts, systems, types, new HostListGrouper(sortedEvidence, types));
     ConnectionAssembler connections = ConnectionAssembler.of(sortedEvidence, addresses, types);
     List<TopicDefinition> topics = TopicAssembler.of(sortedEvidence, addresses);
-    MutualExclusionAssembler guards = MutualExclusionAssembler.of(sortedEvidence, addresses);
+    MutualExclusionAssembler locksAndJobs = MutualExclusionAssembler.of(sortedEvidence, addresses);
     ExternalEntryPoints entryPoints =
         ExternalEntryPoints.of(
             sortedEvidence, drafts, addresses, systems, types, connections.made());
 
     List<Component> components = new ArrayList<>();
-    NavigableSet<UnreadInput> unread = new TreeSet<>(addresses.unread());
-    unread.addAll(guards.unread());
+    NavigableSet<UnreadInput> unreadInputs = new TreeSet<>(addresses.unread());
+    unreadInputs.addAll(locksAndJobs.unread());
     for (ComponentDraft draft : drafts.all()) {
       ResolvedComponentType resolvedType = ResolvedComponentType.of(draft, types);
-      unread.addAll(resolvedType.contradictions());
+      unreadInputs.addAll(resolvedType.contradictions());
       Component component = component(draft, resolvedType);
-      unread.addAll(firstPerReason(draft.unread(component.facts())));
+      unreadInputs.addAll(firstPerReason(draft.unread(component.facts())));
       components.add(component);
     }
     entryPoints.user().ifPresent(components::add);
@@ -91,16 +98,18 @@ public final class TopologyAssembler {
     allConnections.sort(Comparator.naturalOrder());
     for (Evidence evidence : sortedEvidence) {
       if (evidence.claim() instanceof Claim.Unreadable unreadable) {
-        unread.add(
+        unreadInputs.add(
             new UnreadInput(
                 evidence.at(),
                 unreadable.why(),
                 unreadable.isDetail(),
                 unreadable.isAdvisory(),
                 unreadable.isLeftOut()));
-      } else if (evidence.claim() instanceof Claim.WiringSeen wiringClaim
-          && wiringClaim.wiring() instanceof Limit limit
+      } else if (evidence.claim() instanceof Claim.WiringSeen wiringSeen
+          && wiringSeen.wiring() instanceof Limit limit
           && !limit.value().isKnown()) {
+        // A limit is a configured timeout, pool size or the like. One without a readable value is
+        // reported, so that the user knows that it was not checked.
         String why =
             "the value of %s of %s cannot be read, so this limit is not compared; check it yourself"
                 .formatted(limit.setting().name(), limit.product());
@@ -111,9 +120,7 @@ public final class TopologyAssembler {
                 /* isDetail= */ true,
                 /* isAdvisory= */ true,
                 /* isLeftOut= */ false);
-        if (!unread.contains(unreadLimit)) {
-          unread.add(unreadLimit);
-        }
+        unreadInputs.add(unreadLimit);
       }
     }
     Topology topology =
@@ -125,13 +132,13 @@ public final class TopologyAssembler {
             components,
             allConnections,
             topics,
-            guards.made(),
+            locksAndJobs.made(),
             CodeFlowAssembler.of(sortedEvidence, addresses),
             environments(components),
-            List.copyOf(unread),
+            List.copyOf(unreadInputs),
             ChartValueOrigins.of(sortedEvidence),
             PossiblyUnusedConnections.of(sortedEvidence, addresses, allConnections),
-            List.of(),
+            /* deployments= */ List.of(),
             InstallationAssembler.of(sortedEvidence, drafts, systems),
             WiringAssembler.of(sortedEvidence, addresses));
     return new Assembly(sortedEvidence, systems, drafts, topology);
@@ -148,6 +155,8 @@ public final class TopologyAssembler {
     SortedMap<String, Integer> systemsByComponent = new TreeMap<>();
     for (ComponentDraft draft : drafts.all()) {
       int system = draft.system(systems);
+      // Only deployed components count toward the size of a system. SHARED marks one that belongs
+      // to no single system.
       if (draft.isDeployed() && system != ScopedComponentName.SHARED) {
         sizesBySystem.merge(system, 1, Integer::sum);
         systemsByComponent.put(draft.id(), system);
@@ -170,10 +179,10 @@ public final class TopologyAssembler {
         : List.of();
   }
 
-  /** Keeps the first of identical entries from several files. */
-  private static Collection<UnreadInput> firstPerReason(Collection<UnreadInput> gaps) {
+  /** Keeps only the first place for each reason why input could not be read. */
+  private static Collection<UnreadInput> firstPerReason(Collection<UnreadInput> unreadInputs) {
     SortedMap<String, UnreadInput> byCause = new TreeMap<>();
-    gaps.stream().sorted().forEach(gap -> byCause.putIfAbsent(gap.why(), gap));
+    unreadInputs.stream().sorted().forEach(input -> byCause.putIfAbsent(input.why(), input));
     return byCause.values();
   }
 

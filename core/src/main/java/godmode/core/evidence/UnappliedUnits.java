@@ -13,11 +13,14 @@ final class UnappliedUnits {
    * not among them.
    */
   static List<PlacedUnit> among(List<PlacedUnit> units) {
+    // A unit is a set of files that are applied together. Its "clusters" are those to which GitOps
+    // (Argo CD or Flux) applies it, and the CLUSTER platform means Kubernetes manifests.
     List<PlacedUnit> appliedUnits = units.stream().filter(it -> !it.clusters.isEmpty()).toList();
     List<PlacedUnit> candidates =
         units.stream()
             .filter(it -> it.clusters.isEmpty() && it.source.platform() == SourceFileKind.CLUSTER)
             .toList();
+    // An archived folder counts only if the repository uses GitOps at all.
     // "Most" means more than two thirds of the neighboring folders, including the candidate's own.
     return candidates.stream()
         .filter(

@@ -18,12 +18,12 @@ public record UnreadInput(
     implements Comparable<UnreadInput> {
   /** Something that fails a strict check. */
   public UnreadInput(SourceLocation at, String why, boolean isDetail) {
-    this(at, why, isDetail, false, false);
+    this(at, why, isDetail, /* isAdvisory= */ false, /* isLeftOut= */ false);
   }
 
   /** Something that may hide a component, such as a file. */
   public UnreadInput(SourceLocation at, String why) {
-    this(at, why, false);
+    this(at, why, /* isDetail= */ false);
   }
 
   /** What to do about it, without the names that differ from one place to the next. */

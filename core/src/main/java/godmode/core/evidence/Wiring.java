@@ -15,6 +15,7 @@ public sealed interface Wiring
    *
    * @param function as the files name it: {@code shop.example.org/api} or {@code POST /orders}.
    *     Several handlers of one function may each be needed.
+   * @param kind what the entry was read from, such as an Ingress or a route in the code
    * @param handler the component that does the work; empty if it is not in the repository
    * @param through the parts and components that a request passes first, the outermost first
    * @param gatekeepers the components that must admit each request before it reaches the handler
@@ -93,6 +94,7 @@ public sealed interface Wiring
    * Evidence for the type of an edge. It replaces what the kind of a connection between the two
    * suggests.
    *
+   * @param source the component that has the need
    * @param route the function of the source's {@link Entry} that has this need; empty if all its
    *     work has
    * @param target a component, a part, or the source's connections to a product or a type of
@@ -100,6 +102,8 @@ public sealed interface Wiring
    * @param targetRoute the route that is called, or the request that is sent: {@code GET
    *     /catalog/books/{}}; empty if unknown. A source that is its own target leaves work to the
    *     schedule that this names.
+   * @param type what happens to the source's work if the target is down
+   * @param basis the kind of evidence that the type rests on
    * @param because one clause: {@code its readiness probe asks cache}
    * @param isConditional whether the code uses the target only in a branch, which may never run
    */
@@ -121,7 +125,7 @@ public sealed interface Wiring
         EdgeType type,
         String because,
         Basis basis) {
-      this(source, route, target, targetRoute, type, because, basis, false);
+      this(source, route, target, targetRoute, type, because, basis, /* isConditional= */ false);
     }
 
     public Need(
@@ -151,23 +155,38 @@ public sealed interface Wiring
      * @param target a store that this code probably uses; else empty, or {@link #ANYWHERE}
      */
     public static Need unfollowed(String source, String route, String target, String because) {
-      return new Need(source, route, target, "", EdgeType.UNKNOWN, because, Basis.UNFOLLOWED);
+      return new Need(
+          source,
+          route,
+          target,
+          /* targetRoute= */ "",
+          EdgeType.UNKNOWN,
+          because,
+          Basis.UNFOLLOWED);
     }
 
     /** The needs of the routes of an application show all its calls and sends. */
     public static Need allFollowed(String source) {
+      // This need only marks the source, so it has no route, no target and no target route.
       return new Need(
           source, "", "", "", EdgeType.UNKNOWN, "all its calls were followed", Basis.FOLLOWED);
     }
 
     /** A readiness probe asks the target, so that no work reaches the source while that is down. */
     public static Need byProbe(String source, String target, String because) {
-      return new Need(source, "", target, "", EdgeType.WAITS, because, Basis.PROBE);
+      return new Need(
+          source,
+          /* route= */ "",
+          target,
+          /* targetRoute= */ "",
+          EdgeType.WAITS,
+          because,
+          Basis.PROBE);
     }
 
     /** A need of all the work of a component. */
     public static Need of(String source, String target, EdgeType type, String because) {
-      return new Need(source, "", target, "", type, because);
+      return new Need(source, /* route= */ "", target, /* targetRoute= */ "", type, because);
     }
   }
 }

@@ -8,9 +8,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Replaces the names in claims about wiring by the ids of their components. */
+/**
+ * Replaces the names in claims about wiring by the ids of their components. Wiring says how work
+ * enters a deployment and what it needs on its way.
+ */
 final class WiringAssembler {
   private final AddressResolver addresses;
+
+  /** The names of shared infrastructure that is no component, such as a NAT gateway. */
   private final Set<String> partNames = new HashSet<>();
 
   private WiringAssembler(AddressResolver addresses) {
@@ -110,6 +115,8 @@ final class WiringAssembler {
   }
 
   private List<ComponentDraft> components(String name, Evidence evidence) {
+    // An empty name means that no component is meant. Shared infrastructure must not be mistaken
+    // for a component of the same name.
     return name.isEmpty() || partNames.contains(name)
         ? List.of()
         : addresses.owners(name, evidence);

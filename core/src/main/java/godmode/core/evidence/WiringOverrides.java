@@ -11,28 +11,45 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lets a limit or a need of one environment replace the one that an application has for all of
- * them.
+ * Lets a statement of one environment replace the one that an application makes for all of them. A
+ * statement is a limit, such as a timeout or a pool size, or a need, which says that a route calls
+ * a dependency.
  */
 final class WiringOverrides {
   /** What two statements have in common if one replaces the other. */
   private sealed interface Key {}
 
+  /**
+   * Identifies a limit.
+   *
+   * @param owner the id of the component that has the limit
+   * @param product the server or library whose setting it is
+   * @param scope what the limit applies to, such as the calls to one target
+   */
   private record LimitKey(String owner, String product, Limit.Scope scope, Limit.Kind kind)
       implements Key {}
 
-  /** One call has another target where a deployment gives it another address. */
+  /**
+   * Identifies a call in the code, which has another target where a deployment gives it another
+   * address.
+   *
+   * @param source the id of the calling component
+   * @param route the route whose handler makes the call, such as {@code POST /orders}
+   * @param at the place of the call
+   */
   private record CallKey(String source, String route, Optional<SourceLocation> at) implements Key {}
 
   /** The statements from application settings without a profile, compared by identity. */
   private final Set<DetectedWiring> generalStatements =
       Collections.newSetFromMap(new IdentityHashMap<>());
 
+  /** The environments that have a statement of their own for each key. */
   private final Map<Key, Set<Environment>> overridingEnvironments = new HashMap<>();
 
   /** Remembers where a statement comes from, and returns it. */
   DetectedWiring note(DetectedWiring detected, Evidence evidence) {
     Optional<Key> key = key(detected);
+    // Evidence is general if it comes from application settings that name no environment.
     if (key.isPresent() && ClaimEnvironments.isGeneral(evidence)) {
       generalStatements.add(detected);
     } else if (key.isPresent()) {
@@ -53,6 +70,7 @@ final class WiringOverrides {
         && limit.value().origin() != Limit.Origin.DEFAULT) {
       return Optional.of(new LimitKey(limit.owner(), limit.product(), limit.scope(), limit.kind()));
     }
+    // A need without a route concerns the whole component, so there is no single call to replace.
     return detected.wiring() instanceof Wiring.Need need && !need.route().isEmpty()
         ? Optional.of(new CallKey(need.source(), need.route(), detected.at()))
         : Optional.empty();

@@ -47,11 +47,15 @@ public record Attribute<T>(String name, Class<T> type, Kind kind, String record,
   }
 
   static <T> Attribute<T> observable(String name, Class<T> type) {
-    return new Attribute<>(name, type, Kind.OBSERVABLE, "", "");
+    return new Attribute<>(name, type, Kind.OBSERVABLE, /* record= */ "", /* question= */ "");
   }
 
+  /**
+   * An attribute that is read from files, and that the design record can also declare at the path
+   * {@code record}.
+   */
   static <T> Attribute<T> declarable(String name, Class<T> type, String record) {
-    return new Attribute<>(name, type, Kind.OBSERVABLE, record, "");
+    return new Attribute<>(name, type, Kind.OBSERVABLE, record, /* question= */ "");
   }
 
   static <T> Attribute<T> decision(String name, Class<T> type, String record, String question) {
