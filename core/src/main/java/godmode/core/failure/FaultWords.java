@@ -5,10 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Every way in which people read the name of a fault. A new fault needs words only here.
+ * The phrases with which reports name a fault. A new fault needs phrases only here.
  *
- * @param name one word for a list of reasons
- * @param subject with {@code verb}, it completes "What happens when"; a column has two lines
+ * @param name one word for a list of reasons, such as {@code node}
+ * @param subject the first line of the fault's column heading, such as {@code a node}
+ * @param verb the second line, such as {@code fails}; both lines complete "What happens when"
  * @param opening the clause that opens a sentence about a whole deployment
  * @param predicate what follows the name of a store: {@code loses a node}
  */
@@ -85,14 +86,14 @@ public record FaultWords(
   /**
    * Faults as a list of nouns: {@code the loss of a member or a node, or a network partition}.
    *
-   * @param member what a member of the store is called
+   * @param memberNoun what a member of the store is called
    */
-  static String nouns(List<Fault> faults, String member) {
+  static String nouns(List<Fault> faults, String memberNoun) {
     List<String> lostParts = new ArrayList<>();
     List<String> events = new ArrayList<>();
     for (Fault fault : faults) {
       switch (fault) {
-        case MEMBER -> lostParts.add("a " + member);
+        case MEMBER -> lostParts.add("a " + memberNoun);
         case NODE, ZONE -> lostParts.add(of(fault).subject);
         case PARTITION -> events.add("a network partition");
         case RESTART -> events.add("a full restart");

@@ -3,11 +3,17 @@ package godmode.core.failure;
 import godmode.core.vocabulary.Storage;
 
 /**
- * Where the members of a store, or its voters, run.
+ * Where the members of a store, or its voters, run. Each value carries the facts that it was
+ * derived from, and may be unknown.
  *
+ * @param size how many of them there are
  * @param onOneNode the most of them that the files allow on one node
  * @param inOneZone the most of them that the files allow in one zone
+ * @param zones how many zones are available to them
+ * @param nodeSpread how strictly they are kept on different nodes
+ * @param zoneSpread how strictly they are kept in different zones
  * @param drainTakes how many of them node drains may evict at once
+ * @param storage the least durable kind of storage that any of them uses
  */
 public record MemberGroup(
     DerivedValue<Integer> size,

@@ -66,16 +66,24 @@ final class MissingFactHints {
     return Map.entry(attribute, new Hint(subject, remedy));
   }
 
+  /**
+   * Describes a fact whose value is unknown or disputed, and says how to supply it.
+   *
+   * @param facts all facts of the store that lacks this one
+   */
   static String describe(Fact<?> fact, EffectiveFacts facts) {
     Attribute<?> attribute = fact.attribute();
     Hint hint = HINTS.getOrDefault(attribute, new Hint(facts.nameOf(attribute), DEFAULT_REMEDY));
+    // An unmodelled fact is one that a setting can change in a way that godmode does not compute.
     if (fact instanceof Fact.Unknown<?> unknown && fact.isUnmodelled()) {
       // Writing further settings would not help; only the design record can give the value.
       return hint.subject()
           + " is unknown, because "
           + unknown.why()
-          + declaration(attribute, facts).map(it -> ": " + it).orElse("");
+          + declaration(attribute, facts).map(advice -> ": " + advice).orElse("");
     }
+    // A fact that no file mentions needs no explanation. One that is not unknown is disputed
+    // between files.
     String why =
         fact instanceof Fact.Unknown<?> unknown
             ? fact.isAbsent() ? "" : " (" + unknown.why() + ")"
@@ -90,12 +98,18 @@ final class MissingFactHints {
         .orElseGet(() -> "set " + facts.settingOf(attribute).orElse("it") + " in the repository");
   }
 
+  /**
+   * Returns the advice to declare the attribute in the design record, the file of the user's
+   * decisions; empty if that file has no key for it.
+   */
   private static Optional<String> declaration(Attribute<?> attribute, EffectiveFacts facts) {
     // The design record has no field for the family, which follows from the style.
-    Attribute<?> declared =
+    Attribute<?> declarableAttribute =
         attribute.equals(Attributes.REPLICATION_FAMILY) ? Attributes.REPLICATION_STYLE : attribute;
-    return Optional.of(declared.record())
-        .filter(key -> !key.isEmpty())
-        .map(key -> "declare " + key.replace("*", facts.store().id()) + " in the design record");
+    return Optional.of(declarableAttribute.record())
+        .filter(recordPath -> !recordPath.isEmpty())
+        .map(
+            recordPath ->
+                "declare " + recordPath.replace("*", facts.store().id()) + " in the design record");
   }
 }

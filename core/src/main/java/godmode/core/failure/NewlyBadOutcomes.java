@@ -21,6 +21,7 @@ final class NewlyBadOutcomes {
   static List<StoreDifference> of(StoreBeforeAndAfter store) {
     List<StoreDifference> differences = new ArrayList<>();
     for (FailureOutcome after : store.after().outcomes()) {
+      // An outcome is certain if it does not depend on chance, such as where pods are scheduled.
       if (after.certain()) {
         Optional<FailureOutcome> before = store.before().outcome(after.fault());
         (before.isEmpty()
@@ -34,6 +35,7 @@ final class NewlyBadOutcomes {
 
   private static Optional<StoreDifference> ofNewlyApplicableFault(
       StoreBeforeAndAfter store, FailureOutcome after) {
+    // A cache can be refilled from its source, so the loss of its data does not count.
     boolean losesAllData = after.loss() == Loss.ALL && !store.isCache();
     // Writes is ordered from the best to the worst, so this leaves only a stop or a split.
     if (!losesAllData && after.writes().compareTo(Writes.STOP) < 0) {
@@ -46,13 +48,18 @@ final class NewlyBadOutcomes {
                 ? "accepts conflicting writes on both sides of "
                 : "stops writing after ";
     String clause = effect + inProse(after.fault(), store);
+    // The earlier revision has no outcome for this fault, so that of a failed member supplies the
+    // evidence.
     List<Fact<?>> earlierFacts =
         store.before().outcome(Fault.MEMBER).map(FailureOutcome::facts).orElse(List.of());
+    // If a smaller fault already had the same effect, the change has made nothing worse.
     Optional<Fault> equallyBadSmallerFault =
         containedIn(after.fault())
             .flatMap(fault -> store.before().outcome(fault).stream())
-            .filter(it -> it.certain() && it.writes() == after.writes())
-            .filter(it -> !losesAllData || it.loss() == Loss.ALL)
+            .filter(
+                earlierOutcome ->
+                    earlierOutcome.certain() && earlierOutcome.writes() == after.writes())
+            .filter(earlierOutcome -> !losesAllData || earlierOutcome.loss() == Loss.ALL)
             .map(FailureOutcome::fault)
             .findFirst();
     if (equallyBadSmallerFault.isPresent()) {
@@ -66,10 +73,12 @@ final class NewlyBadOutcomes {
               earlierFacts,
               after.facts()));
     }
-    // A restart does not apply only where a provider keeps the data. For other faults, nothing
-    // showed
-    // that the store survived them, so the change is no finding.
+    // Before the change, a restart can have been inapplicable only because a provider kept the
+    // data,
+    // so a loss in a restart is a new risk to data. For other faults, nothing showed that the store
+    // survived them, so the change counts only as a smaller safety margin.
     Stake stake = losesAllData && after.fault() == Fault.RESTART ? Stake.DATA : Stake.MARGIN;
+    // The topic identifies the kind of difference, such as "restart-loss".
     String topic = after.fault() + (losesAllData ? "-loss" : "");
     return Optional.of(
         new StoreDifference(topic, WORSE, stake, "now " + clause, earlierFacts, after.facts()));
@@ -84,7 +93,11 @@ final class NewlyBadOutcomes {
     };
   }
 
-  /** Members that could share a node or a zone now must. */
+  /**
+   * Finds an outage that has become certain: before the change, writes stopped only if the
+   * scheduler happened to put too many members on one node or zone, and afterwards the members must
+   * share it.
+   */
   private static Optional<StoreDifference> noLongerByChance(
       StoreBeforeAndAfter store, FailureOutcome before, FailureOutcome after) {
     if (before.certain()

@@ -4,16 +4,22 @@ import godmode.core.fact.Attributes;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The outcomes in which an ordinary fault loses data of a store. */
+/**
+ * Finds the outcomes in which an everyday fault, such as a restart or the failure of one node,
+ * loses data of a store.
+ */
 public final class OrdinaryLosses {
   private OrdinaryLosses() {}
 
-  /** The loss of the only host of a Compose project is left out: it hits all its stores. */
+  /**
+   * Returns the first fault's outcome that loses all data whatever the scheduler does. The loss of
+   * the only host of a Compose project is left out, because it hits all its stores alike.
+   */
   public static Optional<FailureOutcome> ofAllData(StoreAnalysis store) {
     return Stream.of(Fault.RESTART, Fault.MAINTENANCE, Fault.MEMBER, Fault.NODE)
         .filter(fault -> fault != Fault.NODE || !store.isOnOneHost())
         .flatMap(fault -> store.outcome(fault).stream())
-        .filter(it -> it.loss() == Loss.ALL && it.certain())
+        .filter(outcome -> outcome.loss() == Loss.ALL && outcome.certain())
         .findFirst();
   }
 
@@ -26,7 +32,7 @@ public final class OrdinaryLosses {
             outcome ->
                 outcome.loss() == Loss.RECENT
                     && (outcome.writes() == Writes.SPLIT || outcome.writes() == Writes.CONTINUE))
-        .filter(it -> !acceptsLoss(store))
+        .filter(outcome -> !acceptsLoss(store))
         .findFirst();
   }
 
@@ -37,7 +43,7 @@ public final class OrdinaryLosses {
             () ->
                 store
                     .outcome(Fault.MEMBER)
-                    .filter(it -> it.loss() == Loss.RECENT && !acceptsLoss(store)));
+                    .filter(outcome -> outcome.loss() == Loss.RECENT && !acceptsLoss(store)));
   }
 
   /** An RPO above zero in the design record accepts the loss of the latest writes. */

@@ -24,7 +24,11 @@ final class OutcomeDifferences {
       return after.fault();
     }
 
-    /** Whether waiting for more copies, or fencing, explains the difference in availability. */
+    /**
+     * Whether a protection of data explains the difference in availability. Waiting for more
+     * replicas stops writes when too few remain, and fencing turns a split brain ({@code SPLIT})
+     * into an outage.
+     */
     boolean followsFromProtection() {
       return before.causes().contains(Cause.TOO_FEW_COPIES)
           || after.causes().contains(Cause.TOO_FEW_COPIES)
@@ -51,6 +55,8 @@ final class OutcomeDifferences {
   static List<StoreDifference> ofWrites(List<Shift> shifts) {
     return groupBy(
             shifts.stream().filter(shift -> shift.before.writes() != shift.after.writes()).toList(),
+            // A certain outcome and one that depends on scheduling are worded differently, so they
+            // stay apart.
             shift -> List.of(shift.before.writes(), shift.after.writes(), shift.after.certain()))
         .stream()
         .map(OutcomeDifferences::writes)
@@ -117,10 +123,13 @@ final class OutcomeDifferences {
             .anyMatch(
                 shift ->
                     shift.fault() != Fault.MAINTENANCE && !reliesOnPreferredSpread(shift.after));
+    // The stake is what the difference endangers: data, surviving one failure, or only a safety
+    // margin.
     Stake stake =
         after == Writes.SPLIT ? Stake.DATA : affectsFaultTolerance ? Stake.TOLERANCE : Stake.MARGIN;
     StoreDifference difference =
-        difference(group, "", direction(before, after, Writes.UNKNOWN), stake, clause);
+        difference(
+            group, /* topicSuffix= */ "", direction(before, after, Writes.UNKNOWN), stake, clause);
     // A neutral direction means that one side is unknown, which is harmless only if writes
     // continue.
     return difference.direction() == ChangeDirection.NEUTRAL && after != Writes.CONTINUE
@@ -128,7 +137,10 @@ final class OutcomeDifferences {
         : difference;
   }
 
-  /** Preferred spreading usually holds, so relying on it is no finding. */
+  /**
+   * Whether the outcome occurs only if the scheduler ignores a preference to spread the members.
+   * Such a preference usually holds, so relying on it is not reported as a problem.
+   */
   private static boolean reliesOnPreferredSpread(FailureOutcome outcome) {
     return !outcome.certain()
         && outcome.facts().stream()
@@ -153,6 +165,8 @@ final class OutcomeDifferences {
         switch (after) {
           case UNKNOWN -> "has an unknown loss after " + faults + "; it lost " + amount(before);
           case NONE, RECENT, ALL -> {
+            // The wording differs for a new loss, for a known loss that has ended, and for all
+            // other changes.
             if (before == Loss.NONE) {
               yield lossVerb + amount(after) + " after " + faults;
             }
@@ -214,6 +228,12 @@ final class OutcomeDifferences {
     return after.compareTo(before) > 0 ? ChangeDirection.WORSE : ChangeDirection.BETTER;
   }
 
+  /**
+   * Creates the difference for a group of shifts.
+   *
+   * @param topicSuffix follows the name of the fault in the difference's identifier, as in {@code
+   *     node-loss}
+   */
   private static StoreDifference difference(
       List<Shift> group,
       String topicSuffix,
@@ -225,8 +245,8 @@ final class OutcomeDifferences {
         direction,
         stake,
         clause,
-        group.stream().flatMap(it -> it.before.facts().stream()).distinct().toList(),
-        group.stream().flatMap(it -> it.after.facts().stream()).distinct().toList());
+        group.stream().flatMap(shift -> shift.before.facts().stream()).distinct().toList(),
+        group.stream().flatMap(shift -> shift.after.facts().stream()).distinct().toList());
   }
 
   private static String faults(List<Shift> group) {

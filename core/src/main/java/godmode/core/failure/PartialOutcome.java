@@ -23,18 +23,30 @@ final class PartialOutcome {
   /** Whether another copy took over from a leader that was lost. */
   boolean failedOver;
 
+  /** Why the outcome is bad; empty while it is harmless or unknown. */
   final Set<Cause> causes = EnumSet.noneOf(Cause.class);
 
+  /** Says how many members share the failed node or zone; empty if that does not matter. */
   private String placementClause = "";
+
+  /** The reasons for the current value of {@link #writes}. */
   private List<String> writesClauses = List.of();
+
   private String lossReason = "";
+
+  /** The facts that made some check worsen the outcome. */
   private final Set<Fact<?>> decisiveFacts = new LinkedHashSet<>();
+
+  /** The facts that the checks have read. */
   private final Set<Fact<?>> consultedFacts = new LinkedHashSet<>();
+
+  /** The facts that are unknown or disputed, and so leave a part of the outcome unknown. */
   private final Set<Fact<?>> missingFacts = new LinkedHashSet<>();
 
   /** Notes facts that the outcome rests on. */
   PartialOutcome consider(DerivedValue<?>... values) {
     for (DerivedValue<?> value : values) {
+      // A fact that no file mentions has no place to cite.
       value.facts().stream().filter(fact -> !fact.isAbsent()).forEach(consultedFacts::add);
     }
     return this;
@@ -55,6 +67,12 @@ final class PartialOutcome {
     writes(result, cause, OutcomeReason.of(reason), grounds);
   }
 
+  /**
+   * Worsens the outcome for writes, unless it is already as bad. The enums of outcomes are ordered
+   * from the best to the worst.
+   *
+   * @param grounds the values that led to this result
+   */
   void writes(Writes result, Cause cause, OutcomeReason reason, DerivedValue<?>... grounds) {
     if (result.compareTo(writes) > 0) {
       writes = result;
@@ -87,6 +105,7 @@ final class PartialOutcome {
   }
 
   void lossUnknown(DerivedValue<?> unknownValue, String reason) {
+    // A known loss is worse than an unknown one, so it stays.
     if (loss == Loss.NONE) {
       loss = Loss.UNKNOWN;
       lossReason = reason;
@@ -113,6 +132,7 @@ final class PartialOutcome {
       writesClauses = List.of();
     }
     reads = reads == worst.reads ? reads : Reads.UNKNOWN;
+    // A loss that occurs even in the best case is certain, so only "no loss" becomes unknown.
     if (loss == Loss.NONE && worst.loss != Loss.NONE) {
       loss = Loss.UNKNOWN;
     }

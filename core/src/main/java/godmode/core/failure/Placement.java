@@ -22,7 +22,11 @@ import java.util.stream.Stream;
  * or its dedicated voters.
  */
 final class Placement {
-  /** An even spread over nodes is only stated with at least this {@code minDomains}. */
+
+  /**
+   * The files count as stating an even spread over nodes only if the {@code minDomains} of the
+   * Kubernetes constraint is at least this, so that many nodes can be assumed.
+   */
   private static final int MIN_NODES_OF_EVEN_SPREAD = 3;
 
   /**
@@ -38,14 +42,23 @@ final class Placement {
       return new Share(count, count, reason);
     }
 
-    /** The share of a part of this group, which is never more than that of the whole. */
-    Share ofPart(Share part) {
-      return part.reason.isKnown() && part.worst <= worst ? part : this;
+    /**
+     * Returns the share of a subgroup if it is known and plausible. A subgroup cannot lose more
+     * than the whole group, so otherwise the share of the whole applies.
+     */
+    Share ofPart(Share subgroupShare) {
+      return subgroupShare.reason.isKnown() && subgroupShare.worst <= worst ? subgroupShare : this;
     }
   }
 
   private final Design design;
+
+  /**
+   * The facts of the component. Where files disagree, {@code least} and {@code most} pick the
+   * smallest or largest value, whichever is the worse case.
+   */
   private final EffectiveFacts facts;
+
   private final DerivedValue<Integer> size;
   private final DerivedValue<Integer> copies;
   private final boolean isVoterGroup;
@@ -94,7 +107,10 @@ final class Placement {
   /** The least durable storage in the group. */
   DerivedValue<Storage> storage() {
     DerivedValue<Storage> statedStorage = facts.least(own(Attributes.STORAGE));
-    // The fallbacks below describe members, and no volume helps a product that only uses memory.
+
+    // PERSISTENT only says whether data is kept, so it is a fallback for a kind of storage that the
+    // files do not state. It describes members, not voters, and no volume helps a product that only
+    // uses memory.
     if (isVoterGroup || facts.states(Attributes.STORAGE) || statedStorage.is(Storage.MEMORY)) {
       return statedStorage;
     }
@@ -109,6 +125,7 @@ final class Placement {
                 facts
                     .least(Attributes.PERSISTENT)
                     .map(isPersistent -> isPersistent ? persistentStorage : Storage.CONTAINER))
+        // Without any statement, a process on a plain machine writes to that machine's disk.
         .or(() -> runsOn(Orchestrator.MACHINES) ? constant(Storage.NODE) : DerivedValue.unknown());
   }
 
@@ -130,6 +147,8 @@ final class Placement {
 
   private static SpreadStrictness strictness(SpreadConstraint constraint) {
     return switch (constraint) {
+      // These three are hard constraints: one per node or zone, or an even spread over a fixed
+      // number of them or over those that exist.
       case ONE_EACH, EVEN, EXISTING -> SpreadStrictness.REQUIRED;
       case PREFERRED -> SpreadStrictness.PREFERRED;
       default -> SpreadStrictness.NONE;
@@ -147,6 +166,10 @@ final class Placement {
     return constraint(Attributes.ZONE_SPREAD).map(Placement::strictness);
   }
 
+  /**
+   * The number of zones: that of this group, else that of its component, else that of the whole
+   * system.
+   */
   DerivedValue<Integer> zones() {
     return facts
         .least(own(Attributes.ZONES))
@@ -156,6 +179,8 @@ final class Placement {
 
   /** Whether zones matter to this group, so that the loss of a zone is worth computing. */
   boolean mentionsZones() {
+    // Zones matter where a provider places the members, where the system is required to survive the
+    // loss of a zone or more, and where any setting refers to zones.
     return runsOn(Orchestrator.MANAGED)
         || !zones().isAbsent()
         || DerivedValue.of(design.fact(Attributes.SURVIVES_DOMAIN))
@@ -166,7 +191,10 @@ final class Placement {
         || zoneSpread().matches(spread -> spread != SpreadStrictness.NONE);
   }
 
-  /** A constraint on zones mentions them even if it has no effect. */
+  /**
+   * Whether a file states the value explicitly, as opposed to a default or an inference. A written
+   * constraint on zones mentions them even if it has no effect.
+   */
   private static boolean isWritten(DerivedValue<?> value) {
     return value.facts().stream()
         .flatMap(fact -> fact.origins().stream())
@@ -185,7 +213,8 @@ final class Placement {
   MemberGroup group(DerivedValue<Integer> count, int extraFailures) {
     Function<Supplier<Share>, DerivedValue<Integer>> worstCaseOf =
         shareOfFault -> {
-          if (!size.matches(n -> n > 0) || !count.isKnown()) {
+          // Shares can be computed only for a group of known, positive size.
+          if (!size.matches(groupSize -> groupSize > 0) || !count.isKnown()) {
             return count.withoutValue();
           }
           Share share = shareOfFault.get();
@@ -202,9 +231,12 @@ final class Placement {
         storage());
   }
 
-  /** Whether the voters are some of the members, in groups that have a placement of their own. */
+  /**
+   * Whether the voters are a subset of the members, and have placement settings of their own.
+   * Arbiters are voters that are not members, so with them the voters are no subset.
+   */
   boolean isPlacedOnItsOwn() {
-    return size.matches(n -> n > 0)
+    return size.matches(groupSize -> groupSize > 0)
         && !facts.states(Attributes.ARBITERS)
         && Stream.<Attribute<?>>of(
                 Attributes.NODE_SPREAD, Attributes.MEMBERS_PER_NODE, Attributes.MEMBERS_PER_ZONE)
@@ -225,41 +257,51 @@ final class Placement {
   Share onOneNode() {
     int groupSize = size.get();
     Share byNode = exact(Attributes.MEMBERS_PER_NODE, "node");
+    // A constraint decides only if no count per node is stated. A count that is unknown because of
+    // a setting that godmode does not model must stay unknown.
     if (!byNode.reason().isKnown() && !byNode.reason().isUnmodelled()) {
       DerivedValue<SpreadConstraint> constraint = nodeConstraint();
       byNode =
           switch (constraint.value().orElse(SpreadConstraint.NONE)) {
             case ONE_EACH ->
                 Share.exactly(
-                    1, constraint.map(it -> "each node has at most one of the " + noun()));
+                    1, constraint.map(oneEach -> "each node has at most one of the " + noun()));
             case EVEN -> spread(constraint, ceilDiv(groupSize, MIN_NODES_OF_EVEN_SPREAD), "node");
             // A spread over the existing nodes, however few, is assumed to have two of them.
             case EXISTING -> spread(constraint, ceilDiv(groupSize, 2), "of two nodes");
             case PINNED ->
-                Share.exactly(groupSize, constraint.map(it -> all(groupSize) + " run on one host"));
+                Share.exactly(
+                    groupSize, constraint.map(pinned -> all(groupSize) + " run on one host"));
             default -> unconstrained(constraint, "node");
           };
     }
     Share byZone = inOneZone();
-    // Under a zone constraint, the share of a node is as unknown as the number of zones.
+    // A node lies in one zone, so it holds no more than that zone. The zone's reason is kept,
+    // because
+    // the result is unknown if the number of zones is.
     return byZone.worst() < byNode.worst() ? new Share(1, byZone.worst(), byZone.reason()) : byNode;
   }
 
   Share inOneZone() {
     int groupSize = size.get();
     Share statedShare = exact(Attributes.MEMBERS_PER_ZONE, "zone");
+    // A stated count decides. One that is unknown because of a setting that godmode does not model
+    // must stay unknown.
     if (statedShare.reason().isKnown() || statedShare.reason().isUnmodelled()) {
       return statedShare;
     }
     DerivedValue<SpreadConstraint> constraint = constraint(Attributes.ZONE_SPREAD);
     DerivedValue<Integer> zones = zones().map(count -> Math.max(1, count));
+    // Compose runs all containers on one host, and so in one zone.
     if (runsOn(Orchestrator.COMPOSE) || zones.is(1)) {
       return Share.exactly(
-          groupSize, zones.orElse(1).map(it -> all(groupSize) + " run in one zone"));
+          groupSize, zones.orElse(1).map(zoneCount -> all(groupSize) + " run in one zone"));
     }
     if (constraint.is(SpreadConstraint.ONE_EACH)) {
-      return Share.exactly(1, constraint.map(it -> "each zone has at most one of the " + noun()));
+      return Share.exactly(
+          1, constraint.map(oneEach -> "each zone has at most one of the " + noun()));
     }
+    // A provider is assumed to spread its instances evenly unless the files say otherwise.
     if (constraint.is(SpreadConstraint.EVEN)
         || (constraint.isAbsent() && runsOn(Orchestrator.MANAGED))) {
       // A provider spreads the copies of each item, so those of one item count.
@@ -269,6 +311,8 @@ final class Placement {
               : groupSize;
       if (!zones.isKnown()) {
         // With an unknown number of zones, a known even spread is assumed to have at least two.
+        // That is
+        // not assumed if a setting that godmode does not model decides the number.
         return new Share(
             1,
             constraint.isKnown() && !zones.isUnmodelled() ? ceilDiv(spreadCount, 2) : groupSize,
@@ -293,31 +337,34 @@ final class Placement {
   }
 
   /**
-   * How many copies of one item the failed members hold. Without zone awareness, each of them may
-   * hold one.
+   * Returns how many copies of one item the failed members hold. Without zone awareness, each of
+   * them may hold one.
    *
-   * @param members the members that fail together
-   * @param affectedZones how many of those members may be in different zones
+   * @param failedMembers the members that fail together
+   * @param affectedZones how many of those members may be in different zones; 0 if the fault hits a
+   *     single node or zone
    */
-  Share copiesAmong(Share members, int affectedZones) {
+  Share copiesAmong(Share failedMembers, int affectedZones) {
     DerivedValue<Boolean> zoneAware = facts.least(Attributes.ZONE_AWARE).orElse(false);
     // A product that writes to substitute members can put a copy anywhere, despite zone awareness.
     if (zoneAware.is(false) || !copies.isKnown() || facts.has(Trait.REPLACES_COPIES)) {
-      return members;
+      return failedMembers;
     }
     int mostCopiesLost = Math.max(affectedZones, ceilDiv(copies.get(), occupiedZones()));
     // Zone awareness helps only if it lowers the count, which takes more than one zone.
-    if (mostCopiesLost >= members.worst() || occupiedZones() == 1) {
-      return members;
+    if (mostCopiesLost >= failedMembers.worst() || occupiedZones() == 1) {
+      return failedMembers;
     }
-    int best = Math.min(members.best(), mostCopiesLost);
+    int best = Math.min(failedMembers.best(), mostCopiesLost);
     if (!zoneAware.isKnown()) {
-      return new Share(best, members.worst(), zoneAware.withoutValue());
+      return new Share(best, failedMembers.worst(), zoneAware.withoutValue());
     }
     String clause =
         "zone awareness puts " + mostCopiesLost + " of " + copies.get() + " copies in a zone";
     return new Share(
-        best, mostCopiesLost, zoneAware.with(members.reason(), (isAware, memberReason) -> clause));
+        best,
+        mostCopiesLost,
+        zoneAware.with(failedMembers.reason(), (isAware, memberReason) -> clause));
   }
 
   /** The fewest zones in which members run. */
@@ -335,9 +382,10 @@ final class Placement {
    * The share according to an explicit count of members per node or zone. Its reason is unknown if
    * the files give none.
    */
-  private Share exact(Attribute<Integer> attribute, String place) {
+  private Share exact(Attribute<Integer> attribute, String placeNoun) {
     int groupSize = size.get();
     if (groupSize == 1) {
+      // A single member needs no explanation of its placement, so the reason is empty.
       return Share.exactly(1, constant(""));
     }
     DerivedValue<Integer> perPlace =
@@ -347,20 +395,22 @@ final class Placement {
         attribute.equals(Attributes.MEMBERS_PER_NODE) && runsOn(Orchestrator.KUBERNETES);
     String verb = isUpperBound && !perPlace.is(1) ? " may hold " : " holds ";
     int worst = perPlace.value().orElse(groupSize);
+    // In the best case, members are spread so that one place holds only one of them.
     return new Share(
         isUpperBound || !perPlace.isKnown() ? 1 : worst,
         worst,
-        perPlace.map(count -> "one " + place + verb + count + " of " + groupSize + " " + noun()));
+        perPlace.map(
+            count -> "one " + placeNoun + verb + count + " of " + groupSize + " " + noun()));
   }
 
-  private Share spread(DerivedValue<SpreadConstraint> constraint, int worst, String place) {
-    String clause = "one " + place + " may hold " + worst + " of " + size.get() + " " + noun();
-    return new Share(1, worst, constraint.map(it -> clause));
+  private Share spread(DerivedValue<SpreadConstraint> constraint, int worst, String placeNoun) {
+    String clause = "one " + placeNoun + " may hold " + worst + " of " + size.get() + " " + noun();
+    return new Share(1, worst, constraint.map(knownConstraint -> clause));
   }
 
-  private Share unconstrained(DerivedValue<SpreadConstraint> constraint, String place) {
+  private Share unconstrained(DerivedValue<SpreadConstraint> constraint, String placeNoun) {
     int groupSize = size.get();
-    String clause = all(groupSize) + " may share a " + place;
+    String clause = all(groupSize) + " may share a " + placeNoun;
     String preference =
         runsOn(Orchestrator.MANAGED)
             ? " (the provider does not guarantee to spread them)"
@@ -368,7 +418,9 @@ final class Placement {
     return new Share(
         1,
         groupSize,
-        constraint.map(it -> it == SpreadConstraint.PREFERRED ? clause + preference : clause));
+        constraint.map(
+            knownConstraint ->
+                knownConstraint == SpreadConstraint.PREFERRED ? clause + preference : clause));
   }
 
   private String all(int count) {
@@ -380,15 +432,19 @@ final class Placement {
     DerivedValue<Integer> budget =
         facts
             .most(own(Attributes.MAX_UNAVAILABLE))
-            .or(() -> fromMinimum(facts.least(own(Attributes.MIN_AVAILABLE))));
+            .or(() -> maxUnavailableFrom(facts.least(own(Attributes.MIN_AVAILABLE))));
     return budget.isKnown() && size.isKnown() ? budget.with(size, Math::min) : budget;
   }
 
+  /**
+   * Whether a node drain can complete. It cannot if the disruption budget allows no eviction,
+   * unless the group has no pods.
+   */
   DerivedValue<Boolean> drainFinishes() {
-    return drainTakes().map(count -> count > 0 || size.is(0));
+    return drainTakes().map(evictableCount -> evictableCount > 0 || size.is(0));
   }
 
-  private DerivedValue<Integer> fromMinimum(DerivedValue<Integer> minimum) {
+  private DerivedValue<Integer> maxUnavailableFrom(DerivedValue<Integer> minimum) {
     return minimum.isKnown()
         ? minimum.with(size, (minAvailable, groupSize) -> Math.max(0, groupSize - minAvailable))
         : minimum;
@@ -410,10 +466,13 @@ final class Placement {
     // Swarm has no disruption budgets, so nothing limits a drain.
     DerivedValue<Integer> drainLimit = runsOn(Orchestrator.SWARM) ? size : drainTakes();
     int drainedCount = Math.min(nodeShare.worst(), drainLimit.value().orElse(groupSize));
+    // A drain matters only if it takes down more members than an update does.
     if (drainedCount <= updatedCount) {
       String clause =
           "an update or a drain takes " + updatedCount + " of " + groupSize + " " + noun();
-      DerivedValue<String> reason = stoppedByUpdate.map(it -> groupSize == 1 ? "" : clause);
+      // A single member needs no explanation of its placement, so the reason is empty.
+      DerivedValue<String> reason =
+          stoppedByUpdate.map(stoppedCount -> groupSize == 1 ? "" : clause);
       return stoppedByUpdate.isKnown()
           ? Share.exactly(updatedCount, reason.given(drainLimit.orElse(groupSize)))
           : new Share(1, groupSize, reason);

@@ -19,6 +19,8 @@ public final class Quorum {
   private static final String RABBITMQ = "rabbitmq";
 
   private final StoreAnalysis store;
+
+  /** What must be true for the store to need this quorum; empty if the files show that it does. */
   private final Optional<String> assumption;
 
   private Quorum(StoreAnalysis store, Optional<String> assumption) {
@@ -67,6 +69,7 @@ public final class Quorum {
   private static boolean needsQuorum(StoreAnalysis store) {
     EffectiveFacts facts = store.facts();
     // Sentinels only decide on a failover; the primary works without them.
+    // A store with zero voters holds no votes at all.
     if (facts.states(Attributes.SENTINELS) || store.replication().voters().is(0)) {
       return false;
     }
@@ -74,7 +77,10 @@ public final class Quorum {
       return true;
     }
     DerivedValue<ReplicationFamily> family = store.replication().family();
-    // Some products that can vote, such as Vault, often leave their data to another store instead.
+    // A product whose members vote needs a quorum unless it runs as a primary with replicas. For
+    // other
+    // products, a file must show the use of consensus, because some that can vote, such as Vault,
+    // often leave their data to another store instead.
     return facts.has(Trait.MEMBERS_VOTE)
         ? !family.is(PRIMARY_REPLICA)
         : family.is(CONSENSUS) && !family.evidence().isEmpty();

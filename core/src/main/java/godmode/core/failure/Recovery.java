@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 /**
  * How a component comes back after a fault.
  *
+ * @param mode whether it comes back automatically or needs a person
  * @param seconds how long that takes, where settings and the platform's defaults give it
  * @param detail a clause about what may surprise, or empty: {@code its pod waits until the dead
  *     node is deleted}

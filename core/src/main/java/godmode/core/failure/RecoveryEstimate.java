@@ -25,15 +25,25 @@ public final class RecoveryEstimate {
   private static final String UNTIL_DELETED =
       " until the dead node is deleted, which only clouds do automatically";
 
+  /**
+   * The facts of the component; {@code least} and {@code most} pick a value where files disagree.
+   */
   private final EffectiveFacts facts;
+
+  /** Where its instances may run, and which storage they use. */
   private final Placement placement;
+
+  /** The fault, and what it does to the component. */
   private final FailureOutcome outage;
+
+  /** The kind of Kubernetes controller that manages its pods, such as a StatefulSet. */
   private final DerivedValue<Controller> controller;
 
   private RecoveryEstimate(Design design, RuleSubject component, FailureOutcome outage) {
     this.facts = new EffectiveFacts(component);
     DerivedValue<Integer> members = facts.least(Attributes.MEMBERS);
-    this.placement = new Placement(design, facts, members, members, false);
+    this.placement =
+        new Placement(design, facts, members, /* copies= */ members, /* isVoterGroup= */ false);
     this.outage = outage;
     this.controller = facts.least(Attributes.CONTROLLER);
   }
@@ -48,6 +58,7 @@ public final class RecoveryEstimate {
   }
 
   private Recovery byPlatform() {
+    // Only a component that has stopped needs to recover, and how it does depends on the platform.
     if (outage.writes() != Writes.STOP || !facts.orchestrator().isKnown()) {
       return Recovery.UNKNOWN;
     }
@@ -61,6 +72,8 @@ public final class RecoveryEstimate {
     if (outage.fault() == Fault.MEMBER) {
       return afterCrash(platform);
     }
+    // The remaining faults take down whole machines. Compose has only one host, and the files do
+    // not show what happens to plain machines.
     if (platform == Orchestrator.COMPOSE || platform == Orchestrator.MACHINES) {
       return platform == Orchestrator.COMPOSE
           ? manual("nothing moves it to another host")
@@ -71,6 +84,7 @@ public final class RecoveryEstimate {
         && (platform == Orchestrator.MANAGED || placement.zones().is(1))) {
       return unknown("it is down until its zone is back");
     }
+    // A provider replaces lost machines itself, so for a managed service they are like a crash.
     return platform == Orchestrator.MANAGED ? afterCrash(platform) : afterLostMachines(platform);
   }
 
@@ -82,7 +96,9 @@ public final class RecoveryEstimate {
     // The other platforms restart a crashed process by default.
     boolean needsRestartPolicy =
         platform == Orchestrator.MACHINES || platform == Orchestrator.COMPOSE;
-    return needsRestartPolicy && !restarts.is(true) ? Recovery.UNKNOWN : automatic("");
+    return needsRestartPolicy && !restarts.is(true)
+        ? Recovery.UNKNOWN
+        : automatic(/* detail= */ "");
   }
 
   private Recovery afterMaintenance() {
@@ -90,6 +106,8 @@ public final class RecoveryEstimate {
     if (outage.causes().contains(Cause.UPDATE_OVERLAP)) {
       return Recovery.UNKNOWN;
     }
+    // This cause means that an update stops too many instances at once. Otherwise the outage comes
+    // from a node drain.
     if (outage.causes().contains(Cause.UPDATE)) {
       return automatic("after a bad update, it is down until that is rolled back");
     }
@@ -103,7 +121,10 @@ public final class RecoveryEstimate {
     return placement.nodeConstraint().is(SpreadConstraint.PINNED) || hasLocalVolume();
   }
 
-  /** A pod with a host path starts anywhere, but without its data. */
+  /**
+   * Whether the data is on a disk of the node. A pod with a host path starts anywhere, but without
+   * its data.
+   */
   private boolean hasLocalVolume() {
     return placement.storage().is(Storage.NODE);
   }
@@ -124,9 +145,12 @@ public final class RecoveryEstimate {
               ? "its data is on the lost node"
               : "its constraints keep it on the lost node");
     }
+    // The obstacles below exist only in Kubernetes; other schedulers move the instance.
     if (platform != Orchestrator.KUBERNETES) {
-      return automatic("");
+      return automatic(/* detail= */ "");
     }
+    // A single-node volume is usually bound to its zone, unless the provider replicates it across
+    // zones.
     if (outage.fault() == Fault.ZONE
         && hasSingleNodeClaim()
         && !placement.storage().is(Storage.REGIONAL)) {
@@ -152,10 +176,13 @@ public final class RecoveryEstimate {
         facts.most(Attributes.TOLERATION).orElse(DEFAULT_TOLERATION).value().stream()
             .mapToLong(toleration -> NODE_FAILURE_DETECTION_SECONDS + toleration.toSeconds())
             .findFirst(),
-        "");
+        /* detail= */ "");
   }
 
-  /** Whether it has a claim that is not known to be open to several nodes. */
+  /**
+   * Whether it has a persistent volume claim that is not known to be open to several nodes. Without
+   * an access mode, any persistent storage is taken for such a claim.
+   */
   private boolean hasSingleNodeClaim() {
     DerivedValue<VolumeAccess> access = facts.get(Attributes.CLAIM_ACCESS);
     return access.isKnown()

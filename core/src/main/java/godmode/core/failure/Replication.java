@@ -4,7 +4,9 @@ import godmode.core.vocabulary.ReplicationFamily;
 
 /**
  * The effective replication of one store: what its files set, else the defaults of its product.
+ * Each value carries the facts that it was derived from, and may be unknown.
  *
+ * @param family the kind of replication, such as consensus or a primary with replicas
  * @param members how many members hold data
  * @param voters how many vote on leaders or commits: members, controllers or Sentinels; 0 if none
  * @param dedicatedVoters whether the voters are processes of their own
@@ -42,11 +44,11 @@ public record Replication(
     return new Replication(
         family,
         members,
-        zero,
-        false,
-        zero,
+        /* voters= */ zero,
+        /* dedicatedVoters= */ false,
+        /* votesNeeded= */ zero,
         copies,
-        DerivedValue.constant(1),
+        /* copiesNeeded= */ DerivedValue.constant(1),
         copiesToRead,
         acknowledgments,
         synchronous,
@@ -57,7 +59,9 @@ public record Replication(
 
   /** Whether some item cannot be read after the loss of this many of its copies. */
   DerivedValue<Boolean> isUnreadableWithout(int lostCopies) {
-    // What can be written can be read, and what has no copy cannot.
+    // Two cases need no read quorum, which may be unknown: an item with enough copies left for a
+    // write
+    // can also be read, and an item without any copy cannot.
     if (spareCopies().matches(spare -> lostCopies <= spare)
         || copies.matches(copyCount -> lostCopies >= copyCount)) {
       return copies.map(copyCount -> lostCopies >= copyCount);

@@ -36,6 +36,10 @@ import java.util.stream.Stream;
 /**
  * Derives the numbers of a store's replication from its facts and its family, which is its kind of
  * replication, such as consensus or primary and replicas.
+ *
+ * <p>A {@link DerivedValue} carries the facts that it rests on, so {@code map(unused -> constant)}
+ * gives a constant that cites those facts. It is absent if no file mentions it, and unmodelled if a
+ * setting that godmode does not compute can change it.
  */
 final class ReplicationResolver {
   private static final Map<ReplicationStyle, ReplicationFamily> FAMILIES_BY_DECLARED_STYLE =
@@ -59,9 +63,19 @@ final class ReplicationResolver {
           Attributes.MANAGED_SERVICE);
 
   private final Design design;
+
+  /**
+   * The facts of the store. Where files disagree, {@code least} and {@code most} pick the smallest
+   * or largest value, whichever is the worse case.
+   */
   private final EffectiveFacts facts;
+
+  /** The connections from other components to the store. */
   private final List<DependencyLink> clients;
+
+  /** How many members hold data. */
   private final DerivedValue<Integer> members;
+
   private final DerivedValue<ReplicationFamily> family;
 
   ReplicationResolver(Design design, EffectiveFacts facts) {
@@ -104,7 +118,10 @@ final class ReplicationResolver {
   private DerivedValue<ReplicationFamily> family() {
     DerivedValue<ReplicationFamily> productFamily = facts.get(Attributes.REPLICATION_FAMILY);
     DerivedValue<ReplicationStyle> style = facts.get(Attributes.REPLICATION_STYLE);
-    // The design record may add replication that the product lacks, or that godmode cannot tell.
+    // The style that the user has declared decides in three cases: the family is unknown; the
+    // product
+    // does not replicate, but the user (not a default) says that it does; or no file confirms the
+    // product's default of unreplicated shards.
     boolean isStyleDecisive =
         !productFamily.isKnown()
             || (productFamily.is(SINGLE_NODE) && !isVendorDefault(style))
@@ -112,14 +129,17 @@ final class ReplicationResolver {
     if (isStyleDecisive && style.matches(FAMILIES_BY_DECLARED_STYLE::containsKey)) {
       return style.map(FAMILIES_BY_DECLARED_STYLE::get);
     }
+    // The product is a cloud service such as DynamoDB, and the files name no other family.
     if (productFamily.is(SERVERLESS) && !facts.states(Attributes.REPLICATION_FAMILY)) {
       // A container that stands in for a cloud service has none of its replication.
-      return members.isKnown() && facts.orchestrator().matches(it -> it != Orchestrator.MANAGED)
+      return members.isKnown()
+              && facts.orchestrator().matches(orchestrator -> orchestrator != Orchestrator.MANAGED)
           ? constant(SINGLE_NODE)
           : productFamily;
     }
     // The product's family applies only with a sign of a cluster, or a setting that selects it.
     if (isCluster() || !productFamily.evidence().isEmpty()) {
+      // For a single member, a family that is not stated can only be that of a single node.
       return members.is(1) ? productFamily.orElse(SINGLE_NODE) : productFamily;
     }
     DerivedValue<Boolean> joined = facts.most(Attributes.JOINED);
@@ -127,11 +147,14 @@ final class ReplicationResolver {
     if (members.is(1)) {
       return constant(SINGLE_NODE);
     }
-    // Instances that do not know each other are unrelated single nodes.
+    // Instances that keep separate data or do not know each other are unrelated single nodes.
+    // Missing
+    // peer settings prove nothing for a product that can discover its peers without them.
     if (separateData.is(true) || (joined.is(false) && !facts.has(ClusteringTrait.JOINS_UNSEEN))) {
       return (separateData.is(true) ? separateData : joined).map(unrelated -> SINGLE_NODE);
     }
     boolean needsPeers = productFamily.is(CONSENSUS) || productFamily.is(IN_SYNC_REPLICAS);
+    // Only a StatefulSet has a start order.
     boolean isStatefulSet = facts.states(Attributes.START_ORDER);
     // These families need configured peers, and none were found, so the family is unknown. The
     // exception is a StatefulSet of a product that discovers its peers without configuration.
@@ -148,7 +171,11 @@ final class ReplicationResolver {
         .allMatch(FactOrigin.VendorDefault.class::isInstance);
   }
 
-  /** Whether something shows that the members know each other. */
+  /**
+   * Whether something shows that the members know each other: they are configured to join, list
+   * several peers, have a setting that only clusters have, were grouped into one cluster from
+   * separate containers, or have a member count in the design record.
+   */
   private boolean isCluster() {
     return facts.most(Attributes.JOINED).is(true)
         || facts.most(Attributes.PEERS).matches(peers -> peers > 1)
@@ -172,6 +199,10 @@ final class ReplicationResolver {
         shards, (memberCount, shardCount) -> Math.max(1, memberCount / Math.max(1, shardCount)));
   }
 
+  /**
+   * Whether items are split into data and parity blocks, as MinIO does. That needs several members
+   * in the product's leaderless mode.
+   */
   private boolean isErasureCoded() {
     return facts.has(Trait.ERASURE_CODED) && family.is(LEADERLESS) && !members.is(1);
   }
@@ -195,7 +226,8 @@ final class ReplicationResolver {
               case SINGLE_NODE, SHARDS -> family.map(unreplicated -> 1);
               case SERVERLESS -> DerivedValue.unknown();
               case PRIMARY_REPLICA, CONSENSUS, IN_SYNC_REPLICAS, LEADERLESS -> {
-                DerivedValue<Integer> factor = replicationFactor().map(n -> Math.max(1, n));
+                DerivedValue<Integer> factor =
+                    replicationFactor().map(statedFactor -> Math.max(1, statedFactor));
                 // An item cannot have more copies than there are members. Without a factor, every
                 // member of a shard has one.
                 yield (members.isKnown() && factor.isKnown()
@@ -211,6 +243,7 @@ final class ReplicationResolver {
    */
   private DerivedValue<Integer> replicationFactor() {
     DerivedValue<Integer> factor = facts.least(Attributes.REPLICATION_FACTOR);
+    // A factor counts as set only if it has a place in a file.
     if (facts.states(Attributes.REPLICATION_FACTOR) && !factor.evidence().isEmpty()) {
       return factor;
     }
@@ -233,15 +266,19 @@ final class ReplicationResolver {
     if (knownFamily == SINGLE_NODE) {
       return constant(0);
     }
+    // In such a product, as in Redis Cluster, the primary of each shard has one vote.
     if (facts.has(Trait.SHARDS_VOTE)) {
       return facts.least(Attributes.SHARDS);
     }
     // A consensus store without a replication factor is one group, in which every member votes.
     if (facts.has(Trait.MEMBERS_VOTE)
         || (family.is(CONSENSUS) && facts.least(Attributes.REPLICATION_FACTOR).isAbsent())) {
+      // Each shard of a consensus store holds its own votes. Arbiters vote without holding data.
       DerivedValue<Integer> votingMembers = family.is(CONSENSUS) ? membersPerShard() : members;
       return votingMembers.with(facts.least(Attributes.ARBITERS).orElse(0), Integer::sum);
     }
+    // If the product's configuration lists every voter, the length of that peer list is their
+    // number.
     return facts.has(ClusteringTrait.LISTS_VOTERS)
         ? facts.least(Attributes.PEERS).orElse(0)
         : constant(0);
@@ -249,7 +286,8 @@ final class ReplicationResolver {
 
   private boolean hasDedicatedVoters() {
     DerivedValue<Integer> sentinels = facts.least(Attributes.SENTINELS);
-    // Sentinels are sidecars of the members unless their number or Compose says otherwise.
+    // Sentinels are taken for sidecars of the members, unless their number differs from that of the
+    // members, or Compose runs them, which has no sidecars.
     boolean sentinelsRunApart =
         sentinels.isKnown()
             && (!sentinels.value().equals(members.value())
@@ -269,6 +307,7 @@ final class ReplicationResolver {
       // failover.
       return majority.with(facts.most(Attributes.SENTINEL_QUORUM).orElse(1), Math::max);
     }
+    // Some products always use a majority, and ignore a configured quorum.
     return facts.has(Trait.FIXED_QUORUM)
         ? majority
         : facts.least(Attributes.ELECTION_QUORUM).or(() -> majority);
@@ -280,9 +319,10 @@ final class ReplicationResolver {
         facts
             .least(Attributes.REPLICATION_MODE)
             .map(ReplicationMode.SYNCHRONOUS::equals)
+            // Without a setting, only a primary with replicas is asynchronous by default.
             .or(() -> byFamily(knownFamily -> constant(knownFamily != PRIMARY_REPLICA)));
     if (family.is(PRIMARY_REPLICA)) {
-      return unlessCommitsAreLocal(serverWaits, false);
+      return unlessCommitsAreLocal(serverWaits, /* ifLocal= */ false);
     }
     if (!family.is(CONSENSUS) && !family.is(IN_SYNC_REPLICAS)) {
       return serverWaits;
@@ -299,8 +339,9 @@ final class ReplicationResolver {
   }
 
   /**
-   * A setting can keep commits from waiting for synchronous replicas. That does not affect a
-   * provider's replication, which copies the disk.
+   * Returns {@code ifLocal} if a setting keeps commits from waiting for synchronous replicas, and
+   * otherwise {@code usual}. Such a setting changes nothing if the two are equal, and does not
+   * affect a provider's replication, which copies the disk.
    */
   private <T> DerivedValue<T> unlessCommitsAreLocal(DerivedValue<T> usual, T ifLocal) {
     DerivedValue<Boolean> localCommits = facts.most(Attributes.LOCAL_COMMITS).orElse(false);
@@ -349,14 +390,15 @@ final class ReplicationResolver {
                           // The settings count replicas only, so the primary is added.
                           .map(replicas -> replicas + 1)
                           .orElse(1),
-                      1);
+                      /* ifLocal= */ 1);
               case CONSENSUS -> {
                 // If clients do not wait, the leader's copy is enough. The voters' quorum is
                 // checked separately.
-                if (waitsForCopies.is(false) && voters.matches(n -> n > 0)) {
+                if (waitsForCopies.is(false) && voters.matches(voterCount -> voterCount > 0)) {
                   yield waitsForCopies.map(doesNotWait -> 1);
                 }
-                boolean hasArbiters = facts.least(Attributes.ARBITERS).matches(n -> n > 0);
+                boolean hasArbiters =
+                    facts.least(Attributes.ARBITERS).matches(arbiterCount -> arbiterCount > 0);
                 // Arbiters raise the majority but hold no data, so it is capped at the number of
                 // copies.
                 DerivedValue<Integer> majorityBase = hasArbiters ? voters : copies;
@@ -387,16 +429,19 @@ final class ReplicationResolver {
           if (!waits) {
             return constant(1);
           }
-          // A primary may wait for a standby while it has one, and go on alone when it has none.
+          // A primary may wait for a standby while it has one, and go on alone when it has none; a
+          // sloppy
+          // quorum does likewise. Normally, such a write therefore has at least two copies.
           return family.is(PRIMARY_REPLICA) || facts.has(Trait.SLOPPY_QUORUM)
-              ? copiesNeeded.map(n -> Math.max(2, n))
+              ? copiesNeeded.map(neededCount -> Math.max(2, neededCount))
               : copiesNeeded;
         });
   }
 
   private DerivedValue<Boolean> automaticFailover() {
-    // The snapshot trait identifies Redis and its forks. Unassigned Sentinels may monitor this
-    // store.
+    // The snapshot trait identifies Redis and its forks. If no file states how this store fails
+    // over,
+    // Sentinels whose target was not found may be watching it.
     if (facts.has(Trait.SNAPSHOTS)
         && family.is(PRIMARY_REPLICA)
         && facts.get(Attributes.FAILOVER).isAbsent()
@@ -406,20 +451,22 @@ final class ReplicationResolver {
           .withoutValue();
     }
     return facts
+        // Where files disagree, a mode that is not automatic counts.
         .least(Attributes.FAILOVER, Comparator.comparing(FailoverMode.AUTOMATIC::equals))
         .map(FailoverMode.AUTOMATIC::equals)
         .or(
             () ->
                 byFamily(
-                    it ->
+                    knownFamily ->
                         constant(
-                            switch (it) {
+                            switch (knownFamily) {
                               case SINGLE_NODE, SHARDS -> false;
                               case PRIMARY_REPLICA -> facts.states(Attributes.SENTINELS);
                               case CONSENSUS, IN_SYNC_REPLICAS, LEADERLESS, SERVERLESS -> true;
                             })));
   }
 
+  /** Whether an isolated leader stops accepting writes, which prevents a split brain. */
   private DerivedValue<Boolean> fenced(
       DerivedValue<Integer> voters,
       DerivedValue<Integer> votesNeeded,
@@ -443,20 +490,27 @@ final class ReplicationResolver {
     if (family.is(IN_SYNC_REPLICAS) && weakAcknowledgment().isKnown()) {
       return weakAcknowledgment().map(acknowledgment -> false);
     }
-    // A member that is alone cannot acknowledge a write that needs a second copy.
-    if (copiesNeeded.matches(n -> n > 1) && !family.is(CONSENSUS)) {
-      return copiesNeeded.map(n -> true);
+    // A member that is alone cannot acknowledge a write that needs a second copy. A consensus store
+    // is
+    // left to the check below, where an explicit setting can override its default.
+    if (copiesNeeded.matches(neededCount -> neededCount > 1) && !family.is(CONSENSUS)) {
+      return copiesNeeded.map(neededCount -> true);
     }
     return facts
         .least(Attributes.FENCED)
         .or(
             () ->
+                // These two families elect their leader by a quorum, so they are fenced by default.
                 family.is(CONSENSUS) || family.is(IN_SYNC_REPLICAS)
                     ? constant(true)
                     : DerivedValue.unknown());
   }
 
-  /** Clients are assumed to follow unless the files show one that does not. */
+  /**
+   * Whether all clients reach the new leader after a failover. A client that does not decides
+   * first, then the store's own setting, then a client that does; without any of them, clients are
+   * assumed to follow.
+   */
   private DerivedValue<Boolean> clientsFollow() {
     return Stream.of(
             firstOfClients(Attributes.FOLLOWS_PRIMARY, follows -> !follows),

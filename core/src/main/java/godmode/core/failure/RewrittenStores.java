@@ -42,8 +42,17 @@ final class RewrittenStores {
           "postgres",
           "mongo");
 
-  /** Derives marks from a store. Two stores of one product may be the same if they share a mark. */
+  /**
+   * Derives marks, such as the words of its name, from a store. Two stores of one product may be
+   * the same if they share a mark.
+   */
   private interface Sign {
+
+    /**
+     * Returns the marks of a store.
+     *
+     * @param revision the designs of all environments in the revision that has the store
+     */
     Collection<String> marks(StoreAnalysis store, List<Design> revision);
   }
 
@@ -71,11 +80,19 @@ final class RewrittenStores {
     this.environmentsAfter = environments(designsAfter);
   }
 
+  /**
+   * Returns the environments of the designs. {@code base()} drops the label that tells several
+   * deployments of one environment apart.
+   */
   private static Set<Environment> environments(List<Design> designs) {
-    return designs.stream().map(it -> it.environment().base()).collect(Collectors.toSet());
+    return designs.stream().map(design -> design.environment().base()).collect(Collectors.toSet());
   }
 
-  /** Pairs removed and added stores of one product, by the strongest evidence first. */
+  /**
+   * Pairs removed and added stores of one product, by the strongest evidence first.
+   *
+   * @param matching the stores that are already paired, and those that seem to be removed or added
+   */
   StoreBeforeAndAfter.Matching complete(StoreBeforeAndAfter.Matching matching) {
     if (matching.removed().isEmpty() || matching.added().isEmpty()) {
       return matching;
@@ -125,7 +142,7 @@ final class RewrittenStores {
   /** When one deployment is divided into stages, production continues it. */
   private static List<StoreAnalysis> preferringProduction(List<StoreAnalysis> stores) {
     List<StoreAnalysis> production =
-        stores.stream().filter(it -> it.environment().isProduction()).toList();
+        stores.stream().filter(store -> store.environment().isProduction()).toList();
     return production.isEmpty() ? stores : production;
   }
 
@@ -134,7 +151,12 @@ final class RewrittenStores {
         && isSameProduct(earlier, later);
   }
 
-  /** A rewrite can give an environment its first name, or take it away. */
+  /**
+   * Whether two environments are the same across a rewrite, which can give an environment its first
+   * name or take it away. An environment without a name is {@code DEFAULT}. It counts as renamed
+   * only if the old name has disappeared, the new one did not exist before, and both or neither are
+   * for development.
+   */
   private boolean isSameEnvironment(Environment earlier, Environment later) {
     return earlier.equals(later)
         || ((earlier.equals(Environment.DEFAULT) || later.equals(Environment.DEFAULT))
@@ -144,6 +166,8 @@ final class RewrittenStores {
   }
 
   private static boolean isSameProduct(StoreAnalysis first, StoreAnalysis second) {
+    // An unknown product has an empty id, and matches nothing. Products that speak one protocol,
+    // such as MySQL and MariaDB, count as the same.
     return !product(first).isEmpty()
         && CompatibleProtocols.areCompatible(product(first), product(second));
   }
@@ -168,6 +192,7 @@ final class RewrittenStores {
     Set<String> words =
         Stream.of(store.component().toLowerCase(Locale.ROOT).split("[^a-z]+", -1))
             .filter(word -> word.length() > 1 && !GENERIC_WORDS.contains(word))
+            // The name of the product, such as "redis", does not tell its stores apart either.
             .filter(word -> !CompatibleProtocols.areCompatible(word, product(store)))
             .collect(Collectors.toCollection(HashSet::new));
     // A word such as "prod" names the environment, which all its stores share.
