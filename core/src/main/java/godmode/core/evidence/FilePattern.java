@@ -55,8 +55,8 @@ public record FilePattern(String text) {
     try {
       PathMatcher matcher = FileSystems.getDefault().getPathMatcher("glob:" + text);
       return matcher.matches(Path.of(file));
-      // PLACEHOLDER
     } catch (InvalidPathException invalidPath) {
+      // A name that this file system cannot represent matches no glob.
       return false;
     }
   }

@@ -19,6 +19,10 @@ import java.util.stream.Stream;
 /**
  * Finds the thing that a product with many routes is about, and proposes creating and viewing it.
  * That is the noun that most routes mention, among those that users can create.
+ *
+ * <p>A candidate is a named group of routes that may be proposed as a user function. A phrase is
+ * such a name, with a weight that tells how much it matters to the business; {@code MONEY} is the
+ * highest weight, and {@code MAJOR} the next.
  */
 final class MainSubject {
   /** Fewer routes are named well enough group by group. */
@@ -34,23 +38,32 @@ final class MainSubject {
   private static final Pattern SHORT_ADDRESS =
       Pattern.compile("(?i)GET /\\{\\w*(id|code|slug|key|hash|alias)}");
 
+  /** What the method and the path of each route suggest that it does. */
   private final Map<SystemFunction, RouteMeaning> meanings;
+
+  /**
+   * The nouns in the path of each route, except for routes that serve operators, such as {@code
+   * /health}.
+   */
   private final Map<SystemFunction, RouteNouns> nouns = new LinkedHashMap<>();
-  private final Predicate<SystemFunction> sends;
+
+  private final Predicate<SystemFunction> sendsMessage;
+
+  /** The name of the product under review. */
   private final String systemName;
 
   /**
    * Reads the nouns of the routes that users call.
    *
    * @param meanings the routes of all services for users
-   * @param sends whether the code of a route sends a message
+   * @param sendsMessage whether the code of a route sends a message
    */
   MainSubject(
       Map<SystemFunction, RouteMeaning> meanings,
-      Predicate<SystemFunction> sends,
+      Predicate<SystemFunction> sendsMessage,
       String systemName) {
     this.meanings = meanings;
-    this.sends = sends;
+    this.sendsMessage = sendsMessage;
     this.systemName = systemName;
     meanings.forEach(
         (route, meaning) -> {
@@ -73,8 +86,11 @@ final class MainSubject {
     }
     return nouns.values().stream()
         .filter(RouteNouns::mayCreate)
+        // The collection is the noun in the last segment of a path, such as "links" in POST /links.
         .map(RouteNouns::collection)
         .distinct()
+        // A route that accepts all methods may look as if it created something although its name
+        // says that it reads.
         .filter(it -> mentions(it) >= MENTIONS_MIN && !creating(it).isEmpty())
         .max(Comparator.comparingLong(this::score))
         .map(this::candidates)
@@ -88,7 +104,7 @@ final class MainSubject {
   /** A noun counts twice if creating it starts further work, and if it names the product. */
   private long score(String noun) {
     return mentions(noun)
-        * (creating(noun).stream().anyMatch(sends) ? 2 : 1)
+        * (creating(noun).stream().anyMatch(sendsMessage) ? 2 : 1)
         * (routes(it -> it.leadsTo(noun) && it.isInName(systemName)).isEmpty() ? 1 : 2);
   }
 
@@ -126,6 +142,8 @@ final class MainSubject {
               Candidate.Kind.CHANGING,
               routes(it -> it.leadsTo(noun))));
     }
+    // A route with a well-known meaning brings its name. Otherwise, a thing of which each user has
+    // only one, such as the cart, is managed and not created.
     Phrase name =
         meaning(creatingRoutes.get(0))
             .phrase()
@@ -133,7 +151,10 @@ final class MainSubject {
     return Stream.concat(
             Stream.of(
                 new Candidate(
-                    withWeight(name, Phrase.MONEY), Candidate.Kind.CHANGING, true, creatingRoutes)),
+                    withWeight(name, Phrase.MONEY),
+                    Candidate.Kind.CHANGING,
+                    /* isOneAction= */ true,
+                    creatingRoutes)),
             viewing(noun, subject, creatingRoutes).stream())
         .toList();
   }
@@ -152,6 +173,8 @@ final class MainSubject {
         creatingRoutes.stream().map(MainSubject::service).collect(Collectors.toSet());
     shortLinkRoutes =
         shortLinkRoutes.stream().filter(it -> creatingServices.contains(service(it))).toList();
+    // If no route shows a single thing, as GET /links/{id} would, users open it by its short
+    // address.
     if (!shortLinkRoutes.isEmpty()
         && readingRoutes.stream().noneMatch(it -> nouns(it).isAboutOne())) {
       return Optional.of(reading(subject.after("open"), shortLinkRoutes));
@@ -166,7 +189,8 @@ final class MainSubject {
   }
 
   private static Candidate reading(Phrase name, List<SystemFunction> routes) {
-    return new Candidate(withWeight(name, Phrase.MAJOR), Candidate.Kind.READING, true, routes);
+    return new Candidate(
+        withWeight(name, Phrase.MAJOR), Candidate.Kind.READING, /* isOneAction= */ true, routes);
   }
 
   private static Phrase withWeight(Phrase name, int weight) {
@@ -193,6 +217,7 @@ final class MainSubject {
   }
 
   private static String routeOf(SystemFunction route) {
+    // A GraphQL query or mutation is treated like a GET or POST route.
     return RouteMeaning.asHttp(route.starts().get(0).route());
   }
 }

@@ -13,6 +13,9 @@ import java.util.List;
  * Decides whether a function needs the store that its service owns. It can be unknown which routes
  * of a service use its database, or its only store, but some must. So a function that covers all
  * the work of that service needs the store, and the proxy in front of it.
+ *
+ * <p>A step is the arrival of the function's work at one component. It is uncertain if the work is
+ * not known to go there.
  */
 final class OwnStores {
   private final Design design;
@@ -33,11 +36,13 @@ final class OwnStores {
     if (proxies.storesOf(caller.component()).equals(List.of(step.component()))) {
       return isReachedBy(caller);
     }
-    // The caller must be the function's first handler, with all its routes.
+    // The caller must be the function's first handler, with all its routes, which an empty route
+    // stands for.
     if (!caller.certain() || !caller.route().isEmpty() || !caller.isStart()) {
       return false;
     }
     List<String> proxiedStores = proxies.storesOf(step.component());
+    // If the step leads to a proxy for one store, that store is judged in its place.
     return design
         .cluster(proxiedStores.size() == 1 ? proxiedStores.get(0) : step.component())
         .filter(
@@ -51,6 +56,8 @@ final class OwnStores {
    * such a store, and a broker beside it may serve only a listener.
    */
   private boolean isOnlyStore(Cluster store, String service) {
+    // The role that the design record gives the store decides; RECORD means that its data cannot be
+    // rebuilt. Without one, only a search engine counts, unless it holds logs or traces.
     boolean holdsRecords =
         StoreRole.corrected(store)
             .map(StoreRole.RECORD::equals)

@@ -21,6 +21,13 @@ import java.util.stream.IntStream;
  * Groups and names the entry points of a deployment as user functions, for people to confirm. It
  * chooses greedily: each time the candidate that matters most and adds the most components to those
  * chosen before it.
+ *
+ * <p>A candidate is a named group of entry points, which are its members. Its name has a weight
+ * that tells how much it matters to the business, from {@code MINOR} over {@code ORDINARY} to
+ * {@code MAJOR} and above. It "is asked for" if a file shows that requests or messages start it.
+ * Its kind is {@code TOOL} for work that serves operators, {@code SIDE_WORK} for unnamed background
+ * work, {@code USE} for requests that may read or change, or else {@code BACKGROUND}, {@code
+ * READING} or {@code CHANGING}.
  */
 public final class ProposedFunctions {
   /** More do not fit on one screen, or in the columns of one table. */
@@ -32,7 +39,9 @@ public final class ProposedFunctions {
   /** New components count only up to this number, so that a wide function does not always win. */
   private static final int MAX_GAIN = 3;
 
+  /** Tells which components a group of entry points needs, and whether it waits for them. */
   private final FunctionNeeds needs;
+
   private final List<Candidate> chosen = new ArrayList<>();
 
   private ProposedFunctions(FunctionNeeds needs) {
@@ -50,6 +59,8 @@ public final class ProposedFunctions {
                     Comparator.comparing(Candidate::isBackground)
                         .thenComparing(it -> !it.isAskedFor()))
                 .toList();
+    // Covers are the patterns by which the design record refers to entry points, such as "GET
+    // /orders/*".
     List<List<String>> coversByFunction =
         chosen.stream().map(it -> ShortestCovers.of(it, entryPoints)).toList();
     return IntStream.range(0, chosen.size())
@@ -210,6 +221,8 @@ public final class ProposedFunctions {
    * counts even if other functions reach it.
    */
   private int addedComponentCount(Candidate candidate) {
+    // Edge types are ordered by harm, so a component stays only if the candidate needs it more
+    // urgently than every chosen function does.
     Map<String, EdgeType> addedNeeds = new HashMap<>(needs.of(candidate.members()));
     for (Candidate other : chosen) {
       needs

@@ -27,11 +27,18 @@ import java.util.Optional;
 /**
  * Relates the steps of a function (the components that its work reaches) to the message paths of
  * its deployment, and says what an outage does to the work that it queues.
+ *
+ * <p>A step is certain if the work is known to go there. Its type tells whether the function waits
+ * for the component, has queued work for it, or can do without it, and its route is empty if it is
+ * unknown which handler runs. Its basis is {@code FILES} if code shows the use, and {@code
+ * CONNECTION} if only an address does.
  */
 final class QueuedWork {
   private final Design design;
   private final Reach reach;
   private final List<MessagePath> paths;
+
+  /** Caches the steps of the work on one message, by the consumer's component and listener. */
   private final Map<List<String>, Map<String, Step>> needsByConsumer = new HashMap<>();
 
   /**
@@ -71,10 +78,13 @@ final class QueuedWork {
   }
 
   /**
-   * The members that accept the work of a function. Beside requests, a listener or schedule counts
-   * only if it is named: the other background work of a service has purposes of its own.
+   * The members (entry points) that accept the work of a function. Beside requests, a listener or
+   * schedule counts only if it is named: the other background work of a service has purposes of its
+   * own.
    */
   static List<SystemFunction> accepting(UserFunction function) {
+    // A cover is an item by which the design record selects entry points. One that is just the id
+    // of a service names no listener.
     List<String> explicitCovers =
         function.covers().stream()
             .filter(cover -> function.starts().stream().noneMatch(it -> it.handler().equals(cover)))
@@ -97,15 +107,15 @@ final class QueuedWork {
   /**
    * What becomes of queued work while a component is down.
    *
-   * @param step the most harmful way to it, on which no caller waits
+   * @param step the most harmful way to the component, on which no caller waits
    * @param functionSteps the steps of the function
    */
   Outcome without(Step step, List<Step> functionSteps) {
     String component = step.component();
     List<Outcome> outcomes = new ArrayList<>();
     for (MessagePath path : paths) {
-      boolean isBroker = isBroker(path, component);
-      for (ChannelEnd send : isBroker ? path.sends() : List.<ChannelEnd>of()) {
+      boolean isBrokerOfPath = isBroker(path, component);
+      for (ChannelEnd send : isBrokerOfPath ? path.sends() : List.<ChannelEnd>of()) {
         stepReaching(send, functionSteps)
             .flatMap(it -> withoutBroker(send, it))
             .ifPresent(outcomes::add);
@@ -113,7 +123,8 @@ final class QueuedWork {
       path.receiver()
           .flatMap(it -> stepReaching(it, functionSteps))
           .flatMap(
-              it -> isBroker ? Optional.of(paused(it)) : outcomeAtConsumer(path, it, component))
+              it ->
+                  isBrokerOfPath ? Optional.of(paused(it)) : outcomeAtConsumer(path, it, component))
           .ifPresent(outcomes::add);
     }
     return outcomes.stream()
@@ -124,8 +135,10 @@ final class QueuedWork {
   }
 
   /**
-   * Whether nothing but a setting ties a component to queued work. That is worth a "may" only for
-   * the function's own consumer, if it is its database or broker, or its code is not known.
+   * Whether nothing but a setting ties a component to queued work, so that the report leaves it
+   * out. A component is still worth a "may" if it serves the function's own consumer, and if that
+   * consumer's listener is unknown, code shows the use, or the component is its broker or a
+   * database.
    */
   boolean isGuess(Step step) {
     Step consumer = step.previous();
@@ -173,17 +186,21 @@ final class QueuedWork {
 
   /** Empty if the sender is a consumer that fails, and so leaves it to its own queue. */
   private static Optional<Outcome> withoutBroker(ChannelEnd send, Step sender) {
-    Handler.TriggerKind trigger = send.handler().trigger().kind();
+    Handler.TriggerKind senderTrigger = send.handler().trigger().kind();
     // A schedule that does queued work is the relay of an outbox, which sends again on its next
     // run.
-    boolean isRelay = trigger == Handler.TriggerKind.SCHEDULE && sender.type() == EdgeType.QUEUED;
+    boolean isRelay =
+        senderTrigger == Handler.TriggerKind.SCHEDULE && sender.type() == EdgeType.QUEUED;
+    // Without a route, the step is not known to be that schedule, so the sender's error handling
+    // decides.
     FailedWork fateOfMessage =
         isRelay && !sender.route().isEmpty()
             ? FailedWork.RETRIED
             : SendStage.afterFailure(send.handler(), send.send().orElseThrow());
     return Optional.of(new Outcome(effect(fateOfMessage), sender.certain()))
         .filter(
-            unused -> trigger != Handler.TriggerKind.MESSAGE || fateOfMessage == FailedWork.LOST);
+            unused ->
+                senderTrigger != Handler.TriggerKind.MESSAGE || fateOfMessage == FailedWork.LOST);
   }
 
   /**
@@ -204,6 +221,8 @@ final class QueuedWork {
   /** What the work on one message needs. */
   private Map<String, Step> needs(Handler consumer) {
     String route = consumer.trigger().function();
+    // The work is walked as if it were a request, so that what it waits for is not marked as
+    // queued.
     SystemFunction.Start start =
         new SystemFunction.Start(
             Access.DIRECT, consumer.owner(), route, SystemFunction.Cause.REQUEST, List.of());
@@ -236,6 +255,7 @@ final class QueuedWork {
     }
     if (design.cluster(step.component()).isPresent()) {
       // Only an outbox lets a request leave a store for later.
+      // The delay is certain only if the route that leaves the work is known.
       return new Outcome(
           ComponentNeed.Effect.LATE, previous != null && !previous.route().isEmpty());
     }
@@ -250,6 +270,10 @@ final class QueuedWork {
         : new Outcome(ComponentNeed.Effect.LATE, false);
   }
 
+  /**
+   * Whether the work at a step receives messages from the component. That work must be queued, or
+   * unknown; a known route that answers a request consumes nothing.
+   */
   private boolean isBrokerOf(Step consumer, String component) {
     return (consumer.type() == EdgeType.QUEUED || consumer.route().isEmpty())
         && design.linksFrom(consumer.component()).stream()
@@ -273,6 +297,7 @@ final class QueuedWork {
    * call: that is only one piece of it.
    */
   private static boolean isAt(ChannelEnd end, Step step) {
+    // A request that only passes through a proxy runs none of its handlers.
     if (step.isPassed() || !end.handler().owner().equals(step.component())) {
       return false;
     }
@@ -280,6 +305,8 @@ final class QueuedWork {
       return end.handler().trigger().function().equals(step.route());
     }
     boolean isConsumerEnd = end.handler().trigger().kind() == Handler.TriggerKind.MESSAGE;
+    // Queued work may be any handler. Otherwise, the function must start here, and its requests
+    // start no listener.
     return step.type() == EdgeType.QUEUED || (!isConsumerEnd && step.isStart());
   }
 }

@@ -14,10 +14,22 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Groups and names the routes of one service. */
+/**
+ * Groups and names the routes of one service.
+ *
+ * <p>A candidate is a named group of routes that may be proposed as a user function. A phrase is
+ * such a name, with a weight that tells how much it matters to the business. The subject of a route
+ * is the thing that it is about, such as "orders". {@code service.use()} is the general name for
+ * using the service, and the kind {@code USE} is for routes of which it is unknown whether they
+ * read or change.
+ */
 final class RouteGroups {
   private final ServiceName service;
+
+  /** What the method and the path of each route suggest that it does. */
   private final Map<SystemFunction, RouteMeaning> meanings;
+
+  /** Tells which components a group of routes needs, the service itself included. */
   private final FunctionNeeds needs;
 
   RouteGroups(
@@ -43,7 +55,10 @@ final class RouteGroups {
           } else if (meaning.phrase().isPresent()) {
             candidates.add(
                 new Candidate(
-                    meaning.phrase().get(), kind(singleRoute), !meaning.reads(), singleRoute));
+                    meaning.phrase().get(),
+                    kind(singleRoute),
+                    /* isOneAction= */ !meaning.reads(),
+                    singleRoute));
           } else {
             routesWithoutPhrase.add(route);
           }
@@ -77,6 +92,9 @@ final class RouteGroups {
   /**
    * Names routes after the subject of the service, the subject of most routes, or both of their two
    * subjects; empty if none of these fits.
+   *
+   * @param hasAllRemainingRoutes whether these are all the routes of the service that have no
+   *     well-known phrase
    */
   private List<Candidate> nameBySubject(
       List<SystemFunction> routes, boolean hasAllRemainingRoutes) {
@@ -85,6 +103,7 @@ final class RouteGroups {
             .filter(it -> !meaning(it.get(0)).subject().isEmpty())
             .sorted(Comparator.comparing(it -> -it.size()))
             .toList();
+    // No verb fits routes of which it is unknown whether they read or change.
     if (bySubject.isEmpty() || kind(routes) == Candidate.Kind.USE) {
       return List.of();
     }
@@ -112,7 +131,8 @@ final class RouteGroups {
   }
 
   private Candidate candidate(Phrase subject, List<SystemFunction> routes) {
-    // Users add things to the cart, and do not add the cart itself.
+    // Users add things to the cart, and do not add the cart itself. A "single" subject is one of
+    // which each user has one.
     boolean isContainer = subject.isSingle() && kind(routes) == Candidate.Kind.CHANGING;
     return new Candidate(
         subject.after(isContainer ? RouteMeaning.MANAGE : verb(routes)), kind(routes), routes);

@@ -12,9 +12,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Describes the members of a candidate with few cover items, the patterns by which the design
- * record refers to entry points, such as {@code GET /orders/*}. It chooses them greedily, and
- * prefers patterns that also take in routes which are added later.
+ * Describes the members of a candidate, which is a proposed user function with its entry points,
+ * with few cover items. These are the patterns by which the design record refers to entry points,
+ * such as {@code GET /orders/*}. It chooses them greedily, and prefers patterns that also take in
+ * routes which are added later.
  */
 final class ShortestCovers {
   private ShortestCovers() {}
@@ -31,6 +32,7 @@ final class ShortestCovers {
       for (String choice : choices(next, candidate)) {
         List<SystemFunction> covered = Cover.members(List.of(choice), allEntries);
         long newlyCoveredCount = covered.stream().filter(uncovered::contains).count();
+        // An item must cover this entry, and no entry of another function.
         if (newlyCoveredCount > bestCount
             && covered.contains(next)
             && members.containsAll(covered)) {
@@ -55,6 +57,8 @@ final class ShortestCovers {
   private static List<String> choices(SystemFunction function, Candidate candidate) {
     String service = function.starts().get(0).handler();
     String entry = Cover.entryOf(function);
+    // The whole service is a fitting item for background work, for its general use (USE), and for
+    // entries that are no HTTP routes.
     boolean isAboutService =
         candidate.isBackground()
             || candidate.kind() == Candidate.Kind.USE
@@ -65,6 +69,8 @@ final class ShortestCovers {
       boolean isRequest = function.starts().get(0).by() == SystemFunction.Cause.REQUEST;
       choices.add((isRequest ? Cover.REQUESTS : Cover.BACKGROUND) + Cover.OF + service);
     }
+    // The name of a single action, such as "sign in", does not fit other routes under the same
+    // path, so the exact entry is preferred to a pattern.
     if (candidate.isOneAction()) {
       choices.addAll(List.of(entry, ownItem(function)));
     }
@@ -86,6 +92,7 @@ final class ShortestCovers {
     return choices.stream().map(it -> it.replace(",", "")).toList();
   }
 
+  /** The most specific item for an entry, such as {@code POST /orders of shop}. */
   private static String ownItem(SystemFunction function) {
     return (Cover.entryOf(function) + Cover.OF + function.starts().get(0).handler())
         .replace(",", "");

@@ -11,9 +11,10 @@ import java.util.Optional;
  * the copies of data on its way. Its own handlers, and what a request passes on its way to them,
  * are no part of this choice.
  *
+ * @param caller whether somebody waits for the function
  * @param awaited the components that it cannot do without, the nearest first
  * @param deferred the components that it catches up with later, or does without
- * @param divergent awaited stores that accept writes on both sides of a partition
+ * @param divergent the ids of awaited stores that accept writes on both sides of a partition
  * @param lags why its answers or results can be stale
  * @param isTraced whether all its work was followed, so that finding no lag means something
  */
@@ -41,7 +42,10 @@ public record TradeOff(
     UNKNOWN
   }
 
-  /** Empty if nothing is known that it needs over a network, or it has no caller to refuse. */
+  /**
+   * What it does when a dependency is unreachable. Empty if nothing is known that it needs over a
+   * network, or it has no caller to refuse.
+   */
   public Optional<FunctionPromise.WhenUnreachable> choice() {
     if (!awaited.isEmpty()) {
       return Optional.of(FunctionPromise.WhenUnreachable.REFUSE)

@@ -29,7 +29,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Collects the evidence for the {@link TradeOff} of one function. */
+/**
+ * Collects the evidence for the {@link TradeOff} of one function, which is its choice between
+ * consistency and availability or latency.
+ *
+ * <p>A step is the arrival of the function's work at one component; it "is passed" if the request
+ * only goes through a proxy there. A need is a component with the effect of its outage, where
+ * {@code STOPS} means that the function waits for it. A lag is a place where data can be older than
+ * the latest write.
+ */
 final class TradeOffAnalysis {
   private final Design design;
   private final UserFunction function;
@@ -66,6 +74,7 @@ final class TradeOffAnalysis {
         needsByIsAwaited.getOrDefault(false, List.of()),
         awaited.stream()
             .filter(
+                // SPLIT means that both sides of a partition accept writes.
                 it -> hasOutcome(it, Fault.PARTITION, outcome -> outcome.writes() == Writes.SPLIT))
             .map(ComponentNeed::component)
             .toList(),
@@ -89,6 +98,8 @@ final class TradeOffAnalysis {
 
   /** A port or a gateway's rule proves no requests to a service whose code only has listeners. */
   private boolean isProvenRequest(SystemFunction.Start request) {
+    // A route in the code proves it. Otherwise, a port (the evidence) or a gateway must lead to the
+    // service.
     return !request.route().isEmpty()
         || ((!request.evidence().isEmpty() || !request.through().isEmpty())
             && MessagePath.allOf(design).stream()
@@ -97,6 +108,7 @@ final class TradeOffAnalysis {
 
   /** The port of a stream processor is for its operators and its sources. */
   private boolean isPipeline(SystemFunction.Start start) {
+    // With a route in its code, it serves requests like any other service.
     return start.route().isEmpty()
         && design
             .service(start.handler())
@@ -131,6 +143,8 @@ final class TradeOffAnalysis {
   private Optional<Lag> lagOfCopy(ComponentNeed need) {
     return design
         .cluster(need.component())
+        // A store with such a reason holds no application data, only a broker's metadata or logs,
+        // for example.
         .filter(it -> design.internalStoreReason(it).isEmpty())
         .flatMap(store -> kindOfCopy(store, need))
         .map(it -> new Lag(it, need.component(), need.certain(), need.step().evidence()));
@@ -141,7 +155,8 @@ final class TradeOffAnalysis {
       return Optional.of(Lag.Kind.INDEX);
     }
     Step client = need.step().previous();
-    // What a gateway keeps in a cache are counters and sessions, not answers.
+    // What a gateway keeps in a cache are counters and sessions, not answers. A product such as
+    // Redis can also be the primary store, so evidence must show that it is used as a cache.
     if (client != null
         && !client.isPassed()
         && store.type() == ComponentType.CACHE
@@ -149,7 +164,8 @@ final class TradeOffAnalysis {
         && StoreRole.of(design, store).equals(Optional.of(StoreRole.CACHE))) {
       return Optional.of(Lag.Kind.CACHE);
     }
-    // If a failover loses recent writes, replication is asynchronous and the replicas lag.
+    // If a failover loses recent writes, replication is asynchronous and the replicas lag. That
+    // only shows in answers if the function waits for the store.
     return Optional.of(Lag.Kind.REPLICAS)
         .filter(unused -> need.effect() == ComponentNeed.Effect.STOPS)
         .filter(
@@ -165,6 +181,8 @@ final class TradeOffAnalysis {
    * sends.
    */
   private Optional<Lag> lagOfEvents(ComponentNeed need) {
+    // Only a service that the function waits for, and that is more than a proxy, contributes to the
+    // answer.
     if (need.effect() != ComponentNeed.Effect.STOPS || need.step().isPassed()) {
       return Optional.empty();
     }
@@ -182,6 +200,8 @@ final class TradeOffAnalysis {
           .findFirst()
           .map(it -> new Lag(Lag.Kind.EVENTS, service, need.certain(), need.step().evidence()));
     }
+    // A copy is fed through a known broker by another service. Requests that expect a reply feed
+    // none, and a listener that another container may run proves nothing about this one.
     return received.stream()
         .filter(it -> it.broker().isPresent() && !it.producer().equals(service))
         .filter(it -> !it.carriesRequests())
@@ -208,16 +228,18 @@ final class TradeOffAnalysis {
       return Optional.empty();
     }
     ChannelEnd send = path.sends().get(0);
+    // The work waits at the consumer, or at the broker if no consumer was found.
     return Optional.of(path.consumer())
         .filter(it -> !it.isEmpty())
         .or(() -> path.broker().map(Cluster::id))
-        .map(it -> new Lag(Lag.Kind.QUEUED_WORK, it, true, List.of(send.at())));
+        .map(it -> new Lag(Lag.Kind.QUEUED_WORK, it, /* certain= */ true, List.of(send.at())));
   }
 
   private boolean hasOutcome(ComponentNeed need, Fault fault, Predicate<FailureOutcome> condition) {
     return design
         .cluster(need.component())
         .map(store -> FailureModel.of(design, store))
+        // The writes that a cache loses or splits are not the function's data.
         .filter(it -> !it.isCache())
         .flatMap(it -> it.outcome(fault))
         .filter(condition)

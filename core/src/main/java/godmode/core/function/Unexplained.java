@@ -29,6 +29,12 @@ import java.util.stream.Stream;
  * Finds what a function may need although no followed code shows it. Code is "followed" if the
  * analysis could trace its calls. A "mere connection" is an address or a start order in the files
  * that no followed handler uses.
+ *
+ * <p>A step is the arrival of the function's work at one component; it "is passed" if the request
+ * only goes through a proxy there. The basis of an edge is {@code FILES} if code shows the use,
+ * {@code CONNECTION} if only an address does, and {@code UNFOLLOWED} if a call that could not be
+ * traced may lead there. An edge or step with an empty route stands for all the work of its
+ * component.
  */
 final class Unexplained {
 
@@ -36,6 +42,7 @@ final class Unexplained {
   private static final Set<ComponentType> CALLED_TYPES =
       EnumSet.of(ComponentType.SERVICE, ComponentType.WEB_APP, ComponentType.BROKER);
 
+  /** The types of store that the handlers of a service query. */
   private static final Set<ComponentType> QUERIED_TYPES =
       EnumSet.of(ComponentType.DATABASE, ComponentType.SEARCH);
 
@@ -80,6 +87,7 @@ final class Unexplained {
           componentsWithRoutes.add(entry.handler());
         }
       } else if (detected.wiring() instanceof Wiring.Need need) {
+        // The code uses a kind of store, but no connection of its service leads to one.
         if (need.target().startsWith(TECHNOLOGY_PREFIX)
             && graph.targets(need.source(), need.target()).isEmpty()) {
           unconnectedStoresByRoute
@@ -129,19 +137,23 @@ final class Unexplained {
 
   private boolean isMereConnection(Step caller, String target, List<Step> steps) {
     String source = caller.component();
-    Set<String> routes = workByComponent.getOrDefault(source, Set.of());
-    // Nothing calls a worker. It shares a module or a start order with what is called.
+    Set<String> knownHandlers = workByComponent.getOrDefault(source, Set.of());
+    // Nothing calls a worker. It shares a module or a start order with what is called. Only
+    // messages that the source queues for it are a real use.
     if (isWorker(target) && hasOnlyConnection(source, target)) {
       return graph.edgesFrom(source).stream()
           .noneMatch(it -> it.target().equals(target) && it.type() == EdgeType.QUEUED);
     }
-    // Without known handlers, nothing shows that the connection is unused.
-    if (routes.isEmpty() || caller.isPassed()) {
+    // Without known handlers, nothing shows that the connection is unused. Neither do the handlers
+    // of a proxy that only passes the request on.
+    if (knownHandlers.isEmpty() || caller.isPassed()) {
       return false;
     }
     if (!hasOnlyConnection(source, target)) {
       return isUnlikelyGuess(source, target, steps);
     }
+    // Shared settings gave the source the address, and the code of some handler explains why they
+    // have it.
     if (usedInCode.contains(target) && isSharedLine(source, target)) {
       return true;
     }
@@ -149,7 +161,11 @@ final class Unexplained {
         steps.stream()
             .filter(it -> it.component().equals(source))
             // A step without a known route may run any route of the component.
-            .flatMap(it -> routes.contains(it.route()) ? Stream.of(it.route()) : routes.stream())
+            .flatMap(
+                it ->
+                    knownHandlers.contains(it.route())
+                        ? Stream.of(it.route())
+                        : knownHandlers.stream())
             .collect(Collectors.toSet());
     // A call that was not followed may be the one that uses the connection.
     if (reachedRoutes.stream()
@@ -158,13 +174,16 @@ final class Unexplained {
     }
     ComponentType type = typeOf(target);
     if (type == ComponentType.EXTERNAL_SERVICE) {
-      // The client of a provider is not described, so its calls are among those not followed.
-      return routes.stream()
+      // The client of a provider is not described, so its calls are among those not followed. If
+      // only other routes have such calls, these are the ones that use the provider.
+      return knownHandlers.stream()
           .anyMatch(it -> routesWithUnfollowedCalls.contains(List.of(source, it)));
     }
-    // Frameworks use stores without a call, so a setting counts unless others show such calls.
+    // If the function runs all handlers of the service, one of them must use the address, unless
+    // that is only a start order. Frameworks use stores without a call, so a setting counts unless
+    // others show such calls.
     return CALLED_TYPES.contains(type)
-        ? !reachedRoutes.containsAll(routes) || isStartOrder(source, target)
+        ? !reachedRoutes.containsAll(knownHandlers) || isStartOrder(source, target)
         : type.keepsState() && usedInCode.contains(target) && isOnlyInDeployment(source, target);
   }
 
@@ -197,6 +216,7 @@ final class Unexplained {
                     it -> QUERIED_TYPES.contains(typeOf(it)) && hasOnlyConnection(source, it)));
   }
 
+  /** Whether a service is named like a worker, and has listeners or schedules but no routes. */
   private boolean isWorker(String component) {
     return typeOf(component) == ComponentType.SERVICE
         && !componentsWithRoutes.contains(component)
@@ -230,6 +250,10 @@ final class Unexplained {
         .allMatch(it -> !it.places().isEmpty() && linesOfOtherUsers.containsAll(it.places()));
   }
 
+  /**
+   * Whether only an address ties the source to the target: no code uses it, and no proxy forwards
+   * to it. An edge that only delays the start is ignored.
+   */
   private boolean hasOnlyConnection(String source, String target) {
     List<Edge> edges =
         graph.edgesFrom(source).stream()
@@ -244,6 +268,10 @@ final class Unexplained {
                         && !it.forwards());
   }
 
+  /**
+   * Whether all links are like {@code depends_on} in Compose. A link with a protocol comes from an
+   * address.
+   */
   private boolean isStartOrder(String source, String target) {
     return links(source, target)
         .allMatch(it -> it.kind() == ConnectionKind.DEPENDENCY && it.protocol().isEmpty());
@@ -286,6 +314,7 @@ final class Unexplained {
       pending.addAll(unconnectedStoresByRoute.getOrDefault(key, Set.of()));
       if (routesWithUnfollowedCalls.contains(key)) {
         pending.add(step.component());
+        // See otherUsersOfBrokers.
         if (maySend) {
           otherUsersOfBrokers(step.component()).forEach(pending::add);
         }

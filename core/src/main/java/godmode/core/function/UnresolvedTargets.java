@@ -30,7 +30,10 @@ final class UnresolvedTargets {
 
   private final DependencyGraph graph;
 
-  /** By component and route; the route is empty for all its work. */
+  /**
+   * The components that the work may mean, by its component and route; the route is empty for all
+   * its work.
+   */
   private final Map<List<String>, Set<String>> candidatesByRoute = new HashMap<>();
 
   UnresolvedTargets(Design design) {
@@ -46,6 +49,7 @@ final class UnresolvedTargets {
             .filter(it -> it.sends().isEmpty())
             .flatMap(it -> it.receiver().stream())
             .toList();
+    // A send without a known consumer may be meant for a consumer without a known producer.
     for (MessagePath path : paths.stream().filter(it -> it.receiver().isEmpty()).toList()) {
       for (ChannelEnd send : path.sends()) {
         add(
@@ -59,8 +63,9 @@ final class UnresolvedTargets {
   }
 
   private boolean isUnresolved(Wiring.Need need, Design design) {
-    // Calls of any service and unfollowed calls are handled by Unexplained. A service with an
-    // in-memory database needs no other one.
+    // A need is unresolved if it names a kind of component, and no connection of its source leads
+    // to one. Calls of any service, and calls that could not be traced, are handled by Unexplained.
+    // A service with an in-memory database needs no other one.
     return need.target().startsWith(TECHNOLOGY_PREFIX)
         && !need.target().equals(Wiring.Need.ANY_SERVICE)
         && need.basis() != Wiring.Basis.UNFOLLOWED
@@ -88,7 +93,10 @@ final class UnresolvedTargets {
             ::add);
   }
 
-  /** The components that the work at these steps may mean. */
+  /**
+   * The components that the work at these steps may mean. Needs under the empty route apply to
+   * every route of their component.
+   */
   Stream<String> of(List<Step> steps) {
     return steps.stream()
         .flatMap(it -> Stream.of(List.of(it.component(), ""), List.of(it.component(), it.route())))

@@ -9,8 +9,10 @@ import java.util.List;
  * Something that users do, such as "place an order": a named group of the routes, listeners and
  * entry points of one deployment.
  *
- * @param covers how the design record refers to its members
- * @param members empty if the record names something that this deployment does not have
+ * @param covers the items by which the design record refers to its members, such as {@code GET
+ *     /orders/*} or the id of a service
+ * @param members its entry points; empty if the record names something that this deployment does
+ *     not have
  * @param promise what the design record requires of it
  * @param answers what the design record says that it needs
  */

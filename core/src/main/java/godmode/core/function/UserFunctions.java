@@ -14,7 +14,9 @@ public final class UserFunctions {
   /** The key and value under which the design caches the functions. */
   private record All(List<UserFunction> functions) {}
 
-  /** Those that have members in this deployment, the most important first. */
+  /**
+   * The functions that have members (entry points) in this deployment, the most important first.
+   */
   public static List<UserFunction> of(Design design) {
     return design.derived(All.class, it -> new All(find(it))).functions();
   }
@@ -30,7 +32,9 @@ public final class UserFunctions {
     if (design.functions().isEmpty()) {
       return List.of();
     }
-    List<SystemFunction> detected = DependencyGraph.of(design).functions();
+    List<SystemFunction> entryPoints = DependencyGraph.of(design).functions();
+    // Covers are the items that select a function's entry points, such as "GET /orders/*". All are
+    // needed, because a narrower function takes its entry points away from a wider one.
     List<List<String>> covers = design.functions().stream().map(DeclaredFunction::covers).toList();
     return design.functions().stream()
         .map(
@@ -38,7 +42,7 @@ public final class UserFunctions {
                 new UserFunction(
                     declaration.name(),
                     declaration.covers(),
-                    Cover.ownMembers(declaration.covers(), covers, detected),
+                    Cover.ownMembers(declaration.covers(), covers, entryPoints),
                     declaration.promise(),
                     declaration.answers()))
         .toList();

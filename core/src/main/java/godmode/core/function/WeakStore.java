@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  *
  * @param store the id of the component
  * @param certain whether evidence shows the weakness, and that the function keeps work there
+ * @param evidence the places in the files that show the weakness
  */
 public record WeakStore(
     String store, Weakness weakness, boolean certain, List<SourceLocation> evidence) {
@@ -40,6 +41,7 @@ public record WeakStore(
 
   /** Those among the needs of a function, the certain ones first. */
   static List<WeakStore> among(Design design, UserFunction function, List<ComponentNeed> needs) {
+    // A function that only reads leaves no work in a store.
     if (function.isReadOnly()) {
       return List.of();
     }
@@ -49,6 +51,8 @@ public record WeakStore(
         .flatMap(
             need ->
                 design.cluster(need.component()).stream()
+                    // A store with such a reason holds no application data, only a broker's
+                    // metadata or logs, for example.
                     .filter(store -> design.internalStoreReason(store).isEmpty())
                     .flatMap(store -> of(design, store, need)))
         .sorted(Comparator.comparing(it -> !it.certain))
@@ -57,19 +61,26 @@ public record WeakStore(
 
   private static Stream<WeakStore> of(Design design, Cluster store, ComponentNeed need) {
     StoreAnalysis analysis = FailureModel.of(design, store);
-    // A cache may lose its data by design.
+    // A cache may lose its data by design. The role "corrected" is the one that the design record
+    // gives.
     if (analysis.isCache() || StoreRole.corrected(store).equals(Optional.of(StoreRole.CACHE))) {
       return Stream.empty();
     }
+    // The function must be known to use the store, and evidence must show that the store holds data
+    // which cannot be rebuilt.
     boolean keepsWork =
         need.certain()
             && StoreRole.isCertain(design, store)
             && !StoreRole.isDisposable(design, store);
     Optional<WeakStore> eviction =
-        Eviction.of(store).map(it -> new WeakStore(store.id(), Weakness.EVICTS, keepsWork, it));
+        Eviction.of(store)
+            .map(
+                policyLocations ->
+                    new WeakStore(store.id(), Weakness.EVICTS, keepsWork, policyLocations));
     Optional<WeakStore> crash =
         OrdinaryLosses.ofAllData(analysis)
             .or(() -> OrdinaryLosses.inFailoverOrCrash(analysis))
+            // People can state in the design record that this risk does not apply.
             .filter(it -> !new FunctionBehavior.StoreLoss(store.id(), it).isDismissedIn(design))
             .map(
                 loss ->
@@ -79,6 +90,7 @@ public record WeakStore(
         design.derived(Backups.class, it -> new Backups(Recoveries.of(it))).all().stream()
             // Recoveries with a known way of making backups are left out.
             .filter(it -> it.component().equals(store.id()) && it.made().isEmpty())
+            // Members on one host share its disk, so they count as one copy.
             .filter(unused -> analysis.isOnOneHost() || analysis.members().is(1))
             .findFirst()
             .map(
@@ -86,6 +98,7 @@ public record WeakStore(
                     new WeakStore(
                         store.id(),
                         Weakness.ONLY_COPY,
+                        // NONE means that backups are known to be off, rather than just not found.
                         keepsWork && recovery.backup() == StoreRecovery.Backup.NONE,
                         recovery.evidence()));
     return Stream.of(eviction, crash, onlyCopy).flatMap(Optional::stream);

@@ -11,6 +11,7 @@ public final class EmbeddedDatabase {
 
   /** Whether a service has one. */
   public static boolean isIn(RuleSubject service) {
+    // A database in memory, or in a file inside the container, is embedded as well.
     return service.fact(Attributes.HOLDS_DATABASE).value().orElse(false)
         || service
             .fact(Attributes.DATA_AT_START)

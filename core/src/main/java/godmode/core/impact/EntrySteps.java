@@ -16,18 +16,24 @@ import java.util.function.BinaryOperator;
 
 /**
  * Finds the components that entry points need. Where the design record has answers about what a
- * function needs, these apply to the entry points of that function.
+ * function needs, these apply to the entry points of that function. A {@link Reach} walks the
+ * dependency graph, and a step is its arrival at one component.
  */
 final class EntrySteps {
 
   private final Design design;
   private final Reach reachWithoutAnswers;
+
+  /** What people have declared about the needs of each entry point, by its name. */
   private final Map<String, DeclaredNeeds> answersByEntry = new HashMap<>();
+
   private final Map<DeclaredNeeds, Reach> reachesByAnswers = new HashMap<>();
 
   EntrySteps(Design design, List<SystemFunction> entries) {
     this.design = design;
     this.reachWithoutAnswers = new Reach(design);
+    // Covers are the items that select a function's entry points, such as "GET /orders/*". All are
+    // needed, because a narrower function takes its entry points away from a wider one.
     List<List<String>> covers = design.functions().stream().map(DeclaredFunction::covers).toList();
     for (DeclaredFunction function : design.functions()) {
       if (!function.answers().byComponent().isEmpty()) {
@@ -62,6 +68,7 @@ final class EntrySteps {
   private Map<String, Step> stepsWithAnswers(SystemFunction entry, DeclaredNeeds answers) {
     Map<String, Step> steps =
         reachesByAnswers.computeIfAbsent(answers, it -> new Reach(design, it)).from(List.of(entry));
+    // There is one confirmed step for each component that people say is needed.
     for (Step step : new AnsweredSteps(design, answers).confirmed(List.copyOf(steps.values()))) {
       if (answers.outcome(step.component()).orElseThrow() == DeclaredNeeds.Outcome.STOPS_IN_PART) {
         steps.putIfAbsent(step.component(), step.doubted());

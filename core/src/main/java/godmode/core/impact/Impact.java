@@ -11,11 +11,15 @@ import java.util.Optional;
 /**
  * The effect of one fault on one function.
  *
+ * @param function the name of the function, such as {@code POST /orders}
  * @param fault empty if the component is down entirely
- * @param component the one that fails; empty if a fault leaves the function working
- * @param certain false if it depends on an unknown edge or on the scheduler
+ * @param component the id of the one that fails; empty if a fault leaves the function working
+ * @param certain false if it depends on a dependency of unknown kind, or on where the scheduler
+ *     places pods
  * @param path the components from the entry point to the one that fails
+ * @param recovery how the failed component comes back, and how long that takes
  * @param reason why the component fails, or else why the last caller needs it
+ * @param evidence the places in the files that show the reason
  */
 public record Impact(
     String function,

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Computes the effect of each fault on each function of one deployment. */
+/**
+ * Computes the effect of each fault on each function of one deployment. A step is the arrival of a
+ * function's work at one component; it is certain if the work is known to go there.
+ */
 public final class ImpactAnalysis {
   /** Each function costs one search of the graph. */
   public static final int FUNCTIONS_MAX = 100;
@@ -37,7 +40,10 @@ public final class ImpactAnalysis {
   /** The same steps, by component and then by function. */
   private final Map<String, Map<String, Step>> stepsByComponent = new HashMap<>();
 
+  /** The most harmful step to each component over all functions, also those beyond the limit. */
   private final Map<String, Step> worstStepByComponent;
+
+  /** The outage that each fault causes, by the id of the component; empty if it keeps serving. */
   private final Map<Fault, Map<String, Optional<Outage>>> outageCache = new EnumMap<>(Fault.class);
 
   public ImpactAnalysis(Design design) {
@@ -116,6 +122,8 @@ public final class ImpactAnalysis {
   }
 
   private Impact impactWhenDown(String function, Step step) {
+    // A component that is down entirely is assumed to come back as it does after the loss of one
+    // member.
     Recovery recovery =
         outage(step.component(), Fault.MEMBER).map(Outage::recovery).orElse(Recovery.UNKNOWN);
     return new Impact(
@@ -149,6 +157,8 @@ public final class ImpactAnalysis {
 
     Impact.Effect effect() {
       Impact.Effect effect = ImpactAnalysis.effect(step);
+      // If it is unknown whether the fault stops the component, the function cannot be said to
+      // stop.
       return effect == Impact.Effect.STOPS && outage.likelihood() == Outage.Likelihood.UNKNOWN
           ? Impact.Effect.UNKNOWN
           : effect;
@@ -182,12 +192,15 @@ public final class ImpactAnalysis {
                 new Impact(
                     function,
                     givenFault,
-                    "",
+                    /* component= */ "",
                     Impact.Effect.WORKS,
-                    true,
-                    List.of(),
-                    new Recovery(Recovery.Mode.AUTOMATIC, OptionalLong.empty(), ""),
+                    /* certain= */ true,
+                    /* path= */ List.of(),
+                    new Recovery(
+                        Recovery.Mode.AUTOMATIC,
+                        /* seconds= */ OptionalLong.empty(),
+                        /* detail= */ ""),
                     OutcomeReason.of(""),
-                    List.of()));
+                    /* evidence= */ List.of()));
   }
 }

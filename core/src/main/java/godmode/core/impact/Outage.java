@@ -9,7 +9,10 @@ import java.util.List;
 /**
  * A component stops serving under a fault, or it is not known whether it does.
  *
+ * @param recovery how the component comes back, and how long that takes
+ * @param reason why the fault stops it
  * @param fix how it would survive the fault
+ * @param evidence the places in the files that show the reason
  */
 public record Outage(
     Likelihood likelihood,
