@@ -22,6 +22,10 @@ import java.util.stream.Stream;
 /**
  * Compares two revisions of the settings that protect a store, such as backups, flushing and
  * fencing. The computed outcomes of faults do not show all of their effects.
+ *
+ * <p>Each comparison reads one value from the analysis of each revision, and has an order in which
+ * greater is safer. Where files or members disagree, {@code least} and {@code most} pick the
+ * smallest or the greatest value, so that the less safe one counts.
  */
 final class SafetySettingDifferences {
   private final StoreBeforeAndAfter store;
@@ -32,6 +36,7 @@ final class SafetySettingDifferences {
 
   /** The changes to what protects acknowledged writes, usually at the cost of availability. */
   List<StoreDifference> protections() {
+    // These settings concern replicas, so both revisions must have several members.
     if (!store.isReplicated()) {
       return List.of();
     }
@@ -102,6 +107,7 @@ final class SafetySettingDifferences {
                     .least(Attributes.EVICTION)
                     // Redis policies such as allkeys-lru also evict keys that have no expiry.
                     .map(policy -> !policy.startsWith("allkeys"))
+                    // Without an eviction policy, no key is evicted.
                     .orElse(true),
             "no longer evicts keys without an expiry when its memory is full",
             "may now evict any key when its memory is full"),
@@ -145,6 +151,7 @@ final class SafetySettingDifferences {
 
   private List<Optional<StoreDifference>> ofCluster() {
     // Replicas of a primary do not wait for each other, unless they vote.
+    // The members wait if the store has voters, or may have, or if it consists of shards.
     Replication replication = store.after().replication();
     boolean membersWaitForPeers =
         !replication.voters().is(0) || replication.family().is(ReplicationFamily.SHARDS);
@@ -162,6 +169,8 @@ final class SafetySettingDifferences {
             "hides members from each other until they are ready"),
         compareFlag(
             "bootstrap",
+            // The attribute is only present if a setting makes a member bootstrap, so any value is
+            // unsafe.
             it -> it.facts().least(Attributes.BOOTSTRAP_SETTING).map(setting -> false).orElse(true),
             "no longer lets a member start a cluster of its own",
             "lets a member start a cluster of its own whenever it starts"),
@@ -173,6 +182,8 @@ final class SafetySettingDifferences {
         compare(
             store,
             "update",
+            // An update that starts the new member first stops 0, which counts like a rolling
+            // update.
             it -> it.placement().updateTakes().map(stopped -> Math.max(1, stopped)),
             Comparator.<Integer>reverseOrder(),
             (was, now) ->
@@ -194,6 +205,11 @@ final class SafetySettingDifferences {
         copiesOf("transaction state", Attributes.TRANSACTION_LOG_REPLICATION_FACTOR));
   }
 
+  /**
+   * Compares the replication factor of one of Kafka's internal topics.
+   *
+   * @param dataName what the topic holds, for the message
+   */
   private Optional<StoreDifference> copiesOf(String dataName, Attribute<Integer> factor) {
     return compare(
         store,
@@ -205,6 +221,13 @@ final class SafetySettingDifferences {
                 "keeps " + count(now, "copy", "copies") + " of its " + dataName, "it kept " + was));
   }
 
+  /**
+   * Compares a property that is either safe or not.
+   *
+   * @param topic the key that identifies the difference
+   * @param gainedClause the message if the store has become safe
+   * @param lostClause the message if it has become unsafe
+   */
   private Optional<StoreDifference> compareFlag(
       String topic,
       Function<StoreAnalysis, DerivedValue<Boolean>> isSafe,

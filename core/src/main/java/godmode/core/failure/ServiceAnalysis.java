@@ -22,6 +22,12 @@ import java.util.OptionalLong;
  * Computes what a fault does to a stateless component from its placement alone. Its replicas are
  * interchangeable, so it serves while one of them runs. An autoscaler is assumed to be at its
  * minimum.
+ *
+ * <p>A {@link DerivedValue} may be unknown, and then its {@code is} and {@code matches} are false.
+ * It is "absent" if no file mentions it, and "unreadable" if a file sets it to something that is
+ * not known. Of values on which files disagree, {@code least} and {@code most} pick the extreme. A
+ * {@code Share} is the number of replicas that a fault takes down, with the luckiest (best) and the
+ * unluckiest (worst) placement.
  */
 public final class ServiceAnalysis {
   /** What a sentence calls the facts that can be missing, besides those of placement. */
@@ -33,9 +39,17 @@ public final class ServiceAnalysis {
 
   private final EffectiveFacts facts;
   private final DerivedValue<Orchestrator> platform;
+
+  /** What creates its instances, such as a Deployment, a DaemonSet or the cloud provider. */
   private final DerivedValue<Controller> controller;
+
+  /** The lower limit of its autoscaler; unknown if it has none. */
   private final DerivedValue<Integer> autoscalerMinimum;
+
+  /** The fewest replicas that it runs with. */
   private final DerivedValue<Integer> replicas;
+
+  /** Where the platform may put the replicas. */
   private final Placement placement;
 
   public ServiceAnalysis(Design design, RuleSubject component) {
@@ -48,7 +62,7 @@ public final class ServiceAnalysis {
         autoscalerMinimum.isKnown()
             ? autoscalerMinimum.map(n -> Math.max(1, n))
             : facts.least(Attributes.MEMBERS);
-    this.placement = new Placement(design, facts, replicas, replicas, false);
+    this.placement = new Placement(design, facts, replicas, replicas, /* isVoterGroup= */ false);
   }
 
   /** The platform that runs the component; empty if the files do not show it. */
@@ -58,6 +72,7 @@ public final class ServiceAnalysis {
 
   /** Whether it keeps running in this deployment, and is not merely addressed or switched off. */
   public boolean isDeployed() {
+    // A job ends by design, so no fault can stop its service.
     boolean isJob = facts.store() instanceof Service service && service.type() == ComponentType.JOB;
     boolean isOff =
         replicas.is(0) || replicas.missing().stream().anyMatch(ServiceAnalysis::isScaledToZero);
@@ -96,6 +111,7 @@ public final class ServiceAnalysis {
       return Optional.empty();
     }
     PartialOutcome outcome = effect(fault);
+    // The outcome is in the terms of stores: for a service, "writes" stand for all its requests.
     if (outcome.writes == Writes.CONTINUE) {
       return Optional.empty();
     }
@@ -107,8 +123,8 @@ public final class ServiceAnalysis {
             Loss.NONE,
             // A component that scales to zero may have no replica for the fault to hit.
             outcome.certain && !autoscalerMinimum.is(0),
-            OptionalLong.empty(),
-            List.of(),
+            /* pauseSeconds= */ OptionalLong.empty(),
+            /* affects= */ List.of(),
             outcome.writes == Writes.STOP
                 ? outcome.reason(facts)
                 : OutcomeReason.of(whatIsMissing(outcome)),
@@ -128,6 +144,7 @@ public final class ServiceAnalysis {
         missingFact
             .map(
                 fact ->
+                    // Only a value that is set and cannot be read has a reason worth showing.
                     fact instanceof Fact.Unknown<?> unknown && !fact.isAbsent()
                         ? " (" + unknown.why() + ")"
                         : "")
@@ -141,6 +158,7 @@ public final class ServiceAnalysis {
     if (controller.is(Controller.PROVIDER)) {
       return new PartialOutcome();
     }
+    // Any fault beyond the crash of one container hits that host.
     if (platform.is(Orchestrator.COMPOSE) && fault != Fault.MEMBER) {
       return stops(
           Cause.SHARED_PLACEMENT, "Compose runs everything on one host", platform.given(replicas));
@@ -170,8 +188,10 @@ public final class ServiceAnalysis {
     return switch (fault) {
       case NODE -> effectOfLosing(onOneNode(), Cause.SHARED_PLACEMENT);
       case ZONE ->
+          // Replicas that are confined to one node are all in that node's zone.
           effectOfLosing(isOnOneNode() ? onOneNode() : inOneZone(), Cause.SHARED_PLACEMENT);
       case MAINTENANCE -> maintenance();
+      // The remaining fault is the loss of one member, which needs no reason from placement.
       default -> effectOfLosing(Share.exactly(1, DerivedValue.constant("")), Cause.SINGLE_MEMBER);
     };
   }
@@ -180,6 +200,7 @@ public final class ServiceAnalysis {
     return placement.nodeConstraint().is(SpreadConstraint.PINNED) || sharesOneDisk();
   }
 
+  /** Whether the replicas mount one volume that only a single node can attach (ReadWriteOnce). */
   private boolean sharesOneDisk() {
     return facts.get(Attributes.CLAIM_ACCESS).is(VolumeAccess.ONE_NODE);
   }
@@ -223,6 +244,7 @@ public final class ServiceAnalysis {
           autoscalerMinimum.isKnown() ? "its autoscaler may leave one replica" : singleReason;
       return stops(Cause.SINGLE_MEMBER, reason, replicas);
     }
+    // Even the unluckiest placement leaves a replica.
     if (share.worst() < replicas.get()) {
       return new PartialOutcome();
     }
@@ -230,6 +252,7 @@ public final class ServiceAnalysis {
       return unknown(share.reason());
     }
     PartialOutcome outcome = stops(cause, share.reason().get(), share.reason().given(replicas));
+    // The outage is certain only if even the luckiest placement loses all replicas.
     outcome.certain = share.best() >= replicas.get();
     return outcome;
   }
@@ -247,6 +270,7 @@ public final class ServiceAnalysis {
       return outcome.consider(replicas);
     }
     PartialOutcome drain = drain();
+    // A harmless drain proves nothing while the effect of an update cannot be read.
     return drain.writes == Writes.CONTINUE && stoppedPerUpdate.isUnreadable()
         ? unknown(stoppedPerUpdate)
         : drain;
@@ -259,6 +283,7 @@ public final class ServiceAnalysis {
   private PartialOutcome drain() {
     // A budget that was computed for the configured replica count does not hold at the autoscaler's
     // minimum.
+    // The value is the number of replicas that disruption budgets let a drain evict at once.
     DerivedValue<Integer> evictedAtOnce =
         facts
             .least(Attributes.DRAINED_OF_FEWEST)
@@ -279,6 +304,8 @@ public final class ServiceAnalysis {
     }
     Share nodeShare = onOneNode();
     // Where the files do not show how its pods are updated, a chart or an operator creates them.
+    // That may also create a disruption budget, so a drain that could take all replicas is not
+    // known to.
     if (!facts.states(Attributes.STOPPED_PER_UPDATE)
         && evictedAtOnce.isAbsent()
         && nodeShare.worst() >= replicas.get()) {
@@ -293,6 +320,11 @@ public final class ServiceAnalysis {
     return effectOfLosing(new Share(nodeShare.best(), nodeShare.worst(), reason), Cause.DRAIN);
   }
 
+  /**
+   * An outcome in which the component stops.
+   *
+   * @param grounds the value whose facts are cited as evidence
+   */
   private static PartialOutcome stops(Cause cause, String reason, DerivedValue<?> grounds) {
     PartialOutcome outcome = new PartialOutcome();
     outcome.stops(cause, reason, grounds);

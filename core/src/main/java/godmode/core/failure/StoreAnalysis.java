@@ -26,13 +26,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * What happens to one store in one environment when something fails. Outcomes are computed on
  * request, so that a rule pays only for what it reads.
+ *
+ * <p>A coordinator is another component that the store needs for its metadata or failover, as Kafka
+ * needs ZooKeeper. Of values on which files disagree, {@code least} and {@code most} pick the
+ * extreme.
  */
 public final class StoreAnalysis {
   private final Design design;
+
+  /** The store's facts, completed with the defaults of its product. */
   private final EffectiveFacts facts;
+
   private final Replication replication;
+
+  /** Where the members that hold data may run. */
   private final Placement placement;
+
+  /** Where the voters may run, as far as they have placement settings of their own. */
   private final Placement voterPlacement;
+
   private final Map<Fault, Optional<FailureOutcome>> outcomes = new EnumMap<>(Fault.class);
 
   /** The components that use the store, and their callers; computed on first use. */
@@ -43,9 +55,11 @@ public final class StoreAnalysis {
     this.facts = new EffectiveFacts(store);
     this.replication = new ReplicationResolver(design, facts).resolve();
     this.placement =
-        new Placement(design, facts, replication.members(), replication.copies(), false);
+        new Placement(
+            design, facts, replication.members(), replication.copies(), /* isVoterGroup= */ false);
     this.voterPlacement =
-        new Placement(design, facts, replication.voters(), replication.copies(), true);
+        new Placement(
+            design, facts, replication.voters(), replication.copies(), /* isVoterGroup= */ true);
   }
 
   /** The id of the store. */
@@ -128,18 +142,20 @@ public final class StoreAnalysis {
 
   /** Where the members run. */
   public MemberGroup memberGroup() {
-    return placement.group(members(), 0);
+    return placement.group(members(), /* extraFailures= */ 0);
   }
 
   /** Where the voters run, whether they are members or processes of their own. */
   public MemberGroup voterGroup() {
     if (replication.dedicatedVoters()) {
-      return voterPlacement.group(replication.voters(), 0);
+      return voterPlacement.group(replication.voters(), /* extraFailures= */ 0);
     }
+    // Loose arbiters are those that nothing keeps away from a member, so they can fail with it.
     MemberGroup amongMembers =
         placement.group(replication.voters(), voterPlacement.looseArbiters());
+    // Voting members may form a group with a placement of its own, which then decides.
     return voterPlacement.isPlacedOnItsOwn()
-        ? amongMembers.placedAs(voterPlacement.group(replication.voters(), 0))
+        ? amongMembers.placedAs(voterPlacement.group(replication.voters(), /* extraFailures= */ 0))
         : amongMembers;
   }
 
@@ -182,6 +198,8 @@ public final class StoreAnalysis {
 
   /** Where the store is defined. */
   List<SourceLocation> definition() {
+    // The member count and the platform are set by the workload itself; any other fact is the
+    // fallback.
     List<SourceLocation> places =
         DerivedValue.places(
             List.of(subject().fact(Attributes.MEMBERS), subject().fact(Attributes.ORCHESTRATOR)));
@@ -217,6 +235,7 @@ public final class StoreAnalysis {
         outcome.reads,
         outcome.loss,
         outcome.certain,
+        // A pause is only reported for a failover after which writes continue.
         outcome.failedOver && outcome.writes == Writes.CONTINUE
             ? failoverSeconds()
             : OptionalLong.empty(),
@@ -230,6 +249,7 @@ public final class StoreAnalysis {
   private String whyDisposable() {
     boolean isDeclaredAsCache =
         subject().fact(Attributes.CACHE_ONLY).origins().stream()
+            // Both origins mean that people said so, in the design record or in the interview.
             .anyMatch(it -> it instanceof FactOrigin.Declared || it instanceof FactOrigin.Answered);
     return isDeclaredAsCache ? "the design record accepts this loss" : "it holds only a cache";
   }
@@ -241,7 +261,9 @@ public final class StoreAnalysis {
         EffectiveFacts.productOf(coordinator.subject()).equals(EffectiveFacts.productOf(subject()));
     boolean isNeededForWrites = isSameProduct || facts.has(Trait.WRITES_NEED_COORDINATOR);
     boolean hitsBoth = fault == Fault.NODE || fault == Fault.ZONE || fault == Fault.RESTART;
-    // A coordinator that only manages failovers matters if the same fault also takes a member.
+    // A coordinator that only manages failovers matters if the same fault also takes a member. A
+    // partition is modeled within the store alone, and writes that have already stopped cannot stop
+    // again.
     if (fault == Fault.PARTITION
         || outcome.writes == Writes.STOP
         || !(isNeededForWrites || hitsBoth)) {
@@ -267,7 +289,7 @@ public final class StoreAnalysis {
                 outcome.certain =
                     coordinatorOutcome.certain && (isNeededForWrites || fault == Fault.RESTART);
                 // A store cannot find its data if the coordinator has lost the metadata, as Kafka
-                // does in ZooKeeper.
+                // does in ZooKeeper. That adds nothing if the store has lost its own data too.
               } else if (fault == Fault.RESTART
                   && coordinatorOutcome.loss == Loss.ALL
                   && outcome.loss != Loss.ALL
@@ -295,6 +317,7 @@ public final class StoreAnalysis {
         .or(() -> facts.most(Attributes.ELECTION_TIMEOUT))
         .value()
         .stream()
+        // Adding 999 ms rounds up to whole seconds.
         .mapToLong(time -> time.plus(Duration.ofMillis(999)).toSeconds())
         .findFirst();
   }

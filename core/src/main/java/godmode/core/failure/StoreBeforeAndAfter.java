@@ -31,6 +31,8 @@ record StoreBeforeAndAfter(StoreAnalysis before, StoreAnalysis after) {
    * The stores of the deployments that differ between two revisions.
    *
    * @param pairs the stores that both revisions have
+   * @param removed the stores that only the earlier revision has
+   * @param added the stores that only the later revision has
    */
   record Matching(
       List<StoreBeforeAndAfter> pairs, List<StoreAnalysis> removed, List<StoreAnalysis> added) {}
@@ -38,6 +40,8 @@ record StoreBeforeAndAfter(StoreAnalysis before, StoreAnalysis after) {
   /**
    * A workload, with what identifies it across revisions.
    *
+   * @param design the deployment that contains it
+   * @param subject the store or service
    * @param product its catalog id; empty if unknown
    * @param values its facts as one text, without the textual ones, which a rename can change
    * @param files the files that set its member count
@@ -124,6 +128,7 @@ record StoreBeforeAndAfter(StoreAnalysis before, StoreAnalysis after) {
                 afterCandidate);
         if (beforeCandidate.isEmpty()) {
           stillUnmatched.add(afterCandidate);
+          // A matched pair of stateless services is consumed, but needs no comparison.
         } else if (afterCandidate.hasState() || beforeCandidate.get().hasState()) {
           pairs.add(
               new StoreBeforeAndAfter(beforeCandidate.get().analysis(), afterCandidate.analysis()));

@@ -5,8 +5,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One thing that differs between two revisions of a store, before trades are weighed.
+ * One thing that differs between two revisions of a store, before a gain in one respect is weighed
+ * against a loss in another.
  *
+ * @param topic the key that identifies what differs, such as {@code backups}
+ * @param direction whether the change makes the store better or worse
+ * @param stake what the change puts at stake
  * @param clause what follows the name of the store: {@code tolerates 1 failed member; it tolerated
  *     2}
  * @param before the facts behind the old state
@@ -28,7 +32,7 @@ record StoreDifference(
       String clause,
       List<Fact<?>> before,
       List<Fact<?>> after) {
-    this(topic, direction, stake, clause, before, after, false);
+    this(topic, direction, stake, clause, before, after, /* statesEarlierValue= */ false);
   }
 
   /** What a difference puts at stake. */

@@ -28,6 +28,8 @@ public final class StoreVariants {
    * unknown.
    */
   public static StoreAnalysis joined(StoreAnalysis store) {
+    // JOINED says that the members are configured to find each other. In a.over(b), the facts of a
+    // win.
     Facts assumed = assumed(store, Attributes.JOINED, true);
     if (!store.members().isKnown()) {
       assumed = assumed.over(assumed(store, Attributes.MEMBERS, USUAL_MEMBERS));
@@ -72,7 +74,10 @@ public final class StoreVariants {
   private static <T> Facts assumed(StoreAnalysis store, Attribute<T> attribute, T value) {
     String product = EffectiveFacts.productOf(store.subject()).map(Technology::id).orElse("");
     return Facts.about(store.component())
-        .add(attribute, value, new FactOrigin.VendorDefault(product, "", false))
+        .add(
+            attribute,
+            value,
+            new FactOrigin.VendorDefault(product, /* source= */ "", /* verified= */ false))
         .facts();
   }
 

@@ -12,9 +12,11 @@ final class AnsweredNeeds {
   private AnsweredNeeds() {}
 
   /**
-   * The computed needs in their order, followed by those that only the answers name.
+   * The computed needs in their order, followed by those that only the answers name. A need says
+   * what the outage of one component does to the function.
    *
-   * @param confirmed the steps to the components that the answers say are needed
+   * @param confirmed the ways to the components that the answers say are needed
+   * @param answers what people have stated in the design record, by component
    */
   static List<ComponentNeed> of(
       List<ComponentNeed> computed, List<Step> confirmed, DeclaredNeeds answers) {
@@ -32,10 +34,15 @@ final class AnsweredNeeds {
           case STOPS, STOPS_IN_PART -> ComponentNeed.Effect.STOPS;
           case LOSES_WORK -> ComponentNeed.Effect.LOST;
           case LATE -> ComponentNeed.Effect.LATE;
+          // No step is confirmed for an unaffected function, so that case only completes the
+          // switch.
           case DEGRADED, UNAFFECTED -> ComponentNeed.Effect.DEGRADED;
         };
     boolean isPartial = outcome == DeclaredNeeds.Outcome.STOPS_IN_PART;
     return new ComponentNeed(
-        effect, true, isPartial ? ComponentNeed.Extent.SOME : ComponentNeed.Extent.ALL, step);
+        effect,
+        /* certain= */ true,
+        isPartial ? ComponentNeed.Extent.SOME : ComponentNeed.Extent.ALL,
+        step);
   }
 }

@@ -30,18 +30,37 @@ import java.util.stream.Stream;
 
 /**
  * Computes the {@link FunctionBehavior} of the functions of one deployment: which components each
- * needs, what faults do to it, and whether it can lose work. A step is a component that the
- * function's work reaches, with the way there.
+ * needs, what faults do to it, and whether it can lose work.
+ *
+ * <p>A function is something that users do, such as "place an order". A step is a component that
+ * the function's work reaches, with the way there. Its type says what an outage of that component
+ * does: the work fails (WAITS), is late (QUEUED) or succeeds anyway (OPTIONAL). A step is "passed"
+ * if the request only passes through, as at a proxy. Its basis is its kind of evidence: only an
+ * address (CONNECTION), code or settings (FILES), or the use of an issuer of access tokens
+ * (TOKENS).
  */
 final class BehaviorAnalysis {
   private final Design design;
+
+  /** Walks the dependency graph from a function's entry points to find its steps. */
   private final Reach reach;
+
+  /** Computes the effect of a fault on a function. */
   private final ImpactAnalysis impact;
+
+  /** Relates steps to the message paths of the deployment. */
   private final QueuedWork queued;
+
+  /** Finds what a function may need although no traced code shows it. */
   private final Unexplained unexplained;
+
+  /** Finds the components that code may mean where its target could not be resolved. */
   private final UnresolvedTargets unresolved;
 
+  /** Corrects steps with what people have answered in the design record. */
   private final AnsweredSteps answered;
+
+  /** Decides whether a function needs the store that its service owns. */
   private final OwnStores ownStores;
 
   /** Creates an analysis for the functions that share these answers about their needs. */
@@ -72,6 +91,8 @@ final class BehaviorAnalysis {
                             || unexplained.isOnlyConnected(
                                 need.component(), answered.settled(steps))));
     List<ComponentNeed> needs = needsByDoubt.getOrDefault(false, List.of());
+    // These are the message paths that carry the accepted work, except those through a broker that
+    // people say the function does not need.
     List<Delivery> deliveries =
         queued.carrying(reach.steps(QueuedWork.accepting(function))).stream()
             .filter(
@@ -86,12 +107,14 @@ final class BehaviorAnalysis {
     // its work.
     List<StoreAnalysis> writtenStores =
         needs.stream()
+            // A store that the work can do without does not keep that work.
             .filter(it -> !function.isReadOnly() && it.effect() != ComponentNeed.Effect.DEGRADED)
             .filter(it -> it.step().previous() == null || it.step().previous().certain())
             .flatMap(it -> design.cluster(it.component()).stream())
             .filter(
                 store ->
                     store.type() != ComponentType.CACHE
+                        // An internal store holds no application data, but only metadata or logs.
                         && design.internalStoreReason(store).isEmpty())
             .map(store -> FailureModel.of(design, store))
             .filter(it -> !it.isCache())
@@ -102,6 +125,8 @@ final class BehaviorAnalysis {
             // A function without stores and messages keeps nothing, so it is not called durable.
             && !(writtenStores.isEmpty() && deliveries.isEmpty())
             && writtenStores.stream().allMatch(it -> keepsItsData(it) && isUseKnown(it, deliveries))
+            // No stage of any message path may have a known loss, or a missing fact that could hide
+            // one.
             && queued.carrying(steps).stream()
                 .map(Delivery::whole)
                 .allMatch(it -> it.unknowns().isEmpty() && it.losses().isEmpty());
@@ -153,14 +178,15 @@ final class BehaviorAnalysis {
                     computedImpact.fault(),
                     step.component(),
                     Impact.Effect.UNKNOWN,
-                    false,
+                    /* certain= */ false,
                     step.path(),
                     Recovery.UNKNOWN,
                     OutcomeReason.of("the number of its replicas is unknown"),
-                    List.of()))
+                    /* evidence= */ List.of()))
         .orElse(computedImpact);
   }
 
+  /** Whether the step is at an application that no file deploys or gives a replica count. */
   private boolean hasUnknownInstances(Step step) {
     return design
         .service(step.component())
@@ -188,6 +214,8 @@ final class BehaviorAnalysis {
    */
   private boolean isGuesswork(Step step) {
     Step caller = step.previous();
+    // The entry point and certain steps are no guesses, and neither is the issuer of the tokens
+    // that the caller is known to check.
     if (caller == null || step.certain() || step.basis() == Wiring.Basis.TOKENS) {
       return false;
     }
@@ -203,6 +231,8 @@ final class BehaviorAnalysis {
     Step callerOfCaller = caller.previous();
     boolean isAfterOneUncertainCall =
         callerOfCaller == null || (callerOfCaller.certain() && !callerOfCaller.isPassed());
+    // Two uncertain calls in a row, or one from a proxy, are too unlikely. After one, only a store
+    // counts, unless the caller is the entry point itself.
     return !isAfterOneUncertainCall
         || (callerOfCaller != null && design.cluster(step.component()).isEmpty());
   }
@@ -221,6 +251,7 @@ final class BehaviorAnalysis {
   private static boolean isTraced(Step step) {
     // The handler is the step without a reason, because no other component calls it.
     boolean isHandler = !step.isPassed() && step.because().isEmpty();
+    // The route of a handler is empty if its code was not found.
     return !isHandler || !step.route().isEmpty();
   }
 
@@ -253,17 +284,19 @@ final class BehaviorAnalysis {
 
   private QueuedWork.Outcome outcome(Step step, List<Step> allSteps) {
     if (step.type() == EdgeType.WAITS) {
-      return new QueuedWork.Outcome(ComponentNeed.Effect.STOPS, true);
+      return new QueuedWork.Outcome(ComponentNeed.Effect.STOPS, /* certain= */ true);
     }
     QueuedWork.Outcome outcome = queued.without(step, allSteps);
     return outcome.effect() == ComponentNeed.Effect.DEGRADED && isIgnoredSend(step)
-        ? new QueuedWork.Outcome(ComponentNeed.Effect.LATE_OR_LOST, true)
+        ? new QueuedWork.Outcome(ComponentNeed.Effect.LATE_OR_LOST, /* certain= */ true)
         : outcome;
   }
 
   /** A route that goes on after a failed send has still not delivered its message. */
   private boolean isIgnoredSend(Step step) {
     Step sender = step.previous();
+    // The sender must do essential work in a known route, and its code must show the send to a
+    // broker.
     return sender != null
         && sender.type() != EdgeType.OPTIONAL
         && !sender.route().isEmpty()

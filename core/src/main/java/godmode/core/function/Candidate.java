@@ -9,7 +9,10 @@ import java.util.stream.Stream;
  * A named group of entry points (routes, listeners and schedules) that could be proposed as a user
  * function.
  *
+ * @param name the proposed name, such as "place an order", with a weight for its importance to the
+ *     business
  * @param isOneAction whether its name fits these entry points, but not others under the same path
+ * @param members the entry points
  */
 record Candidate(Phrase name, Kind kind, boolean isOneAction, List<SystemFunction> members) {
   /** A group with more routes than these is a large part of what users do. */
@@ -29,7 +32,7 @@ record Candidate(Phrase name, Kind kind, boolean isOneAction, List<SystemFunctio
   }
 
   Candidate(Phrase name, Kind kind, List<SystemFunction> members) {
-    this(name, kind, false, members);
+    this(name, kind, /* isOneAction= */ false, members);
   }
 
   /** The services in which its work begins. */
@@ -37,6 +40,7 @@ record Candidate(Phrase name, Kind kind, boolean isOneAction, List<SystemFunctio
     return members.stream().map(it -> it.starts().get(0).handler()).distinct().toList();
   }
 
+  /** Whether a file shows that requests or messages start some of its work. */
   boolean isAskedFor() {
     return members.stream().anyMatch(SystemFunction::isAskedFor);
   }

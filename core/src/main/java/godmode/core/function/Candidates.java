@@ -28,6 +28,11 @@ import java.util.stream.Collectors;
  * Divides the entry points (routes, listeners and schedules) of a deployment into named groups,
  * service by service. Each group is a {@link Candidate} for a user function such as "place an
  * order".
+ *
+ * <p>A {@link SystemFunction} is one entry point, and the handler of its start is the id of a
+ * service. A {@link ServiceName} tells what the words in a service's name suggest, and its {@code
+ * use()} is the general name for using that service. The kind {@code TOOL} marks a group that
+ * serves only operators or developers.
  */
 final class Candidates {
   private static final Phrase JOBS = new Phrase("run background jobs", Phrase.ORDINARY);
@@ -47,9 +52,19 @@ final class Candidates {
           ComponentType.JOB);
 
   private final Design design;
+
+  /** Tells which components a group of entry points needs. */
   private final FunctionNeeds needs;
+
+  /** The interpreted name of each service, by its id. */
   private final Map<String, ServiceName> names;
+
   private final Map<List<String>, List<Handler>> handlersByServiceAndRoute = new HashMap<>();
+
+  /**
+   * The routes of all services that have routes for users, each with what it means; filled service
+   * by service.
+   */
   private final Map<SystemFunction, RouteMeaning> routesForUsers = new LinkedHashMap<>();
 
   Candidates(Design design, FunctionNeeds needs) {
@@ -86,6 +101,7 @@ final class Candidates {
     candidates.stream()
         .filter(it -> hasOnlyTools || it.kind() != Candidate.Kind.TOOL)
         .forEach(it -> byName.merge(it.name().text(), it, Candidate::with));
+    // A product with many routes also gets functions for the thing that most of them are about.
     new MainSubject(routesForUsers, this::sends, design.id())
         .candidates()
         .forEach(it -> byName.put(it.name().text(), it));
@@ -99,11 +115,14 @@ final class Candidates {
    */
   private List<Candidate> ofService(
       String id, List<SystemFunction> entryPoints, Set<String> servicesWithRequests) {
-    // A part, such as a virtual machine, says nothing about what runs on it.
+    // Infrastructure such as a virtual machine has no name that says what runs on it. A name that
+    // says nothing is replaced by that of the whole product.
     ServiceName name =
         names.getOrDefault(id, ServiceName.of("")).orProduct(ServiceName.productOf(design));
     Map<SystemFunction, RouteMeaning> routes = new LinkedHashMap<>();
     List<SystemFunction> background = new ArrayList<>();
+    // This is a first path segment that nearly all routes share, such as /shop, and that therefore
+    // says nothing about any of them.
     String prefix =
         RouteMeaning.sharedPrefix(
             entryPoints.stream()
@@ -124,6 +143,8 @@ final class Candidates {
         && entryPoints.stream().anyMatch(it -> it.isAskedFor() && !background.contains(it))) {
       return List.of(new Candidate(name.use(), Candidate.Kind.USE, entryPoints));
     }
+    // An auth server without known routes exists to sign users in, unless its name marks it as a
+    // tool.
     if (isAuthServer(id) && !hasUserRoutes && !name.isTool()) {
       // A proxy that checks sessions only sends users to the server that signs them in.
       Candidate.Kind kind = name.isGateway() ? Candidate.Kind.TOOL : Candidate.Kind.USE;
@@ -137,10 +158,11 @@ final class Candidates {
         || (!hasUserRoutes && name.isGateway() && leadsOnlyTo(servicesWithRequests, id))) {
       return List.of(new Candidate(name.use(), Candidate.Kind.TOOL, entryPoints));
     }
+    // The remaining entry points are requests whose path is unknown.
     boolean hasRequestsWithoutRoute = routes.size() + background.size() < entryPoints.size();
     if (!hasUserRoutes) {
       // Background work makes it a worker, unless it also gets requests and its name does not speak
-      // against serving them.
+      // against serving them: the name is that of a site, API or gateway, or has no subject at all.
       boolean isWorker =
           name.isWorker()
               || (!background.isEmpty()
@@ -159,6 +181,7 @@ final class Candidates {
       candidates.add(new Candidate(name.use(), Candidate.Kind.USE, requests));
     }
     // The general use of a gateway would repeat the functions of the services behind it.
+    // This needs another service that gets requests, besides the gateway itself.
     if (name.isGateway()
         && servicesWithRequests.size() > 1
         && leadsOnlyTo(servicesWithRequests, id)) {
@@ -174,12 +197,18 @@ final class Candidates {
     return candidates;
   }
 
-  /** A start page that only greets, or a page without data, is no function of its own. */
+  /**
+   * What a route means to users. A route with an internal path, a start page that only greets, and
+   * a page without data are marked as for operators, so that they are no functions of their own.
+   *
+   * @param prefix the first path segment that nearly all routes of the service share; may be empty
+   */
   private RouteMeaning meaning(SystemFunction function, String prefix, ServiceName service) {
     String fullRoute = RouteMeaning.asHttp(start(function).route());
     String route =
         prefix.isEmpty() ? fullRoute : fullRoute.replaceFirst(Pattern.quote(prefix), "/");
     RouteMeaning meaning = RouteMeaning.of(route, handlerName(function), service);
+    // A page is the start page, or any route of a site that has no recognized purpose.
     boolean isPage =
         RouteMeaning.pathOf(route).equals("/") || (service.isSite() && meaning.phrase().isEmpty());
     boolean doesNothing =
@@ -190,7 +219,10 @@ final class Candidates {
         : meaning;
   }
 
-  /** A gateway whose routes are unknown adds nothing to the functions of the services behind it. */
+  /**
+   * Whether all the services that a gateway calls are among the given ones. Such a gateway adds
+   * nothing to their functions if its own routes are unknown.
+   */
   private boolean leadsOnlyTo(Set<String> services, String gateway) {
     return DependencyGraph.of(design).edgesFrom(gateway).stream()
         // An edge that is optional or only needed at the start, such as tracing, carries no
@@ -215,6 +247,10 @@ final class Candidates {
     return design.service(id).filter(it -> it.type() == ComponentType.AUTH_SERVER).isPresent();
   }
 
+  /**
+   * Whether the component has no functions for users: it is a tool by its name, a store,
+   * infrastructure or a third-party product.
+   */
   private boolean isTool(String id, ServiceName name) {
     return name.isTool()
         || design.cluster(id).isPresent()
@@ -232,6 +268,8 @@ final class Candidates {
   private Candidate besideRoutes(
       ServiceName service, List<SystemFunction> work, List<Candidate> routes) {
     Candidate namedGroup = backgroundWork(service, work);
+    // The name must be that of a known business step, such as notifications, and no route may
+    // change anything under another name.
     boolean isItsPurpose =
         service.namesWork()
             && routes.stream()
@@ -249,6 +287,7 @@ final class Candidates {
             .flatMap(it -> it.trigger().options().names(HandlerOption.CHANNEL).stream())
             .distinct()
             .toList();
+    // The topic or queue can name the work only if there is exactly one.
     Phrase name =
         service.work(channels.size() == 1 ? channels.get(0) : "").orElseGet(() -> plainName(work));
     return new Candidate(name, Candidate.Kind.BACKGROUND, work);

@@ -5,9 +5,9 @@ import godmode.core.evidence.Wiring;
 import godmode.core.vocabulary.EdgeType;
 
 /**
- * What the outage of one component does to a function.
+ * What the outage of one component does to a function, which is something that users do.
  *
- * @param certain false if it rests on an edge whose type is unknown
+ * @param certain false if it rests on a dependency of which only the address is known
  * @param step the most harmful way to the component
  * @param mayOnlyLag whether it is a broker, and nothing shows whether requests send to it or only a
  *     listener uses it
@@ -15,7 +15,7 @@ import godmode.core.vocabulary.EdgeType;
 public record ComponentNeed(
     Effect effect, boolean certain, Extent extent, Step step, boolean mayOnlyLag) {
   public ComponentNeed(Effect effect, boolean certain, Extent extent, Step step) {
-    this(effect, certain, extent, step, false);
+    this(effect, certain, extent, step, /* mayOnlyLag= */ false);
   }
 
   /** What becomes of the work, from the best to the worst. */
@@ -47,7 +47,8 @@ public record ComponentNeed(
     for (Step current = step; current != null; current = current.previous()) {
       firstStep = current;
     }
-    // The first step of a request waits, whereas that of a listener is queued.
+    // The first step of a request waits, whereas that of a listener is queued. Only consumers are
+    // paused, so that effect also belongs to a listener.
     return firstStep.type() == EdgeType.WAITS && effect != Effect.PAUSED;
   }
 

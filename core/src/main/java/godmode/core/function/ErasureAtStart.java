@@ -21,7 +21,9 @@ import java.util.Set;
 /**
  * An application that loses its data whenever it restarts, however its stores are deployed.
  *
+ * @param service the id of the application
  * @param because the reason as one clause, such as "its embedded database is in memory"
+ * @param evidence the settings that cause the loss
  */
 public record ErasureAtStart(
     String service, String because, Fix fix, List<SourceLocation> evidence) {
@@ -81,12 +83,12 @@ public record ErasureAtStart(
         Writes.STOP,
         Reads.STOP,
         Loss.ALL,
-        true,
-        OptionalLong.empty(),
-        List.of(),
+        /* certain= */ true,
+        /* pauseSeconds= */ OptionalLong.empty(),
+        /* affects= */ List.of(),
         OutcomeReason.of(because),
         evidence,
-        Set.of(),
-        List.of());
+        /* causes= */ Set.of(),
+        /* facts= */ List.of());
   }
 }

@@ -18,12 +18,17 @@ import java.util.stream.Stream;
  * each of these ways into the function needs.
  */
 final class Extents {
+
   /**
    * One route or listener, or all the work of a service.
    *
-   * @param mayNeedMore whether it calls code that was not followed
+   * @param handler the id of the service that does the work
+   * @param needs the most harmful step to each component that the work reaches, by component id
+   * @param mayNeedMore whether it calls code that could not be traced
    */
   private record Way(String handler, Map<String, Step> needs, boolean mayNeedMore) {
+
+    /** Whether this way reaches the same component, and its outage does the same harm. */
     boolean has(Step need) {
       Step ownStep = needs.get(need.component());
       return ownStep != null && ownStep.type() == need.type();
@@ -66,6 +71,10 @@ final class Extents {
     this.sites = services.stream().filter(it -> isSite(design, it)).toList();
   }
 
+  /**
+   * Whether the design record lists the service for the function: by its id alone, or as "requests
+   * of" or "background work of" it.
+   */
   private static boolean isNamed(String service, UserFunction function) {
     return Stream.of("", Cover.REQUESTS + Cover.OF, Cover.BACKGROUND + Cover.OF)
         .anyMatch(part -> function.covers().contains(part + service));
@@ -73,6 +82,7 @@ final class Extents {
 
   private static boolean isSite(Design design, String id) {
     return design.service(id).filter(it -> it.type() == ComponentType.WEB_APP).isPresent()
+        // A name with words for both, such as web-gateway, means a gateway.
         || (ServiceName.of(id).isSite() && !ServiceName.of(id).isGateway());
   }
 
@@ -82,13 +92,17 @@ final class Extents {
    */
   ComponentNeed.Extent of(Step need) {
     boolean hasOneSite = sites.size() == 1;
-    if (allNeed(need, it -> true)
+    // With one site, the function also fails as a whole if all the other services need the
+    // component, or if the component is the site itself.
+    if (allNeed(need, anyService -> true)
         || (hasOneSite
             && (allNeed(need, it -> !sites.contains(it)) || sites.contains(need.component())))) {
       return ComponentNeed.Extent.ALL;
     }
     // If all the work of one named service has the need, the other services may depend on that one.
     boolean mayBeLinkOfChain = services.stream().anyMatch(it -> allNeed(need, it::equals));
+    // A way is spared if it lacks the need and all its code was traced. A site does not count,
+    // since its pages may be useless without the other services.
     boolean isAnySpared =
         ways.stream()
             .filter(it -> !sites.contains(it.handler()))

@@ -17,10 +17,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a function does today when something fails.
+ * What a function does today when something fails. A function is something that users do, such as
+ * "place an order".
  *
- * @param needs the nearest component first
- * @param unclear the components to which only a chain of uncertain edges leads
+ * @param needs what the outage of each component does to it, the nearest component first
+ * @param unclear the ids of the components to which only a chain of uncertain edges leads
+ * @param tradeOff its choice between consistency and availability or latency (CAP and PACELC)
  * @param onFailure the worst that the failure of one instance does, or of the larger unit that the
  *     design record names
  * @param faults the effect of each fault that can hit the deployment as a whole
@@ -63,9 +65,9 @@ public record FunctionBehavior(
 
     /** Whether the design record says that this risk does not apply. */
     boolean isDismissedIn(Design design) {
-      String cause = outcome.loss() == Loss.ALL ? ALL : RECENT;
+      String riskPrefix = outcome.loss() == Loss.ALL ? ALL : RECENT;
       return design.dismissed().stream()
-          .anyMatch(it -> it.covers(cause + store, cause, List.of(store)));
+          .anyMatch(it -> it.covers(riskPrefix + store, riskPrefix, List.of(store)));
     }
   }
 
@@ -102,6 +104,9 @@ public record FunctionBehavior(
   /** Whether neither the files nor people say what the outage of a component does to it. */
   public boolean isUnknown(String component) {
     DeclaredNeeds answers = function.answers();
+    // People can settle it by saying that the list of needs is complete, or that this component is
+    // not needed. The files leave it open if the code was not read, an uncertain chain leads there,
+    // or the component may lie on the way of the requests.
     return need(component).isEmpty()
         && !answers.isComplete()
         && !answers.denies(component)
@@ -114,6 +119,8 @@ public record FunctionBehavior(
   /** The ways in which its messages are lost. */
   public List<DeliveryCause> messageLosses() {
     return deliveries.stream()
+        // A notification is a broadcast from which no consumer keeps anything, so its loss loses no
+        // work.
         .filter(it -> !it.isNotification())
         .flatMap(it -> it.whole().losses().stream())
         .distinct()
@@ -152,6 +159,8 @@ public record FunctionBehavior(
     if (deliveries.stream().anyMatch(it -> it.harmOfRepeat().isPresent())) {
       return Optional.of(true);
     }
+    // Only background work whose message paths are all understood, and repeat nothing unnoticed, is
+    // known to be safe.
     boolean isKnown =
         !deliveries.isEmpty()
             && repeats().isEmpty()
@@ -166,6 +175,8 @@ public record FunctionBehavior(
         tolerance(onFailure.effect()),
         tradeOff
             .choice()
+            // The choice is only promised if its evidence is certain and it is known whether a
+            // caller waits.
             .filter(unused -> tradeOff.isCertain() && tradeOff.caller() != TradeOff.Caller.UNKNOWN),
         canLose(),
         canRepeat());

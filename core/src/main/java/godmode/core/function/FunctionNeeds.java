@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 /** Computes and caches which components a group of entry points cannot do without. */
 final class FunctionNeeds {
   private final Reach reach;
+
+  /** The results of {@link #of}, by the group of entry points. */
   private final Map<List<SystemFunction>, Map<String, EdgeType>> needsByGroup = new HashMap<>();
 
   FunctionNeeds(Design design) {
@@ -28,6 +30,8 @@ final class FunctionNeeds {
         members,
         unused ->
             reach.from(members).values().stream()
+                // The work succeeds without an optional component, and a request only passes
+                // through a proxy.
                 .filter(it -> it.type() != EdgeType.OPTIONAL && !it.isPassed())
                 .collect(Collectors.toMap(Step::component, Step::type)));
   }
