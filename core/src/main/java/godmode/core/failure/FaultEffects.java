@@ -296,12 +296,8 @@ final class FaultEffects {
     if (replication.copiesNeeded().matches(copies -> copies > 1)) {
       String reason = "the isolated primary waits for a replica, and nothing replaces it";
       outcome.stops(Cause.TOO_FEW_COPIES, reason, replication.copiesNeeded());
-    } else if (replication.automaticFailover().is(true)
-        && replication
-            .fenced()
-            .is(
-                true)) { // Failover is automatic and did not happen, so the quorum for it is
-                         // missing.
+    } else if (replication.automaticFailover().is(true) && replication.fenced().is(true)) {
+      // Failover is automatic and did not happen, so the quorum for it is missing.
       String reason = "the isolated primary stops, and the others have no quorum to replace it";
       outcome.stops(Cause.NO_MAJORITY, reason, replication.voters(), replication.fenced());
     } else if (!replication.copiesNeeded().isKnown()) {

@@ -26,6 +26,10 @@ final class OutageFixes {
 
   private final RuleSubject service;
   private final Orchestrator platform;
+
+  /**
+   * What the fault does to the service. Its "writes" stand for whether the service keeps serving.
+   */
   private final FailureOutcome outcome;
 
   private OutageFixes(RuleSubject service, Orchestrator platform, FailureOutcome outcome) {
@@ -51,22 +55,25 @@ final class OutageFixes {
   }
 
   private Fix fix(Goal goal) {
-    // If the outage is not certain to stop the service, a fact is missing.
+    // The service either stops or its fate is unknown. In the latter case, a fact is missing.
     if (outcome.writes() != Writes.STOP) {
       return Fix.needsDecision("Check what is unknown about " + id() + " in the running system.");
     }
-    // Compose runs everything on one host, so only a crash of the container can be fixed there.
+    // Compose runs everything on one host, so only the crash of one container (Fault.MEMBER) can be
+    // fixed there.
     if (platform == Orchestrator.COMPOSE && outcome.fault() != Fault.MEMBER) {
       return Fix.needsDecision(
           "Run the system on several hosts, or prepare a second host and rehearse the move to it.");
     }
+    // A restart policy shortens the outage, but does not prevent it.
     if (goal == Goal.SHORTER_OUTAGE
         && platform == Orchestrator.COMPOSE
         && hasValue(Attributes.RESTARTS, false)) {
       return Fix.of(
           "Set restart: unless-stopped for " + id() + ", so that it is back soon after a crash.");
     }
-    // Replicas on other nodes cannot mount a volume that is bound to one node.
+    // Replicas on other nodes cannot mount a volume that is bound to one node. A service that keeps
+    // data is assumed to have such a volume, unless every node is known to be able to mount it.
     if (hasValue(Attributes.CLAIM_ACCESS, VolumeAccess.ONE_NODE)
         || (FailureModel.holdsState(service)
             && !hasValue(Attributes.CLAIM_ACCESS, VolumeAccess.ANY_NODE))) {
@@ -79,6 +86,7 @@ final class OutageFixes {
     if (EmbeddedDatabase.isIn(service)) {
       return EmbeddedDatabase.fix(service);
     }
+    // Neither a managed service nor plain machines have placement or update settings to name.
     if (platform == Orchestrator.MANAGED || platform == Orchestrator.MACHINES) {
       return Fix.needsDecision("Run " + id() + " in at least 2 zones.");
     }
@@ -88,6 +96,7 @@ final class OutageFixes {
     if (outcome.causes().contains(Cause.SINGLE_MEMBER)) {
       return addReplicas();
     }
+    // Only Kubernetes has disruption budgets.
     if (outcome.causes().contains(Cause.DRAIN) && platform == Orchestrator.KUBERNETES) {
       return disruptionBudget();
     }
@@ -103,6 +112,7 @@ final class OutageFixes {
     if (hasValue(Attributes.CONTROLLER, Controller.NONE)) {
       return Fix.needsDecision("Replace the pod " + id() + " by a Deployment with 2 replicas.");
     }
+    // This is the lower limit of its autoscaler, which only a service with one has.
     Fact<Integer> minimum = service.fact(Attributes.FEWEST_MEMBERS);
     boolean hasAutoscaler = minimum.value().isPresent();
     String action =
@@ -127,6 +137,7 @@ final class OutageFixes {
     if (platform == Orchestrator.COMPOSE) {
       return Optional.of("behind a proxy");
     }
+    // Replicas that are pinned to one node survive the crash of one of them, but no larger fault.
     if (hasValue(Attributes.NODE_SPREAD, SpreadConstraint.PINNED)
         && outcome.fault() != Fault.MEMBER) {
       return Optional.of("and remove the constraint that keeps it on one node");
@@ -135,7 +146,8 @@ final class OutageFixes {
     if (!service.fact(Attributes.EMBEDDED_SCHEDULER).isAbsent()) {
       return Optional.of("after moving its scheduler to a process of its own");
     }
-    // Recreate is how a workload says that it must not run twice.
+    // A Deployment (whose pods a ReplicaSet controls) that stops its only pod for an update uses
+    // the Recreate strategy, which is how a workload says that it must not run twice.
     return platform == Orchestrator.KUBERNETES
             && hasValue(Attributes.CONTROLLER, Controller.REPLICA_SET)
             && hasValue(Attributes.STOPPED_PER_UPDATE, 1)
@@ -169,6 +181,8 @@ final class OutageFixes {
 
   private Fix disruptionBudget() {
     Fact<Integer> maxUnavailable = service.fact(Attributes.MAX_UNAVAILABLE);
+    // Each of these facts comes from a PodDisruptionBudget; the last one is what it lets a drain
+    // evict at the autoscaler's minimum.
     boolean hasBudget =
         Stream.of(
                 Attributes.MAX_UNAVAILABLE, Attributes.MIN_AVAILABLE, Attributes.DRAINED_OF_FEWEST)
@@ -179,6 +193,7 @@ final class OutageFixes {
                     + id()
                     + ", and remove any minAvailable."
                 : "Add a PodDisruptionBudget for " + id() + " with maxUnavailable: 1.")
+        // The change is located at the existing limit, or else at the definition of the workload.
         .changing(
             new Fix.Change(
                 maxUnavailable.attribute(),

@@ -27,6 +27,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes which components of one deployment stop serving under a fault. */
 public final class Outages {
+
+  /**
+   * The faults that are not specific to stores: the loss of one instance, a node or a zone, and an
+   * update or a drain.
+   */
   private static final List<Fault> DEPLOYMENT_FAULTS =
       List.of(Fault.MEMBER, Fault.NODE, Fault.ZONE, Fault.MAINTENANCE);
 
@@ -46,7 +51,10 @@ public final class Outages {
         .toList();
   }
 
-  /** The outage of a store, a service or a shared part; empty if it keeps serving. */
+  /**
+   * The outage of a store, a service, or shared infrastructure such as an ingress; empty if it
+   * keeps serving.
+   */
   public synchronized Optional<Outage> of(RuleSubject component, Fault fault) {
     Component analyzed = component(component);
     return analyzed.outages.computeIfAbsent(fault, analyzed::outage);
@@ -68,8 +76,13 @@ public final class Outages {
   /** The analyses of one subject. */
   private final class Component {
     final RuleSubject subject;
+
+    /** Where its instances run, and what each fault does to them if they keep no data. */
     final ServiceAnalysis placement;
+
     final Map<Fault, Optional<Outage>> outages = new EnumMap<>(Fault.class);
+
+    /** Its analysis as a store; null until that is first needed. */
     private @Nullable StoreAnalysis store;
 
     Component(RuleSubject subject) {
@@ -78,10 +91,13 @@ public final class Outages {
     }
 
     Optional<Outage> outage(Fault fault) {
+      // Jobs, components that are scaled to zero, and those known only by their address have
+      // nothing that could stop.
       if (!placement.isDeployed()) {
         return Optional.empty();
       }
       return outcome(fault)
+          // For a service, "writes" stand for whether it keeps serving.
           .filter(it -> it.writes() == Writes.STOP || it.writes() == Writes.UNKNOWN)
           .map(
               failure ->
@@ -128,6 +144,8 @@ public final class Outages {
       if (outcome.isPresent() || store().replication().family().is(ReplicationFamily.SERVERLESS)) {
         return outcome;
       }
+      // If the loss of a node certainly stops the store, so does that of its zone. Otherwise the
+      // placement alone decides.
       return Optional.of(Fault.NODE)
           .filter(node -> fault == Fault.ZONE)
           .flatMap(store()::outcome)
@@ -140,10 +158,13 @@ public final class Outages {
       Orchestrator platform = placement.platform().orElse(Orchestrator.MACHINES);
       // Replication does not help a Compose project that loses its only host.
       boolean isHostLost = platform == Orchestrator.COMPOSE && outcome.fault() != Fault.MEMBER;
+      // A stateful service with one instance needs the advice for services, because it has no
+      // replication to repair.
       boolean isReplicatedStore =
           subject instanceof Cluster
               || (FailureModel.holdsState(subject)
                   && !outcome.causes().contains(Cause.SINGLE_MEMBER));
+      // The advice for stores needs a known outage; OutageFixes also handles an unknown one.
       return isReplicatedStore && !isHostLost && outcome.writes() == Writes.STOP
           ? Remedies.availability(design, store(), outcome)
           : OutageFixes.of(design, subject, platform, outcome, goal);

@@ -25,7 +25,10 @@ import java.util.Optional;
  *
  * @param owner the component that the program belongs to
  * @param program its name in a chain: {@code nginx}
+ * @param kind what is limited, such as the idle time of a connection or the size of a pool
+ * @param value the amount, and whether it is configured, a default or unknown
  * @param setting the name of the setting that holds it; empty if users cannot change it
+ * @param source the limit or fact that it is read from
  */
 public record Bound(
     String owner, String program, Kind kind, Value value, String setting, Source source) {
@@ -96,11 +99,17 @@ public record Bound(
     return value.origin() == Origin.DEFAULT;
   }
 
+  /**
+   * Whether it is set by what starts and stops the process, such as Kubernetes, and not by a
+   * program.
+   */
   boolean isOfPlatform() {
     return source instanceof OfLimit stated && stated.limit().layer() == Limit.Layer.PLATFORM;
   }
 
-  /** Whether its program has it in this role. */
+  /**
+   * Whether its program has it in this role: as a server, as a client, or for the whole process.
+   */
   public boolean isOf(Limit.Side side) {
     return source instanceof OfLimit stated && stated.limit().scope().side() == side;
   }
@@ -143,6 +152,7 @@ public record Bound(
         ? stated.limit().setting().unit()
         : defaultUnit) {
       case NUMBER, MILLISECONDS -> String.valueOf(amount);
+      // The amount counts attempts, and this setting only those after the first.
       case RETRIES -> String.valueOf(amount - 1);
       case SECONDS -> String.valueOf(seconds);
       case SECONDS_WITH_SUFFIX -> seconds + "s";
@@ -158,6 +168,7 @@ public record Bound(
       return Optional.of(fix.changing(factSource.fact(), spelled(amount)));
     }
     Limit.Setting limitSetting = ((OfLimit) source).limit().setting();
+    // The text is the value as a file spells it; it is empty for a default or a computed amount.
     if (limitSetting.text().isEmpty() && !(kind == Kind.GRACE_PERIOD && isOfPlatform())) {
       return Optional.empty();
     }
@@ -172,7 +183,8 @@ public record Bound(
           fix.changing(change(limitSetting, spelled(amount)))
               .changing(change(overflowSetting, "0")));
     }
-    // A default overflow can be set only where it can be added as a keyword argument.
+    // The overflow is at its default. It has the place of the pool size only if it can be added
+    // there as a keyword argument; otherwise no edit is offered.
     return overflowSetting.at().equals(limitSetting.at())
         ? Optional.of(
             fix.changing(
@@ -196,12 +208,19 @@ public record Bound(
     return source instanceof OfLimit stated ? stated.limit().setting().minimum() : 0;
   }
 
-  /** Its line in a finding. A stated limit is a source that a pipeline has to opt in to. */
+  /**
+   * Its line in a finding. A stated limit is labeled as coming from the optional source "limits",
+   * whose findings fail a CI run only if that source is enabled.
+   */
   public List<SupportingFact> evidence() {
     return evidence(OptInSource.LIMITS.word());
   }
 
-  /** Its line in a finding, with the label that a stated limit gets. */
+  /**
+   * Its line in a finding.
+   *
+   * @param detector the source to name if it is a stated limit; a fact keeps its own
+   */
   public List<SupportingFact> evidence(String detector) {
     if (source instanceof OfFact factSource) {
       return SupportingFact.of(factSource.fact());

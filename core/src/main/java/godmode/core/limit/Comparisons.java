@@ -28,12 +28,19 @@ final class Comparisons {
    * <p>The server's time is raised where possible, because that costs a service only sockets,
    * whereas a load balancer's idle time also limits its requests. A store or a load balancer serves
    * others too, so in front of one the client's time is lowered.
+   *
+   * @param client how long the client keeps a connection open
+   * @param server how long the server keeps it open
    */
   static Comparison reuse(String component, Hop hop, Bound client, Bound server) {
+    // A data hop leads to a store or its pooler.
     boolean isPooled = hop.use() == Hop.Use.DATA;
     List<Bound> chain = List.of(client, server);
     List<Adjustment> adjustments = List.of();
+    // A server without a time limit never closes the connection first.
     if (areKnown(chain) && !server.value().isUnlimited() && client.amount() >= server.amount()) {
+      // The layers before a proxy are gateways, load balancers, ingresses and meshes, which serve
+      // several services.
       boolean isServerShared = isPooled || hop.to().layer().compareTo(Limit.Layer.PROXY) < 0;
       // No server time exceeds an unlimited one, and a server without a setting cannot be changed.
       boolean lowersClient =
@@ -61,6 +68,7 @@ final class Comparisons {
             new Adjustment(
                 server,
                 clientTime < server.amount() ? server.amount() : clientTime + MARGIN_MILLIS))
+        // A limit that keeps its value needs no adjustment.
         .filter(it -> it.amount() != it.bound().amount())
         .toList();
   }
@@ -79,6 +87,7 @@ final class Comparisons {
   static Comparison response(String component, List<Bound> chain) {
     List<Adjustment> adjustments = new ArrayList<>();
     long workTime = chain.get(chain.size() - 1).amount();
+    // No adjustment is proposed while any limit of the chain is unknown.
     for (int i = chain.size() - 2; i >= 0 && areKnown(chain); i--) {
       if (chain.get(i).amount() < workTime) {
         adjustments.add(
@@ -110,6 +119,8 @@ final class Comparisons {
    */
   static Comparison attempts(String component, List<Bound> chain) {
     boolean areTooMany = areKnown(chain) && Comparison.productOf(chain) >= TOO_MANY_ATTEMPTS;
+    // These layers are reduced to one attempt. A chain with a single limit has only that one to
+    // reduce.
     List<Bound> outerLayers = chain.subList(0, Math.max(1, chain.size() - 1));
     return new Comparison(
         Comparison.Type.ATTEMPTS,

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
  * @param reserved how many of the accepted connections ordinary clients do not get
  * @param demands the clients with a known pool, the largest first. Other clients can only add to
  *     the sum.
- * @param isExceededByFacts whether the facts of the components show too many connections without
- *     any stated limit
+ * @param isExceededByFacts whether the basic facts of the components (pool size, processes and
+ *     instances) already exceed the server's limit, without the optional detection of each
+ *     program's limits. Such a finding fails a CI run without an opt-in.
  */
 public record ConnectionBudget(
     Bound accepted, long reserved, List<Demand> demands, boolean isExceededByFacts) {
@@ -26,8 +27,12 @@ public record ConnectionBudget(
   /**
    * The connections that all instances of a client open together.
    *
-   * @param threads present if a process handles too few requests at once to fill its pool
-   * @param instances empty if their number is unknown; one is then assumed
+   * @param pool the size of the connection pool of one process
+   * @param threads how many requests a process handles at once; present only if these are too few
+   *     to fill its pool
+   * @param workers the processes of one instance, each with its own pool; empty means one
+   * @param instances how many instances of the client run; empty if their number is unknown, and
+   *     one is then assumed
    */
   public record Demand(
       Bound pool, Optional<Bound> threads, Optional<Bound> workers, Optional<Bound> instances) {
@@ -87,6 +92,8 @@ public record ConnectionBudget(
   public boolean isExceeded() {
     boolean isDefaultPoolAtLimit =
         demands.size() == 1
+            // The exception covers only the default of a detected pool library, and not a size that
+            // is a fact of the component.
             && demands.get(0).pool().source() instanceof Bound.OfLimit
             && demands.get(0).pool().isDefault()
             && demands.get(0).pool().amount() == accepted.amount();

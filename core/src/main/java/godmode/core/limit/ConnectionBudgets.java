@@ -39,9 +39,11 @@ final class ConnectionBudgets {
 
   /**
    * Returns the budget of the first stage of the server that is exceeded, or else of its first
-   * stage with a limit.
+   * stage with a limit. A stage is one layer of a component, such as its pooler or the database
+   * itself.
    */
   Optional<ConnectionBudget> of(RuleSubject server) {
+    // Data hops are connections to a store or to a pooler in front of one.
     List<Hop> dataHops =
         paths.arrivingAt(server.id()).filter(it -> it.use() == Hop.Use.DATA).toList();
     // A store can have a pooler as a stage in front of it, and each stage has its own budget.
@@ -58,8 +60,11 @@ final class ConnectionBudgets {
       limitOrFact(
               limits.ofServer(stage, Kind.CONNECTIONS),
               boundFromFact(server, Kind.CONNECTIONS, "max_connections", Attributes.MAX_CONNECTIONS)
+                  // The fact describes the database, and not a pooler in front of it.
                   .filter(unused -> isStoreItself))
           .filter(accepted -> !accepted.value().isUnlimited())
+          // An unreadable limit of a program is dropped, whereas an unreadable fact is kept so that
+          // the rule reports it as missing.
           .filter(accepted -> accepted.isKnown() || accepted.source() instanceof Bound.OfFact)
           // A service that no data connection reaches is no pooler, so it has no budget.
           .filter(accepted -> !dataHops.isEmpty() || server instanceof Cluster)
@@ -84,6 +89,8 @@ final class ConnectionBudgets {
    */
   private boolean usesPooler(String client, List<Hop> dataHops) {
     return dataHops.stream()
+        // This selects the hops from a pooler that is a component of its own, and not a layer of
+        // the store.
         .filter(
             hop ->
                 hop.from().layer() == Limit.Layer.PROXY
@@ -92,6 +99,10 @@ final class ConnectionBudgets {
         .anyMatch(hop -> hop.use() == Hop.Use.DATA && hop.from().owner().equals(client));
   }
 
+  /**
+   * Whether the basic facts alone exceed the server's limit. A missing pool size adds nothing, and
+   * missing counts of processes and instances are taken as one.
+   */
   private boolean isExceededByFacts(RuleSubject server, Stage stage, List<Demand> demands) {
     long openedConnections =
         demands.stream()
@@ -128,15 +139,19 @@ final class ConnectionBudgets {
             .filter(it -> isApplication(hop) && isDetected(it.fact(Attributes.POOL_SIZE)))
             .flatMap(it -> boundFromFact(it, Kind.POOL_SIZE, "the pool size", Attributes.POOL_SIZE))
             .filter(unused -> mayBePoolTarget(hop.to().owner()));
-    // The fact may be the size of another pool, so only a larger one replaces it.
+    // The fact may be the size of another pool of the service, so only a limit that is at least as
+    // large replaces it. A size of 0 stands for no known fact.
     long sizeFromFacts = poolFromFacts.filter(Bound::isKnown).map(Bound::amount).orElse(0L);
     List<Bound> poolLimits = limits.ofClient(hop, Kind.POOL_SIZE);
     List<Bound> poolsPerLibrary = largestPerLibrary(poolLimits);
+    // An application that uses several libraries opens the pools of all of them. They replace the
+    // fact if their sum accounts for it.
     if (isApplication(hop)
         && poolsPerLibrary.size() > 1
         && poolsPerLibrary.stream().mapToLong(Bound::amount).sum() >= sizeFromFacts) {
       return poolsPerLibrary;
     }
+    // An unlimited pool gives no number, so it does not replace a known size.
     List<Bound> replacingLimits =
         poolLimits.stream()
             .filter(
@@ -163,6 +178,10 @@ final class ConnectionBudgets {
     return List.copyOf(largestByLibrary.values());
   }
 
+  /**
+   * Whether the connections come from a client library in application code, and not from a proxy or
+   * pooler.
+   */
   private static boolean isApplication(Hop hop) {
     return hop.from().layer() == Limit.Layer.LIBRARY;
   }
@@ -176,6 +195,7 @@ final class ConnectionBudgets {
     }
     // A process with fewer threads than pooled connections cannot fill its pool.
     Optional<Bound> threads =
+        // Threads and workers describe the application, so they do not apply to a pooler beside it.
         count(clientId, Kind.THREADS).filter(it -> isApplication && it.amount() < pool.amount());
     // An unlimited pool gives no number unless the threads bound it.
     if (pool.value().isUnlimited() && threads.isEmpty()) {
@@ -184,6 +204,8 @@ final class ConnectionBudgets {
     Optional<Bound> workers =
         limitOrFact(
             count(clientId, Kind.WORKERS).stream().toList(),
+            // The setting name is empty because the number of processes is never proposed for a
+            // change.
             boundFromFact(client.get(), Kind.WORKERS, "", Attributes.PROCESSES));
     return Optional.of(
         new Demand(
@@ -195,17 +217,24 @@ final class ConnectionBudgets {
    * its database, so other stores are excluded.
    */
   private boolean mayBePoolTarget(String server) {
+    // A server that is not a store is a pooler or proxy, which may stand in front of the database.
     return design.cluster(server).map(store -> store.type() == ComponentType.DATABASE).orElse(true);
   }
 
   private Optional<Bound> instances(RuleSubject client) {
     return count(client.id(), Kind.INSTANCES)
+        // An autoscaler's maximum takes precedence over the replica count. An unreadable count is
+        // dropped, so that one instance is assumed.
         .or(
             () ->
                 boundFromFact(client, Kind.INSTANCES, "", Attributes.MEMBERS)
                     .filter(unused -> !(client.fact(Attributes.MEMBERS) instanceof Fact.Unknown)));
   }
 
+  /**
+   * The largest limit of this kind that the processes of a component have, if it is a known, finite
+   * number.
+   */
   private Optional<Bound> count(String owner, Kind kind) {
     return Bound.largest(limits.ofProcess(owner, kind))
         .filter(it -> it.isKnown() && !it.value().isUnlimited());
@@ -219,6 +248,11 @@ final class ConnectionBudgets {
     return fact.origins().stream().anyMatch(it -> !(it instanceof FactOrigin.VendorDefault));
   }
 
+  /**
+   * Returns a fact as a bound; empty if no file mentions it.
+   *
+   * @param setting the name to show if the fact does not come from a named setting; may be empty
+   */
   private static Optional<Bound> boundFromFact(
       RuleSubject owner, Kind kind, String setting, Attribute<Integer> attribute) {
     return Optional.of(owner.fact(attribute))

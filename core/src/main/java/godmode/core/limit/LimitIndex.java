@@ -16,9 +16,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The stated limits of one deployment, and which of them are in effect. */
+/**
+ * The stated limits of one deployment, and which of them are in effect. A stage is one layer of a
+ * component, such as its proxy or its server, and a hop is the connection from one stage to the
+ * next.
+ */
 final class LimitIndex {
   private final DependencyGraph graph;
+
+  /** The limits by the ID of the component or shared infrastructure whose programs have them. */
   private final Map<String, List<Limit>> limitsByOwner = new LinkedHashMap<>();
 
   LimitIndex(Design design) {
@@ -59,6 +65,7 @@ final class LimitIndex {
     return limitsAt(stage, Side.CLIENT)
         .filter(it -> !it.scope().target().isEmpty())
         .flatMap(it -> graph.targets(it.owner(), it.scope().target()).stream())
+        // A target within the same component is another of its layers, and no outgoing connection.
         .filter(target -> !target.equals(stage.owner()))
         .distinct()
         .toList();
@@ -112,6 +119,8 @@ final class LimitIndex {
     if (!target.isEmpty()) {
       return graph.targets(limit.owner(), target).contains(hop.to().owner());
     }
+    // The LIBRARY layer is the application's own code. Other layers, such as proxies, apply a limit
+    // without a target to all their connections.
     return hop.from().layer() != Layer.LIBRARY
         || hop.use() == Hop.Use.FORWARD
         || (hop.use() == Hop.Use.DATA && limit.kind() == Kind.POOL_SIZE && isDatabase(hop.to()));

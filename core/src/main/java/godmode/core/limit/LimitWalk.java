@@ -19,6 +19,10 @@ import java.util.Set;
  * Walks the connections of one deployment once, and compares the limits at their ends, such as the
  * timeouts of a proxy and of the server behind it. Where the files allow several values, it takes
  * the one that is least likely to conflict.
+ *
+ * <p>A hop connects two stages, which are layers of components, such as an ingress and a server. It
+ * is a FORWARD hop if a proxy passes a request on, a CALL if an application makes a request of its
+ * own, and a DATA hop if it leads to a store or its pooler.
  */
 public final class LimitWalk {
   private final Design design;
@@ -32,6 +36,7 @@ public final class LimitWalk {
     this.paths = new RequestPaths(design, limits);
     for (Hop hop : paths.hops()) {
       compareReuse(hop);
+      // Timeouts and retries are only compared for requests to services, and not for queries.
       if (hop.use() != Hop.Use.DATA) {
         compareResponses(hop);
         compareAttempts(hop);
@@ -76,6 +81,7 @@ public final class LimitWalk {
   }
 
   private static Bound bound(CodeFlow flow, Kind kind, Attribute<?> attribute) {
+    // A value in code has no setting name, hence the empty one.
     return Bound.of(flow.owner(), flow.id(), kind, "", flow.fact(attribute));
   }
 
@@ -86,7 +92,8 @@ public final class LimitWalk {
   private void compareReuse(Hop hop) {
     List<Bound> lifetimes = limits.ofClient(hop, Kind.LIFETIME);
     List<Bound> clientIdleTimes = new ArrayList<>(limits.ofClient(hop, Kind.IDLE));
-    // The lifetime of a connection also limits how long it can be idle.
+    // The lifetime of a connection also limits how long it can be idle. That only matters for a
+    // client that reuses connections: one with an idle time, or the pool for a store.
     if (!clientIdleTimes.isEmpty() || hop.use() == Hop.Use.DATA) {
       clientIdleTimes.addAll(lifetimes);
     }
@@ -102,14 +109,17 @@ public final class LimitWalk {
     if (client.isPresent()
         && server.isPresent()
         && isWorthComparing(hop, client.get(), server.get())) {
+      // A broken pooled connection is reported for the client, and a broken HTTP connection for the
+      // service that it leads to.
       String component = hop.use() == Hop.Use.DATA ? hop.from().owner() : componentOf(hop);
       add(Comparisons.reuse(component, hop, client.get(), server.get()));
     }
   }
 
   /**
-   * An HTTP client without any idle time relies on seeing the server close a connection. That says
-   * nothing about this system, unless somebody has chosen the server's time.
+   * Whether a mismatch of the two times is worth reporting, which it always is for the pool of a
+   * store. An HTTP client whose default is to have no idle time relies on seeing the server close a
+   * connection. That says nothing about this system, unless somebody has chosen the server's time.
    */
   private static boolean isWorthComparing(Hop hop, Bound client, Bound server) {
     return hop.use() == Hop.Use.DATA
@@ -130,6 +140,7 @@ public final class LimitWalk {
             .forEach(path -> compareResponses(componentOf(hop), path, serverTimeout));
       }
     }
+    // The hop reaches application code, whose own outgoing calls show how long its work may take.
     if (hop.to().layer() == Limit.Layer.SERVER) {
       longestCall(hop.to().owner())
           .ifPresent(
@@ -158,13 +169,16 @@ public final class LimitWalk {
     }
   }
 
+  /**
+   * The longest timeout with which a request handler of the component waits for a call of its own.
+   */
   private Optional<Bound> longestCall(String owner) {
     return Bound.largest(limits.ofProcess(owner, Kind.RESPONSE));
   }
 
   /**
-   * Whether a time may have been raised deliberately. An unlimited time was not: it leaves the
-   * limit to another layer.
+   * Whether a time may have been raised deliberately. An unreadable time is configured, so it may
+   * have been. An unlimited time was not: it leaves the limit to another layer.
    */
   private boolean mayBeRaisedOnPurpose(Bound timeout) {
     return !timeout.isKnown() || (limits.isRaised(timeout) && !timeout.value().isUnlimited());
@@ -189,6 +203,7 @@ public final class LimitWalk {
         break;
       }
     }
+    // The chain began with the time of the work, so it needs at least one caller to compare with.
     if (chain.size() > 1) {
       add(Comparisons.response(component, chain));
     }
@@ -199,6 +214,7 @@ public final class LimitWalk {
    * default only if it fails early, so only configured values count.
    */
   private void compareAttempts(Hop lastHop) {
+    // The empty route stands for all requests.
     if (onRoute(limits.ofClient(lastHop, Kind.ATTEMPTS), "").isEmpty()) {
       return;
     }
@@ -216,15 +232,21 @@ public final class LimitWalk {
         // Before an application's own call, the request is another one with an unknown route.
         route = path.get(i).use() == Hop.Use.CALL ? "" : narrowedRoute;
       }
+      // Attempts only multiply if at least two layers retry.
       if (chain.size() > 1) {
         add(Comparisons.attempts(componentOf(lastHop), chain));
       }
     }
   }
 
-  /** The default of a mesh repeats failed responses too, if the caller has a sidecar. */
+  /**
+   * Returns the attempts of the hop at this index if it may retry. Unlike the default of a proxy,
+   * that of a mesh counts, because it repeats failed responses too, if the caller has a sidecar.
+   */
   private Optional<Bound> retries(List<Hop> path, int index, String route) {
     Hop hop = path.get(index);
+    // The hop leaves a mesh sidecar, and the request came from an application that has a sidecar
+    // too.
     boolean isWithinMesh =
         hop.from().layer() == Limit.Layer.MESH
             && index > 0
@@ -237,6 +259,9 @@ public final class LimitWalk {
         : retries(hop, route);
   }
 
+  /**
+   * Returns the attempts of a hop if it is configured to retry, or if its setting cannot be read.
+   */
   private Optional<Bound> retries(Hop hop, String route) {
     return onRoute(limits.ofClient(hop, Kind.ATTEMPTS), route)
         .filter(it -> !it.isKnown() || (it.value().isWritten() && it.amount() > 1));
@@ -277,6 +302,7 @@ public final class LimitWalk {
     List<Bound> drains =
         limits.ofProcess(id, Kind.DRAIN).stream()
             .filter(it -> !it.value().isUnlimited())
+            // A program that accepts no connections is a job runner.
             .filter(
                 it -> it.value().origin() != Limit.Origin.DEFAULT || !limits.acceptsConnections(it))
             .toList();
@@ -294,7 +320,10 @@ public final class LimitWalk {
     }
   }
 
-  /** The component that a hop leads to, past any parts that are no components. */
+  /**
+   * The component that a hop leads to. Shared infrastructure, such as a load balancer, is skipped
+   * in favor of the component behind it; without one, the sender is used.
+   */
   private String componentOf(Hop hop) {
     return component(hop.to().owner())
         .map(RuleSubject::id)

@@ -26,6 +26,10 @@ import java.util.stream.Stream;
 /**
  * The dependency graph with one node, called a stage, for each layer of a component (such as its
  * ingress, proxy and server), and the paths on which requests pass through it.
+ *
+ * <p>Layers are ordered as a request passes them: gateway, load balancer, ingress, mesh, proxy,
+ * server, and last the client libraries of the application. The owner of a stage is a component, or
+ * shared infrastructure such as a cloud load balancer.
  */
 final class RequestPaths {
 
@@ -64,6 +68,9 @@ final class RequestPaths {
         hop -> hopsByTarget.computeIfAbsent(hop.to(), unused -> new ArrayList<>()).add(hop));
   }
 
+  /**
+   * Registers an entry point: its route, and the nodes that its requests pass before their handler.
+   */
   private void add(Wiring.Entry entry) {
     if (entry.kind() == Wiring.EntryKind.ROUTE) {
       routes.add(List.of(entry.handler(), entry.function()));
@@ -71,6 +78,8 @@ final class RequestPaths {
     List<String> path =
         Stream.concat(entry.through().stream(), Stream.of(entry.handler())).toList();
     for (int i = 1; i < path.size(); i++) {
+      // The handler is empty if it is not in the repository, and may repeat the last node before
+      // it.
       if (!path.get(i).isEmpty() && !path.get(i).equals(path.get(i - 1))) {
         nextNodesByFront
             .computeIfAbsent(path.get(i - 1), unused -> new LinkedHashSet<>())
@@ -130,6 +139,8 @@ final class RequestPaths {
   /** The hops whose requests wait for this one. */
   private List<Hop> before(Hop hop) {
     List<Hop> arriving = hopsByTarget.getOrDefault(receiverOf(hop.from()), List.of());
+    // A forwarded request is the one that arrived. An application's own call only holds up arriving
+    // requests if a route waits for it.
     return arriving.isEmpty() || hop.use() == Hop.Use.FORWARD || isMadeForRequest(hop)
         ? arriving
         : List.of();
@@ -158,15 +169,19 @@ final class RequestPaths {
               isStore(owner) ? Hop.Use.DATA : Hop.Use.FORWARD));
     }
     Stage innermostStage = ownStages.get(ownStages.size() - 1);
+    // An application makes its outgoing connections through its libraries; a proxy makes them
+    // itself.
     Stage exitStage =
         innermostStage.layer() == Layer.SERVER ? new Stage(owner, Layer.LIBRARY) : innermostStage;
     Set<String> forwardedTargets =
         new LinkedHashSet<>(nextNodesByFront.getOrDefault(owner, Set.of()));
     Set<String> targets = new LinkedHashSet<>(forwardedTargets);
     for (DependencyLink link : graph.usesBy(owner)) {
+      // Nobody waits for a message that is sent asynchronously, so no timeouts line up along it.
       if (!link.kind().isAsynchronous()) {
         targets.add(link.target());
       }
+      // A ROUTE link is that of a proxy or gateway to the backend that it passes requests to.
       if (link.kind() == ConnectionKind.ROUTE) {
         forwardedTargets.add(link.target());
       }
@@ -174,7 +189,10 @@ final class RequestPaths {
     targets.addAll(limits.namedTargets(exitStage));
     targets.forEach(target -> addOutgoingHop(exitStage, target, forwardedTargets.contains(target)));
     for (Stage stage : ownStages) {
-      limits.namedTargets(stage).forEach(target -> addOutgoingHop(stage, target, true));
+      // A layer that names a target in its limits, such as an upstream of nginx, forwards to it.
+      limits
+          .namedTargets(stage)
+          .forEach(target -> addOutgoingHop(stage, target, /* forwards= */ true));
     }
   }
 
@@ -186,11 +204,14 @@ final class RequestPaths {
 
   /** Callers inside the deployment pass neither the load balancer nor the ingress of a target. */
   private Stage entrance(String target, Stage caller) {
-    // A shared part, such as a cloud load balancer, enters behind the load balancer layer.
-    Layer passedLayer =
-        graph.part(caller.owner()).isPresent() ? Layer.LOAD_BALANCER : caller.layer();
+    // Shared infrastructure that is not a component, such as a cloud load balancer, enters behind
+    // the load balancer layer.
+    boolean isSharedInfrastructure = graph.part(caller.owner()).isPresent();
+    Layer passedLayer = isSharedInfrastructure ? Layer.LOAD_BALANCER : caller.layer();
     List<Stage> ownStages = stagesOf(target);
     return ownStages.stream()
+        // A request enters at the first layer after the caller's. It never skips the mesh sidecar
+        // or any later layer.
         .filter(
             it -> it.layer().compareTo(passedLayer) > 0 || it.layer().compareTo(Layer.MESH) >= 0)
         .findFirst()
@@ -216,15 +237,18 @@ final class RequestPaths {
 
   /** Whether no application stands behind these layers. */
   private boolean endsWithProxy(String owner, Set<Layer> layers) {
+    // A store is a server itself, and so is an owner without any known layer.
     if (layers.isEmpty() || design.cluster(owner).isPresent()) {
       return false;
     }
     Optional<Service> service = design.service(owner);
-    // A shared part, or a node that public requests only pass through, has no application of its
-    // own.
+    // Shared infrastructure, which is not a service, or a node that public requests only pass
+    // through, has no application of its own.
     if (service.isEmpty() || nextNodesByFront.containsKey(owner)) {
       return true;
     }
+    // A proxy is all there is if the component is not typed as an ordinary service, or if it routes
+    // requests to others.
     return layers.contains(Layer.PROXY)
         && (service.get().type() != ComponentType.SERVICE
             || graph.usesBy(owner).stream().anyMatch(it -> it.kind() == ConnectionKind.ROUTE));
@@ -233,6 +257,8 @@ final class RequestPaths {
   /** Whether it is a pooler, such as PgBouncer, and not an application that has one beside it. */
   private boolean hasOnlyPool(String id) {
     List<Limit> ownLimits = limits.of(id);
+    // It needs a proxy with a connection pool, and no limit of the later layers, which are an
+    // application's server and libraries.
     return ownLimits.stream()
             .anyMatch(it -> it.layer() == Layer.PROXY && it.kind() == Limit.Kind.POOL_SIZE)
         && ownLimits.stream().allMatch(it -> it.layer().compareTo(Layer.PROXY) <= 0);

@@ -6,12 +6,15 @@ import java.util.Optional;
 /**
  * The name of a user function, such as "place an order", or a part of such a name.
  *
+ * @param text the words, separated by spaces
  * @param weight how much it matters to the business, from 1 to 5
  */
 public record Phrase(String text, int weight) {
   public static final int MINOR = 1;
   public static final int ORDINARY = 2;
   public static final int MAJOR = 4;
+
+  /** The weight of functions that move money, such as paying or placing an order. */
   public static final int MONEY = 5;
 
   private static final String ARTICLE = "the ";
@@ -25,6 +28,8 @@ public record Phrase(String text, int weight) {
    */
   public static Phrase subject(List<String> words) {
     Optional<Phrase> knownSubject = Vocabulary.SUBJECT.phraseOfLast(words);
+    // The last word is the head of a compound, so it gives the weight even if the words stay as
+    // they are.
     return knownSubject
         .filter(unused -> words.size() == 1)
         .orElseGet(

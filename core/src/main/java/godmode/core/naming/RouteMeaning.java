@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * What the method, the path and the handler's name say about an HTTP route: {@code POST /orders}
- * means "place an order".
+ * means "place an order". Words are looked up by kind in {@link Vocabulary}.
  *
  * @param subject the words for what it is about; empty if nothing says so
  * @param verb a verb that is true of it; empty if it is unknown whether it changes anything
@@ -78,6 +78,8 @@ public record RouteMeaning(
     for (String route : routes) {
       String[] segments = pathOf(route).split("/", -1);
       // Index 0 is the empty text before the leading slash, 1 the prefix and 2 what follows it.
+      // Only a segment that names a thing counts: /orders/{id} and /orders/create are still about
+      // orders.
       if (segments.length > 2
           && !PARAMETER.matcher(segments[2]).find()
           && !nouns(Vocabulary.wordsOf(segments[2])).isEmpty()) {
@@ -93,7 +95,8 @@ public record RouteMeaning(
             prefix ->
                 5 * routeCountsByPrefix.getOrDefault(prefix, 0) >= 4 * routes.size()
                     && secondSegmentsByPrefix.getOrDefault(prefix, Set.of()).size() > 2)
-        // A segment that is a subject itself, such as /orders, must stay a part of the name.
+        // A segment that is a known business subject, such as /orders, or that the service is named
+        // after must stay a part of the name.
         .filter(
             prefix ->
                 !Vocabulary.SUBJECT.has(prefix)
@@ -115,10 +118,13 @@ public record RouteMeaning(
         Stream.of(path.split("/", -1))
             .filter(it -> !PARAMETER.matcher(it).find())
             .map(it -> Vocabulary.without(Vocabulary.wordsOf(it), Vocabulary.FILLER))
+            // Neither filler words, such as "api", nor the name of the whole product say what a
+            // route is about.
             .filter(it -> !it.isEmpty() && !it.equals(service.product()))
             .toList();
     List<String> lastSegment = segments.isEmpty() ? List.of() : segments.get(segments.size() - 1);
     List<String> subject = subject(segments, handler, service);
+    // It is false for a path such as /orders/{id}/items, whose last segment names something else.
     boolean isAboutSubject =
         nouns(lastSegment).isEmpty()
             || Phrase.subject(nouns(lastSegment)).stem().equals(Phrase.subject(subject).stem());
@@ -127,8 +133,10 @@ public record RouteMeaning(
     // A reading route is first named by its subject, and a changing one by its action.
     Optional<Phrase> phrase =
         verb.equals(VIEW)
-            ? phrase(verb, subject, lastSegment, service).or(() -> action(segments, true))
-            : action(segments, false).or(() -> phrase(verb, subject, lastSegment, service));
+            ? phrase(verb, subject, lastSegment, service)
+                .or(() -> action(segments, /* reads= */ true))
+            : action(segments, /* reads= */ false)
+                .or(() -> phrase(verb, subject, lastSegment, service));
     // A POST below a first segment such as /webhooks is a call from another system.
     Optional<Phrase> callback =
         segments.size() > 1 && method.equals("POST")
@@ -148,7 +156,10 @@ public record RouteMeaning(
 
   /** False for tools, and for signing in and out unless that is what the service is for. */
   public boolean showsPurposeOf(ServiceName service) {
+    // Signing in, up and out, and receiving webhooks, are the only known functions of such a low
+    // weight.
     boolean isAboutSession = phrase.filter(it -> it.weight() <= Phrase.ORDINARY).isPresent();
+    // A service that is named after users or accounts, such as auth-service, exists for them.
     return !isForOperators && (!isAboutSession || Vocabulary.PERSON.hasAny(service.subject()));
   }
 
@@ -161,6 +172,8 @@ public record RouteMeaning(
   }
 
   private static boolean isForOperators(List<String> firstSegment) {
+    // A first segment such as /status is for tools, but /status-orders also names a business
+    // subject.
     return Vocabulary.TOOL_PATH.has(firstSegment.get(0))
         && !Vocabulary.SUBJECT.hasAny(firstSegment);
   }
@@ -184,6 +197,7 @@ public record RouteMeaning(
         .orElse(List.of());
   }
 
+  /** Whether a subject is one word whose creation moves money, such as "payment" or "order". */
   private static boolean isMoney(List<String> subject) {
     return subject.size() == 1
         && Vocabulary.TO_CREATE
@@ -198,6 +212,7 @@ public record RouteMeaning(
 
   /** A plural, such as "imports", is no verb. */
   private static boolean isVerb(String word) {
+    // A lookup also finds the plural of a word, so the found text must equal the word.
     return Stream.of(Vocabulary.READING, Vocabulary.CREATING, Vocabulary.CHANGING)
         .anyMatch(kind -> kind.phrase(word).filter(it -> it.text().equals(word)).isPresent());
   }
@@ -224,12 +239,15 @@ public record RouteMeaning(
       return Vocabulary.ACTION.phrase("signup");
     }
     if (Vocabulary.CREATING.has(verb)) {
-      // In other services, to create a notification may be to set one up.
+      // Creating a notification only means sending it if the verb says so, or the service is named
+      // after notifications. Elsewhere it may mean setting one up.
       boolean sends = verb.equals(SEND) || Vocabulary.TO_SEND.hasAny(service.subject());
       return Vocabulary.TO_CREATE
           .phraseOfLast(subject)
           .or(() -> Vocabulary.TO_SEND.phraseOfLast(subject).filter(unused -> sends));
     }
+    // A phrase such as "browse products" only fits the bare word, and would drop the rest of a
+    // compound.
     return Vocabulary.TO_READ
         .phraseOfLast(subject)
         .filter(unused -> verb.equals(VIEW) && subject.size() == 1);
@@ -252,6 +270,7 @@ public record RouteMeaning(
             .map(it -> it.get(0))
             .filter(RouteMeaning::isVerb)
             .reduce((first, last) -> last);
+    // With neither a verb nor a changing method, the route reads, unless it accepts all methods.
     if (verbInPath.isEmpty() && !VERBS_BY_METHOD.containsKey(method)) {
       return method.isEmpty() ? "" : VIEW;
     }
@@ -269,6 +288,8 @@ public record RouteMeaning(
     boolean mayCreate = !method.equals("POST") || !endsWithParameter;
     return verb.or(
             () -> Optional.ofNullable(VERBS_BY_METHOD.get(method)).filter(unused -> mayCreate))
+        // A change of something within the subject, such as deleting an item of an order, does not
+        // delete the order.
         .filter(unused -> isAboutSubject)
         .orElse(MANAGE);
   }

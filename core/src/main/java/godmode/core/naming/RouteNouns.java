@@ -11,9 +11,10 @@ import java.util.stream.Stream;
  * project only contains them.
  *
  * @param method the HTTP method; empty if the route takes all
- * @param mentioned the words after the last thing that only contains others
+ * @param mentioned the words of the path, without those that only name a container, as "projects"
+ *     does above
  * @param collection the last segment without parameters, if that is one noun; else empty
- * @param isAboutOne whether its path ends with a parameter
+ * @param isAboutOne whether its path ends with a parameter, and so addresses a single item
  */
 public record RouteNouns(
     String method, List<String> mentioned, String collection, boolean isAboutOne) {
@@ -33,6 +34,7 @@ public record RouteNouns(
     List<String> lastWords = List.of();
     boolean isAfterParameter = false;
     for (String segment : RouteMeaning.pathOf(route).split("/", -1)) {
+      // Filler words such as "api" and creating verbs such as "add" name no thing.
       List<String> words =
           Vocabulary.without(Vocabulary.wordsOf(segment), Vocabulary.FILLER, Vocabulary.CREATING);
       if (PARAMETER.matcher(segment).find()) {
@@ -62,6 +64,8 @@ public record RouteNouns(
    * has accounts and settings. A plural such as "imports" is a noun.
    */
   private static boolean isThing(String word) {
+    // In this order, the kinds are words such as "user", "profile", "login", "health" and the verbs
+    // of reading.
     return Stream.of(
                 Vocabulary.PERSON,
                 Vocabulary.COMMONPLACE,
