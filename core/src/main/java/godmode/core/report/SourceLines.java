@@ -10,10 +10,10 @@ public interface SourceLines {
   SourceLines NONE = file -> List.of();
 
   /**
-   * The lines of a file as they are now, without their ends.
+   * Returns the current lines of a file, without line terminators.
    *
-   * @param file relative to the reviewed directory, with {@code /}
-   * @return nothing where the file is not to be read: outside, gone, binary or too large
+   * @param file the path relative to the reviewed directory, with {@code /}
+   * @return an empty list if the file is outside that directory, missing, binary or too large
    */
   List<String> of(String file);
 

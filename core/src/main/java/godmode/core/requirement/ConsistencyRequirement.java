@@ -20,10 +20,11 @@ import java.util.stream.Collectors;
 /**
  * The consistency level that the design needs, and how far the stores provide it.
  *
- * @param needed the level of the operations, or else of the data classes; {@code mixed} for several
+ * @param needed the level that the operations need, such as {@code linearizable}, or else that of
+ *     the data classes; {@code mixed} for several
  * @param status the worst result among the stores behind those levels
- * @param onlyWithin the stores to which the result is limited, because the system has several and
- *     no level is checked across them; empty if it has one
+ * @param onlyWithin the ids of the stores to which the result is limited, because the system has
+ *     several and no level is checked across them; empty if it has one
  */
 public record ConsistencyRequirement(String needed, Status status, List<String> onlyWithin) {
   private static final String EVENTUAL = "eventual";
@@ -33,7 +34,11 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
     onlyWithin = List.copyOf(onlyWithin);
   }
 
-  /** The consistency level that one class of data needs. */
+  /**
+   * The consistency level that one class of data needs.
+   *
+   * @param data the name of the class, such as {@code orders}
+   */
   private record Need(String data, String level) {}
 
   /** Empty if nobody decided on a level. Brokers have delivery guarantees instead. */
@@ -41,8 +46,9 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
     SystemConsistency consistency = SystemConsistency.of(review.designs(), review.declared());
     List<Need> needs =
         consistency.operations().stream()
-            .filter(it -> !it.level().isEmpty())
-            .map(it -> new Need(it.data(), it.level()))
+            // An operation whose level is still undecided has an empty one.
+            .filter(operation -> !operation.level().isEmpty())
+            .map(operation -> new Need(operation.data(), operation.level()))
             .toList();
     if (needs.isEmpty()) {
       needs = needsOfDataClasses(review);
@@ -59,7 +65,11 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
                     levels.size() == 1 ? levels.iterator().next() : "mixed", status, onlyWithin));
   }
 
-  /** Work that spans stores, such as a saga, shows states in between, whatever each store does. */
+  /**
+   * Returns the stores that need more than eventual consistency while other stores exist. Work that
+   * spans stores, such as a saga, shows intermediate states whatever each store does, so the level
+   * holds only within each of them.
+   */
   private static List<String> onlyWithin(List<Need> needs, List<Design> designs) {
     Set<String> strictDataClasses =
         needs.stream()
@@ -67,6 +77,7 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
             .map(Need::data)
             .collect(Collectors.toSet());
     return ReviewedStore.all(designs).stream()
+        // A store is out of scope if only development setups run it.
         .filter(ReviewedStore::isInScope)
         .filter(
             store ->
@@ -80,6 +91,7 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
     Design design = store.design();
     return design.clusters().stream()
         .filter(other -> other.type().keepsState() && !other.id().equals(store.id()))
+        // An internal store, such as the ZooKeeper of a broker, holds no application data.
         .anyMatch(other -> design.internalStoreReason(other).isEmpty());
   }
 
@@ -91,8 +103,10 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
               .flatMap(design -> design.clusters().stream())
               .filter(store -> store.dataClass().equals(dataClass))
               .toList();
+      // Brokers have delivery guarantees instead of a consistency level.
       boolean isOnlyInBrokers =
-          !stores.isEmpty() && stores.stream().allMatch(it -> it.type() == ComponentType.BROKER);
+          !stores.isEmpty()
+              && stores.stream().allMatch(store -> store.type() == ComponentType.BROKER);
       review
           .declared()
           .text(DesignRecordKey.of(Attributes.READS.record(), dataClass))
@@ -107,6 +121,7 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
     return switch (reads) {
       case "latest" -> "linearizable";
       case "any" -> EVENTUAL;
+      // The remaining value is a bound on staleness, such as "stale-at-most 5s".
       default -> "bounded-staleness";
     };
   }
@@ -119,13 +134,15 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
     RequirementEnvironments environments = new RequirementEnvironments(designs);
     List<Status> storeStatuses = new ArrayList<>();
     for (Design design : designs) {
+      // Only the environments in which the requirements apply count, usually production.
       design.clusters().stream()
           .filter(
               store -> store.dataClass().equals(need.data()) && environments.covers(design, store))
           .forEach(store -> storeStatuses.add(new StoreRequirements(design, store).readStatus()));
     }
     Status worst = storeStatuses.stream().min(Comparator.naturalOrder()).orElse(Status.UNKNOWN);
-    // Clients can build the levels in between on top of a store that lags.
+    // A gap means that reads can be stale. That certainly breaks only linearizability, because
+    // clients can build the weaker levels on top of a store that lags.
     return worst.isGap() && !need.level().equals("linearizable") ? Status.NOT_CHECKED : worst;
   }
 
@@ -133,6 +150,7 @@ public record ConsistencyRequirement(String needed, Status status, List<String> 
    * The needed level, the weaker one that the files provide, or {@code mixed} beside other stores.
    */
   public String level() {
+    // A gap means that the files allow stale reads, which leaves only eventual consistency.
     if (status.isGap()) {
       return EVENTUAL;
     }

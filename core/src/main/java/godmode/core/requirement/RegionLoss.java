@@ -22,8 +22,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * The loss of a region, for a plan that says over how many regions a store is spread. The members
- * are spread evenly, and the region with the most of them is lost.
+ * Computes the loss of a region, for a store whose number of regions is known. The members are
+ * assumed to be spread evenly, and the region with the most of them is lost.
  */
 final class RegionLoss {
   private RegionLoss() {}
@@ -37,12 +37,13 @@ final class RegionLoss {
     }
     int memberCount = members.get();
     int usedRegions = Math.min(regions.value().get(), memberCount);
+    // The fullest region holds the quotient, rounded up.
     int lostMembers = (memberCount + usedRegions - 1) / usedRegions;
     return Optional.of(
         new FaultDescription(
             "a region is lost",
             outcome(store, memberLoss.get(), memberCount, lostMembers, regions),
-            !store.replication().copies().is(1)));
+            /* hasReplicas= */ !store.replication().copies().is(1)));
   }
 
   /**
@@ -61,33 +62,35 @@ final class RegionLoss {
     Reads reads = memberLoss.reads();
     Loss loss = memberLoss.loss();
     Set<Cause> causes = new HashSet<>(memberLoss.causes());
-    String because = "one region holds " + lostMembers + " of its " + memberCount + " members";
+    String explanation = "one region holds " + lostMembers + " of its " + memberCount + " members";
     if (lostMembers == memberCount) {
       writes = Writes.STOP;
       reads = Reads.STOP;
       loss = Loss.ALL;
       causes = Set.of(memberCount == 1 ? Cause.SINGLE_MEMBER : Cause.SHARED_PLACEMENT);
-      because =
+      explanation =
           memberCount == 1
               ? "its only member is in one region"
               : "all its members are in one region";
-    } else if (regions.value().equals(Optional.of(2)) && isArbitrated(store)) {
+    } else if (regions.value().equals(Optional.of(2)) && needsMajorityForFailover(store)) {
       writes = Writes.STOP;
       reads = Reads.UNKNOWN;
       causes.add(Cause.SHARED_PLACEMENT);
-      because += ", and a safe failover needs a majority, which two regions cannot both hold";
+      explanation += ", and a safe failover needs a majority, which two regions cannot both hold";
     } else if (lostMembers > 1) {
+      // The loss of a single member is already described by the outcome that this starts from.
       DerivedValue<Integer> tolerated = store.margins().tolerated();
       if (tolerated.matches(spare -> spare < lostMembers)) {
         writes = Writes.STOP;
         reads = Reads.UNKNOWN;
         causes.add(Cause.SHARED_PLACEMENT);
-        because += ", and it tolerates the loss of " + tolerated.value().orElseThrow();
+        explanation += ", and it tolerates the loss of " + tolerated.value().orElseThrow();
       } else if (!tolerated.isKnown()) {
         writes = Writes.UNKNOWN;
       }
     }
-    // A write that two members acknowledge may never have left the region.
+    // Even if the loss of one member loses nothing, all members that acknowledged a write can be in
+    // the lost region, unless a write needs more acknowledgments than that region has members.
     if (lostMembers > 1
         && loss == Loss.NONE
         && !store
@@ -103,17 +106,20 @@ final class RegionLoss {
         writes,
         reads,
         loss,
-        true,
+        /* certain= */ true,
         writes == Writes.CONTINUE ? memberLoss.pauseSeconds() : OptionalLong.empty(),
         memberLoss.affects(),
-        OutcomeReason.of(because),
+        OutcomeReason.of(explanation),
         store.members().evidence(),
         causes,
         facts);
   }
 
-  /** Whether a majority decides which member is the primary. */
-  private static boolean isArbitrated(StoreAnalysis store) {
+  /**
+   * Whether a majority decides which member is the primary. That is so if failover is automatic and
+   * an isolated primary stops accepting writes (it is fenced).
+   */
+  private static boolean needsMajorityForFailover(StoreAnalysis store) {
     Replication replication = store.replication();
     return replication.family().is(ReplicationFamily.PRIMARY_REPLICA)
         && replication.automaticFailover().is(true)

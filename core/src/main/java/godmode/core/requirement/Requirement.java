@@ -14,13 +14,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One promise of the design record for one store, operation or function: need, have, change.
+ * One requirement from the design record for one store, operation or function: what is needed, what
+ * the files provide, and what closes the gap.
  *
- * @param subject the store, operation or function
+ * @param subject the name of the store, operation or function
+ * @param environment the deployment that was checked
  * @param need what the record asks for, as a phrase that starts with a verb
  * @param have what the files provide, as sentences
  * @param change what closes the gap; empty unless there is one, or a hint on what is unknown
- * @param path where the design record holds the need
+ * @param path the key of the need in the design record, such as {@code data.orders.rpo}
  * @param promise the need as a fact
  * @param evidence where the facts behind {@code have} are written, the most telling first
  * @param facts what {@code have} was computed from, including missing facts
@@ -57,6 +59,7 @@ public record Requirement(
     /** The deployment has something of what a function covers. */
     FUNCTION_PRESENCE;
 
+    /** Whether the subject is a function for users, such as "place an order". */
     public boolean isOfFunction() {
       return switch (this) {
         case FUNCTION_LOSS,
@@ -127,6 +130,7 @@ public record Requirement(
         .withEvidence(supportingFacts);
   }
 
+  /** Returns the sort key of a fact; facts that are not among the evidence come last. */
   private int positionInEvidence(SupportingFact fact) {
     int index = fact.origin().place().map(evidence::indexOf).orElse(-1);
     return index < 0 ? evidence.size() : index;

@@ -14,16 +14,20 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * What the files provide for one need.
+ * What the files provide for one requirement of the design record.
  *
+ * @param status whether the requirement is met
  * @param have what the store does, as sentences for the report
- * @param scenarios the outcomes that decide the status, the most telling first
+ * @param scenarios the faults, with their outcomes, that decide the status, the most telling first
  */
 record RequirementAssessment(Status status, String have, List<FaultDescription> scenarios) {
 
   /**
-   * Compares scenarios with a need. A gap outweighs an unknown outcome.
+   * Compares scenarios with a requirement. A gap outweighs an unknown outcome.
    *
+   * @param explanation words a scenario for the report
+   * @param isGap tests whether a scenario violates the requirement
+   * @param isUnknown tests whether a missing fact leaves that open
    * @param otherwise the result if no scenario is a gap or unknown
    */
   static RequirementAssessment of(
@@ -37,11 +41,12 @@ record RequirementAssessment(Status status, String have, List<FaultDescription> 
             .filter(isGap)
             // Certain gaps come first, and among them those that lose all data.
             .sorted(
-                Comparator.comparing((FaultDescription it) -> !it.outcome().certain())
-                    .thenComparing(it -> it.outcome().loss() != Loss.ALL))
+                Comparator.comparing((FaultDescription scenario) -> !scenario.outcome().certain())
+                    .thenComparing(scenario -> scenario.outcome().loss() != Loss.ALL))
             .toList();
     if (!gaps.isEmpty()) {
       FaultDescription worst = gaps.get(0);
+      // An outcome is not certain if it depends on chance, such as where pods are scheduled.
       Status status = worst.outcome().certain() ? Status.BROKEN : Status.AT_RISK;
       return new RequirementAssessment(status, explanation.apply(worst), gaps);
     }
@@ -51,7 +56,10 @@ record RequirementAssessment(Status status, String have, List<FaultDescription> 
     return scenarios.stream()
         .filter(isUnknown)
         .findFirst()
-        .map(it -> new RequirementAssessment(Status.UNKNOWN, explanation.apply(it), List.of(it)))
+        .map(
+            scenario ->
+                new RequirementAssessment(
+                    Status.UNKNOWN, explanation.apply(scenario), List.of(scenario)))
         .orElseGet(otherwise);
   }
 
@@ -70,12 +78,12 @@ record RequirementAssessment(Status status, String have, List<FaultDescription> 
 
   Set<Cause> causes() {
     Set<Cause> causes = EnumSet.noneOf(Cause.class);
-    scenarios.forEach(it -> causes.addAll(it.outcome().causes()));
+    scenarios.forEach(scenario -> causes.addAll(scenario.outcome().causes()));
     return causes;
   }
 
   /** Whether reads can be stale in one of the scenarios. */
   boolean readsStale() {
-    return scenarios.stream().anyMatch(it -> it.outcome().reads() == Reads.STALE);
+    return scenarios.stream().anyMatch(scenario -> scenario.outcome().reads() == Reads.STALE);
   }
 }

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  * A store as questions and documents describe it: in the first environment where requirements
  * apply.
  *
+ * @param design the system in that environment
+ * @param cluster the store in that design
+ * @param analysis what each fault does to the store
  * @param isInScope false for a store that only development setups run, beside a real deployment
  */
 public record ReviewedStore(
@@ -36,9 +39,13 @@ public record ReviewedStore(
     return List.copyOf(stores.values());
   }
 
-  private static ReviewedStore of(List<Design> designsInScope, Design fallback, String id) {
+  /**
+   * Describes a store in the first design in which requirements apply to it, or else in {@code
+   * fallback}, the first design that has it.
+   */
+  private static ReviewedStore of(List<Design> designsInScope, Design fallback, String storeId) {
     Design design = designsInScope.isEmpty() ? fallback : designsInScope.get(0);
-    Cluster cluster = design.cluster(id).orElseThrow();
+    Cluster cluster = design.cluster(storeId).orElseThrow();
     return new ReviewedStore(
         design, cluster, FailureModel.of(design, cluster), !designsInScope.isEmpty());
   }
@@ -54,6 +61,7 @@ public record ReviewedStore(
 
   /** Whether the files show a cache, as opposed to a person who accepts the loss of its data. */
   public boolean isDetectedCache() {
+    // CACHE_ONLY among the declared facts means that the user has called the data disposable.
     return analysis.isCache() && cluster.declared().get(Attributes.CACHE_ONLY).value().isEmpty();
   }
 
@@ -67,7 +75,10 @@ public record ReviewedStore(
     return analysis.margins().users();
   }
 
-  /** Every scenario of the store. The loss of the one Compose host is the same for all stores. */
+  /**
+   * Returns each fault that applies to the store, with its outcome. On a single Compose host, the
+   * loss of a node or zone is left out, because it is the same for all stores.
+   */
   public List<FaultDescription> scenarios() {
     Stream<FaultDescription> faults =
         Stream.of(Fault.values())
@@ -79,6 +90,7 @@ public record ReviewedStore(
 
   /** Whether a read can miss an acknowledged write. */
   public boolean canReadStale() {
+    // The status says whether reads return the latest write; a gap means that they may not.
     return new StoreRequirements(design, cluster).readStatus().isGap();
   }
 

@@ -27,7 +27,10 @@ final class StoreRequirementChecker {
   /** Nobody notices a failure and repairs it by hand in less time than this. */
   private static final Duration MANUAL_RECOVERY = Duration.ofMinutes(5);
 
+  /** What each fault does to the store. */
   private final StoreAnalysis store;
+
+  /** The largest unit whose loss the design has to cover: a member, node, zone or region. */
   private final FailureDomain domain;
 
   /**
@@ -52,6 +55,7 @@ final class StoreRequirementChecker {
     }
     return switch (domain) {
       case MEMBER -> FaultDescription.of(store, Fault.MEMBER);
+      // If the files show no nodes, the loss of a member stands in for that of its node.
       case NODE ->
           FaultDescription.of(store, Fault.NODE).or(() -> FaultDescription.of(store, Fault.MEMBER));
       case ZONE -> FaultDescription.of(store, Fault.ZONE);
@@ -70,14 +74,16 @@ final class StoreRequirementChecker {
 
   /** Assesses whether writes continue, and the data stays, after so many failures. */
   RequirementAssessment tolerance(int failures) {
+    // Each assessment takes the scenarios, their wording, a test for a violation, a test for an
+    // unknown outcome, and the result if neither test matches.
     return RequirementAssessment.of(
         scenariosWithDomainLoss(Fault.MEMBER),
         FaultDescription::explained,
-        it -> it.stopsWrites() || it.outcome().loss() == Loss.ALL,
-        it -> it.outcome().writes() == Writes.UNKNOWN,
+        scenario -> scenario.stopsWrites() || scenario.outcome().loss() == Loss.ALL,
+        scenario -> scenario.outcome().writes() == Writes.UNKNOWN,
         () ->
             domainLoss()
-                .map(it -> afterSurvivingOne(it, failures))
+                .map(domainLoss -> afterSurvivingOne(domainLoss, failures))
                 .orElseGet(this::unknownPlacement));
   }
 
@@ -117,8 +123,13 @@ final class StoreRequirementChecker {
         FaultDescription::explainedLoss,
         // An RPO above zero accepts the loss of the latest writes, and a total loss if a backup
         // exists.
-        it -> rpo.isZero() ? it.losesData() : it.outcome().loss() == Loss.ALL && !hasBackups,
-        it -> it.outcome().loss() == Loss.UNKNOWN,
+        scenario ->
+            rpo.isZero()
+                ? scenario.losesData()
+                : scenario.outcome().loss() == Loss.ALL && !hasBackups,
+        scenario -> scenario.outcome().loss() == Loss.UNKNOWN,
+        // A loss that is left is accepted in principle, but its extent cannot be compared with the
+        // RPO.
         () ->
             scenarios.stream()
                 .filter(FaultDescription::losesData)
@@ -136,7 +147,7 @@ final class StoreRequirementChecker {
     // The restart comes first, because its evidence shows where the data is kept.
     List<FaultDescription> restartFirst =
         scenarios.stream()
-            .sorted(Comparator.comparing(it -> it.outcome().fault() != Fault.RESTART))
+            .sorted(Comparator.comparing(scenario -> scenario.outcome().fault() != Fault.RESTART))
             .toList();
     // Regional storage keeps further copies, even of a single member.
     if (store.members().is(1) && !store.storage().is(Storage.REGIONAL)) {
@@ -147,7 +158,8 @@ final class StoreRequirementChecker {
         "No acknowledged write is lost if "
             + SharedPhrases.alternatives(
                 scenarios.stream()
-                    .filter(it -> it.outcome().fault() != Fault.MAINTENANCE)
+                    // Maintenance is left out of the sentence, which lists only failures.
+                    .filter(scenario -> scenario.outcome().fault() != Fault.MAINTENANCE)
                     .map(FaultDescription::condition)
                     .toList())
             + ".",
@@ -174,6 +186,8 @@ final class StoreRequirementChecker {
   /** Assesses whether writes resume within the recovery time objective. */
   RequirementAssessment recovery(Duration rto) {
     List<FaultDescription> scenarios = scenariosWithDomainLoss(Fault.MEMBER);
+    // Stopped writes wait for a person, which is too slow only for a short RTO. Otherwise the
+    // duration of the automatic failover counts.
     Predicate<FaultDescription> isSlow =
         scenario ->
             scenario.stopsWrites()
@@ -183,10 +197,14 @@ final class StoreRequirementChecker {
         scenarios,
         FaultDescription::explained,
         isSlow,
-        it -> it.outcome().writes() == Writes.UNKNOWN,
+        scenario -> scenario.outcome().writes() == Writes.UNKNOWN,
         () -> withoutSlowRecovery(scenarios));
   }
 
+  /**
+   * Assesses a store that is not known to recover too slowly. The RTO is met only if no scenario
+   * stops writes and the duration of the failover is known.
+   */
   private static RequirementAssessment withoutSlowRecovery(List<FaultDescription> scenarios) {
     FaultDescription slowest =
         scenarios.stream()
@@ -210,21 +228,24 @@ final class StoreRequirementChecker {
           "A search sees a write only after the index is refreshed, which clients control.",
           List.of());
     }
+    // Without scenarios, it is unknown how the store is run, so nothing is claimed here.
     if (store.members().is(1) && !scenarios.isEmpty()) {
       return new RequirementAssessment(
           Status.MET, "It has one member, so no replica can lag.", scenarios);
     }
     // Consumers of a broker wait for messages; only a lost one makes them miss a write.
     Predicate<FaultDescription> isStale =
-        it -> it.outcome().reads() == Reads.STALE && type != ComponentType.BROKER;
+        scenario -> scenario.outcome().reads() == Reads.STALE && type != ComponentType.BROKER;
     boolean hasPrimary = store.replication().family().is(ReplicationFamily.PRIMARY_REPLICA);
     return RequirementAssessment.of(
         scenarios,
         FaultDescription::explained,
         // With a primary, clients can avoid stale reads by reading from it, so a stale replica is
         // no gap.
-        it -> it.losesData() || (isStale.test(it) && !hasPrimary),
-        it -> it.outcome().reads() == Reads.UNKNOWN || it.outcome().loss() == Loss.UNKNOWN,
+        scenario -> scenario.losesData() || (isStale.test(scenario) && !hasPrimary),
+        scenario ->
+            scenario.outcome().reads() == Reads.UNKNOWN
+                || scenario.outcome().loss() == Loss.UNKNOWN,
         () ->
             scenarios.stream().anyMatch(isStale)
                 ? new RequirementAssessment(
@@ -242,8 +263,8 @@ final class StoreRequirementChecker {
     return RequirementAssessment.of(
         List.of(partition),
         FaultDescription::explained,
-        it -> it.outcome().writes() == Writes.SPLIT,
-        it -> it.outcome().writes() == Writes.UNKNOWN,
+        scenario -> scenario.outcome().writes() == Writes.SPLIT,
+        scenario -> scenario.outcome().writes() == Writes.UNKNOWN,
         () ->
             new RequirementAssessment(
                 Status.MET,
@@ -254,6 +275,8 @@ final class StoreRequirementChecker {
   /** Whether both sides of a partition keep answering. A cache needs to answer reads only. */
   RequirementAssessment twoServingSides(FaultDescription partition) {
     Writes writes = partition.outcome().writes();
+    // SPLIT means that both sides accept writes. In a leaderless store, every replica accepts them,
+    // so writes that continue do so on both sides.
     boolean servesBothSides =
         writes == Writes.SPLIT
             || (writes == Writes.CONTINUE

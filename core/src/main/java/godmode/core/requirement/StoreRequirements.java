@@ -32,8 +32,13 @@ import java.util.stream.Stream;
 public final class StoreRequirements {
   private final Design design;
   private final Cluster store;
+
+  /** What each fault does to the store. */
   private final StoreAnalysis analysis;
+
+  /** The largest unit whose loss the store has to cover: a member, node, zone or region. */
   private final FailureDomain domain;
+
   private final StoreRequirementChecker checker;
 
   public StoreRequirements(Design design, Cluster store) {
@@ -44,6 +49,8 @@ public final class StoreRequirements {
         design.fact(Attributes.SURVIVES_DOMAIN).value().orElse(FailureDomain.MEMBER);
     // Where Compose runs everything on one host, the record's "node" means a container.
     boolean isContainer = declaredDomain == FailureDomain.NODE && analysis.isOnOneHost();
+    // SURVIVES is the number of failures that the store's data must survive. With none, the
+    // system's larger domain does not apply to it.
     boolean needsNoFaultTolerance = store.fact(Attributes.SURVIVES).value().equals(Optional.of(0));
     this.domain = isContainer || needsNoFaultTolerance ? FailureDomain.MEMBER : declaredDomain;
     this.checker = new StoreRequirementChecker(analysis, domain);
@@ -56,15 +63,22 @@ public final class StoreRequirements {
         .toList();
   }
 
-  /** Returns the value that people decided. The default of a product is no promise. */
+  /**
+   * Returns the value that the user has decided, unless the store is exempt from it. The default of
+   * a product is no requirement.
+   */
   private <T> Optional<T> promised(Attribute<T> attribute) {
     Fact<T> fact = store.fact(attribute);
     boolean isDefault =
-        fact.origins().stream().allMatch(it -> it instanceof FactOrigin.VendorDefault);
+        fact.origins().stream().allMatch(origin -> origin instanceof FactOrigin.VendorDefault);
     return fact.value().filter(unused -> !isDefault && !isExempt());
   }
 
-  /** The needs of a data class are not meant for a cache that shares it with other stores. */
+  /**
+   * Whether the requirements of its data class are not meant for this store: it holds no
+   * application data, like the ZooKeeper of a broker, or it is a cache that shares the class with a
+   * real store.
+   */
   private boolean isExempt() {
     return design.internalStoreReason(store).isPresent()
         || (analysis.isCache()
@@ -117,6 +131,8 @@ public final class StoreRequirements {
             rpo -> {
               RequirementAssessment loss = checker.dataLoss(rpo);
               RequirementAssessment assessment =
+                  // A caveat says what clients must do for the result to hold, so only a met
+                  // requirement needs it.
                   FaultDescription.caveat(store)
                       .filter(unused -> loss.status() == Status.MET)
                       .map(loss::and)
@@ -129,7 +145,9 @@ public final class StoreRequirements {
                       ? "keep every acknowledged write (RPO 0s)"
                       : "keep all writes older than " + rpoText + " (RPO)",
                   assessment,
-                  () -> remedies().durability(assessment.causes(), rpo.isZero()));
+                  () ->
+                      remedies()
+                          .durability(assessment.causes(), /* keepsLatestWrites= */ rpo.isZero()));
             });
   }
 
@@ -144,6 +162,8 @@ public final class StoreRequirements {
                   "recover from a failure within " + SharedPhrases.duration(rto) + " (RTO)",
                   assessment,
                   () ->
+                      // The first scenario is the worst. If writes continue in it, only the
+                      // failover is too slow.
                       assessment.scenarios().get(0).stopsWrites()
                           ? remedies().availability(assessment.causes())
                           : remedies().fasterFailover());
@@ -152,6 +172,8 @@ public final class StoreRequirements {
 
   public Optional<Requirement> reads() {
     return promised(Attributes.READS)
+        // "any" accepts arbitrarily old data, so it requires nothing. The value that is neither
+        // "any" nor "latest" is a bound on staleness.
         .filter(reads -> !reads.equals("any"))
         .map(reads -> reads.equals("latest") ? latestReads() : boundedReads(reads));
   }
@@ -175,6 +197,7 @@ public final class StoreRequirements {
 
   private Requirement boundedReads(String reads) {
     RequirementAssessment latest = checker.latestReads(store.type());
+    // Reads that can be stale may still stay within the bound, which the files cannot show.
     RequirementAssessment assessment =
         latest.status().isGap()
             ? new RequirementAssessment(Status.NOT_CHECKED, latest.have(), latest.scenarios())
@@ -190,8 +213,10 @@ public final class StoreRequirements {
   }
 
   public Optional<Requirement> partition() {
+    // Data that is declared to have a single copy has no replicas that a partition could separate.
     Optional<PartitionChoice> choice =
-        promised(Attributes.PARTITION).filter(it -> it != PartitionChoice.SINGLE_COPY);
+        promised(Attributes.PARTITION)
+            .filter(declaredChoice -> declaredChoice != PartitionChoice.SINGLE_COPY);
     return choice
         .flatMap(unused -> FaultDescription.of(analysis, Fault.PARTITION))
         .map(
@@ -216,7 +241,7 @@ public final class StoreRequirements {
       Fact<?> promise,
       String need,
       RequirementAssessment assessment,
-      Supplier<Fix> change) {
+      Supplier<Fix> fixOfGap) {
     List<FailureOutcome> outcomes =
         assessment.scenarios().stream().map(FaultDescription::outcome).toList();
     return new Requirement(
@@ -226,7 +251,7 @@ public final class StoreRequirements {
         assessment.status(),
         need,
         assessment.have(),
-        assessment.status().isGap() ? Optional.of(change.get()) : Optional.empty(),
+        assessment.status().isGap() ? Optional.of(fixOfGap.get()) : Optional.empty(),
         DesignRecordKey.of(promise.attribute().record(), store.dataClass()),
         promise,
         // Only the first scenario is described in the text, so only its evidence is cited.

@@ -5,15 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What becomes of the data in a resource that the platform no longer needs.
+ * What becomes of the data in a resource, such as a volume, that the platform no longer needs.
  *
- * @param onRemoval when the files no longer declare it; the old revision decides this
- * @param onReplacement when a changed field needs a new object; see {@link #ofReplacement}
+ * @param onRemoval the fate of the data when the files no longer declare the resource; the old
+ *     revision decides this
+ * @param onReplacement the fate of the data when a changed field needs a new object; see {@link
+ *     #ofReplacement}
  * @param owners the objects through which it is applied, the outermost first: a Terraform root, or
  *     a Flux Kustomization and the Helm release in it. {@code onRemoval} holds while they stay.
  * @param enclosure an object that takes it along when it is deleted, such as its namespace
- * @param veto the fate of an object that it replaces, if it decides that: with {@code
- *     prevent_destroy} or {@code UpdateReplacePolicy}
+ * @param veto the fate that this revision imposes on the old object in a replacement, as with
+ *     {@code prevent_destroy} or {@code UpdateReplacePolicy}; empty if the old revision decides
  */
 public record Deletion(
     Fate onRemoval,
@@ -44,7 +46,10 @@ public record Deletion(
     this(
         onRemoval,
         onReplacement,
-        applier.map(id -> new Owner(id, Optional.empty(), Fate.of(Outcome.KEPT, ""))).stream()
+        // If the applier itself is removed, nothing applies the removal, so the data is kept.
+        applier
+            .map(id -> new Owner(id, Optional.empty(), Fate.of(Outcome.KEPT, /* because= */ "")))
+            .stream()
             .toList(),
         Optional.empty());
   }
@@ -113,21 +118,32 @@ public record Deletion(
         boolean isCertain,
         List<String> steps,
         List<SourceLocation> evidence) {
-      this(outcome, because, isCertain, steps, evidence, false);
+      this(outcome, because, isCertain, steps, evidence, /* leavesSnapshot= */ false);
     }
 
     public static Fate of(Outcome outcome, String because) {
-      return new Fate(outcome, because, true, List.of(), List.of());
+      return new Fate(
+          outcome,
+          because,
+          /* isCertain= */ true,
+          /* steps= */ List.of(),
+          /* evidence= */ List.of());
     }
 
     /** The same fate, but with a final snapshot of the data. */
     public Fate withSnapshot() {
-      return new Fate(outcome, because, isCertain, steps, evidence, true);
+      return new Fate(outcome, because, isCertain, steps, evidence, /* leavesSnapshot= */ true);
     }
 
-    /** The same outcome, if a condition holds that the files do not show. */
+    /**
+     * Returns the same outcome as an uncertain one.
+     *
+     * @param exception a clause that names the case in which it does not hold, which the files do
+     *     not show
+     */
     public Fate unless(String exception) {
-      return new Fate(outcome, because + ", unless " + exception, false, steps, evidence);
+      return new Fate(
+          outcome, because + ", unless " + exception, /* isCertain= */ false, steps, evidence);
     }
   }
 

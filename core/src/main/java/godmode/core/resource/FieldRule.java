@@ -5,6 +5,8 @@ import java.util.List;
 /**
  * What a change of a field does to a running resource.
  *
+ * @param behavior what the platform or the product does in response
+ * @param trigger which changes have that behavior
  * @param isKeptWhenUnset whether the platform keeps or chooses a value if none is written. Removing
  *     the field then changes nothing, and adding it cannot be judged.
  * @param because one clause that is added to the message; may be empty
@@ -81,6 +83,6 @@ public record FieldRule(
 
   /** A rule for every change of the field. */
   public static FieldRule of(Behavior behavior, String because, List<String> steps) {
-    return new FieldRule(behavior, Trigger.ANY, false, because, steps);
+    return new FieldRule(behavior, Trigger.ANY, /* isKeptWhenUnset= */ false, because, steps);
   }
 }

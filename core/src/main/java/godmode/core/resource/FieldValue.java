@@ -27,24 +27,25 @@ public record FieldValue(String shown, String compared, boolean isKnown, Ends en
   }
 
   /** The value of a field that is not set. */
-  public static final FieldValue UNSET = new FieldValue("", "", true);
+  public static final FieldValue UNSET =
+      new FieldValue(/* shown= */ "", /* compared= */ "", /* isKnown= */ true);
 
   public FieldValue(String shown, String compared, boolean isKnown) {
     this(shown, compared, isKnown, Ends.UNKNOWN);
   }
 
   public static FieldValue of(String text) {
-    return new FieldValue(text, text, true);
+    return new FieldValue(text, text, /* isKnown= */ true);
   }
 
   /** A value with several spellings. */
   public static FieldValue of(String shown, String compared) {
-    return new FieldValue(shown, compared, true);
+    return new FieldValue(shown, compared, /* isKnown= */ true);
   }
 
   /** A known value that is not printed, because it is a secret or a whole structure. */
   public static FieldValue hidden(String text) {
-    return new FieldValue("", digest(text), true);
+    return new FieldValue(/* shown= */ "", digest(text), /* isKnown= */ true);
   }
 
   /** A value that is computed from something outside the repository. */
@@ -54,7 +55,7 @@ public record FieldValue(String shown, String compared, boolean isKnown, Ends en
 
   /** An unknown text whose start or end is known. */
   public static FieldValue unknown(String expression, Ends ends) {
-    return new FieldValue("", digest(expression), false, ends);
+    return new FieldValue(/* shown= */ "", digest(expression), /* isKnown= */ false, ends);
   }
 
   private static String digest(String text) {

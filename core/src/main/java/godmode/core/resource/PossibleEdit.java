@@ -1,8 +1,10 @@
 package godmode.core.resource;
 
 /**
- * How a kind of edit would be written for one resource.
+ * How a kind of edit that advice can propose, such as adding a volume, would be written for one
+ * resource.
  *
- * @param field as it would be after the edit
+ * @param resource the platform object to edit
+ * @param field the field to write, as it would be after the edit
  */
 public record PossibleEdit(EditKind kind, ResourceId resource, Field field) {}

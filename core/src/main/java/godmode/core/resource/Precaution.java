@@ -32,7 +32,15 @@ public sealed interface Precaution {
       implements Precaution {
     /** A backup of which only the mode is known. */
     public static Backup of(Mode mode, String by, String because, SourceLocation at) {
-      return new Backup(mode, by, "", "", "", Separation.UNKNOWN, because, at);
+      return new Backup(
+          mode,
+          by,
+          /* schedule= */ "",
+          /* retention= */ "",
+          /* location= */ "",
+          Separation.UNKNOWN,
+          because,
+          at);
     }
 
     public boolean isMade() {
@@ -92,7 +100,8 @@ public sealed interface Precaution {
    * A new value for an argument of a resource.
    *
    * @param language {@code terraform} or {@code cloudformation}
-   * @param at the written value; the resource if it has none
+   * @param argument the name of the argument, such as {@code backup_retention_period}
+   * @param at the place of the written value; that of the resource if it has none
    */
   record Edit(String language, String argument, String value, SourceLocation at) {}
 }

@@ -9,16 +9,21 @@ import java.util.Optional;
  * database.
  *
  * @param label the name for a sentence: {@code the volume orders-data}
- * @param formerIds further ids under which the platform finds it, as after a {@code moved} block
+ * @param presence whether the files create it, only use it, or say something else about it
+ * @param formerIds further ids under which the platform finds it, as after Terraform's {@code
+ *     moved} block
  * @param fields the fields that are set and are not simply changed in place
  * @param deletion what happens to its data when it is deleted; empty if it holds none
- * @param keepsIdentity how to keep its data when it gets another id, as full sentences
+ * @param keepsIdentity the steps that keep its data when it gets another id, as full sentences
  * @param mountPath where its owner mounts it, if the owner can use several for different purposes;
  *     else empty
  * @param isPrefilled whether it starts with data: from a backup, a snapshot or an existing volume
- * @param isTransferable whether a command can give it another scope, as a state migration does
+ * @param isTransferable whether a command can move it to another namespace or Terraform root, as a
+ *     state migration does
  * @param lacksOwnData whether it is a store that is set up to hold no data of its own, as a replica
- *     is. Its fields and its deletion count only if it holds data in the other revision.
+ *     is. Its fields and its deletion count only if it holds data in the other revision of the
+ *     files.
+ * @param at where it is written
  */
 public record Resource(
     ResourceId id,
@@ -66,14 +71,14 @@ public record Resource(
         id,
         label,
         presence,
-        List.of(),
-        List.of(),
-        Optional.empty(),
-        List.of(),
-        "",
-        false,
-        false,
-        false,
+        /* formerIds= */ List.of(),
+        /* fields= */ List.of(),
+        /* deletion= */ Optional.empty(),
+        /* keepsIdentity= */ List.of(),
+        /* mountPath= */ "",
+        /* isPrefilled= */ false,
+        /* isTransferable= */ false,
+        /* lacksOwnData= */ false,
         at);
   }
 
@@ -169,7 +174,7 @@ public record Resource(
         keepsIdentity,
         mountPath,
         isPrefilled,
-        true,
+        /* isTransferable= */ true,
         lacksOwnData,
         at);
   }

@@ -52,6 +52,7 @@ public record Server(String product, Map<String, Fact> facts, SourceLocation at)
     facts = Collections.unmodifiableMap(new TreeMap<>(facts));
   }
 
+  /** Returns the fact of that name; one that is not set is located at the server itself. */
   public Fact fact(String name) {
     return facts.getOrDefault(name, new Fact(name, FieldValue.UNSET, at));
   }

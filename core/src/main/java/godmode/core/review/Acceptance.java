@@ -6,9 +6,12 @@ import java.time.LocalDate;
 import java.util.Optional;
 
 /**
- * A decision to accept a finding. Omitted fields match everything.
+ * A user's decision to accept a finding, which is a problem that a rule reports. Omitted fields
+ * match everything.
  *
  * @param rule name of the rule, or one of its former names
+ * @param component the id of the component that the finding belongs to
+ * @param subject the lock, topic, operation or component that the finding is about
  * @param path a file that the finding points at, or a pattern for such files
  * @param line the line that the finding points at; then the path is that of one file
  * @param because the reason
@@ -62,15 +65,19 @@ public record Acceptance(
 
   private boolean matchesIgnoringPath(Finding finding, FormerNames formerNames) {
     return rule.equals(finding.rule())
-        && component.map(it -> formerNames.matches(it, finding.component())).orElse(true)
-        && subject.map(it -> formerNames.matches(it, finding.subject())).orElse(true);
+        && component
+            .map(acceptedComponent -> formerNames.matches(acceptedComponent, finding.component()))
+            .orElse(true)
+        && subject
+            .map(acceptedSubject -> formerNames.matches(acceptedSubject, finding.subject()))
+            .orElse(true);
   }
 
   private boolean matchesLocation(SourceLocation place) {
     if (line.isPresent()) {
       return path.filter(place.file()::equals).isPresent() && line.get() == place.line();
     }
-    return path.map(FilePattern::of).filter(files -> files.fits(place.file())).isPresent();
+    return path.map(FilePattern::of).filter(pattern -> pattern.fits(place.file())).isPresent();
   }
 
   /**
@@ -82,8 +89,8 @@ public record Acceptance(
   public Acceptance below(String folder) {
     Optional<String> relativePath =
         path.map(pattern -> FilePattern.of(pattern).text())
-            .filter(text -> !folder.isEmpty() && text.startsWith(folder))
-            .map(text -> text.substring(folder.length()));
+            .filter(patternText -> !folder.isEmpty() && patternText.startsWith(folder))
+            .map(patternText -> patternText.substring(folder.length()));
     return relativePath.isEmpty()
         ? this
         : new Acceptance(rule, component, subject, relativePath, line, because, owner, until, at);

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reports a default of the repository's own chart once, where the value is written. Findings keep
- * their fingerprints and their places in the templates, so baselines and acceptances still match.
+ * Reports a default value of the repository's own Helm chart once, where the value is written,
+ * however many findings it causes. Findings keep their fingerprints and their places in the
+ * templates, so baselines and acceptances still match.
  */
 final class ChartDefaultFindingMerger {
   private ChartDefaultFindingMerger() {}
@@ -23,9 +24,12 @@ final class ChartDefaultFindingMerger {
    * order.
    */
   static List<Finding> once(List<Finding> findings, ChartValueOrigins valueOrigins) {
-    Map<Object, List<Finding>> byCause = new LinkedHashMap<>();
-    // Other environments override the value that a template line prints; that is the same cause.
-    Map<Object, Object> firstValueOfLine = new HashMap<>();
+    // A cause is the rule, the severity and the place of the chart value. A finding that rests on
+    // no chart value is its own cause.
+    Map<Object, List<Finding>> findingsByCause = new LinkedHashMap<>();
+    // Maps the template line that prints a value to the cause that was first seen for it. Other
+    // environments override that value in other files, but the cause is the same.
+    Map<Object, Object> causeByTemplateLine = new HashMap<>();
     for (Finding finding : findings) {
       Optional<SupportingFact> valueFact = firstChartValueFact(finding, valueOrigins);
       Object cause =
@@ -33,29 +37,31 @@ final class ChartDefaultFindingMerger {
               .map(SupportingFact::origin)
               .map(
                   origin ->
-                      firstValueOfLine.computeIfAbsent(
+                      causeByTemplateLine.computeIfAbsent(
                           List.of(finding.rule(), finding.severity(), origin.placeOfUse()),
                           unused -> List.of(finding.rule(), finding.severity(), origin.place())))
               .orElse(finding);
-      byCause
+      findingsByCause
           .computeIfAbsent(cause, unused -> new ArrayList<>())
           .add(
               valueFact
                   .map(fact -> finding.restingOn(prepend(fact, finding.supportingFacts())))
                   .orElse(finding));
     }
-    return byCause.values().stream().map(ChartDefaultFindingMerger::join).toList();
+    return findingsByCause.values().stream().map(ChartDefaultFindingMerger::join).toList();
   }
 
   /**
-   * The first supporting fact that comes from a value of a published chart. A size or a version
-   * only describes the circumstances, so it counts only if it is the finding's first fact.
+   * Returns the first supporting fact that comes from a value of a chart that the repository
+   * publishes. A member count or a version only describes the circumstances, so it counts only if
+   * it is the finding's first fact.
    */
   private static Optional<SupportingFact> firstChartValueFact(
       Finding finding, ChartValueOrigins valueOrigins) {
     for (SupportingFact fact : finding.supportingFacts()) {
       boolean isCircumstance = fact.isOf(Attributes.MEMBERS) || fact.isOf(Attributes.VERSION);
-      // A value is written in one place and printed by a template in another.
+      // A chart value is written in a values file (place) and printed by a template (placeOfUse).
+      // If both are the same, the template has a literal instead.
       if ((!isCircumstance || fact.equals(finding.supportingFacts().get(0)))
           && fact.origin() instanceof FactOrigin.Detected detected
           && valueOrigins.isPublished(detected.at())
@@ -79,6 +85,7 @@ final class ChartDefaultFindingMerger {
                       .toList());
     }
     List<String> otherSubjects =
+        // The first subject is that of the joined finding itself.
         sameCause.stream().map(Finding::subject).distinct().skip(1).toList();
     return otherSubjects.isEmpty()
         ? joined

@@ -16,8 +16,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Aggregates the rule outcomes of each checklist item into one status. */
+/**
+ * Aggregates the rule outcomes of each item of the design checklist into one status. A judgement is
+ * the result of one rule for one subject. A rule "answers" its item if passing it shows that the
+ * item is satisfied; other rules can only make the item fail.
+ */
 final class Checklist {
+
+  /** How many names a list shows before it is abbreviated. */
   private static final int OWNERS_SHOWN = 3;
 
   private Checklist() {}
@@ -25,7 +31,9 @@ final class Checklist {
   /**
    * Builds one row for each item of the checklist.
    *
-   * @param requirements the judgements of {@link RequirementRule}s
+   * @param judgements the results of all rules
+   * @param requirements the judgements of the rules that check the user's own requirements
+   * @param findings the reported problems, and those that the user has accepted
    */
   static List<ChecklistRow> of(
       List<RuleResult> judgements, List<RuleResult> requirements, FindingMerger findings) {
@@ -48,7 +56,8 @@ final class Checklist {
       ChecklistItem item, List<RuleResult> requirements) {
     List<RuleResult> violations =
         requirements.stream()
-            .filter(it -> it.item() == item && it.outcome() instanceof RuleOutcome.Violated)
+            .filter(
+                result -> result.item() == item && result.outcome() instanceof RuleOutcome.Violated)
             .toList();
     return violations.stream()
         .findFirst()
@@ -88,7 +97,9 @@ final class Checklist {
           "not decided: " + String.join("; ", undecided(waiting)),
           rules(waiting));
     }
-    // Other rules may pass, but the item is unanswered while no function has a promise.
+    // Other rules may pass, but this item is unanswered while the user has stated for no function
+    // what
+    // failures may do to it.
     if (item == ChecklistItem.OPERATION_CONSISTENCY && lacksPromise(judgements)) {
       return new ChecklistRow(
           item,
@@ -107,8 +118,9 @@ final class Checklist {
   }
 
   /**
-   * Whether the record names functions, but has neither a promise for one nor an operation. That is
-   * no open decision, because skipping a question about functions must not change the exit code.
+   * Whether the design record names functions, such as "place an order", but states neither
+   * requirements (a promise) for one of them nor any business operation. No rule waits for that
+   * decision, because skipping a question about functions must not change the exit code.
    */
   private static boolean lacksPromise(List<RuleResult> judgements) {
     List<RuleSubject> subjects = judgements.stream().map(RuleResult::subject).toList();
@@ -121,6 +133,10 @@ final class Checklist {
                             && !function.promise().equals(FunctionPromise.NONE)));
   }
 
+  /**
+   * Returns the row of an item that no rule fails or answers. It passes if the user has accepted a
+   * finding about it, and otherwise does not apply.
+   */
   private static ChecklistRow notApplicable(
       ChecklistItem item, List<RuleResult> judgements, FindingMerger findings) {
     List<AcceptedFinding> accepted =
@@ -161,9 +177,9 @@ final class Checklist {
             .toList();
     List<String> rules = rules(equallyRelevant);
     if (!isAboutWholeDesign(mostRelevant) && rules.size() > 1) {
-      List<String> parts =
+      List<String> subjectIds =
           equallyRelevant.stream().map(reason -> reason.subject().id()).distinct().toList();
-      return "none of its " + rules.size() + " rules applies to " + abbreviatedList(parts);
+      return "none of its " + rules.size() + " rules applies to " + abbreviatedList(subjectIds);
     }
     return ((RuleOutcome.NotApplicable) mostRelevant.outcome()).because();
   }
@@ -180,6 +196,12 @@ final class Checklist {
     return result.subject() instanceof Design;
   }
 
+  /**
+   * Returns the overall result of the review.
+   *
+   * @param requirements the judgements of the rules that check the user's own requirements
+   * @param unchecked the parts of the system that no rule could judge
+   */
   static Verdict verdict(
       List<ChecklistRow> rows,
       List<Finding> findings,
@@ -193,7 +215,7 @@ final class Checklist {
       return Verdict.OPEN_QUESTIONS;
     }
     boolean hasUndecidedRequirement =
-        requirements.stream().anyMatch(it -> it.outcome() instanceof RuleOutcome.Undecided);
+        requirements.stream().anyMatch(result -> result.outcome() instanceof RuleOutcome.Undecided);
     return unchecked.isEmpty() && !hasUndecidedRequirement ? Verdict.SOUND : Verdict.INCOMPLETE;
   }
 
@@ -207,6 +229,7 @@ final class Checklist {
 
   /** What is not decided, and for what: {@code reads, partition of orders-db, stock and 2 more}. */
   private static List<String> undecided(List<RuleResult> waiting) {
+    // An owner is the component or other subject that lacks the decision.
     Map<String, Set<String>> ownersByAttribute = new LinkedHashMap<>();
     waiting.stream()
         .flatMap(
@@ -214,6 +237,7 @@ final class Checklist {
                 result.outcome() instanceof RuleOutcome.Undecided undecided
                     ? undecided.missing().stream()
                     : Stream.empty())
+        // A rule can also lack facts that come from files, which are not for the user to decide.
         .filter(missing -> missing.attribute().isDecision())
         .forEach(
             missing ->
@@ -232,12 +256,12 @@ final class Checklist {
     return clauses;
   }
 
-  private static String abbreviatedList(List<String> owners) {
-    int hiddenCount = owners.size() - OWNERS_SHOWN;
+  private static String abbreviatedList(List<String> names) {
+    int hiddenCount = names.size() - OWNERS_SHOWN;
     // A single further name is about as short as "and 1 more".
     return hiddenCount < 2
-        ? String.join(", ", owners)
-        : String.join(", ", owners.subList(0, OWNERS_SHOWN)) + " and " + hiddenCount + " more";
+        ? String.join(", ", names)
+        : String.join(", ", names.subList(0, OWNERS_SHOWN)) + " and " + hiddenCount + " more";
   }
 
   private static String reasons(List<RuleResult> holding) {

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Selects the deployment that the design record describes. The record's decisions apply to no other
- * deployment, except those that the configuration calls production.
+ * Selects the deployment that the design record, the file of the user's decisions, describes. Each
+ * {@link Design} is the system in one deployment. The decisions apply to no other deployment,
+ * except those that godmode's configuration calls production.
  */
 public final class ChosenDeployment {
   private ChosenDeployment() {}
@@ -28,7 +29,7 @@ public final class ChosenDeployment {
   /** The designs that the configuration calls production, or else all. */
   public static List<Design> candidates(List<Design> designs) {
     List<Design> production =
-        designs.stream().filter(it -> it.environment().declaredProduction()).toList();
+        designs.stream().filter(design -> design.environment().declaredProduction()).toList();
     return production.isEmpty() ? designs : production;
   }
 
@@ -40,15 +41,19 @@ public final class ChosenDeployment {
   /** Whether the decisions of the design record apply to one of the designs. */
   static boolean describes(List<Design> designs, Design design) {
     return design.environment().declaredProduction()
-        || orAll(designs).stream().anyMatch(it -> it.environment().equals(design.environment()));
+        || orAll(designs).stream()
+            .anyMatch(chosen -> chosen.environment().equals(design.environment()));
   }
 
   /** Whether an outcome waits for a decision, or is a finding that rests on one. */
   static boolean dependsOnDecision(RuleOutcome outcome) {
     if (outcome instanceof RuleOutcome.Undecided undecided) {
-      return undecided.missing().stream().anyMatch(it -> it.attribute().isDecision());
+      return undecided.missing().stream()
+          .anyMatch(missingFact -> missingFact.attribute().isDecision());
     }
     return outcome instanceof RuleOutcome.Violated violation
+        // A decision was either written in the design record (Declared) or given in the interview
+        // (Answered).
         && violation.grounds().stream()
             .map(SupportingFact::origin)
             .anyMatch(
