@@ -314,7 +314,6 @@ final class Unexplained {
       pending.addAll(unconnectedStoresByRoute.getOrDefault(key, Set.of()));
       if (routesWithUnfollowedCalls.contains(key)) {
         pending.add(step.component());
-        // See otherUsersOfBrokers.
         if (maySend) {
           otherUsersOfBrokers(step.component()).forEach(pending::add);
         }

@@ -43,8 +43,12 @@ public final class ConsultedFacts {
           Attributes.SIMILAR_CLIENTS,
           Attributes.PROCESSES);
 
+  /** The evidence at which a finding may be shown. */
   private final List<SupportingFact> required = new ArrayList<>();
+
+  /** The evidence for circumstances, which a finding lists after the required facts. */
   private final List<SupportingFact> consulted = new ArrayList<>();
+
   private final List<String> assumptions = new ArrayList<>();
 
   private ConsultedFacts() {}
@@ -121,6 +125,7 @@ public final class ConsultedFacts {
    * mentions it. One that is set but unreadable leaves the judgment undecided.
    */
   public <T> Optional<T> optional(Fact<T> fact) {
+    // The raw settings of a product are optional too, because a file need not set them.
     if (!OPTIONAL_ATTRIBUTES.contains(fact.attribute()) && !fact.attribute().isSetting()) {
       throw new IllegalArgumentException(fact.attribute() + " must be required or assumed");
     }
@@ -156,6 +161,7 @@ public final class ConsultedFacts {
 
     private final transient List<MissingFact> missing;
 
+    /** Creates the exception for the facts that are unknown or disputed. */
     Undecidable(List<MissingFact> missing) {
       // The exception only steers control flow, so it skips the cost of a stack trace.
       super(null, null, false, false);

@@ -27,6 +27,7 @@ public record Counterexample(
     steps = List.copyOf(steps);
     bounds = List.copyOf(bounds);
     if (steps.isEmpty()) {
+      // An execution without steps cannot show anything.
       throw new IllegalArgumentException("nothing happens on the way to: " + ending);
     }
   }

@@ -5,7 +5,10 @@ import godmode.core.design.RuleSubject;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs the model behind a rule with the numbers of a design. */
+/**
+ * Runs the model behind a rule with the numbers of a design. A rule is given by its name, and its
+ * subject is the store, lock or other thing that it judges.
+ */
 public interface CounterexampleFinder {
   /** Watches a search, and may end it. */
   @FunctionalInterface
@@ -37,7 +40,10 @@ public interface CounterexampleFinder {
       return new Budget(statesMax, Long.MAX_VALUE, Monitor.NOBODY);
     }
 
-    /** The limit that a search has reached, if any. */
+    /**
+     * The limit that a search has reached with this many distinct states and bytes of memory, if
+     * any.
+     */
     public Optional<Limit> spent(int states, long bytes) {
       return states > statesMax
           ? Optional.of(Limit.STATES)
@@ -49,7 +55,8 @@ public interface CounterexampleFinder {
   enum Limit {
     STATES,
     MEMORY,
-    /** The watcher stopped it, on a timeout or an interrupt. */
+
+    /** The monitor stopped it, on a timeout or an interrupt. */
     WATCH
   }
 
@@ -72,6 +79,8 @@ public interface CounterexampleFinder {
 
   /** Searches for the counterexample of a finding. */
   default CounterexampleSearchResult find(Finding finding, Design design, Budget budget) {
+    // Subjects of different components or kinds can share an id, so the component must match, and
+    // the rule must have a model for it.
     return design.subjects().stream()
         .filter(subject -> subject.id().equals(finding.subject()))
         .filter(subject -> subject.component().equals(finding.component()))

@@ -29,6 +29,8 @@ public sealed interface CounterexampleSearchResult {
    * All executions within the bounds were checked without a violation.
    *
    * @param claim the verified guarantee, as a sentence
+   * @param bounds the numbers of nodes, requests and faults to which the model was limited, as
+   *     clauses
    * @param states the total number of distinct states
    * @param reached situations that occurred in some execution, which show that the claim is not
    *     vacuous
@@ -53,7 +55,11 @@ public sealed interface CounterexampleSearchResult {
   /**
    * The search reached a limit, so the remaining states are unchecked.
    *
-   * @param depth all shorter executions were checked
+   * @param claim the guarantee that was being checked, as a sentence
+   * @param bounds the numbers of nodes, requests and faults to which the model was limited, as
+   *     clauses
+   * @param states the number of distinct states that were explored
+   * @param depth the number of steps below which all executions were checked
    * @param limit the limit that was reached
    */
   record BudgetSpent(String claim, List<String> bounds, int states, int depth, Limit limit)

@@ -16,17 +16,28 @@ import java.util.Set;
  * fix of one deployment.
  */
 final class DeploymentFindings {
+
+  /**
+   * Identifies a violation.
+   *
+   * @param rule the name of the rule
+   * @param component the id of the component that it belongs to
+   * @param subject the id of the lock, topic or component that it is about
+   * @param what its message
+   */
   private record Key(String rule, String component, String subject, String what) {}
 
+  /** The environment that identifies this deployment. */
   private final Environment environment;
+
   private final Map<Key, RuleOutcome.Violated> ownViolations = new HashMap<>();
 
   /** The supporting facts that only other deployments have. */
-  private final Set<SupportingFact> foreignGrounds = new HashSet<>();
+  private final Set<SupportingFact> foreignFacts = new HashSet<>();
 
   DeploymentFindings(Review review, Environment environment) {
     this.environment = environment;
-    List<SupportingFact> ownGrounds = new ArrayList<>();
+    List<SupportingFact> ownFacts = new ArrayList<>();
     for (RuleResult result : review.ruleResults()) {
       if (!(result.outcome() instanceof RuleOutcome.Violated violated)) {
         continue;
@@ -35,23 +46,25 @@ final class DeploymentFindings {
         RuleSubject subject = result.subject();
         ownViolations.putIfAbsent(
             new Key(result.rule(), subject.component(), subject.id(), violated.what()), violated);
-        ownGrounds.addAll(violated.grounds());
+        ownFacts.addAll(violated.grounds());
       } else {
-        foreignGrounds.addAll(violated.grounds());
+        foreignFacts.addAll(violated.grounds());
       }
     }
-    ownGrounds.forEach(foreignGrounds::remove);
+    ownFacts.forEach(foreignFacts::remove);
   }
 
   /** The finding as this deployment has it; empty if only others have it. */
   Optional<Finding> of(Finding finding) {
+    // An environment selects itself and its deployments, as "default" does "default/compose".
     if (finding.environments().stream().noneMatch(it -> it.selects(environment))) {
       return Optional.empty();
     }
     RuleOutcome.Violated violated =
         ownViolations.get(
             new Key(finding.rule(), finding.component(), finding.subject(), finding.what()));
-    // A finding of a single environment was not merged, so there is nothing to undo.
+    // Without a violation of its own, this deployment has no fix to restore. A finding of a single
+    // environment was not merged, so there is nothing to undo.
     if (violated == null || finding.environments().size() == 1) {
       return Optional.of(finding);
     }
@@ -67,7 +80,7 @@ final class DeploymentFindings {
             finding.because(),
             violated.remedy(),
             List.of(environment),
-            finding.supportingFacts().stream().filter(it -> !foreignGrounds.contains(it)).toList(),
+            finding.supportingFacts().stream().filter(it -> !foreignFacts.contains(it)).toList(),
             finding.fingerprint(),
             finding.counterexample(),
             finding.path()));

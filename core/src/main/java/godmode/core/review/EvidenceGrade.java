@@ -27,6 +27,8 @@ public enum EvidenceGrade {
   ASSUMED(Confidence.POSSIBLE, Severity.WARNING);
 
   private final Confidence confidence;
+
+  /** The highest severity that such evidence supports. */
   private final Severity ceiling;
 
   EvidenceGrade(Confidence confidence, Severity ceiling) {
@@ -65,6 +67,8 @@ public enum EvidenceGrade {
   }
 
   private static EvidenceGrade of(FactOrigin origin, RuleSubject subject) {
+    // A fact is declared in the design record, detected in a file, answered in the interview, or a
+    // vendor's default. That is verified if it was checked against the vendor's documentation.
     return origin.match(
         declared -> STATED,
         detected ->
@@ -79,6 +83,8 @@ public enum EvidenceGrade {
 
   /** Whether the subject's product was only inferred, so that its defaults may not apply. */
   private static boolean isProductGuessed(RuleSubject subject) {
+    // A topic has the product of its broker. For a store, only the facts found in the repository
+    // are examined.
     RuleSubject owner = subject instanceof MessageChannel topic ? topic.broker() : subject;
     List<FactOrigin> origins =
         (owner instanceof Cluster cluster ? cluster.detected() : owner.facts())

@@ -13,9 +13,11 @@ import java.util.stream.Stream;
  * A violated rule.
  *
  * @param rule name of the rule
+ * @param item the item of the design checklist that the violation fails
+ * @param confidence how sure the evidence makes it
  * @param component id of the component it belongs to; empty if it is about the whole system
- * @param subject the lock, topic, operation or component it is about
- * @param what a clause with this design's numbers
+ * @param subject the id of the lock, topic, operation or component it is about
+ * @param what the problem, as a clause with this design's numbers
  * @param because the mechanism, in sentences
  * @param remedy what to do, and what that takes on a running system
  * @param environments where it holds, the default one first
@@ -84,6 +86,8 @@ public record Finding(
 
   /** Whether it is about the change from one revision to another, and not about one revision. */
   public boolean isAboutChange() {
+    // Only these two rules compare revisions: one reports that a failure has become worse, the
+    // other a dangerous change.
     return rule.equals("failure-regression") || rule.equals(Transitions.RULE);
   }
 
@@ -94,6 +98,8 @@ public record Finding(
 
   /** Whether it holds only in the default environment, so that reports need not name one. */
   public boolean isOnlyInDefault() {
+    // DEFAULT is the environment of files that name none. It also selects its deployments, such as
+    // "default/compose".
     return !environments.isEmpty() && environments.stream().allMatch(Environment.DEFAULT::selects);
   }
 

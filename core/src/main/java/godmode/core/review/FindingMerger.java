@@ -40,7 +40,12 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
           .thenComparing(Finding::subject)
           .thenComparing(Finding::what);
 
-  /** The identity by which outcomes are merged into one finding. */
+  /**
+   * The identity by which outcomes are merged into one finding.
+   *
+   * @param subject the id of the lock, topic or component that the violation is about
+   * @param what the message of the violation
+   */
   private record Key(
       String rule, String component, String subject, Severity severity, String what) {}
 
@@ -49,6 +54,8 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
     final RuleResult result;
     final RuleOutcome.Violated violated;
     final TreeSet<Environment> environments = new TreeSet<>();
+
+    /** The facts that support the violations. */
     final List<SupportingFact> grounds = new ArrayList<>();
 
     Merged(RuleResult result, RuleOutcome.Violated violated) {
@@ -57,11 +64,16 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
     }
   }
 
+  /**
+   * Merges the {@code rows}, each of which is the result of one rule for one subject in one
+   * environment.
+   */
   static FindingMerger of(List<Reviewer.Row> rows, Topology topology, FindingPolicy policy) {
     Map<Key, Merged> groupsByKey = new LinkedHashMap<>();
     OverlappingFindingFilter overlaps =
         new OverlappingFindingFilter(rows.stream().map(Reviewer.Row::result).toList());
     for (Reviewer.Row row : rows) {
+      // A violation is replaced if another rule reports the same hazard.
       if (row.result().outcome() instanceof RuleOutcome.Violated violated
           && !overlaps.isReplaced(row.result())) {
         RuleSubject subject = row.result().subject();
@@ -86,6 +98,7 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
     withoutFingerprint.sort(ORDER);
     List<Finding> findings = new ArrayList<>();
     List<AcceptedFinding> accepted = new ArrayList<>();
+    // Counts the findings that would get the same fingerprint.
     Map<String, Integer> countsByIdentity = new HashMap<>();
     // Former names only serve to match acceptances, so they are not collected without any.
     FormerNames formerNames =
@@ -97,6 +110,7 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
           match -> accepted.add(new AcceptedFinding(withFingerprint, match)),
           () -> findings.add(withFingerprint));
     }
+    // The findings of one rule about one value of a Helm chart are reported once.
     return new FindingMerger(
         ChartDefaultFindingMerger.once(findings, topology.chartValueOrigins()),
         List.copyOf(accepted));
@@ -106,6 +120,7 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
   private static Collection<Finding> mergeSharedCode(List<Finding> findings) {
     Map<Object, Finding> byCause = new LinkedHashMap<>();
     for (Finding finding : findings) {
+      // Only a finding in code has a path, and the place of its first step identifies the code.
       Object cause =
           finding.path().isEmpty()
               ? finding
@@ -144,6 +159,8 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
     List<Environment> deployed =
         group.environments.stream()
             .filter(
+                // The environment of examples and tutorials is kept, because it tells the reader
+                // that the finding is in an example.
                 environment ->
                     !environment.isForDevelopment() || environment.equals(Environment.DEMO))
             .toList();
@@ -182,8 +199,8 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
         group.violated.remedy(),
         environments(group),
         grounds,
-        "",
-        Optional.empty(),
+        /* fingerprint= */ "",
+        /* counterexample= */ Optional.empty(),
         path);
   }
 
@@ -191,6 +208,8 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
   private static List<SupportingFact> withPathFirst(
       List<CodeFlowStep> path, List<SupportingFact> grounds) {
     List<SupportingFact> facts = new ArrayList<>();
+    // The steps are credited to the detector of the first fact, or else to the analysis of Java
+    // code.
     String detector =
         grounds.stream().map(fact -> fact.origin().label()).findFirst().orElse("java-code");
     for (CodeFlowStep step : path) {
@@ -221,14 +240,15 @@ record FindingMerger(List<Finding> findings, List<AcceptedFinding> accepted) {
 
   /** Adds a fingerprint that leaves out lines and wording, so that it survives unrelated edits. */
   private static Finding fingerprinted(Finding finding, Map<String, Integer> countsByIdentity) {
-    String path =
+    // For a value of a Helm chart, the place of use is the template that prints it.
+    String file =
         finding.supportingFacts().stream()
             .flatMap(fact -> fact.origin().placeOfUse().stream())
             .findFirst()
             .map(place -> place.file())
             .orElse("");
     String identity =
-        String.join("\n", finding.rule(), finding.component(), finding.subject(), path);
+        String.join("\n", finding.rule(), finding.component(), finding.subject(), file);
     int ordinal = countsByIdentity.merge(identity, 1, Integer::sum);
     // Later findings with the same identity are numbered to keep fingerprints unique.
     String hash = hash(ordinal == 1 ? identity : identity + "\n" + ordinal);

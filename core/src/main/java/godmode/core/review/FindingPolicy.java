@@ -16,7 +16,8 @@ import java.util.TreeMap;
 public record FindingPolicy(
     List<Acceptance> accepted, SortedMap<String, Severity> ceilings, boolean remarks) {
   /** Every finding counts as its rule says. */
-  public static final FindingPolicy NONE = new FindingPolicy(List.of(), new TreeMap<>(), false);
+  public static final FindingPolicy NONE =
+      new FindingPolicy(List.of(), new TreeMap<>(), /* remarks= */ false);
 
   public FindingPolicy {
     accepted = List.copyOf(accepted);

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * @param steps what to do on a running system, in order
  * @param alternatives other solutions, each starting with "Or"; one that is not safe says so itself
  * @param changes the settings that the action changes; empty if it is more than a change of values
- * @param edits the edits whose steps {@link FixCompletion} has yet to add
+ * @param edits the kinds of edit that the action makes to stores, such as adding a volume, whose
+ *     steps {@link FixCompletion} has yet to add
  */
 public record Fix(
     String action,
@@ -47,7 +48,8 @@ public record Fix(
   /**
    * A new value for one setting.
    *
-   * @param attribute a fact of our vocabulary, or a key of a product ({@link Attribute#setting})
+   * @param attribute a product-neutral property such as the number of members, or a key of a
+   *     product ({@link Attribute#setting})
    * @param places where the current value comes from; empty if no file sets it
    */
   public record Change(Attribute<?> attribute, String value, List<SourceLocation> places) {
@@ -55,8 +57,12 @@ public record Fix(
       places = List.copyOf(places);
     }
 
-    /** Whether it changes a stated limit, which is no fact of any component. */
+    /**
+     * Whether it changes a timeout or a capacity such as a pool size, which is no fact of any
+     * component.
+     */
     public boolean isOfLimit() {
+      // Only the attribute of a limit is equal to the one that Attribute.limit makes from its key.
       return attribute.equals(Attribute.limit(attribute.label()));
     }
   }
@@ -123,7 +129,10 @@ public record Fix(
     return new Fix(action, applicability, steps, alternatives, changes, append(edits, edit));
   }
 
-  /** This fix with exactly these steps. With any, it is no longer safe as it is. */
+  /**
+   * This fix with exactly these steps, which take the place of its pending edits. With any, it is
+   * no longer safe as it is.
+   */
   public Fix withSteps(List<String> allSteps) {
     Applicability newApplicability =
         applicability == Applicability.SAFE && !allSteps.isEmpty()

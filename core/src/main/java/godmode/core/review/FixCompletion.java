@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Gives a fix the steps that its edits need on the running system. */
+/**
+ * Gives a fix the steps that its edits need on the running system. A fix has changes, which are new
+ * values of settings, and edits, which are larger operations on a store.
+ */
 public final class FixCompletion {
   private FixCompletion() {}
 
@@ -21,6 +24,8 @@ public final class FixCompletion {
     if (fix.edits().isEmpty() && fix.changes().isEmpty()) {
       return fix;
     }
+    // A planned store exists only in the design record. Setting the same steps again drops the
+    // pending edits.
     if (RequirementEnvironments.isPlanned(subject)) {
       return fix.withSteps(fix.steps());
     }
@@ -35,10 +40,12 @@ public final class FixCompletion {
     for (Cluster store : storesOf(subject, design)) {
       List<Attribute<?>> changedAttributes = new ArrayList<>();
       fix.changes().stream()
-          // A limit belongs to no component, so changing it restarts no store.
+          // A limit, such as a timeout or a pool size, belongs to no component, so changing it
+          // restarts no store.
           .filter(change -> !change.isOfLimit())
           .filter(change -> store.equals(subject) || isWrittenFor(store, change))
           .forEach(change -> changedAttributes.add(change.attribute()));
+      // The edits of a fix apply to its subject, so they restart no other store.
       if (store.equals(subject)) {
         fix.edits().forEach(edit -> edit.changedSetting().ifPresent(changedAttributes::add));
       }
@@ -47,6 +54,10 @@ public final class FixCompletion {
     return fix.withSteps(stepsWithRestarts);
   }
 
+  /**
+   * The new values of the product's own configuration keys, by key. Product-neutral attributes and
+   * limits, such as the timeouts of clients, are left out.
+   */
   private static Map<String, String> settings(Fix fix) {
     Map<String, String> values = new HashMap<>();
     fix.changes().stream()

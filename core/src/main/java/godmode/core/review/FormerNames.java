@@ -33,6 +33,7 @@ public final class FormerNames {
   private FormerNames(List<Component> components) {
     Set<String> ids = components.stream().map(Component::id).collect(Collectors.toSet());
     for (Component component : components) {
+      // Only the id of a deployed component changes in the ways described above.
       if (component.presence() == ExistenceEvidenceKind.DEPLOYED) {
         Set<String> formerNames =
             formerNamesById.computeIfAbsent(component.id(), unused -> new HashSet<>());

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deployments in which functions have to keep their promises: the one that the design record is
- * about, and those that the configuration calls production.
+ * The deployments in which user functions, such as "place an order", have to keep the promises that
+ * the design record makes for them: the one that the record is about, and those that the
+ * configuration calls production. A design is the model of one deployment.
  */
 public final class FunctionEnvironments {
   private final List<Design> allDesigns;
@@ -81,6 +82,7 @@ public final class FunctionEnvironments {
 
   private static boolean hasFunction(Design design, DeclaredFunction function) {
     return DependencyGraph.of(design).functions().stream()
+        // The covers of a declared function are the routes and services of which it consists.
         .anyMatch(it -> it.isCoveredBy(function.covers()));
   }
 }

@@ -28,6 +28,7 @@ public record MainDeployment(Environment environment, String because) {
    * can be production. Empty if nothing tells several apart.
    */
   static Optional<MainDeployment> of(List<Design> designs, Topology topology) {
+    // Contenders can stand for the system, unlike fragments, templates and archived files.
     List<Design> candidates = ProposedDeployment.contenders(designs, topology);
     // The cluster mode of a chart is an option that godmode turns on, and no deployment of its own.
     List<Design> outsideDevelopment =
@@ -50,6 +51,7 @@ public record MainDeployment(Environment environment, String because) {
                     && (withProductionFile.isEmpty()
                         || withProductionFile.contains(design)
                         || !isProfileForDevelopment(design, candidates, topology)));
+    // The design record can name a deployment under system.environment.
     return ChosenDeployment.of(designs)
         .map(
             design ->
@@ -108,6 +110,7 @@ public record MainDeployment(Environment environment, String because) {
 
   private static String reasonForOnlyProduction(
       List<Design> possibleProductions, List<Design> outsideDevelopment) {
+    // The counts differ if some deployments were left out for being tools.
     return where(outsideDevelopment, it -> !it.environment().isBeforeProduction()).size()
             == possibleProductions.size()
         ? "the others are for development or staging"
@@ -125,8 +128,11 @@ public record MainDeployment(Environment environment, String because) {
 
   /**
    * Whether a deployment has no public route, and only internal stores such as those of monitoring.
+   * A store is internal if there is a reason why it holds no application data.
    */
   private static boolean isTool(Design design) {
+    // A cloud bucket that no component uses mostly holds logs or Terraform's state, and does not
+    // count.
     List<Cluster> stores =
         design.clusters().stream()
             .filter(store -> store.type().keepsState() && !design.isUnattachedBucket(store))
@@ -136,6 +142,7 @@ public record MainDeployment(Environment environment, String because) {
         && stores.stream().allMatch(store -> design.internalStoreReason(store).isPresent());
   }
 
+  /** Whether an ingress, a load balancer or a gateway has a rule that lets users in. */
   private static boolean hasRoutes(Design design) {
     return design.wiring().stream()
         .anyMatch(
@@ -214,6 +221,9 @@ public record MainDeployment(Environment environment, String because) {
                             && stores(design).equals(stores(base))));
   }
 
+  /**
+   * The ids of the components that keep data, without cloud buckets that nothing is known to use.
+   */
   private static List<String> stores(Design design) {
     return design.clusters().stream()
         .filter(store -> store.type().keepsState() && !design.isUnattachedBucket(store))
@@ -229,6 +239,8 @@ public record MainDeployment(Environment environment, String because) {
     Environment environment = design.environment();
     return topology.of(environment).components().stream()
         .filter(it -> it.type().keepsState())
+        // The topology lists the kinds of file under the base environment, such as "default" for
+        // "default/compose". CLOUD stands for the resources of a provider.
         .flatMap(it -> it.platforms().getOrDefault(environment.base(), List.of()).stream())
         .anyMatch(SourceFileKind.CLOUD::equals);
   }
@@ -241,6 +253,7 @@ public record MainDeployment(Environment environment, String because) {
     return new MainDeployment(design.environment(), because);
   }
 
+  /** What shows that a deployment really runs, such as "Flux applies clusters/prod". */
   private static Optional<String> appliedBy(Design design, Topology topology) {
     return deployment(design, topology).flatMap(Deployment::appliedBy);
   }

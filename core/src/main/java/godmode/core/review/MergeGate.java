@@ -9,7 +9,8 @@ import java.util.Set;
  *
  * @param failOn the lowest severity that blocks; empty if none does
  * @param comparison the known findings; without it, all are new
- * @param hidden fingerprints of the findings that are not shown because of their rule's stability
+ * @param hidden fingerprints of the findings that are not shown because their rule is not stable
+ *     enough
  * @param advisory fingerprints of the findings that are shown and never block
  */
 public record MergeGate(

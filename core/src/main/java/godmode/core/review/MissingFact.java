@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 /**
  * A fact that a rule needed and did not get.
  *
- * @param owner id of the subject it is about
- * @param why one clause
+ * @param owner id of the store, service or other subject that the fact is about
+ * @param why why it is missing, as one clause
  */
 public record MissingFact(String owner, Attribute<?> attribute, String why) {
   /** Those of the facts that are unknown or disputed. */
@@ -29,6 +29,7 @@ public record MissingFact(String owner, Attribute<?> attribute, String why) {
   }
 
   private static <T> String describeDisagreement(Fact.Disputed<T> disputed) {
+    // Each side is one of the conflicting values, and its reasons are the origins of that value.
     return disputed.sides().stream()
         .map(
             side ->

@@ -29,11 +29,14 @@ public record OpenDecision(
 
   /** Whether nothing else may be designed before it is answered. */
   public boolean isGate() {
+    // These two questions make the CAP choice, on which all other advice depends: how fresh reads
+    // must be, and what happens in a network partition.
     return attribute.equals(Attributes.READS) || attribute.equals(Attributes.PARTITION);
   }
 
   /** The question as a sentence. */
   public String question() {
+    // The template of the question has %s where it names what is decided for.
     return attribute.question().replace("%s", about);
   }
 }

@@ -22,6 +22,8 @@ import java.util.TreeSet;
  */
 final class OpenDecisions {
   private final List<Design> designs;
+
+  /** The decisions by their key in the design record, such as {@code data.orders.reads}. */
   private final Map<String, Gathered> byPath = new TreeMap<>();
 
   /** What has been collected for one decision; {@link OpenDecision} describes the fields. */
@@ -43,6 +45,7 @@ final class OpenDecisions {
   }
 
   void add(RuleResult result, MissingFact missing) {
+    // Only a fact that a person must give is a question; others are read from files.
     if (!missing.attribute().isDecision()) {
       return;
     }
@@ -91,6 +94,8 @@ final class OpenDecisions {
    * The key under which the design record holds the decision, such as {@code data.orders.reads}.
    */
   private String path(MissingFact missing) {
+    // The pattern has "*" in place of a name: that of a class of data, of a guard, or of the
+    // subject.
     String pattern = missing.attribute().record();
     if (pattern.startsWith("data.*.")) {
       return DesignRecordKey.of(pattern, dataClass(missing.owner()));
@@ -109,6 +114,9 @@ final class OpenDecisions {
         : missing.owner();
   }
 
+  /**
+   * The name of the kind of data that a store holds, such as {@code orders}; else the store's id.
+   */
   private String dataClass(String cluster) {
     return designs.stream()
         .flatMap(design -> design.cluster(cluster).stream())

@@ -14,6 +14,7 @@ public enum OptInSource {
   HANDLERS("findings about message handlers in other languages than Java"),
   LIMITS("findings that compare the limits at both ends of a connection");
 
+  /** The findings that rest on this source, as a noun phrase. */
   private final String findings;
 
   OptInSource(String findings) {

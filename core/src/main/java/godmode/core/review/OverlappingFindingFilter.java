@@ -55,12 +55,13 @@ public final class OverlappingFindingFilter {
       }
     }
     for (RuleResult general : results) {
-      for (String rule : REPLACED_BY.getOrDefault(general.rule(), Set.of())) {
-        RuleOutcome.Violated specific = violations.get(key(rule, general));
+      for (String specificRule : REPLACED_BY.getOrDefault(general.rule(), Set.of())) {
+        RuleOutcome.Violated specific = violations.get(key(specificRule, general));
         if (specific != null && general.outcome() instanceof RuleOutcome.Violated violation) {
+          // Voters are counted per store, so only a finding about a store can prove more.
           boolean generalWins =
               provesMore(violation, specific) && general.subject() instanceof Cluster;
-          replaced.add(key(generalWins ? rule : general.rule(), general));
+          replaced.add(key(generalWins ? specificRule : general.rule(), general));
         }
       }
     }

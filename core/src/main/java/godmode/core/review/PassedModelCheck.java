@@ -7,11 +7,12 @@ import java.util.List;
  * A rule that holds, with the model check that confirmed it.
  *
  * @param rule name of the rule
+ * @param item the item of the design checklist to which the rule belongs
  * @param component id of the component it belongs to
- * @param subject what the rule holds for
- * @param environments where, the default one first
+ * @param subject the id of the store, lock or other thing that the rule holds for
+ * @param environments where it holds, the default one first
  * @param claim the guarantee that held in every execution, as a sentence
- * @param bounds how many nodes, requests and faults; clauses
+ * @param bounds how many nodes, requests and faults the model had, as clauses
  * @param states the number of distinct states explored
  * @param complete whether all states within the bounds were explored before the budget ran out
  * @param reached situations that occurred in some execution, which show that the claim is not

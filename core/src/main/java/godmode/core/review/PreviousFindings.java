@@ -9,7 +9,7 @@ import java.util.TreeSet;
  *
  * @param with what the review is compared with, as a phrase: {@code baseline
  *     .godmode/baseline.json}
- * @param known fingerprints, in the spelling of this review
+ * @param known the fingerprints of those findings, as this review computes them
  */
 public record PreviousFindings(String with, SortedSet<String> known) {
   public PreviousFindings {

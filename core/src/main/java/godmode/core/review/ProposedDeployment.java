@@ -13,7 +13,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Chooses the deployment to describe where none is known to be the main one. */
+/**
+ * Chooses the deployment to describe where none is known to be the main one. A design is the model
+ * of one deployment.
+ */
 final class ProposedDeployment {
 
   /** Matches a file that is meant to be copied, such as {@code compose.example.yaml}. */
@@ -49,6 +52,9 @@ final class ProposedDeployment {
     return canBeStarted(design, topology) && size(design) > 0;
   }
 
+  /**
+   * Whether a deployment has files that can be started without others, unlike a Compose override.
+   */
   private static boolean canBeStarted(Design design, Topology topology) {
     return topology.deployment(design.environment()).filter(Deployment::canBeStarted).isPresent();
   }
@@ -77,6 +83,7 @@ final class ProposedDeployment {
   private static boolean isVariant(Design design, List<Design> designs, Topology topology) {
     List<String> files = files(design, topology);
     // A variant has a base file and a further one, of which one is named like "compose.debug.yaml".
+    // A file for production is the real deployment, and no variant.
     if (files.size() < 2
         || design.environment().isNamedLikeProduction()
         || files.stream().noneMatch(it -> it.matches(".*compose[^/]*\\.ya?ml"))) {
@@ -86,9 +93,12 @@ final class ProposedDeployment {
     return designs.stream()
         .filter(base -> isWorthOffering(base, topology))
         .filter(base -> 2 * applications(base).count() >= applications(design).count())
+        // The base must also have at least half of the stores.
         .filter(base -> base.clusters().size() * 2 >= design.clusters().size())
         .map(base -> withoutOverride(files(base, topology)))
-        .anyMatch(base -> base.size() < explicitFiles.size() && explicitFiles.containsAll(base));
+        .anyMatch(
+            baseFiles ->
+                baseFiles.size() < explicitFiles.size() && explicitFiles.containsAll(baseFiles));
   }
 
   /** Compose reads an override file without being told to, so that file makes no variant. */
@@ -98,6 +108,8 @@ final class ProposedDeployment {
 
   /** Whether it extends a Compose project that already has at least half of its applications. */
   private static boolean isAddOn(Design design, Topology topology) {
+    // A deployment that is named for production is never a mere add-on. The shared components are
+    // those that it takes over from the project which it extends.
     return !design.environment().isNamedLikeProduction()
         && topology
             .deployment(design.environment())
@@ -121,6 +133,7 @@ final class ProposedDeployment {
     long applicationCount = applications(design).count();
     boolean looksLikeProduction =
         design.environment().isNamedLikeProduction()
+            // appliedBy is present if GitOps or CI applies the deployment.
             || topology.deployment(design.environment()).flatMap(Deployment::appliedBy).isPresent();
     return maxApplications > 0
         && (looksLikeProduction ? applicationCount == 0 : 4 * applicationCount <= maxApplications);
@@ -149,6 +162,8 @@ final class ProposedDeployment {
     return applications(design).count()
         + design.clusters().stream()
             .filter(
+                // A store with such a reason holds no application data, only a broker's metadata or
+                // logs, for example.
                 store -> store.type().keepsState() && design.internalStoreReason(store).isEmpty())
             .count();
   }

@@ -20,14 +20,16 @@ import java.util.List;
  * Drops findings that do not concern this repository:
  *
  * <ul>
- *   <li>remarks, because a check that runs with every change should name only what to change;
+ *   <li>remarks (severity {@code INFO}), because a check that runs with every change should name
+ *       only what to change;
  *   <li>warnings about a setup for development, tests or demonstrations;
  *   <li>findings in a chart that others maintain;
  *   <li>in the cluster mode of a chart, everything except how members meet, start, spread and are
- *       evicted, because whoever turns it on sets the other values too.
+ *       evicted, because whoever turns it on sets the other values too. That mode is an environment
+ *       in which godmode itself has turned on the chart's clustering option.
  * </ul>
  *
- * @param choices which files belong to charts of others
+ * @param choices tells which files belong to charts of others
  * @param remarks whether the first two are reported anyway, as remarks
  */
 record RelevanceFilter(ChartValueOrigins choices, boolean remarks) {
@@ -93,10 +95,12 @@ record RelevanceFilter(ChartValueOrigins choices, boolean remarks) {
    * may be used later.
    */
   private static boolean isUsed(RuleSubject subject) {
+    // ONLY_USED_BY is set if only tests, or nothing at all, use the class in which the flow starts.
     return subject instanceof CodeFlow flow && flow.fact(Attributes.ONLY_USED_BY).value().isEmpty();
   }
 
   private boolean isInChartOfOthers(RuleOutcome.Violated violation) {
+    // The place of use of a chart value is the template that prints it, not the values file.
     List<SourceLocation> places =
         violation.grounds().stream().flatMap(fact -> fact.origin().placeOfUse().stream()).toList();
     return !places.isEmpty() && places.stream().allMatch(choices::isThirdParty);
