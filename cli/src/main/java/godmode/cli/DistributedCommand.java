@@ -341,7 +341,7 @@ class DistributedCommand implements Callable<Integer> {
       throw new UserError(
           conflicts.stream()
               .map(it -> it.explained() + " Change " + String.join(" or ", it.paths()) + ".")
-              .collect(Collectors.joining("\ngodmode: ")));
+              .toList());
     }
   }
 

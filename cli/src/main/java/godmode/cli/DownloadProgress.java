@@ -1,5 +1,7 @@
 package godmode.cli;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import godmode.core.evidence.Downloads.Item;
 import godmode.core.secret.Secrets;
 import godmode.engine.download.DownloadListener;
@@ -77,9 +79,7 @@ final class DownloadProgress implements DownloadListener {
     clearLine();
     if (!result.reason().isEmpty()) {
       String verb = result.status() == DownloadResult.Status.FAILED ? "cannot download" : "skipped";
-      // A digest would be masked like a token.
-      String reason =
-          result.reason().contains("sha256:") ? result.reason() : Secrets.redact(result.reason());
+      String reason = redactedExceptDigests(result.reason());
       StandardErrorMessages.say(
           result.at() + ": " + verb + " " + redacted(result.item()) + ": " + reason, err);
     }
@@ -95,5 +95,17 @@ final class DownloadProgress implements DownloadListener {
 
   private static String redacted(Item item) {
     return Secrets.redact(item.toString());
+  }
+
+  /** Masks the secrets in a message. Its digests stay, although they look like tokens. */
+  static String redactedExceptDigests(String message) {
+    StringBuilder redacted = new StringBuilder();
+    Matcher digest = Pattern.compile("(?<= )sha256:[0-9a-f]{64}\\b").matcher(message);
+    int end = 0;
+    while (digest.find()) {
+      redacted.append(Secrets.redact(message.substring(end, digest.start()))).append(digest.group());
+      end = digest.end();
+    }
+    return redacted.append(Secrets.redact(message.substring(end))).toString();
   }
 }

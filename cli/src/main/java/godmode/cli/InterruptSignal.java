@@ -26,9 +26,8 @@ final class InterruptSignal implements AutoCloseable {
   private void onInterrupt() {
     interrupted.set(true);
     try {
-      if (!printed.await(PRINT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        interrupted.set(true);
-      }
+      // The process ends after the wait, whether or not everything is printed.
+boolean unused = printed.await(PRINT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -1,5 +1,7 @@
 package godmode.cli;
 
+import java.util.Deque;
+import java.util.ArrayDeque;
 import godmode.core.report.ReportRequest;
 import godmode.interview.AnswerChoice;
 import godmode.interview.AnswerChoices;
@@ -58,24 +60,27 @@ final class QuestionScreen {
 
   /** Asks each field; going back leads to the field before, and from the first one away. */
   private Reply oneByOne(List<QuestionField> fields) {
+    // The latest comes first. Fields that do not apply are not among them.
+    Deque<Integer> answeredIndexes = new ArrayDeque<>();
     int fieldIndex = 0;
     while (fieldIndex < fields.size()) {
       QuestionField field = fields.get(fieldIndex);
-      if (question.applies(field, answers.texts())) {
-        // A field needs its own sentence only if the question's sentence does not ask for it.
-        if (question.fields().size() > 1 && !field.sentence().equals(question.sentence())) {
-          out.accept(QuestionText.sentence(field, request));
-        }
-        Optional<Reply> command = askField(field);
-        if (command.isPresent() && (command.get() != Reply.BACK || fieldIndex == 0)) {
-          return command.get();
-        }
-        if (command.isPresent()) {
-          // With the increment below, this goes back by one field.
-          fieldIndex = fieldIndex - 2;
-        }
+      if (!question.applies(field, answers.texts())) {
+        fieldIndex++;
+        continue;
       }
-      fieldIndex = Math.max(0, fieldIndex + 1);
+      // A field needs its own sentence only if the question's sentence does not ask for it.
+      if (question.fields().size() > 1 && !field.sentence().equals(question.sentence())) {
+        out.accept(QuestionText.sentence(field, request));
+      }
+      Optional<Reply> command = askField(field);
+      if (command.isEmpty()) {
+        answeredIndexes.push(fieldIndex++);
+      } else if (command.get() == Reply.BACK && !answeredIndexes.isEmpty()) {
+        fieldIndex = answeredIndexes.pop();
+      } else {
+        return command.get();
+      }
     }
     return new Reply.Answered(answers.answers());
   }

@@ -31,7 +31,7 @@ final class StandardErrorMessages {
 
   /** Prints an error that the user can correct. Each of its lines begins with "godmode: ". */
   static void failed(UserError error, PrintWriter err) {
-    for (String line : String.valueOf(error.getMessage()).split("\ngodmode: ", -1)) {
+    for (String line : error.lines()) {
       say(line, err);
     }
   }

@@ -139,6 +139,14 @@ class TerminalAnswersTest {
   }
 
   @Test
+  void going_back_passes_over_a_field_that_does_not_apply() throws IOException {
+    QuestionField onlyAfterNever = new QuestionField(List.of("second"), "second", "Why never?", List.of(), "", Optional.empty(), "", Optional.of(new QuestionField.Condition("first", List.of("never"))), QuestionField.Role.NEEDED);
+    Question question = question(QuestionTopic.CAP, field("first", List.of(), ""), onlyAfterNever, field("third", List.of(), ""));
+
+    assertThat(dialogue("daily\n<\nhourly\ndone\n", question).said()).containsOnly(Map.entry("first", "hourly"), Map.entry("third", "done"));
+  }
+
+  @Test
   void end_of_input_skips_a_question_unless_it_is_required() throws IOException {
     assertThat(dialogue("", HEALING).reply()).isEqualTo(Reply.LEFT);
 

@@ -1,5 +1,6 @@
 package godmode.engine.check;
 
+import java.util.stream.Stream;
 import godmode.core.review.Finding;
 import godmode.core.review.FormerNames;
 import godmode.core.review.PreviousFindings;
@@ -88,12 +89,7 @@ public final class BaselineFile {
     }
     Baseline.ReadResult readResult = Baseline.read(name, text(file, name));
     if (!readResult.problems().isEmpty()) {
-      throw new UserError(
-          readResult.problems().stream()
-                  .map(ValidationError::toString)
-                  .collect(Collectors.joining("\ngodmode: "))
-              + "\ngodmode: restore the baseline from version control, or recreate it with"
-              + " --write-baseline");
+      throw new UserError(Stream.concat(readResult.problems().stream().map(ValidationError::toString), Stream.of("restore the baseline from version control, or recreate it with --write-baseline")).toList());
     }
     return new BaselineFile(file, name, readResult.baseline());
   }

@@ -176,11 +176,11 @@ public record DotGodmodeFolder(Path root) {
 
   private static void throwIfAny(List<ValidationError> problems) {
     if (!problems.isEmpty()) {
-      // The command prints "godmode: " before the first line only.
+      
       throw new UserError(
           problems.stream()
               .map(ValidationError::toString)
-              .collect(Collectors.joining("\ngodmode: ")));
+              .toList());
     }
   }
 }
