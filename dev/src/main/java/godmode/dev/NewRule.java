@@ -23,9 +23,9 @@ public final class NewRule {
       import godmode.core.design.Cluster;
       import godmode.core.design.Design;
       import godmode.core.review.ChecklistItem;
-      import godmode.core.review.Outcome;
       import godmode.core.review.Rule;
       import godmode.core.review.RuleMetadata;
+      import godmode.core.review.RuleOutcome;
 
       /** Flags … */
       @AutoService(Rule.class)
@@ -37,7 +37,7 @@ public final class NewRule {
       public final class %2$sRule implements Rule.OfCluster {
 
         @Override
-        public Outcome judge(Cluster cluster, Design design) {
+        public RuleOutcome judge(Cluster cluster, Design design) {
           return notApplicable("%%s is not judged yet", cluster.id());
         }
       }
