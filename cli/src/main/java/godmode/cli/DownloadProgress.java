@@ -1,7 +1,5 @@
 package godmode.cli;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import godmode.core.evidence.Downloads.Item;
 import godmode.core.secret.Secrets;
 import godmode.engine.download.DownloadListener;
@@ -12,6 +10,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jline.terminal.Terminal;
 
@@ -103,7 +103,9 @@ final class DownloadProgress implements DownloadListener {
     Matcher digest = Pattern.compile("(?<= )sha256:[0-9a-f]{64}\\b").matcher(message);
     int end = 0;
     while (digest.find()) {
-      redacted.append(Secrets.redact(message.substring(end, digest.start()))).append(digest.group());
+      redacted
+          .append(Secrets.redact(message.substring(end, digest.start())))
+          .append(digest.group());
       end = digest.end();
     }
     return redacted.append(Secrets.redact(message.substring(end))).toString();

@@ -27,7 +27,7 @@ final class InterruptSignal implements AutoCloseable {
     interrupted.set(true);
     try {
       // The process ends after the wait, whether or not everything is printed.
-boolean unused = printed.await(PRINT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      boolean unused = printed.await(PRINT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

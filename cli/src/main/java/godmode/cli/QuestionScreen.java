@@ -1,7 +1,5 @@
 package godmode.cli;
 
-import java.util.Deque;
-import java.util.ArrayDeque;
 import godmode.core.report.ReportRequest;
 import godmode.interview.AnswerChoice;
 import godmode.interview.AnswerChoices;
@@ -13,7 +11,9 @@ import godmode.interview.Reply;
 import godmode.interview.Reply.FieldValue;
 import godmode.interview.Reply.Provenance;
 import godmode.templates.text.QuestionText;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

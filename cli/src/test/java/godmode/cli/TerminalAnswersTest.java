@@ -140,10 +140,26 @@ class TerminalAnswersTest {
 
   @Test
   void going_back_passes_over_a_field_that_does_not_apply() throws IOException {
-    QuestionField onlyAfterNever = new QuestionField(List.of("second"), "second", "Why never?", List.of(), "", Optional.empty(), "", Optional.of(new QuestionField.Condition("first", List.of("never"))), QuestionField.Role.NEEDED);
-    Question question = question(QuestionTopic.CAP, field("first", List.of(), ""), onlyAfterNever, field("third", List.of(), ""));
+    QuestionField onlyAfterNever =
+        new QuestionField(
+            List.of("second"),
+            "second",
+            "Why never?",
+            List.of(),
+            "",
+            Optional.empty(),
+            "",
+            Optional.of(new QuestionField.Condition("first", List.of("never"))),
+            QuestionField.Role.NEEDED);
+    Question question =
+        question(
+            QuestionTopic.CAP,
+            field("first", List.of(), ""),
+            onlyAfterNever,
+            field("third", List.of(), ""));
 
-    assertThat(dialogue("daily\n<\nhourly\ndone\n", question).said()).containsOnly(Map.entry("first", "hourly"), Map.entry("third", "done"));
+    assertThat(dialogue("daily\n<\nhourly\ndone\n", question).said())
+        .containsOnly(Map.entry("first", "hourly"), Map.entry("third", "done"));
   }
 
   @Test

@@ -8,7 +8,8 @@
 #   unknown   what may supply a timeout that cannot be analyzed
 #   carriers  calls whose first argument may supply one, unless it is built only from plain values
 #   module    code that sets the timeout of all clients of a module; settings: the same in its configuration
-#   default   the library's timeout; without it, the client waits indefinitely
+#   default   the library's timeout, if it is short enough to count as set
+#   long-default  a longer one, as a constant of ResponseTimeout; without either, the client waits indefinitely
 #   traits    per-request: timeouts may be set anywhere in the classes that use it; if-called: it counts only if a call is
 #             found; static: each request creates one, and a class is reported once
 # All but makers are regular expressions.
@@ -60,12 +61,12 @@
   types: *apache
   carriers: *configured
   plain: RequestConfig
-  default: 3 min # SocketConfig.DEFAULT, per read of the response
+  long-default: APACHE_DEFAULT # SocketConfig.DEFAULT, per read of the response
   traits: per-request
 - {client: HttpClientBuilder, makers: [org.apache.http.impl.client.HttpClientBuilder.create], types: *apache,
   carriers: *configured, plain: RequestConfig, traits: per-request}
 - {client: HttpClientBuilder, makers: [org.apache.hc.client5.http.impl.classic.HttpClientBuilder.create], types: *apache,
-  carriers: *configured, plain: RequestConfig, default: 3 min, traits: per-request}
+  carriers: *configured, plain: RequestConfig, long-default: APACHE_DEFAULT, traits: per-request}
 - {client: DefaultHttpClient, makers: [org.apache.http.impl.client.DefaultHttpClient.new], types: *apache,
   carriers: [new, setParams], plain: .*Manager, traits: per-request}
 - {client: Commons HttpClient, makers: [org.apache.commons.httpclient.HttpClient.new], types: HttpClient,
@@ -78,7 +79,7 @@
   unknown: SseEventSource # a stream of events is meant to stay open
   traits: per-request
 - {client: OkHttp, makers: [okhttp3.OkHttpClient.new], types: OkHttpClient|Call, default: 10s, traits: [per-request, if-called]}
-- {client: Feign, makers: [feign.Feign.builder, feign.hystrix.HystrixFeign.builder], unknown: options, default: 60 s}
+- {client: Feign, makers: [feign.Feign.builder, feign.hystrix.HystrixFeign.builder], unknown: options, long-default: FEIGN_DEFAULT}
 - client: gRPC
   makers: ['*.newBlockingStub', '*.newBlockingV2Stub']
   types: .*Blocking(V2)?Stub

@@ -25,6 +25,7 @@ import godmode.core.vocabulary.ReadinessDependency;
 import godmode.core.vocabulary.ReplicationFamily;
 import godmode.core.vocabulary.ReplicationMode;
 import godmode.core.vocabulary.ReplicationStyle;
+import godmode.core.vocabulary.ResponseTimeout;
 import godmode.core.vocabulary.ShardKeyCardinality;
 import godmode.core.vocabulary.ShardKeyOrder;
 import godmode.core.vocabulary.ShardingStrategy;
@@ -825,8 +826,8 @@ public final class Attributes {
   public static final Attribute<String> CLIENT = Attribute.observable("client", String.class);
 
   /** A client's response timeout; {@code none} if it waits indefinitely. */
-  public static final Attribute<String> RESPONSE_TIMEOUT =
-      Attribute.observable("response-timeout", String.class);
+  public static final Attribute<ResponseTimeout> RESPONSE_TIMEOUT =
+      Attribute.observable("response-timeout", ResponseTimeout.class);
 
   /** The only user of the class in which a flow starts; absent if the application may use it. */
   public static final Attribute<OnlyUser> ONLY_USED_BY =

@@ -28,8 +28,21 @@ public record Change(
     boolean losesTolerance,
     boolean isTrade,
     boolean isUndecided) {
+  static final String REMOVAL_TOPIC = "removed";
+  static final String USERS_TOPIC = "users";
+
   public Change {
     evidence = List.copyOf(evidence);
+  }
+
+  /** Whether the new revision lacks the store. */
+  public boolean isRemoval() {
+    return topic.equals(REMOVAL_TOPIC);
+  }
+
+  /** Whether it is about the number of services that use the store. */
+  public boolean isAboutUsers() {
+    return topic.equals(USERS_TOPIC);
   }
 
   /** The same change with other places. */

@@ -377,7 +377,7 @@ final class SafetyMarginDifferences {
     ChangeDirection direction = isSharingRisky ? grew ? WORSE : BETTER : NEUTRAL;
     differences.add(
         new StoreDifference(
-            "users",
+            Change.USERS_TOPIC,
             direction,
             Stake.MARGIN,
             clause,

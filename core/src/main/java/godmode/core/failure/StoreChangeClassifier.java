@@ -85,13 +85,13 @@ final class StoreChangeClassifier {
             .findFirst();
     boolean isReplaced = stores.added().stream().anyMatch(it -> arePeers(store, it));
     if (peer.isEmpty() || isReplaced) {
-      return change(store, NEUTRAL, "removed", " was removed", List.of());
+      return change(store, NEUTRAL, Change.REMOVAL_TOPIC, " was removed", List.of());
     }
     String clause =
         " was removed; if it formed a cluster with "
             + peer.get().component()
             + ", that has one member less";
-    return change(store, WORSE, "removed", clause, peer.get().definition());
+    return change(store, WORSE, Change.REMOVAL_TOPIC, clause, peer.get().definition());
   }
 
   private static boolean arePeers(StoreAnalysis store, StoreAnalysis other) {

@@ -1,6 +1,5 @@
 package godmode.engine.check;
 
-import java.util.stream.Stream;
 import godmode.core.review.Finding;
 import godmode.core.review.FormerNames;
 import godmode.core.review.PreviousFindings;
@@ -21,7 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A baseline on disk: read before a review, and brought up to date after it. */
 public final class BaselineFile {
@@ -89,7 +88,12 @@ public final class BaselineFile {
     }
     Baseline.ReadResult readResult = Baseline.read(name, text(file, name));
     if (!readResult.problems().isEmpty()) {
-      throw new UserError(Stream.concat(readResult.problems().stream().map(ValidationError::toString), Stream.of("restore the baseline from version control, or recreate it with --write-baseline")).toList());
+      throw new UserError(
+          Stream.concat(
+                  readResult.problems().stream().map(ValidationError::toString),
+                  Stream.of(
+                      "restore the baseline from version control, or recreate it with --write-baseline"))
+              .toList());
     }
     return new BaselineFile(file, name, readResult.baseline());
   }

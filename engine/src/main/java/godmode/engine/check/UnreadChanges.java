@@ -153,10 +153,10 @@ record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
     if (!hidesStores) {
       return change;
     }
-    if (change.topic().equals("removed")) {
+    if (change.isRemoval()) {
       return change.undecided(change.component() + " was removed, or can no longer be read");
     }
-    return change.direction() == ChangeDirection.BETTER && change.topic().equals("users")
+    return change.direction() == ChangeDirection.BETTER && change.isAboutUsers()
         ? change.undecided(change.message() + ", as far as the files can be read")
         : change;
   }

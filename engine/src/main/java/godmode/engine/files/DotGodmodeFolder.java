@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -176,11 +175,8 @@ public record DotGodmodeFolder(Path root) {
 
   private static void throwIfAny(List<ValidationError> problems) {
     if (!problems.isEmpty()) {
-      
-      throw new UserError(
-          problems.stream()
-              .map(ValidationError::toString)
-              .toList());
+
+      throw new UserError(problems.stream().map(ValidationError::toString).toList());
     }
   }
 }

@@ -1,5 +1,7 @@
 package godmode.flows.calls;
 
+import godmode.code.libraries.LibraryNames;
+import godmode.core.vocabulary.ResponseTimeout;
 import godmode.detectors.app.modules.Module;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -7,7 +9,7 @@ import java.util.stream.Stream;
 
 /** The default timeouts of clients. Spring picks its HTTP library from the class path. */
 final class DefaultTimeouts {
-  private static final Timeout APACHE_5 = Timeout.byDefault("3 min");
+  private static final Timeout APACHE_5 = Timeout.of(ResponseTimeout.APACHE_DEFAULT);
   private static final Pattern HTTP_CLIENT_5 = Pattern.compile(".*:httpclient5(-fluent)?");
   private static final Pattern HTTP_CLIENT_4 = Pattern.compile(".*httpcomponents:httpclient");
   private static final Pattern OK_HTTP = Pattern.compile("com\\.squareup\\.okhttp3:okhttp");
@@ -45,9 +47,13 @@ final class DefaultTimeouts {
       return Optional.of(Timeout.SET);
     }
     // A default that the code can be compared with needs no decision.
+    LibraryNames entry = client.library().entry();
+    if (!entry.any("default").isEmpty()) {
+      return Optional.of(Timeout.set(entry.any("default").iterator().next()));
+    }
     return Optional.of(
-        client.library().entry().any("default").stream()
-            .map(time -> time.contains(" ") ? Timeout.byDefault(time) : Timeout.set(time))
+        entry.any("long-default").stream()
+            .map(it -> Timeout.of(ResponseTimeout.valueOf(it)))
             .findFirst()
             .orElse(Timeout.NONE));
   }

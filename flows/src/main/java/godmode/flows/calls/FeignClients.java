@@ -4,6 +4,7 @@ import godmode.code.program.AnnotationUse;
 import godmode.code.program.JavaType;
 import godmode.code.program.JavaType.Method;
 import godmode.code.syntax.AstNode.Kind;
+import godmode.core.vocabulary.ResponseTimeout;
 import godmode.detectors.app.modules.Modules;
 import godmode.flows.ConfiguredValues;
 import godmode.flows.ModuleSettings;
@@ -28,7 +29,7 @@ final class FeignClients {
 
   /** The default of Feign itself: that of {@code Request.Options}, since OpenFeign 9. */
   private static final Timeout FEIGN_DEFAULT =
-      new Timeout(Timeout.Source.DEFAULT, "60 s", Timeout.set("60s").time());
+      new Timeout(ResponseTimeout.FEIGN_DEFAULT, Timeout.set("60s").time());
 
   /** Matches the read timeout of Feign or Ribbon, or the timeout of Hystrix, in any file. */
   private static final Pattern TIMEOUT_KEY =
@@ -151,9 +152,9 @@ final class FeignClients {
                     .in(moduleFolder)
                     .flatMap(SpringCloudRelease::hasRibbon)
                     .stream())
-        .map(hasRibbon -> hasRibbon ? Timeout.byDefault("until Ribbon's timeout") : FEIGN_DEFAULT)
+        .map(hasRibbon -> hasRibbon ? Timeout.of(ResponseTimeout.RIBBON_DEFAULT) : FEIGN_DEFAULT)
         .findFirst()
-        .or(() -> Optional.of(Timeout.byDefault("until its library's timeout")));
+        .or(() -> Optional.of(Timeout.of(ResponseTimeout.UNKNOWN_DEFAULT)));
   }
 
   /** The settings of its read timeout, the strongest first. */

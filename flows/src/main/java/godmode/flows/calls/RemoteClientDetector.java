@@ -187,6 +187,6 @@ public final class RemoteClientDetector extends JavaCodeDetector {
     flow.fact(Attributes.CLIENT, client, at);
     return timeout.isSet() && timeout.time().isPresent()
         ? flow.fact(Attributes.LONGEST_CALL, timeout.time().get().duration(), at)
-        : flow.fact(Attributes.RESPONSE_TIMEOUT, timeout.words(), at);
+        : flow.fact(Attributes.RESPONSE_TIMEOUT, timeout.source(), at);
   }
 }

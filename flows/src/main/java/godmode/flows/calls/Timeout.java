@@ -3,7 +3,7 @@ package godmode.flows.calls;
 import godmode.code.program.JavaType;
 import godmode.code.syntax.AstNode;
 import godmode.core.evidence.CodeFlowStep;
-import godmode.core.vocabulary.EnumSpelling;
+import godmode.core.vocabulary.ResponseTimeout;
 import godmode.flows.ConfiguredValues;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.TracedSideEffect;
@@ -15,35 +15,19 @@ import java.util.stream.Stream;
 /**
  * The response timeout of a client.
  *
- * @param defaultLimit the words for the limit that the library has by default, such as {@code 3
- *     min}; empty unless the source is {@link Source#DEFAULT}
  * @param time if it is known
  */
-public record Timeout(Source source, String defaultLimit, Optional<ConfiguredValues.Time> time) {
-  public static final Timeout NONE = new Timeout(Source.NONE, "", Optional.empty());
-  static final Timeout SET = new Timeout(Source.SET, "", Optional.empty());
+public record Timeout(ResponseTimeout source, Optional<ConfiguredValues.Time> time) {
+  public static final Timeout NONE = of(ResponseTimeout.NONE);
+  static final Timeout SET = of(ResponseTimeout.SET);
 
-  /** Where a timeout comes from. */
-  public enum Source {
-    /** The client waits indefinitely. */
-    NONE,
-    /** The code or the configuration sets it. */
-    SET,
-    /** Only the default of the library limits the wait. */
-    DEFAULT
-  }
-
-  static Timeout byDefault(String limit) {
-    return new Timeout(Source.DEFAULT, limit, Optional.empty());
-  }
-
-  /** How a report states it: {@code set}, {@code none}, or the default limit. */
-  public String words() {
-    return source == Source.DEFAULT ? defaultLimit : EnumSpelling.of(source);
+  /** A timeout whose duration is not compared with others. */
+  static Timeout of(ResponseTimeout source) {
+    return new Timeout(source, Optional.empty());
   }
 
   static Timeout set(Optional<ConfiguredValues.Time> time) {
-    return new Timeout(Source.SET, "", time);
+    return new Timeout(ResponseTimeout.SET, time);
   }
 
   /** An explicit timeout, written as {@code 5s} or in milliseconds. */
@@ -57,7 +41,6 @@ public record Timeout(Source source, String defaultLimit, Optional<ConfiguredVal
   Timeout at(ConstructedClient client) {
     return new Timeout(
         source,
-        defaultLimit,
         time.map(
             limit -> {
               String clause = " lets it wait " + limit.duration().toMillis() + " ms";
@@ -70,7 +53,7 @@ public record Timeout(Source source, String defaultLimit, Optional<ConfiguredVal
   }
 
   boolean isSet() {
-    return source == Source.SET;
+    return source == ResponseTimeout.SET;
   }
 
   /**

@@ -6,6 +6,7 @@ import godmode.code.program.StringValue;
 import godmode.core.evidence.CodeFlowKind;
 import godmode.core.evidence.CodeFlowStep;
 import godmode.core.fact.Attributes;
+import godmode.core.vocabulary.ResponseTimeout;
 import godmode.detectors.Detector;
 import godmode.flows.CodeFlowMatch;
 import godmode.flows.ConfiguredValues;
@@ -117,7 +118,7 @@ public final class TimeLimitedCallDetector extends JavaCodeDetector {
     flow.steps(limit.time().from()).steps(call.steps());
     Optional<Timeout> timeout = Timeout.of(method, call);
     if (isLease && timeout.equals(Optional.of(Timeout.NONE))) {
-      return Optional.of(flow.fact(Attributes.RESPONSE_TIMEOUT, Timeout.NONE.words()));
+      return Optional.of(flow.fact(Attributes.RESPONSE_TIMEOUT, ResponseTimeout.NONE));
     }
     return timeout
         .flatMap(Timeout::time)

@@ -17,6 +17,7 @@ import godmode.core.review.Rule;
 import godmode.core.review.RuleMetadata;
 import godmode.core.review.RuleOutcome;
 import godmode.core.review.Severity;
+import godmode.core.vocabulary.ResponseTimeout;
 import java.time.Duration;
 
 /** Flags remote clients without a read timeout. */
@@ -52,9 +53,8 @@ public final class UnboundedWaitRule implements Rule.OfFlow {
       return holds(
           "%s lets %s wait %s", flow.id(), client, Bound.words(facts.require(longestCall)));
     }
-    // The text is "set", "none", a default duration, or a phrase that starts with "until".
-    String timeoutText = facts.require(flow.fact(Attributes.RESPONSE_TIMEOUT));
-    if (timeoutText.equals("set")) {
+    ResponseTimeout timeout = facts.require(flow.fact(Attributes.RESPONSE_TIMEOUT));
+    if (timeout == ResponseTimeout.SET) {
       return holds("%s sets a timeout on %s", flow.id(), client);
     }
     // Clients that one setting would limit are reported together.
@@ -62,15 +62,13 @@ public final class UnboundedWaitRule implements Rule.OfFlow {
     // A wrapper or an SDK that receives the client may set its own timeout.
     boolean hasUntracedCalls = facts.optional(flow.fact(Attributes.CALLS_UNTRACED)).orElse(false);
     return violated(
-            hasUntracedCalls || hasUsableDefault(client, timeoutText)
-                ? Severity.INFO
-                : Severity.WARNING,
+            hasUntracedCalls || hasUsableDefault(timeout) ? Severity.INFO : Severity.WARNING,
             "no read timeout in %s: %s waits %s",
             flow.id() + (otherClientCount > 0 ? " and " + otherClientCount + " more" : ""),
             client,
-            waitDescription(timeoutText))
+            waitDescription(timeout))
         .because(
-            timeoutText.contains("Ribbon")
+            timeout == ResponseTimeout.RIBBON_DEFAULT
                 ? "The default timeout of Ribbon (1 s) applies, although nobody chose it for this"
                     + " call. Calls that are slow but successful can fail."
                 : "If the called service hangs, its callers wait too, until their threads and"
@@ -83,15 +81,19 @@ public final class UnboundedWaitRule implements Rule.OfFlow {
   }
 
   /** Whether a default of the library, such as Ribbon's or Feign's, already ends the wait. */
-  private static boolean hasUsableDefault(String client, String timeoutText) {
-    return timeoutText.startsWith("until")
-        || (client.equals("Feign") && !timeoutText.equals("none"));
+  private static boolean hasUsableDefault(ResponseTimeout timeout) {
+    return switch (timeout) {
+      case FEIGN_DEFAULT, RIBBON_DEFAULT, UNKNOWN_DEFAULT -> true;
+      case NONE, SET, APACHE_DEFAULT -> false;
+    };
   }
 
-  private static String waitDescription(String timeoutText) {
-    if (timeoutText.startsWith("until")) {
-      return timeoutText.contains("Ribbon") ? timeoutText + " (default: 1 s)" : timeoutText;
-    }
-    return timeoutText.equals("none") ? "indefinitely" : "up to " + timeoutText;
+  private static String waitDescription(ResponseTimeout timeout) {
+    return switch (timeout) {
+      case NONE -> "indefinitely";
+      case RIBBON_DEFAULT -> timeout + " (default: 1 s)";
+      case UNKNOWN_DEFAULT -> timeout.toString();
+      case SET, APACHE_DEFAULT, FEIGN_DEFAULT -> "up to " + timeout;
+    };
   }
 }

@@ -126,18 +126,12 @@ public final class ContainerView {
    * A picture.
    *
    * @param title what it shows; empty for the whole system
+   * @param hasNodes whether there is something to see
+   * @param isAsynchronous whether it has arrows that nobody waits for
    */
-  public record Diagram(String title, String diagram) {
-    /** Whether there is something to see. */
-    public boolean hasNodes() {
-      // Flowchart numbers its nodes n1, n2 and so on.
-      return diagram.contains("  n1");
-    }
-
-    /** Whether it has arrows that nobody waits for. */
-    public boolean isAsynchronous() {
-      // Mermaid's dotted arrow.
-      return diagram.contains(" -.->");
+  public record Diagram(String title, String diagram, boolean hasNodes, boolean isAsynchronous) {
+    private Diagram(String title, Flowchart chart) {
+      this(title, chart.toString(), chart.hasNodes(), chart.hasAsynchronousArrows());
     }
   }
 
@@ -165,7 +159,7 @@ public final class ContainerView {
           arrow.source(), arrow.target(), line(arrow), DiagramLabels.flow(arrow.connections()));
     }
     chart.colour();
-    return new Diagram("", chart.toString());
+    return new Diagram("", chart);
   }
 
   private void node(Flowchart chart, Box box) {
@@ -219,7 +213,7 @@ public final class ContainerView {
     arrowsByEnds.forEach(
         (ends, arrows) -> chart.edge(ends.get(0), ends.get(1), line(arrows), count(arrows)));
     chart.colour();
-    return new Diagram("", chart.toString());
+    return new Diagram("", chart);
   }
 
   private NodeShape shape(String id) {
@@ -261,7 +255,7 @@ public final class ContainerView {
     arrowsByEnds.forEach(
         (ends, arrows) -> chart.edge(ends.get(0), ends.get(1), line(arrows), count(arrows)));
     chart.colour();
-    return new Diagram(part.title(), chart.toString());
+    return new Diagram(part.title(), chart);
   }
 
   private static String namesOrCount(List<String> names) {

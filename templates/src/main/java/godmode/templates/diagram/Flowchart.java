@@ -111,6 +111,14 @@ final class Flowchart {
     return mermaid.append("  ".repeat(subgraphDepth + 1));
   }
 
+  boolean hasNodes() {
+    return !nodeIdsByKey.isEmpty();
+  }
+
+  boolean hasAsynchronousArrows() {
+    return !asynchronousArrowIndexes.isEmpty();
+  }
+
   /** An arrow between two nodes that were drawn; its text may be empty. */
   void edge(String from, String to, Line line, String text) {
     if (arrowCount == ARROWS_MAX) {

@@ -3,10 +3,12 @@ package godmode.templates.document;
 import godmode.core.review.ChecklistItem;
 import godmode.core.review.Review;
 import godmode.core.review.RuleResult;
+import godmode.core.vocabulary.EnumSpelling;
 import godmode.templates.document.Decision.RuleRow;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -14,6 +16,13 @@ import java.util.function.Predicate;
 
 /** Finds the rules that check a decision, and their current results. */
 final class DecisionRuleResults {
+  /** What a rule found about a decision, from the best to the worst. */
+  private enum Verdict {
+    HOLDS,
+    UNDECIDED,
+    VIOLATED
+  }
+
   private final Review review;
 
   DecisionRuleResults(Review review) {
@@ -55,13 +64,13 @@ final class DecisionRuleResults {
    * left out.
    */
   private List<RuleRow> rows(Predicate<RuleResult> isSelected) {
-    Map<String, String> worstOutcomeByRule = new TreeMap<>();
+    Map<String, Verdict> worstOutcomeByRule = new TreeMap<>();
     Map<String, Set<String>> subjectsByRule = new TreeMap<>();
     for (RuleResult result : review.ruleResults()) {
-      String outcome = outcomeWord(result);
-      if (isSelected.test(result) && !outcome.isEmpty()) {
+      Optional<Verdict> verdict = verdict(result);
+      if (isSelected.test(result) && verdict.isPresent()) {
         worstOutcomeByRule.merge(
-            result.rule(), outcome, (a, b) -> severityRank(a) >= severityRank(b) ? a : b);
+            result.rule(), verdict.get(), (a, b) -> a.compareTo(b) >= 0 ? a : b);
         subjectsByRule
             .computeIfAbsent(result.rule(), rule -> new TreeSet<>())
             .add(result.subject().id());
@@ -74,21 +83,17 @@ final class DecisionRuleResults {
                     rule.getKey(),
                     TableCells.some(
                         List.copyOf(subjectsByRule.getOrDefault(rule.getKey(), Set.of()))),
-                    rule.getValue()))
+                    EnumSpelling.of(rule.getValue())))
         .toList();
   }
 
-  private static String outcomeWord(RuleResult result) {
+  private static Optional<Verdict> verdict(RuleResult result) {
     return result
         .outcome()
         .match(
-            holds -> "holds",
-            violated -> "violated",
-            undecided -> "undecided",
-            notApplicable -> "");
-  }
-
-  private static int severityRank(String outcome) {
-    return List.of("holds", "undecided", "violated").indexOf(outcome);
+            holds -> Optional.of(Verdict.HOLDS),
+            violated -> Optional.of(Verdict.VIOLATED),
+            undecided -> Optional.of(Verdict.UNDECIDED),
+            notApplicable -> Optional.empty());
   }
 }

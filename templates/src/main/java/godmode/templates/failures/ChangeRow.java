@@ -69,7 +69,7 @@ public record ChangeRow(
    * and replaces it.
    */
   private static boolean isPlainRemoval(Change change) {
-    return change.direction() == ChangeDirection.NEUTRAL && change.topic().equals("removed");
+    return change.direction() == ChangeDirection.NEUTRAL && change.isRemoval();
   }
 
   private static ChangeRow of(List<Change> changes, Review review) {

@@ -99,7 +99,7 @@ public record Page(
   private static Page of(PageContext baseContext, Detail detail) {
     PageContext context = baseContext.naming(detail.names());
     Scope scope = new Scope(context);
-    OutageTable outages = new OutageTable(baseContext.naming(2 * detail.names()));
+    OutageTable outages = new OutageTable(baseContext);
     StoreTable stores = new StoreTable(context);
     FixList fixes = new FixList(context);
     OpenQuestions openQuestions = new OpenQuestions(context, outages.partlyUnknown());

@@ -70,8 +70,7 @@ final class StaleHolderScenarios {
         .fencing()
         .filter(
             fencing ->
-                fencing.token().startsWith("none")
-                    || fencing.usableByResource() == FencingTokenUsability.NO)
+                !fencing.hasToken() || fencing.usableByResource() == FencingTokenUsability.NO)
         .isPresent();
   }
 

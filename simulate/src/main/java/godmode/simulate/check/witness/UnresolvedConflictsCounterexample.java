@@ -126,7 +126,7 @@ public final class UnresolvedConflictsCounterexample implements CounterexampleSc
         case TAKE ->
             step(
                 otherReplica,
-                "copies the value of " + replicaName(action.side()) + " has",
+                "copies the value of " + replicaName(action.side()),
                 replicaName(action.side()),
                 "",
                 fault);
