@@ -21,7 +21,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The risks that findings show, as {@code rule-risks.tsv} classifies them. */
+/**
+ * The risks that the findings of rules show, as {@code rule-risks.tsv} classifies them. They are
+ * merged with computed risks, which the failure analysis finds without rules. The ID of a computed
+ * risk is a prefix and a component, such as {@code outage:api}.
+ */
 final class FindingRisks {
   private static final String ID_PREFIX = "finding:";
   private static final Map<String, Row> ROWS_BY_RULE = readTable();
@@ -29,11 +33,17 @@ final class FindingRisks {
   /**
    * The classification of one rule.
    *
-   * @param explains the prefix of the computed risk that has the same cause; empty if there is none
+   * @param damage what is at stake if the rule fires
+   * @param trigger what sets the damage off
+   * @param explains the ID prefix of the computed risk that has the same cause; empty if there is
+   *     none
    */
   private record Row(Risk.Damage damage, Risk.Trigger trigger, String explains) {}
 
+  /** The open findings that count as risks. */
   private final List<Finding> findings;
+
+  /** The IDs of the computed risks whose finding the user has accepted. */
   private final Set<String> acceptedRiskIds = new HashSet<>();
 
   FindingRisks(Design design, Review review) {
@@ -41,6 +51,8 @@ final class FindingRisks {
     this.findings =
         deploymentReview.findings().stream()
             .filter(it -> ROWS_BY_RULE.containsKey(it.rule()))
+            // Mere notes are no risks, and neither are the findings of preview rules, which are
+            // only shown on request.
             .filter(
                 finding ->
                     finding.severity().atLeast(Severity.WARNING)

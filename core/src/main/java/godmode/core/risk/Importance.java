@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
 
 /** How much the product depends on a component. */
 final class Importance {
+
+  /** Supporting components, whose failure does not stop the product itself. */
   private static final Set<ComponentType> TOOLS =
       EnumSet.of(
           ComponentType.ADMIN,
@@ -45,6 +47,7 @@ final class Importance {
   List<String> functionsStopped(List<String> components) {
     return components.stream()
         .flatMap(id -> impact.neededBy(id).entrySet().stream())
+        // An edge of type WAITS means that the work fails while its target is down.
         .filter(it -> it.getValue().type() == EdgeType.WAITS)
         .map(Map.Entry::getKey)
         .distinct()
@@ -57,6 +60,7 @@ final class Importance {
    */
   Risk.Damage outageOf(List<String> components) {
     boolean isFull =
+        // Without any known function, "all functions stop" would be trivially true.
         (!mainFunctions.isEmpty()
                 && Set.copyOf(functionsStopped(components)).containsAll(mainFunctions))
             || components.stream().anyMatch(this::isDatabaseOfUnknownUsers);
@@ -71,6 +75,8 @@ final class Importance {
     if (risk.damage() == Risk.Damage.NO_BACKUP_FOUND) {
       return false;
     }
+    // An outage is minor if the component can be done without, and any other damage if it only hits
+    // cached data.
     return risk.damage() == Risk.Damage.UNLIKELY_OUTAGE
         || (!risk.components().isEmpty()
             && risk.components().stream()
@@ -92,6 +98,10 @@ final class Importance {
     return design.cluster(risk.component()).isPresent();
   }
 
+  /**
+   * Whether a component only supports the product: monitoring and its storage, admin tools and
+   * jobs, a cloud bucket that no component uses, or a topic that only forwards alarms.
+   */
   boolean isTool(String id) {
     return design
             .service(id)
@@ -108,10 +118,11 @@ final class Importance {
   }
 
   /**
-   * A cache that is not known to be needed, a service that no main function waits for, or an
-   * optional part.
+   * Whether the product works without a component: every function does, or it is a cache that is
+   * not known to be needed, or a service that no main function waits for.
    */
   boolean isDispensable(String id) {
+    // This is the most harmful dependency of any function on the component.
     Optional<Step> need = impact.worstNeed(id);
     return isOptional(id)
         || (hasCacheRole(id) && need.filter(Step::certain).isEmpty())
@@ -119,7 +130,11 @@ final class Importance {
             && functionsStopped(List.of(id)).stream().noneMatch(mainFunctions::contains));
   }
 
-  /** A product for caching may hold sessions, locks or jobs. A finding or its use shows that. */
+  /**
+   * Whether a risk only hits cached data. A product for caching is presumed to hold just that,
+   * unless a rule has found a problem with it, it loses messages, or it is declared or configured
+   * to keep its data. It may then hold sessions, locks or jobs.
+   */
   private boolean isCache(String id, Risk risk) {
     return design.cluster(id).filter(store -> FailureModel.of(design, store).isCache()).isPresent()
         || (hasCacheRole(id)

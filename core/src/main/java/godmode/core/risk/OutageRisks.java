@@ -53,12 +53,16 @@ final class OutageRisks {
   private final DependencyGraph graph;
   private final ImpactAnalysis impact;
   private final Importance importance;
+
+  /** The findings of rules, which tell whether the user has accepted an outage. */
   private final FindingRisks findings;
 
   /**
    * A component with the fault that stops it.
    *
+   * @param node the component, or shared infrastructure such as a NAT gateway
    * @param fault the fault that the message names
+   * @param outage what that fault does to it, and how it recovers
    * @param trigger the most ordinary of all faults that stop the component
    */
   private record Weakness(RuleSubject node, Fault fault, Outage outage, Risk.Trigger trigger) {
@@ -75,6 +79,10 @@ final class OutageRisks {
     this.findings = findings;
   }
 
+  /**
+   * Returns the risks of the components whose IDs are wanted. A component that every function can
+   * do without has none.
+   */
   List<Risk> risks(Predicate<String> isWanted) {
     Map<List<Object>, List<Weakness>> byCause = new LinkedHashMap<>();
     graph.nodes().stream()
@@ -90,6 +98,8 @@ final class OutageRisks {
    * accepted.
    */
   private boolean isAccepted(RuleSubject node) {
+    // Both facts count the failures to survive; that of the component overrides that of the whole
+    // system.
     return node.fact(Attributes.SURVIVES)
             .value()
             .or(() -> design.fact(Attributes.SURVIVES_FAILURES).value())
@@ -130,6 +140,10 @@ final class OutageRisks {
                         .orElseThrow()));
   }
 
+  /**
+   * Whether Compose runs a node. The platform fact is only set where nothing but Compose files
+   * deploy it.
+   */
   private static boolean isOnOneHost(RuleSubject node) {
     return node.fact(Attributes.ORCHESTRATOR)
         .value()
@@ -143,11 +157,14 @@ final class OutageRisks {
     if (isOnOneHost(weakness.node)) {
       return List.of("host");
     }
-    // Stores, shared parts and services with storage each need a fix of their own.
+    // Stores, shared infrastructure and services with storage each need a fix of their own.
+    boolean isSharedInfrastructure = graph.part(id).isPresent();
     boolean needsOwnRisk =
         weakness.node instanceof Cluster
-            || graph.part(id).isPresent()
+            || isSharedInfrastructure
             || weakness.node.facts().mentions(Attributes.STORAGE);
+    // Other services share a risk if one message and one fix fit them all. An embedded database
+    // changes the fix, and a tool or dispensable service ranks lower than one that users need.
     return needsOwnRisk
         ? List.of("component", id)
         : List.of(
@@ -180,17 +197,18 @@ final class OutageRisks {
           ids,
           Risk.Damage.FULL_OUTAGE,
           Risk.Trigger.NODE,
-          true,
+          /* certain= */ true,
           new RiskText(
               "If the host fails, "
                   + ImpactWords.names(ids)
                   + " "
-                  + ImpactWords.verb(ids.size(), true, "stop"),
+                  + ImpactWords.verb(ids.size(), /* certain= */ true, "stop"),
               "Compose runs everything on one host"),
           Fix.needsDecision(
               "Run the system on several hosts, or accept the outage with survives.failures: 0 in the design record."),
           first.outage.evidence());
     }
+    // It is also uncertain if the functions are only presumed to need the component.
     boolean certain = first.isCertain() && impact.worstNeed(id).map(Step::certain).orElse(true);
     // Only the first clause of the reason fits into the message.
     String because = first.outage.reason().first();
@@ -200,12 +218,13 @@ final class OutageRisks {
         new RiskText(
                 FaultWords.of(first.fault).opening() + ", " + consequence,
                 // The reason must name the component, unless the consequence already starts with
-                // it.
+                // it. The consequence for shared infrastructure is about its users instead.
                 (consequence.startsWith(id + " ") && graph.part(id).isEmpty()
                         ? because
                         : ImpactWords.naming(id, because))
                     + (detail.isEmpty() ? "" : "; " + detail))
             .sharedBy(ids);
+    // Shared infrastructure, such as a NAT gateway, comes with its own advice.
     Fix fix =
         graph
             .part(id)
@@ -232,6 +251,7 @@ final class OutageRisks {
   /** The time to replace a pod is not the length of the outage, so it comes with its condition. */
   private static String detail(Weakness weakness) {
     Recovery recovery = weakness.outage.recovery();
+    // The platform replaces the lost instance itself, and neither a time nor a caveat is known.
     if (weakness.fault == Fault.NODE
         && recovery.mode() == Recovery.Mode.AUTOMATIC
         && recovery.seconds().isEmpty()
@@ -255,8 +275,11 @@ final class OutageRisks {
 
   private String consequence(Weakness weakness) {
     String id = weakness.node.id();
+    // Shared infrastructure can state what others cannot do without it, such as "reach the
+    // internet".
     Optional<Wiring.Part> part = graph.part(id).filter(it -> !it.purpose().isEmpty());
     Recovery recovery = weakness.outage.recovery();
+    // A known time is given by detail() instead, together with its condition.
     String durationPhrase = recovery.seconds().isPresent() ? "" : ImpactWords.lasting(recovery);
     if (part.isPresent()) {
       List<String> users =
@@ -280,6 +303,7 @@ final class OutageRisks {
               need -> {
                 String name = '"' + function.name() + '"';
                 certaintyByFunction.put(name, weakness.isCertain() && need.certain());
+                // Only some of the function's requests need the component.
                 if (need.certain() && need.extent() == ComponentNeed.Extent.SOME) {
                   partlyStoppedFunctions.add(name);
                 }

@@ -26,12 +26,16 @@ final class PeriodicBackupRisks {
                 design
                     .cluster(store.component())
                     .filter(it -> it.type() == ComponentType.DATABASE && !acceptsLoss(it))
-                    .map(it -> risk(it, store.made().get(0)))
+                    // The backups that are actually made are ordered with the most useful first.
+                    .map(it -> risk(it, /* backup= */ store.made().get(0)))
                     .stream())
         .toList();
   }
 
-  /** A backup whose schedule is unknown may be continuous. */
+  /**
+   * Whether all backups of a store are known to run on a schedule. One whose mode or schedule is
+   * unknown may be continuous.
+   */
   private static boolean hasOnlySchedules(StoreRecovery store) {
     return store.backup() == StoreRecovery.Backup.PERIODIC
         && store.methods().stream().noneMatch(it -> it.mode() == Precaution.Mode.UNKNOWN)

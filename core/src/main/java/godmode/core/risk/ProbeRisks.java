@@ -19,6 +19,7 @@ final class ProbeRisks {
   static List<Risk> of(Design design, Importance importance) {
     DependencyGraph graph = DependencyGraph.of(design);
     return graph.edges().stream()
+        // These edges lead from a service to what its readiness probe checks.
         .filter(it -> it.basis() == Wiring.Basis.PROBE && isNeedless(it, graph))
         .map(
             probe ->
@@ -27,7 +28,7 @@ final class ProbeRisks {
                     List.of(probe.source()),
                     importance.outageOf(List.of(probe.source())),
                     Risk.Trigger.MEMBER,
-                    true,
+                    /* certain= */ true,
                     new RiskText(
                         "If "
                             + probe.target()
@@ -56,6 +57,7 @@ final class ProbeRisks {
             .node(probe.target())
             .filter(it -> DependencyGraph.typeOf(it) == ComponentType.CACHE)
             .isPresent();
+    // WAITS means that the work fails without the target, and OPTIONAL that it succeeds anyway.
     return workEdges.stream().noneMatch(it -> it.type() == EdgeType.WAITS)
         && (isCache || workEdges.stream().anyMatch(it -> it.type() == EdgeType.OPTIONAL));
   }

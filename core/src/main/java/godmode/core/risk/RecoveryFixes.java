@@ -26,6 +26,10 @@ final class RecoveryFixes {
   private static final String MADE_ELSEWHERE =
       "Or, if a backup is made elsewhere, name it under data.NAME.backup in the design record.";
 
+  /**
+   * The protection against deletion for a store without specific advice, which is taken to be on
+   * Kubernetes volumes.
+   */
   private static final Advice RETAIN_VOLUMES =
       new Advice(
           Purpose.PROTECTION,
@@ -46,7 +50,7 @@ final class RecoveryFixes {
     this.design = design;
   }
 
-  /** The fix that backs up some stores and protects some. */
+  /** The fix that backs up some stores, and protects some from deletion. */
   Fix of(List<StoreRecovery> toBackUp, List<StoreRecovery> toProtect) {
     List<Advice> advice = new ArrayList<>();
     toProtect.forEach(
@@ -77,6 +81,7 @@ final class RecoveryFixes {
     if (toBackUp.stream().anyMatch(it -> detectedAdvice(it, Purpose.BACKUP).isEmpty())) {
       fix = fix.needingDecision();
     }
+    // The design record can only name a backup for a store, and not for the files of a service.
     return toBackUp.stream().anyMatch(it -> design.cluster(it.component()).isPresent())
         ? fix.or(MADE_ELSEWHERE)
         : fix;

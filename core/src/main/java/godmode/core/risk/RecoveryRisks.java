@@ -55,6 +55,7 @@ final class RecoveryRisks {
             (platform, deletableStores) -> risks.add(builder.deleted(platform, deletableStores)));
     List<StoreRecovery> backedUpOnSameVolume =
         stores.stream()
+            // A store that one deletion destroys with its backups has that greater risk already.
             .filter(
                 it ->
                     hasBestSeparation(it, Separation.SAME_VOLUME) && !builder.isDeletedForGood(it))
@@ -111,22 +112,33 @@ final class RecoveryRisks {
         .isPresent();
   }
 
+  /** Whether evidence shows that its backups are switched off, as opposed to merely not found. */
   private static boolean isSwitchedOff(StoreRecovery store) {
     return store.backup() == StoreRecovery.Backup.NONE;
   }
 
+  /**
+   * Whether no backup was found: every known way to back it up is simply not set up, and none is
+   * switched off or unreadable.
+   */
   private static boolean isNotFound(StoreRecovery store) {
     return store.methods().stream().allMatch(it -> it.mode() == Precaution.Mode.UNUSED);
   }
 
   /** Whether this is how far the safest backup of the store is kept from its data. */
   private static boolean hasBestSeparation(StoreRecovery store, Separation separation) {
+    // "Made" are the backups that actually run. Separations are ordered from the safest to the
+    // least safe.
     return store.made().stream()
         .map(Precaution.Backup::separation)
         .min(Comparator.naturalOrder())
         .equals(Optional.of(separation));
   }
 
+  /**
+   * Returns what removing the store from the deployment files does, if that deletes its data and
+   * leaves no final snapshot.
+   */
   private static Optional<Fate> deletionWithoutSnapshot(StoreRecovery store) {
     return store
         .deletion()
@@ -142,6 +154,7 @@ final class RecoveryRisks {
     if (design.cluster(store.component()).filter(design::isUnattachedBucket).isPresent()) {
       return false;
     }
+    // The store has backups, but all of them are on its own volume or belong to its cloud resource.
     boolean deletesBackupsToo =
         !store.made().isEmpty()
             && store.made().stream().allMatch(it -> it.separation().goesWithStore());
@@ -151,6 +164,7 @@ final class RecoveryRisks {
   }
 
   private String whyNoBackup(List<StoreRecovery> stores) {
+    // The design record can state that a store has no backup.
     boolean isDeclared =
         stores.stream()
             .flatMap(it -> design.cluster(it.component()).stream())
@@ -178,15 +192,16 @@ final class RecoveryRisks {
                         + (stores.size() == 1 ? "it" : "them")
                         + " from deletion"));
     Fix fix = fixes.of(stores, unprotected);
-    return risk("backups-off:" + platform, stores, true, text, fix, evidence(stores));
+    return risk(
+        "backups-off:" + platform, stores, /* isCertain= */ true, text, fix, evidence(stores));
   }
 
   private Risk deleted(String platform, List<StoreRecovery> stores) {
-    List<Fate> fates = stores.stream().flatMap(it -> it.deletion().stream()).toList();
+    List<Fate> deletions = stores.stream().flatMap(it -> it.deletion().stream()).toList();
     List<StoreRecovery> withoutKnownBackup =
         stores.stream().filter(RecoveryRisks::isNotFound).toList();
     String cause =
-        commonClause(fates.stream().map(Fate::because)).orElse("nothing prevents the deletion");
+        commonClause(deletions.stream().map(Fate::because)).orElse("nothing prevents the deletion");
     String headline =
         "One "
             + (platform.equals("volumes") ? "removal from the files" : "destroy or replacement")
@@ -199,9 +214,13 @@ final class RecoveryRisks {
                 cause)
             : new RiskText(
                 headline, cause + ", and no backup that would remain was found in this repository");
-    boolean isCertain = withoutKnownBackup.isEmpty() && fates.stream().allMatch(Fate::isCertain);
-    // Of a claim, the claim itself decides; of a cloud resource, the argument that drops its data.
-    List<SourceLocation> causes = fates.stream().flatMap(it -> it.evidence().stream()).toList();
+    // Backups that were merely not found may exist elsewhere.
+    boolean isCertain =
+        withoutKnownBackup.isEmpty() && deletions.stream().allMatch(Fate::isCertain);
+    // These lines cause the deletion: a volume claim, or the argument of a cloud resource that
+    // drops its data. They come first if they also delete the backups; otherwise the missing backup
+    // is the main point.
+    List<SourceLocation> causes = deletions.stream().flatMap(it -> it.evidence().stream()).toList();
     List<SourceLocation> evidence =
         (withoutKnownBackup.isEmpty()
                 ? Stream.of(causes, evidence(stores))
@@ -234,12 +253,16 @@ final class RecoveryRisks {
     return risk(
         "backups-beside-data",
         stores,
-        false,
+        /* isCertain= */ false,
         new RiskText(message),
         RecoveryFixes.COPY_ELSEWHERE,
         evidence(stores));
   }
 
+  /**
+   * The risk of stores without a known backup, and of those whose backups stay on their own host.
+   * Either list may be empty.
+   */
   private Risk notFound(List<StoreRecovery> stores, List<StoreRecovery> backedUpOnSameHost) {
     String sameHostClause =
         " backups of " + names(backedUpOnSameHost) + " stay on the host that holds the data";
@@ -247,6 +270,7 @@ final class RecoveryRisks {
         stores.isEmpty()
             ? "The" + sameHostClause
             : "No backup of "
+                // A service has files to back up, and not a database.
                 + (stores.stream().allMatch(it -> design.service(it.component()).isPresent())
                     ? "the files of "
                     : "")
@@ -260,7 +284,7 @@ final class RecoveryRisks {
         ids(allStores),
         Risk.Damage.NO_BACKUP_FOUND,
         Risk.Trigger.MISTAKE,
-        false,
+        /* certain= */ false,
         message,
         stores.isEmpty() ? RecoveryFixes.COPY_ELSEWHERE : fixes.of(stores, List.of()),
         evidence(allStores));

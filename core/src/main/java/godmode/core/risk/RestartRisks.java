@@ -25,7 +25,10 @@ final class RestartRisks {
 
   private RestartRisks() {}
 
-  /** A written policy is a choice, or a variable that the deployment sets. */
+  /**
+   * Whether a container is not restarted merely by default. A policy that is written as "no" is a
+   * choice, or a variable that the deployment sets.
+   */
   private static boolean hasNoPolicy(Fact<Boolean> restarts) {
     return restarts.value().equals(Optional.of(false))
         && restarts.origins().stream()
@@ -51,6 +54,8 @@ final class RestartRisks {
                         && node.fact(Attributes.ORCHESTRATOR)
                             .value()
                             .equals(Optional.of(Orchestrator.COMPOSE)))
+            // A crash must stop the component, and it must be a part of the product rather than
+            // monitoring or an admin tool.
             .filter(
                 it ->
                     impact.outage(it.id(), Fault.MEMBER).isPresent() && !importance.isTool(it.id()))
@@ -66,7 +71,7 @@ final class RestartRisks {
             "After a crash or a reboot, "
                 + names(ids)
                 + " "
-                + ImpactWords.verb(ids.size(), true, "stay")
+                + ImpactWords.verb(ids.size(), /* certain= */ true, "stay")
                 + " down until someone starts "
                 + (ids.size() == 1 ? "it" : "them"),
             "there is no restart policy");
@@ -86,7 +91,7 @@ final class RestartRisks {
             ids,
             Risk.Damage.NO_RESTART,
             Risk.Trigger.MEMBER,
-            true,
+            /* certain= */ true,
             text,
             fix,
             evidence));

@@ -10,9 +10,14 @@ import java.util.List;
  * One cause of damage in a deployment. A risk fails no check.
  *
  * @param id the same in every revision that has this cause, such as {@code outage:api}
- * @param components those that have it, the most important first
- * @param certain false if it depends on an unknown edge, the scheduler or a default outside the
- *     repository
+ * @param components the IDs of the components that have it, the most important first; empty if it
+ *     concerns the whole system
+ * @param damage what is at stake
+ * @param trigger the event that causes the damage
+ * @param certain false if it depends on a dependency of unknown effect, the scheduler or a default
+ *     outside the repository
+ * @param text the parts of its message
+ * @param evidence the lines that show it
  */
 public record Risk(
     String id,
@@ -65,6 +70,7 @@ public record Risk(
 
   /** Whether it has the cause of a finding: it comes from that finding, or has its fix. */
   public boolean tells(Finding finding) {
+    // A risk without components concerns the whole system, and so the component of any finding.
     return (components.isEmpty() || components.contains(finding.component()))
         && (id.startsWith(FindingRisks.idBeforeComponent(finding))
             || fix.action().equals(finding.remedy().action()));

@@ -27,14 +27,17 @@ final class RiskRanking {
   /**
    * A risk with the properties that rank it.
    *
+   * @param isMinor ranks last; it concerns only caches, tools or notifications, or is unlikely
    * @param emptiesDatabase ranks higher, because a database holds all history, and a broker only
    *     what is unread
+   * @param concernsStore ranks higher, because a store takes longer to come back than a service
    * @param functions how many functions it stops
    */
   private record Rated(
       Risk risk, boolean isMinor, boolean emptiesDatabase, boolean concernsStore, int functions) {
     static final Comparator<Rated> ORDER =
         Comparator.comparing(Rated::isMinor)
+            // A risk without a trigger needs no fault, so it is broken today.
             .thenComparing(it -> it.risk.trigger() != Risk.Trigger.NONE)
             .thenComparing(it -> it.risk.damage())
             .thenComparing(it -> it.risk.trigger())
@@ -69,7 +72,8 @@ final class RiskRanking {
     FindingRisks findings = new FindingRisks(design, review);
     Importance importance = new Importance(design, impact);
     List<Risk> computed = new ArrayList<>(new DataLossRisks(design, recovery).risks());
-    // The loss of a store's only node is one cause, whatever else it stops.
+    // If losing a node destroys all data of a store, that risk covers the outage from the same
+    // cause.
     Set<String> outageIdsWithDataLoss =
         computed.stream()
             .filter(it -> it.damage() == Risk.Damage.ALL_DATA && it.trigger() == Risk.Trigger.NODE)
@@ -86,6 +90,8 @@ final class RiskRanking {
       computed.addAll(RestartRisks.of(design, impact, importance));
     }
     Map<List<Object>, List<Risk>> risksByLikeness = new LinkedHashMap<>();
+    // The design record can allow functions to stop or to lose messages, and can dismiss single
+    // risks.
     AcceptedByFunctions accepted = new AcceptedByFunctions(design, impact, review.declared());
     List<DismissedRisk> dismissed = DismissedRisk.allOf(review.declared());
     findings.mergedWith(computed, importance).stream()
@@ -95,11 +101,14 @@ final class RiskRanking {
                 dismissed.stream()
                     .noneMatch(
                         dismissal -> dismissal.covers(risk.id(), risk.cause(), risk.components())))
+        // A risk without components concerns the whole system.
         .filter(it -> it.components().isEmpty() || it.components().stream().anyMatch(isWanted))
         .map(
             risk ->
                 new Rated(
                     risk,
+                    // Lost notifications are usage statistics, or messages that nobody is known to
+                    // store.
                     importance.isMinor(risk)
                         || isTemplate(risk)
                         || DeliveryRisks.isOfNotifications(risk),
@@ -131,6 +140,7 @@ final class RiskRanking {
    */
   private static boolean mayRunInProduction(Design design, Review review) {
     return !design.environment().isForDevelopment()
+        // The shown design is the main deployment, which the reports describe.
         || design.environment().equals(review.shownDesign().environment())
         || review.designs().stream().allMatch(it -> it.environment().isForDevelopment());
   }

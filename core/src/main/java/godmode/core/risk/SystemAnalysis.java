@@ -26,10 +26,19 @@ import org.jspecify.annotations.Nullable;
 public final class SystemAnalysis {
   private final Design design;
   private final Review review;
+
+  /** Traces which functions need which components. */
   private @Nullable ImpactAnalysis analysis;
+
+  /** What the failure of each component does to each function. */
   private @Nullable List<Impact> impact;
+
+  /** The backups and the deletion protection of each store. */
   private @Nullable List<StoreRecovery> recovery;
+
+  /** The delivery guarantees of each message path. */
   private @Nullable List<Delivery> deliveries;
+
   private @Nullable List<Risk> risks;
 
   private SystemAnalysis(Design design, Review review) {
@@ -68,7 +77,10 @@ public final class SystemAnalysis {
     return analysis().faults();
   }
 
-  /** The outage of a component or shared part; empty if it keeps serving. */
+  /**
+   * The outage of a component or of shared infrastructure, such as a NAT gateway; empty if it keeps
+   * serving.
+   */
   public Optional<Outage> outage(String component, Fault fault) {
     return analysis().outage(component, fault);
   }
@@ -110,6 +122,8 @@ public final class SystemAnalysis {
 
   /** Returns the risks of some components, without naming the others that share their causes. */
   List<Risk> risksOf(Predicate<String> isWanted) {
+    // Code for a broker that this deployment lacks, such as an optional connector, carries no
+    // messages.
     List<MessagePath> pathsWithoutBroker = MessagePath.withoutBroker(design);
     List<Delivery> usedDeliveries =
         deliveries().stream().filter(it -> !pathsWithoutBroker.contains(it.path())).toList();

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * What users lose after a change that they did not lose before, in one deployment.
  *
+ * @param environment the deployment, such as production
  * @param newRisks the greatest first
+ * @param sentences the other losses: weaker message delivery, new dependencies of functions, and
+ *     faults that are no longer survived
  */
 public record SystemChanges(
     Environment environment, List<Risk> newRisks, List<Sentence> sentences) {
@@ -75,6 +78,7 @@ public record SystemChanges(
   }
 
   private static SystemChanges between(Optional<SystemAnalysis> before, SystemAnalysis now) {
+    // A key is the cause of a risk with one of its components.
     Set<String> knownKeys =
         before.stream()
             .flatMap(it -> it.risks().stream())
@@ -87,6 +91,7 @@ public record SystemChanges(
             .collect(Collectors.toSet());
     List<Risk> newRisks =
         now.risksOf(componentsWithNewRisk::contains).stream()
+            // An outage that needs an unlucky placement is too minor to report as a regression.
             .filter(it -> it.damage() != Risk.Damage.UNLIKELY_OUTAGE)
             .filter(it -> isNew(it, knownKeys))
             .toList();
@@ -132,6 +137,8 @@ public record SystemChanges(
       Map<String, Step> oldNeeds = old.analysis().neededBy(node.id());
       List<Map.Entry<String, Step>> newlyStoppedFunctions =
           now.analysis().neededBy(node.id()).entrySet().stream()
+              // Each need maps the name of a function to its dependency on the node. A function
+              // that is new itself has lost nothing.
               .filter(
                   need ->
                       oldFunctionNames.contains(need.getKey())
@@ -145,7 +152,8 @@ public record SystemChanges(
                 ImpactWords.names(newlyStoppedFunctions.stream().map(Map.Entry::getKey).toList())
                     + (certain
                         ? " now also "
-                            + ImpactWords.verb(newlyStoppedFunctions.size(), true, "stop")
+                            + ImpactWords.verb(
+                                newlyStoppedFunctions.size(), /* certain= */ true, "stop")
                         : " may now also stop")
                     + " when "
                     + node.id()
@@ -156,6 +164,9 @@ public record SystemChanges(
     return sentences.stream();
   }
 
+  /**
+   * Whether a function fails while the target of this dependency is down; null means no dependency.
+   */
   private static boolean stops(@Nullable Step step) {
     return step != null && step.type() == EdgeType.WAITS;
   }
@@ -170,6 +181,7 @@ public record SystemChanges(
         .flatMap(
             node ->
                 Stream.of(Fault.NODE, Fault.MEMBER, Fault.MAINTENANCE, Fault.ZONE)
+                    // A fault that only one revision is exposed to cannot be compared.
                     .filter(fault -> now.faults().contains(fault) && old.faults().contains(fault))
                     .filter(
                         fault ->

@@ -42,6 +42,9 @@ public final class JobQueues {
    *
    * @param because the reason as one clause
    * @param library the job library; empty if it is not known
+   * @param isCertain false if only a name, or a library without a known connection or use, suggests
+   *     the queue
+   * @param evidence the lines that show it; empty if only a name does
    */
   public record Sign(
       String because, String library, boolean isCertain, List<SourceLocation> evidence) {}
@@ -51,6 +54,7 @@ public final class JobQueues {
     if (!(subject instanceof Cluster store) || !isRedis(store)) {
       return Optional.empty();
     }
+    // A role that the design record states overrides all evidence.
     Optional<StoreRole> declaredRole = StoreRole.corrected(store);
     if (declaredRole.isPresent()) {
       return declaredRole
@@ -59,8 +63,8 @@ public final class JobQueues {
               unused ->
                   new Sign(
                       "the design record calls it a queue",
-                      "",
-                      true,
+                      /* library= */ "",
+                      /* isCertain= */ true,
                       places(store.fact(Attributes.STORE_ROLE))));
     }
     List<String> users = StoreUsers.of(design, store.id());
@@ -93,18 +97,29 @@ public final class JobQueues {
                 new Sign(
                     consumer.handler().owner() + " takes its jobs from it",
                     consumer.handler().trigger().library(),
-                    true,
+                    /* isCertain= */ true,
                     List.of(consumer.at())));
   }
 
   private static Optional<Sign> byName(Cluster store) {
     return LIBRARY.matcher(store.id()).find() || PURPOSE.matcher(store.id()).find()
-        ? Optional.of(new Sign("its name suggests a job queue", "", false, List.of()))
+        ? Optional.of(
+            new Sign(
+                "its name suggests a job queue",
+                /* library= */ "",
+                /* isCertain= */ false,
+                List.of()))
         : Optional.empty();
   }
 
+  /**
+   * Returns what suggests that a service keeps jobs in Redis.
+   *
+   * @param isLinked whether the service is known to connect to the store in question
+   */
   private static Optional<Sign> sign(Design design, Service user, boolean isLinked) {
     Fact<String> jobLibrary = user.fact(Attributes.JOB_LIBRARY);
+    // This fact says what the service uses Redis as, such as "queue" for a Celery broker URL.
     Fact<String> redisUse = user.fact(Attribute.setting("uses-redis", "as"));
     boolean isCertain =
         isLinked
@@ -123,7 +138,7 @@ public final class JobQueues {
       return Optional.of(
           new Sign(
               SharedPhrases.component(user.id()) + " uses a job library",
-              "",
+              /* library= */ "",
               isCertain,
               places(redisUse)));
     }
@@ -133,12 +148,15 @@ public final class JobQueues {
             new Sign(
                 "the name of " + user.id() + " suggests a job queue",
                 libraryInName.group(1),
-                false,
+                /* isCertain= */ false,
                 List.of()))
         : Optional.empty();
   }
 
-  /** Whether the code of a service was followed, and no message may pass through Redis. */
+  /**
+   * Whether the handlers in the code of a service were analyzed, and no message may pass through
+   * Redis. Its job library may then be an unused dependency.
+   */
   private static boolean isReadWithoutJobs(Design design, Service user) {
     return design.wiring().stream()
             .anyMatch(
@@ -163,6 +181,8 @@ public final class JobQueues {
                 isRedis(other)
                     ? StoreUsers.of(design, other.id()).contains(user.id())
                     : supportsOtherBrokers
+                        // RabbitMQ is there to be a broker, whereas SQS and SNS only count if this
+                        // service uses them.
                         && (other.runs("rabbitmq")
                             || (other.runs("sqs-sns")
                                 && StoreUsers.of(design, other.id()).contains(user.id()))));

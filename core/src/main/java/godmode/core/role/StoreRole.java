@@ -45,6 +45,7 @@ public enum StoreRole {
     return corrected(store)
         .or(
             () ->
+                // A store with such a reason only serves other infrastructure.
                 design.internalStoreReason(store).isPresent()
                     ? Optional.empty()
                     : Optional.of(
@@ -64,6 +65,7 @@ public enum StoreRole {
   /** Returns the role that the files show; empty if they only suggest one. */
   private static Optional<StoreRole> fromEvidence(Design design, Cluster store) {
     StoreAnalysis analysis = FailureModel.of(design, store);
+    // Evidence, such as the way that its clients use it, shows that it holds only a cache.
     if (analysis.isCache()) {
       return Optional.of(CACHE);
     }
@@ -72,6 +74,7 @@ public enum StoreRole {
     }
     Optional<JobQueues.Sign> jobQueueSign = JobQueues.in(design, store);
     if (jobQueueSign.isPresent()) {
+      // If a queue is only suspected, no role is certain.
       return jobQueueSign.filter(JobQueues.Sign::isCertain).map(unused -> QUEUE);
     }
     if (store.type() == ComponentType.DATABASE
@@ -99,6 +102,7 @@ public enum StoreRole {
   public static boolean isMeantToKeep(Cluster store) {
     Fact<String> eviction = store.fact(Attributes.EVICTION);
     return corrected(store).filter(it -> it != CACHE).isPresent()
+        // The design record can also state that the data is not disposable.
         || store.declared().get(Attributes.CACHE_ONLY).value().equals(Optional.of(false))
         || (store.isManaged()
             && eviction.value().equals(Optional.of("noeviction"))

@@ -3,7 +3,10 @@ package godmode.core.secret;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A key or list item of an {@link Outline}, and where its value stands in the text. */
+/**
+ * A key or list item of an {@link Outline}, the rough structure of a file that is searched for
+ * secrets, and where its value stands in the text.
+ */
 final class Entry {
   /** Empty for a list item and for a line without a key. */
   final String key;
@@ -17,6 +20,7 @@ final class Entry {
   /** The offset after the last character of the value. */
   int end;
 
+  /** Whether the value is a mapping or a list, and not a scalar. */
   boolean isCollection;
 
   /** Whether the line breaks of the value are part of it, as in a script. */

@@ -34,8 +34,14 @@ public final class FileSecrets {
               + "|[(,]\\s*+\"((?=[^\\s\"/]*\\d)[^\\s\"/]++)\"");
 
   private final String text;
+
+  /** The offset of each line in the text, and of an imagined line after the last. */
   private final int[] lineStarts;
+
+  /** The offsets in the text of all characters that belong to a recognized secret. */
   private final BitSet hiddenCharacters;
+
+  /** The names that this file declares secret or uses as secrets. */
   private final Set<String> ownSecretVariables;
 
   /** The secret values, by their first {@link #MIN_SECRET_LENGTH} characters. */
@@ -131,6 +137,7 @@ public final class FileSecrets {
   /** In {@code -c wal_level=LOGICAL}, the name and the value are judged apart. */
   private static boolean looksLikePassword(String argument) {
     for (String part : argument.split("[=:]", 0)) {
+      // Mixed case and digits also occur in names that are made of words, which are no passwords.
       if (SecretNames.looksRandom(part) && !SecretNames.isWords(part)) {
         return true;
       }
