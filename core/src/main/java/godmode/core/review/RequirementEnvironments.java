@@ -15,12 +15,21 @@ import java.util.stream.Stream;
  * names, or else production, or else the default one, or else every one that is not for
  * development. A development setup counts only in a repository that deploys its stores nowhere
  * else.
+ *
+ * <p>The design record is the file of decisions that people have made. A design is the system as
+ * one environment deploys it.
  */
 public final class RequirementEnvironments {
-  /** The detector name of facts that a plan states. */
+
+  /**
+   * The detector name of the facts about a store that the design record plans and no file deploys
+   * yet.
+   */
   public static final String PLAN = "design-record";
 
+  /** The designs to which the record's decisions apply, the default one first. */
   private final List<Design> designs;
+
   private final boolean deploysOutsideDevelopment;
 
   public RequirementEnvironments(List<Design> designs) {
@@ -34,12 +43,15 @@ public final class RequirementEnvironments {
 
   /** Whether a store exists only in the plan of a design record. */
   public static boolean isPlanned(RuleSubject store) {
+    // The origin of the storage fact tells whether it comes from a file or from the plan.
     return store.fact(Attributes.STORAGE).origins().stream()
         .anyMatch(it -> it.label().equals(PLAN));
   }
 
   private static boolean isOutsideDevelopment(Design design) {
     Environment environment = design.environment();
+    // CLUSTER_MODE is a chart with clustering switched on, which the repository itself does not
+    // deploy.
     return !environment.isForDevelopment() && !Environment.CLUSTER_MODE.selects(environment);
   }
 
@@ -48,6 +60,7 @@ public final class RequirementEnvironments {
    * it.
    */
   private static boolean isDeployed(Cluster store) {
+    // A deployment file sets at least one of these attributes.
     return Stream.of(Attributes.MEMBERS, Attributes.ORCHESTRATOR, Attributes.PLATFORM)
         .map(attribute -> store.fact(attribute))
         .anyMatch(
@@ -62,6 +75,7 @@ public final class RequirementEnvironments {
 
   /** Whether the promises apply to a store in a design. Operations are the same everywhere. */
   public boolean covers(Design design, RuleSubject subject) {
+    // A subject that is no store is judged only once, in the first design.
     return subject instanceof Cluster
         ? designsOf(subject.id()).stream()
             .anyMatch(it -> it.environment().equals(design.environment()))
@@ -86,11 +100,13 @@ public final class RequirementEnvironments {
     }
     // The store may be external, and then it is only addressed.
     outsideDevelopment = where(withStore, RequirementEnvironments::isOutsideDevelopment);
+    // A development setup that addresses it counts only if no store is deployed anywhere else.
     return outsideDevelopment.isEmpty() && !deploysOutsideDevelopment
         ? withStore.stream().limit(1).toList()
         : preferred(outsideDevelopment);
   }
 
+  /** The production designs, or else those of files that name no environment, or else all. */
   private static List<Design> preferred(List<Design> candidates) {
     List<Design> production =
         where(

@@ -16,11 +16,12 @@ import java.util.stream.Stream;
  * The complete result of a review, from which all reports are rendered.
  *
  * @param system name of the system
- * @param designs one for each environment, the default one first
- * @param declared the declared decisions
- * @param checklist the twelve items in order
+ * @param designs the system as each environment deploys it: one for each environment, the default
+ *     one first
+ * @param declared the decisions that people wrote into the design record
+ * @param checklist the result for each of the twelve items of the review checklist, in order
  * @param findings sorted: worst first, then by rule and subject
- * @param accepted accepted findings
+ * @param accepted the findings that people have chosen to live with
  * @param undecided rules that lacked a fact, sorted by rule and subject
  * @param open decisions that are missing, in the order in which they are best asked
  * @param ruleResults every outcome in every environment
@@ -86,7 +87,8 @@ public record Review(
     Optional<Environment> mainEnvironment = mainDeployment().map(MainDeployment::environment);
     return designs.stream()
         .filter(it -> mainEnvironment.equals(Optional.of(it.environment())))
-        // A main deployment that was only inferred is not shown if it has too few applications.
+        // A main deployment that was only inferred is not shown if it has too few applications. It
+        // is not inferred if the configuration calls it production or the design record chooses it.
         .filter(
             design ->
                 design.environment().declaredProduction()
@@ -202,6 +204,7 @@ public record Review(
         hasError ? Verdict.NEEDS_REVISION : verdict,
         checklist,
         Stream.concat(furtherFindings.stream(), findings.stream())
+            // Severities sort worst first.
             .sorted(Comparator.comparing(Finding::severity))
             .toList(),
         Stream.concat(accepted.stream(), alsoAccepted.stream()).toList(),

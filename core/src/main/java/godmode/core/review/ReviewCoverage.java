@@ -42,6 +42,7 @@ final class ReviewCoverage {
   /** The services whose handlers were read, even if the rest of their code was not. */
   private final Set<String> handlerOwners = new HashSet<>();
 
+  /** The unchecked parts, by their subject and aspect, so that each is listed once. */
   private final Map<String, UncheckedPart> gaps = new LinkedHashMap<>();
 
   private ReviewCoverage(Topology topology) {
@@ -60,6 +61,7 @@ final class ReviewCoverage {
     for (Design design : designs) {
       if (!design.environment().isForDevelopment()) {
         design.clusters().stream()
+            // A store that holds only logs, metrics or traces keeps no data of the application.
             .filter(cluster -> !design.isObservabilityStore(cluster))
             .forEach(cluster -> coverage.checkCluster(cluster, design.environment()));
         design.services().forEach(coverage::checkCode);
@@ -68,6 +70,7 @@ final class ReviewCoverage {
     }
     coverage.checkSystem(designs);
     topology.unread().stream()
+        // A detail, such as an unset value, cannot hide a component.
         .filter(unread -> !unread.isDetail())
         .forEach(coverage::addUnreadFile);
     return List.copyOf(coverage.gaps.values());
@@ -83,6 +86,7 @@ final class ReviewCoverage {
       List<UndecidedRuleResult> undecided,
       List<ChecklistRow> checklist,
       DeclaredValues declared) {
+    // The record lists the components and files that a person has checked instead.
     List<String> reviewed = declared.list(UncheckedPart.REVIEWED);
     List<UncheckedPart> gaps =
         gaps(topology, designs, undecided).stream()
@@ -93,7 +97,7 @@ final class ReviewCoverage {
                 .allMatch(row -> row.status() == ChecklistRow.Status.NOT_APPLICABLE)
         ? List.of(
             new UncheckedPart(
-                "",
+                /* subject= */ "",
                 "system",
                 "no check applies to the components that were found",
                 "If it keeps no state, say what its functions must survive with 'godmode distributed --cap'. Otherwise review the folder that holds the deployment files of its stores.",
@@ -120,9 +124,12 @@ final class ReviewCoverage {
     }
     boolean hasSeveralMembers =
         cluster.fact(Attributes.MEMBERS).value().filter(n -> n > 1).isPresent();
+    // Only on Kubernetes do the files decide on which nodes the members run.
     if (hasSeveralMembers && isOnKubernetes(cluster, environment)) {
       requireKnown(cluster, Attributes.NODE_SPREAD);
     }
+    // The value names the store's settings for replication, durability or failover that no rule
+    // covers.
     Fact<String> settings = cluster.fact(Attributes.UNCHECKED_SETTINGS);
     settings
         .value()
@@ -149,6 +156,7 @@ final class ReviewCoverage {
         .component(cluster.id())
         .map(Component::platforms)
         .map(platforms -> platforms.getOrDefault(environment.base(), List.of()))
+        // CLUSTER is the kind of Kubernetes manifests, charts and overlays.
         .filter(platforms -> platforms.contains(SourceFileKind.CLUSTER))
         .isPresent();
   }
@@ -157,6 +165,7 @@ final class ReviewCoverage {
   private void requireKnown(Cluster cluster, Attribute<?> attribute) {
     cluster
         .fact(attribute)
+        // Only the last branch acts; the boolean results are unused.
         .match(
             known -> true,
             disputed -> true,
@@ -172,12 +181,15 @@ final class ReviewCoverage {
       undecided.missing().stream()
           // A missing decision is reported as an open question instead.
           .filter(gap -> !gap.attribute().isDecision())
+          // Only facts about stores count as relevant parts.
           .filter(gap -> design.cluster(gap.owner()).isPresent())
           .forEach(this::addMissing);
     }
   }
 
   private void addMissing(MissingFact gap) {
+    // The key has an asterisk for the component, as in data.*.reads. It is empty if the design
+    // record cannot hold the attribute.
     String recordKey = gap.attribute().record().replace("*", gap.owner());
     add(
         gap.owner(),
@@ -210,7 +222,7 @@ final class ReviewCoverage {
   private void checkSystem(List<Design> designs) {
     if (designs.stream().allMatch(ReviewCoverage::isEmpty)) {
       add(
-          "",
+          /* subject= */ "",
           "system",
           "no service, store or broker was recognized",
           "Review the folder that holds the deployment files and the source code.",
@@ -218,6 +230,7 @@ final class ReviewCoverage {
     }
   }
 
+  /** Whether a design has no store, no traced code and no application of the repository's own. */
   private static boolean isEmpty(Design design) {
     return design.clusters().isEmpty()
         && design.flows().isEmpty()
@@ -241,7 +254,12 @@ final class ReviewCoverage {
   }
 
   private void addUnreadFile(UnreadInput unread) {
-    add("", unread.at().toString(), unread.why(), "", Optional.of(unread.at()));
+    add(
+        /* subject= */ "",
+        unread.at().toString(),
+        unread.why(),
+        /* action= */ "",
+        Optional.of(unread.at()));
   }
 
   private static Optional<SourceLocation> place(Fact<?> fact) {

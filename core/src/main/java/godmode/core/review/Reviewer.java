@@ -20,7 +20,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** Applies every rule to every subject of every environment, and aggregates the outcomes. */
+/**
+ * Applies every rule to every subject of every environment, and aggregates the outcomes.
+ *
+ * <p>A design is the system as one environment deploys it, and a subject is the part of it that a
+ * rule judges, such as a store. A requirement is a rule that checks a promise in the design record,
+ * the file of decisions that people have made.
+ */
 public final class Reviewer {
   private final List<Rule> rules;
 
@@ -66,6 +72,7 @@ public final class Reviewer {
       List<RunNotice> notices) {
     List<RunNotice> allNotices = new ArrayList<>(notices);
     List<Row> rows = new ArrayList<>();
+    // This drops findings that do not concern the repository, such as those in third-party charts.
     RelevanceFilter relevance = new RelevanceFilter(topology.chartValueOrigins(), policy.remarks());
     RequirementEnvironments environments = new RequirementEnvironments(designs);
     FunctionEnvironments functions = new FunctionEnvironments(designs, topology);
@@ -78,6 +85,7 @@ public final class Reviewer {
     for (Design design : designs) {
       JudgedDesign outcomes = judge(design);
       allNotices.addAll(outcomes.defects());
+      // The record's decisions apply only to the deployment that it describes, and to production.
       boolean isDescribed = ChosenDeployment.describes(designs, design);
       Set<String> sharedComponents = judgedInDefault(design, topology);
       for (int i = 0; i < rules.size(); i++) {
@@ -145,7 +153,7 @@ public final class Reviewer {
         List.copyOf(undecided.values()),
         openDecisions.inOrder(),
         judgements,
-        List.of(),
+        /* modelChecks= */ List.of(),
         allNotices);
   }
 
@@ -162,6 +170,7 @@ public final class Reviewer {
         .orElse(Set.of());
   }
 
+  /** The outcome of one rule for one subject. */
   private record Judged(RuleSubject subject, RuleOutcome outcome) {}
 
   /**
@@ -199,6 +208,8 @@ public final class Reviewer {
    * planned store, or operations that nothing shows.
    */
   private static RuleOutcome applicable(Judged judged, Topology topology) {
+    // A finding that rests on a vendor's default says nothing about a store that is not configured
+    // yet.
     if (judged.outcome instanceof RuleOutcome.Violated violation
         && RequirementEnvironments.isPlanned(judged.subject)
         && violation.grounds().stream()
@@ -206,6 +217,8 @@ public final class Reviewer {
       return RuleOutcome.notApplicable(
           "%s is planned and has no settings yet", judged.subject.id());
     }
+    // An operation is a business action such as placing an order. A rule need not wait for a list
+    // of them if the code shows none.
     if (judged.outcome instanceof RuleOutcome.Undecided undecided
         && undecided.missing().stream().anyMatch(it -> it.attribute().equals(Attributes.OPERATIONS))
         && topology.flows().stream().noneMatch(it -> it.kind() == CodeFlowKind.OPERATION)) {
@@ -217,6 +230,7 @@ public final class Reviewer {
   private static List<Judged> judge(Rule rule, Design design, List<RunNotice> notices) {
     List<Judged> judged = new ArrayList<>();
     for (RuleSubject subject : subjects(rule, design)) {
+      // A rule that is defined in the catalog may be limited to some subjects, such as one product.
       if (rule instanceof DataDefinedRule dataRule && !dataRule.isAbout(subject)) {
         continue;
       }
@@ -225,6 +239,7 @@ public final class Reviewer {
         judged.add(
             new Judged(
                 subject,
+                // A fix is completed with the details of this subject and its design.
                 outcome instanceof RuleOutcome.Violated violation
                     ? violation.fixedBy(FixCompletion.of(violation.remedy(), subject, design))
                     : outcome));
@@ -232,7 +247,8 @@ public final class Reviewer {
         // One defective rule must not end the review.
         notices.add(
             new RunNotice(
-                "rule " + Rules.name(rule) + " failed on " + subject.id() + ": " + defect, true));
+                "rule " + Rules.name(rule) + " failed on " + subject.id() + ": " + defect,
+                /* defect= */ true));
       }
     }
     return judged;
@@ -306,6 +322,7 @@ public final class Reviewer {
     }
     if (rule instanceof Rule.OfFlow flowRule
         && subject instanceof godmode.core.design.CodeFlow flow) {
+      // A finding in unused code, or in code that only tests use, is lowered to a remark.
       return UnusedCodeDowngrade.tell(flowRule.judge(flow, design), flow);
     }
     throw new IllegalStateException(rule.getClass() + " judges no kind of subject");

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * The attributes that a rule reads. They are taken from its class file and from those of its
- * helpers, so that no list can become outdated.
+ * helpers, so that no list can become outdated. An attribute is a product-neutral property, such as
+ * the replication factor, and a constant of {@link Attributes}.
  */
 public final class RuleInputs {
   private static final int CLASS_FILE_MAGIC = 0xCAFEBABE;
@@ -69,6 +70,7 @@ public final class RuleInputs {
 
   /** The attributes that a rule may look at, sorted by name. */
   public static List<Attribute<?>> of(Rule rule) throws IOException {
+    // A rule that is defined in the catalog has no class file of its own, and lists its attributes.
     if (rule instanceof DataDefinedRule dataRule) {
       return dataRule.evidence();
     }
@@ -82,6 +84,8 @@ public final class RuleInputs {
       if (visited.add(className)) {
         Constants constantPool = Constants.read(rule.getClass(), className);
         attributeConstants.addAll(constantPool.members(ATTRIBUTES_CLASS));
+        // The failure model and the limits read attributes on a rule's behalf, so a call of one of
+        // their accessors counts as reading those attributes.
         constantPool
             .members(FAILURE_PACKAGE)
             .forEach(
@@ -139,6 +143,12 @@ public final class RuleInputs {
       List<int[]> members,
       Map<Integer, Integer> names) {
 
+    /**
+     * Reads the constant pool of a class.
+     *
+     * @param neighbor any class whose loader can find the class file
+     * @param name the binary name with slashes, such as {@code godmode/core/review/Rule}
+     */
     static Constants read(Class<?> neighbor, String name) throws IOException {
       try (InputStream in = neighbor.getResourceAsStream("/" + name + ".class")) {
         if (in == null) {
@@ -169,6 +179,7 @@ public final class RuleInputs {
               pool.members.add(new int[] {in.readUnsignedShort(), in.readUnsignedShort()});
           case 12 -> {
             pool.names.put(i, in.readUnsignedShort());
+            // Skips the index of the descriptor.
             in.readUnsignedShort();
           }
           // Integer, Float, InterfaceMethodref, Dynamic and InvokeDynamic have four bytes.

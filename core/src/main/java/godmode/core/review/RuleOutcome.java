@@ -21,12 +21,17 @@ public sealed interface RuleOutcome {
       Function<? super Undecided, ? extends R> undecided,
       Function<? super NotApplicable, ? extends R> notApplicable);
 
-  /** The subject passes the rule. */
+  /**
+   * The subject passes the rule.
+   *
+   * @param because the reason, as a format string
+   * @param values the arguments of the format string
+   */
   static RuleOutcome holds(String because, Object... values) {
     return new Holds(String.format(Locale.ROOT, because, values), List.of());
   }
 
-  /** The rule does not apply to the subject. */
+  /** The rule does not apply to the subject. The reason is a format string for the values. */
   static RuleOutcome notApplicable(String because, Object... values) {
     return new NotApplicable(String.format(Locale.ROOT, because, values));
   }
@@ -34,7 +39,9 @@ public sealed interface RuleOutcome {
   /**
    * Begins a finding.
    *
-   * @param what a clause that names the subject and carries its numbers; lower case, no full stop
+   * @param what a format string for a clause that names the subject and carries its numbers; lower
+   *     case, no full stop
+   * @param values the arguments of the format string
    */
   static Problem violated(Severity severity, String what, Object... values) {
     String clause = String.format(Locale.ROOT, what, values);
@@ -62,8 +69,8 @@ public sealed interface RuleOutcome {
           because,
           fix,
           Arrays.stream(grounds).flatMap(fact -> SupportingFact.of(fact).stream()).toList(),
-          List.of(),
-          List.of());
+          /* path= */ List.of(),
+          /* assumptions= */ List.of());
     }
   }
 

@@ -12,14 +12,19 @@ import java.util.Set;
 
 /** The stability and the search terms of each rule, from {@code rules.tsv}. */
 public final class RuleStabilityTable {
+
   /**
-   * One row of the index.
+   * One row of the table.
    *
+   * @param stability how well the rule has proved itself, which decides whether reports show it by
+   *     default
    * @param released whether a released version had the rule, so that pipelines may rely on it
+   * @param keywords further words by which a search finds the rule
    */
   public record Entry(Stability stability, boolean released, List<String> keywords) {}
 
-  private static final Entry UNLISTED = new Entry(Stability.PREVIEW, false, List.of());
+  private static final Entry UNLISTED =
+      new Entry(Stability.PREVIEW, /* released= */ false, List.of());
   private static final Map<String, Entry> ENTRIES = read();
 
   private RuleStabilityTable() {}

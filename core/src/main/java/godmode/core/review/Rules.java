@@ -50,6 +50,8 @@ public final class Rules {
   /** The rules that have pages with examples: all but those that technologies describe. */
   public static List<Rule> withPages() {
     return onClassPath().stream()
+        // A data-defined rule comes from the catalog: from a page of its own, or from a product's
+        // entry.
         .filter(rule -> !(rule instanceof DataDefinedRule dataRule) || dataRule.hasWrittenPage())
         .toList();
   }

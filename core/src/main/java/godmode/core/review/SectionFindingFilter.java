@@ -8,6 +8,11 @@ import java.util.List;
 
 /** Selects the findings that a run for some parts of the design shows, and fails on. */
 public final class SectionFindingFilter {
+
+  /**
+   * The attributes that hold people's answers to the questions about the CAP trade-off. {@code
+   * ELSE} is the second half of PACELC: latency or consistency without a partition.
+   */
   private static final List<Attribute<?>> CAP_ANSWERS =
       List.of(
           Attributes.READS,
@@ -32,6 +37,7 @@ public final class SectionFindingFilter {
   }
 
   private static boolean contradictsCap(Finding finding) {
+    // A finding contradicts an answer if that answer is among the facts that it rests on.
     return finding.severity() == Severity.ERROR
         && finding.supportingFacts().stream()
             // A product's default is no answer of the user.

@@ -47,6 +47,8 @@ public enum Severity {
    * for a cluster exist.
    */
   public static Severity forLowRedundancy(Environment environment, RuleSubject workload) {
+    // The flag is set if only Compose deploys the workload although the repository also has
+    // manifests.
     boolean runsOnOneHost =
         (workload instanceof Cluster cluster && cluster.onOneHost())
             || (workload instanceof Service service && service.onOneHost());

@@ -9,6 +9,7 @@ import java.util.Optional;
 /**
  * A fact that an outcome rests on.
  *
+ * @param origin where it comes from: a file, the design record, an answer or a vendor's default
  * @param text the fact as {@code name = value}
  * @param attribute what it is about; empty for other evidence, such as a step through the code
  */
@@ -20,6 +21,7 @@ public record SupportingFact(String text, FactOrigin origin, Optional<Attribute<
 
   /** Every reason behind a fact. */
   public static List<SupportingFact> of(Fact<?> fact) {
+    // A fact is known, disputed between files that each give one side, or unknown.
     return fact.match(
         known ->
             known.reasons().stream()
@@ -31,6 +33,7 @@ public record SupportingFact(String text, FactOrigin origin, Optional<Attribute<
 
   /** The text for JSON reports, which keep the name under which an attribute was released. */
   public String releasedText() {
+    // Only attributes of godmode's own get renamed; a product's setting keeps the vendor's name.
     if (attribute.isEmpty() || attribute.get().isSetting()) {
       return text;
     }

@@ -4,7 +4,13 @@ import godmode.core.evidence.Environment;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A rule that could not be judged for a subject, and the facts it lacked. */
+/**
+ * A rule that could not be judged for a subject, and the facts it lacked.
+ *
+ * @param rule the id of the rule
+ * @param subject the id of what it was to judge, such as a store
+ * @param environments those in which it stayed undecided
+ */
 public record UndecidedRuleResult(
     String rule, String subject, List<Environment> environments, List<MissingFact> missing) {
   public UndecidedRuleResult {

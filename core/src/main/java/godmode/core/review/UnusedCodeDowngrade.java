@@ -11,6 +11,7 @@ final class UnusedCodeDowngrade {
 
   /** Lowers a violation to a remark if its code is unused or only used by tests. */
   static RuleOutcome tell(RuleOutcome outcome, CodeFlow flow) {
+    // The fact is present only if production code does not use the flow's class.
     Optional<OnlyUser> onlyUser = flow.fact(Attributes.ONLY_USED_BY).value();
     return onlyUser.isPresent() && outcome instanceof RuleOutcome.Violated violation
         ? violation.restated(Severity.INFO, violation.what() + "; " + clause(onlyUser.get()))

@@ -24,10 +24,18 @@ import java.util.stream.Stream;
 /**
  * The risks that the design record accepts for every function that they hit. Only a decision of a
  * person counts: an accepted proposal hides no risk.
+ *
+ * <p>The design record is the file of decisions that people have made. A function is something that
+ * users do, such as "place an order", and its promise is what the record requires of it. A delivery
+ * is the path of a message from producer to consumer.
  */
 final class AcceptedByFunctions {
   private final Design design;
+
+  /** Tells which routes need each component. */
   private final ImpactAnalysis impact;
+
+  /** The values in the design record. */
   private final DeclaredValues declared;
 
   AcceptedByFunctions(Design design, ImpactAnalysis impact, DeclaredValues declared) {
@@ -37,6 +45,7 @@ final class AcceptedByFunctions {
   }
 
   boolean includes(Risk risk) {
+    // Without functions in the record, there is no promise that could accept a risk.
     if (design.functions().isEmpty()) {
       return false;
     }
@@ -58,6 +67,7 @@ final class AcceptedByFunctions {
     Set<String> affectedRoutes =
         risk.components().stream()
             .flatMap(id -> impact.neededBy(id).entrySet().stream())
+            // A route that can do without the component is not hit.
             .filter(it -> it.getValue().type() != EdgeType.OPTIONAL)
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet());
@@ -73,6 +83,13 @@ final class AcceptedByFunctions {
                         it -> it.onFailure().map(FunctionPromise.OnFailure.MAY_STOP::equals)));
   }
 
+  /**
+   * Whether all functions on the message paths that have the risk permit its damage.
+   *
+   * @param keyPattern the key of the permission in the design record, with a placeholder for the
+   *     function
+   * @param permission reads the permission from a promise; empty if it is undecided
+   */
   private boolean isAllowed(
       Risk risk, String keyPattern, Function<FunctionPromise, Optional<Boolean>> permission) {
     List<Delivery> affectedDeliveries =
@@ -89,6 +106,10 @@ final class AcceptedByFunctions {
                         permission));
   }
 
+  /**
+   * Whether the risk stems from this message path: a cause on the path does the same kind of harm,
+   * in one of the risk's components, on a line that the risk cites.
+   */
   private static boolean isCauseOn(Delivery delivery, Risk risk) {
     boolean isLoss = risk.damage() == Risk.Damage.LOST_MESSAGES;
     return delivery.causes().stream()
@@ -119,6 +140,7 @@ final class AcceptedByFunctions {
 
   private boolean isDecidedByPerson(String path) {
     DecisionOrigin origin = DecisionOrigin.of(declared, path);
+    // ANSWERED comes from the interview, and WRITTEN from editing the record or an answers file.
     return origin == DecisionOrigin.ANSWERED || origin == DecisionOrigin.WRITTEN;
   }
 }

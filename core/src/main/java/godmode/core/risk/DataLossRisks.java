@@ -54,7 +54,7 @@ final class DataLossRisks {
         List.of(erasure.service()),
         Risk.Damage.ALL_DATA,
         Risk.Trigger.UPDATE,
-        true,
+        /* certain= */ true,
         new RiskText(
             "Whenever it restarts, " + erasure.service() + " loses its data", erasure.because()),
         erasure.fix(),
@@ -62,6 +62,7 @@ final class DataLossRisks {
   }
 
   private Optional<Risk> of(StoreAnalysis store) {
+    // This is the evidence that the store holds a job queue, as Redis often does.
     Optional<JobQueues.Sign> queue =
         store.isCache() ? Optional.empty() : JobQueues.in(design, store.subject());
     // Data that can be rebuilt is not at risk.
@@ -74,6 +75,7 @@ final class DataLossRisks {
       return lossOfAllData(store).or(() -> lossOfRecentWrites(store));
     }
     String jobs = queue.get().isCertain() ? "its queued jobs" : "any jobs that are queued in it";
+    // Ordinary losses are those from everyday faults, such as the loss of a member or a restart.
     return OrdinaryLosses.ofAllData(store)
         .map(outcome -> risk(ALL, store, outcome, Risk.Damage.LOST_MESSAGES, "loses " + jobs))
         .or(
@@ -93,6 +95,7 @@ final class DataLossRisks {
         .map(it -> withQueueEvidence(it, queue.get()));
   }
 
+  /** Whether the store is the broker of a message path that the code shows. */
   private boolean carriesMessages(StoreAnalysis store) {
     return MessagePath.allOf(design).stream()
         .flatMap(it -> it.broker().stream())

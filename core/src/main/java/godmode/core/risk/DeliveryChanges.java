@@ -13,7 +13,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The message paths whose guarantee a change weakens. */
+/**
+ * The message paths whose guarantee a change weakens. A delivery is one such path with the
+ * judgments of its three stages: the send, the channel and the receipt.
+ */
 final class DeliveryChanges {
   private DeliveryChanges() {}
 
@@ -74,6 +77,7 @@ final class DeliveryChanges {
     return hasNewRepeat || hasNewLoss(now, old);
   }
 
+  /** Whether a stage that was known to lose nothing now has a known cause of a loss. */
   private static boolean hasNewLoss(Delivery now, Delivery old) {
     return Stream.<Function<Delivery, Optional<Judgment>>>of(
             Delivery::send, Delivery::channel, Delivery::receive)
@@ -83,6 +87,7 @@ final class DeliveryChanges {
                     && stage.apply(now).filter(it -> !it.losses().isEmpty()).isPresent());
   }
 
+  /** Whether there is no known cause of a loss, and no missing fact that could hide one. */
   private static boolean isSafe(Judgment judgment) {
     return judgment.losses().isEmpty() && judgment.unknowns().isEmpty();
   }

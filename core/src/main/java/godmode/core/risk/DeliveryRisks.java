@@ -21,8 +21,14 @@ import java.util.stream.Stream;
 /**
  * The risks that messages are lost, or that a repeat does harm. What a broker loses is among the
  * {@link DataLossRisks}.
+ *
+ * <p>A delivery is the path of a message from producer to consumer, with the causes for which it
+ * can be lost or repeated. A broadcast is a channel that reaches only those who listen at that
+ * moment, and a notification is a broadcast from which no consumer is known to store anything.
  */
 final class DeliveryRisks {
+
+  /** Starts the id of a minor risk, which concerns only notifications or usage statistics. */
   private static final String NOTIFICATION_PREFIX = "notification:";
 
   /**
@@ -64,6 +70,7 @@ final class DeliveryRisks {
     /** The text that follows the condition of a loss in the headline. */
     private final String explanation;
 
+    /** One hazard of the group, which is separate only so that a group has at least one. */
     private final Hazard first;
 
     @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
@@ -119,6 +126,7 @@ final class DeliveryRisks {
       String broker = delivery.path().broker().map(Cluster::id).orElse("");
       Set<List<String>> reportedChanges = new HashSet<>();
       for (DeliveryCause cause : delivery.causes()) {
+        // This send is already reported as unawaited work of the consumer that makes it.
         if (cause.hazard() == Hazard.SEND_NOT_AWAITED
             && cause.at().filter(unawaitedWork::contains).isPresent()) {
           continue;
@@ -128,6 +136,7 @@ final class DeliveryRisks {
             .filter(it -> !delivery.isBroadcast() || !isPartOfBroadcast(cause))
             // An expired lease repeats the work, which does no harm if that is idempotent.
             .filter(it -> it != Group.SHORT_LEASE || !delivery.whole().idempotent())
+            // A rule's finding may report the same cause, for the component or for its broker.
             .filter(
                 group ->
                     !findings.explains(group.id(cause.component()))
@@ -199,9 +208,12 @@ final class DeliveryRisks {
         isOfStatistics ? NOTIFICATION_PREFIX + id : id,
         List.of(cause.component()),
         isLoss ? Risk.Damage.LOST_MESSAGES : Risk.Damage.REPEATED_WORK,
+        // These risks are set off by the failure or slowness of one process.
         Risk.Trigger.MEMBER,
         // A send before the commit does harm only if the commit fails or the consumer is faster.
-        cause.hazard() != Hazard.SENT_BEFORE_COMMIT && !first.delivery.isNotification(),
+        // Nor is it certain that a missed notification matters.
+        /* certain= */ cause.hazard() != Hazard.SENT_BEFORE_COMMIT
+            && !first.delivery.isNotification(),
         text(first),
         Fix.needsDecision(cause.change() + "."),
         occurrences.stream().flatMap(it -> it.cause.evidence().stream()).distinct().toList());
