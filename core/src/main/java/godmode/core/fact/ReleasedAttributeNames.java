@@ -47,6 +47,9 @@ final class ReleasedAttributeNames {
 
   /** The name under which an attribute was released; its current name if it was never renamed. */
   static String of(String currentName) {
+    // Two prefixes derive an attribute from another one: "unmodelled-" for a setting that makes it
+    // unknown, and "voters-" for the same property of separate voters. The rest of the name may
+    // have been renamed.
     if (currentName.startsWith(Attribute.UNMODELLED)) {
       return Attribute.UNMODELLED + of(currentName.substring(Attribute.UNMODELLED.length()));
     }

@@ -8,11 +8,11 @@ package godmode.core.failure;
 record DifferenceClause(String text, boolean statesEarlierValue) {
   /** Words about the new state only: {@code no longer has backups}. */
   static DifferenceClause plain(String text) {
-    return new DifferenceClause(text, false);
+    return new DifferenceClause(text, /* statesEarlierValue= */ false);
   }
 
   /** Words about both states: {@code has 2 members; it had 3}. */
   static DifferenceClause versus(String now, String earlier) {
-    return new DifferenceClause(now + "; " + earlier, true);
+    return new DifferenceClause(now + "; " + earlier, /* statesEarlierValue= */ true);
   }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
  * The outcome of a fault, in the words that questions, reports and documents share.
  *
  * @param condition the fault as a clause: {@code a member fails}
+ * @param outcome what the fault does to the writes, the reads and the data of the store
  * @param hasReplicas whether other members can keep the writes of one that fails
  */
 public record FaultDescription(String condition, FailureOutcome outcome, boolean hasReplicas) {
@@ -41,6 +42,8 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
    * A client of a cloud API may talk to any compatible server, unless a file creates the service.
    */
   private static boolean isOnlyKnownByItsApi(StoreAnalysis store) {
+    // SERVERLESS is a service such as S3 or DynamoDB. A store has an orchestrator if a file creates
+    // it, and is planned if the design record proposes it.
     return store.replication().family().is(ReplicationFamily.SERVERLESS)
         && store.subject().fact(Attributes.ORCHESTRATOR).isAbsent()
         && !RequirementEnvironments.isPlanned(store.subject());
@@ -103,7 +106,7 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
     switch (outcome.writes()) {
       case CONTINUE -> {
         // During a restart of all members nothing continues, so the text describes the state
-        // afterwards.
+        // afterwards. If all data is lost, the clause about the loss says enough.
         if (outcome.fault() != Fault.RESTART) {
           clauses.add("writes continue" + qualifier + pause());
         } else if (outcome.loss() != Loss.ALL) {
@@ -117,6 +120,8 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
       case SPLIT -> clauses.add("both sides can accept conflicting writes");
       case UNKNOWN -> clauses.add("the effect on writes is unknown");
     }
+    // That reads continue is news only if writes stop, and is not true during a restart of all
+    // members.
     if (outcome.reads() == Reads.STALE) {
       clauses.add("reads can be stale");
     } else if (stopsWrites()
@@ -124,6 +129,7 @@ public record FaultDescription(String condition, FailureOutcome outcome, boolean
         && outcome.fault() != Fault.RESTART) {
       clauses.add("reads continue");
     }
+    // That nothing is lost is said only where replicas show it.
     if (outcome.loss() != Loss.NONE || replicasKeepWrites()) {
       clauses.add(loss());
     }

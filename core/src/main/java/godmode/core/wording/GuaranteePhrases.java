@@ -6,7 +6,10 @@ import godmode.core.vocabulary.SharedPhrases;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a class of data guarantees, as phrases for a document; empty while it is not decided. */
+/**
+ * What a class of data, such as orders, guarantees, as phrases for a document; empty while it is
+ * not decided.
+ */
 public final class GuaranteePhrases {
 
   /** Begins a value of the design record such as {@code stale-at-most 5s}. */
@@ -41,6 +44,8 @@ public final class GuaranteePhrases {
       return "";
     }
     return switch (guarantee.partition()) {
+      // The minority side cannot get new writes, so it may answer reads only as far as old data is
+      // acceptable.
       case "refuse" ->
           guarantee.reads().equals("any")
               ? "the minority side must refuse writes and may answer reads"

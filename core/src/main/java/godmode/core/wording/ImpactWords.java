@@ -18,7 +18,12 @@ public final class ImpactWords {
 
   private ImpactWords() {}
 
-  /** What follows the names of functions: {@code stops}, {@code may stop}, {@code are late}. */
+  /**
+   * What follows the names of functions: {@code stops}, {@code may stop}, {@code are late}.
+   *
+   * @param certain false if the effect is only possible
+   * @param plural whether several functions are the subject
+   */
   public static String effect(Impact.Effect effect, boolean certain, boolean plural) {
     return switch (effect) {
       case WORKS -> plural ? "work" : "works";
@@ -35,13 +40,14 @@ public final class ImpactWords {
     return switch (effect) {
       case UNKNOWN -> "unknown";
       case DEGRADED, LATE -> (certain ? "" : "may be ") + effect;
-      case WORKS, STOPS -> effect(effect, certain, false);
+      case WORKS, STOPS -> effect(effect, certain, /* plural= */ false);
     };
   }
 
   /**
    * What the outage of a component does to a function, for a cell of a table.
    *
+   * @param need the component, with the effect of its outage
    * @param isBackgroundWork false if a caller has its answer before the work is late or lost
    */
   public static String outcome(ComponentNeed need, boolean isBackgroundWork) {
@@ -50,6 +56,8 @@ public final class ImpactWords {
       case STOPS -> words;
       case DEGRADED -> words + " without it";
       default ->
+          // A follow-up is work that a request of the function has queued; any other belongs to one
+          // of its listeners.
           isBackgroundWork
               ? words
               : (need.isFollowUp() ? "answers, but " : "answers; its listener ") + words;
@@ -68,6 +76,8 @@ public final class ImpactWords {
     if (extent.isEmpty()) {
       return words + " without";
     }
+    // For the issuer of access tokens, the extent is a time, which comes first: "once tokens
+    // expire, stops without".
     return (need.isForTokens() ? extent + ", " + words : words + " " + extent) + " without";
   }
 
@@ -75,21 +85,27 @@ public final class ImpactWords {
     boolean certain = need.certain();
     return switch (need.effect()) {
       case STOPS ->
-          need.mayOnlyLag() && !certain ? "may fail or fall behind" : verb(1, certain, "stop");
+          // If only an address ties the function to a broker, perhaps just a listener uses it,
+          // which would only fall behind.
+          need.mayOnlyLag() && !certain
+              ? "may fail or fall behind"
+              : verb(/* subjectCount= */ 1, certain, "stop");
       case LOST -> (certain ? "can" : "may") + " lose work";
       case LATE_OR_LOST -> (certain ? "delays or loses" : "may delay or lose") + " work";
       case SET_ASIDE -> (certain ? "can" : "may") + " leave work in an error queue";
       case LATE -> (certain ? "finishes" : "may finish") + " late";
-      case PAUSED -> verb(1, certain, "get") + " no messages";
-      case DEGRADED -> verb(1, certain, "work");
+      case PAUSED -> verb(/* subjectCount= */ 1, certain, "get") + " no messages";
+      case DEGRADED -> verb(/* subjectCount= */ 1, certain, "work");
     };
   }
 
   /** How much of a function stops, or when: {@code in part}; empty for all of it, at once. */
   public static String extent(ComponentNeed need) {
+    // Work that needs the component only to issue access tokens goes on with the tokens that exist.
     if (need.effect() == ComponentNeed.Effect.STOPS && need.isForTokens()) {
       return "once tokens expire";
     }
+    // Only a stop that is certain has a known extent.
     if (need.effect() != ComponentNeed.Effect.STOPS || !need.certain()) {
       return "";
     }
@@ -147,6 +163,7 @@ public final class ImpactWords {
    * effect ends.
    */
   public static String lasting(Recovery recovery) {
+    // A manual recovery has a known end without a time: it lasts until someone intervenes.
     boolean isEndUnknown = recovery.mode() != Recovery.Mode.MANUAL && recovery.seconds().isEmpty();
     return isEndUnknown ? "" : (" " + duration(recovery)).stripTrailing();
   }

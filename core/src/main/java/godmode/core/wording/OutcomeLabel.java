@@ -27,7 +27,11 @@ public enum OutcomeLabel {
   NOT_APPLICABLE("-", "none", "");
 
   private final String text;
+
+  /** How to color the label: {@code bad}, {@code warning}, {@code good} or {@code none}. */
   private final String mood;
+
+  /** The entry of the legend; empty if the text needs none. */
   private final String meaning;
 
   OutcomeLabel(String text, String mood, String meaning) {
@@ -69,6 +73,7 @@ public enum OutcomeLabel {
     if (outcome.reads() == Reads.STALE) {
       return STALE_READS;
     }
+    // Only a cache can get here with all its data lost.
     return outcome.loss() == Loss.ALL ? EMPTIED : OK;
   }
 

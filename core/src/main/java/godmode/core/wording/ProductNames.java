@@ -18,11 +18,13 @@ public final class ProductNames {
    */
   public static String of(Cluster store) {
     Optional<String> managedService = store.fact(Attributes.MANAGED_SERVICE).value();
-    Optional<Technology> product = store.technology().filter(it -> !contains(store.id(), it.id()));
+    Optional<Technology> unnamedProduct =
+        store.technology().filter(it -> !contains(store.id(), it.id()));
     if (managedService.isEmpty()) {
-      return product.map(Technology::name).orElse("");
+      return unnamedProduct.map(Technology::name).orElse("");
     }
-    return product
+    return unnamedProduct
+        // A name such as "Amazon RDS for PostgreSQL" already tells the product.
         .filter(it -> !contains(managedService.get(), it.id()))
         // A serverless service, such as DynamoDB, is a product of its own.
         .filter(

@@ -22,6 +22,7 @@ public final class RecoveryDescription {
       if (store.isCache()) {
         return outcome.certain() ? "It comes back empty." : "It may come back empty.";
       }
+      // Only a store that accepts writes again is known to start without its data.
       return (outcome.writes() == Writes.CONTINUE ? "It " + verb + " empty. " : "")
           + "Lost data has to be restored or rebuilt.";
     }
@@ -49,6 +50,7 @@ public final class RecoveryDescription {
 
   private static String whenWritesStop(StoreAnalysis store, FailureOutcome outcome) {
     Set<Cause> causes = outcome.causes();
+    // The store has failed over, but a client or a proxy keeps writing to the old primary.
     if (causes.contains(Cause.CLIENT_DOES_NOT_FOLLOW)) {
       return "When its clients reach the new primary.";
     }
@@ -56,6 +58,7 @@ public final class RecoveryDescription {
       case PARTITION -> "When the network heals.";
       case RESTART -> "A person may have to act.";
       case MAINTENANCE ->
+          // In an overlap, the update runs the old and the new instance on one volume.
           causes.contains(Cause.UPDATE_OVERLAP)
               ? "A person may have to stop the old instance."
               : "Automatic, when the new instances are ready.";
@@ -64,6 +67,7 @@ public final class RecoveryDescription {
               ? "When it runs again. If its disk is gone, all data that no backup holds is lost."
               : "When the lost members run again.";
       case MEMBER ->
+          // A coordinator is a separate system that the store depends on, such as ZooKeeper.
           causes.contains(Cause.COORDINATOR)
               ? "When its coordinator is back."
               : causes.contains(Cause.NO_FAILOVER)
