@@ -219,6 +219,8 @@ final class LineSecrets {
 
   private final String line;
   private final Consumer<String> secretVariableSink;
+
+  /** The indexes of the characters of the line that were found to be secret. */
   private final BitSet hidden = new BitSet();
 
   private LineSecrets(String line, Consumer<String> secretVariableSink) {
@@ -243,6 +245,12 @@ final class LineSecrets {
     return new LineSecrets(command, secretVariableSink).find(true);
   }
 
+  /**
+   * Returns the indexes of the secret characters.
+   *
+   * @param onlyOptions whether a secret name counts only as an option whose value is the next word,
+   *     as in {@code --password x}, and not in an assignment such as {@code --password=x}
+   */
   private BitSet find(boolean onlyOptions) {
     Matcher name = NAME.matcher(line);
     boolean mayHaveName = SecretNames.mayOccurIn(line);
@@ -280,6 +288,7 @@ final class LineSecrets {
     int length = 0;
     for (int i = 0; i < line.length() && length < MIN_CODE_LENGTH; i++) {
       char c = line.charAt(i);
+      // These characters cannot be part of a code. Any others at worst cause a needless search.
       length = c == ' ' || c == '.' || c == '/' || c == '-' ? 0 : length + 1;
     }
     return length == MIN_CODE_LENGTH;
@@ -296,6 +305,7 @@ final class LineSecrets {
       start =
           isOption || SecretNames.isSecret(lastNamePart) ? endOf(BEFORE_QUOTE, line, nameEnd) : -1;
     }
+    // Without an assignment sign, only an option or a directive has the next word as its value.
     if (start < 0 && (isOption || (startsLine && isDirective(line, nameEnd)))) {
       start = endOf(AFTER_OPTION, line, nameEnd);
     }
@@ -308,7 +318,10 @@ final class LineSecrets {
       start++;
     }
     char firstCharacter = line.charAt(start);
+    // A bracket opens a map or a list, whereas two braces open a template action.
     if ((firstCharacter == '{' || firstCharacter == '[') && !line.startsWith("{{", start)) {
+      // A map under a name such as "auth" holds ordinary settings too, so its keys are judged one
+      // by one.
       return SecretNames.isSection(line.substring(nameStart, nameEnd))
           ? nameEnd
           : hide(start + 1, closingBracket(line, start));
@@ -316,13 +329,15 @@ final class LineSecrets {
     if (firstCharacter == '"' || firstCharacter == '\'') {
       return hide(start + 1, closingQuote(line, start));
     }
-    if (line.startsWith(" = ", nameEnd) && line.endsWith(";")) { // an expression in code
+    // In a statement such as password = decode("x"); only the string literals are secret.
+    if (line.startsWith(" = ", nameEnd) && line.endsWith(";")) {
       for (Matcher literal = STRING_LITERAL.matcher(line).region(start, line.length());
           literal.find(); ) {
         hide(literal.start(1), literal.end(1));
       }
       return line.length();
     }
+    // In secret-store:8200, the name is a host and has no value.
     if (endOf(PORT, line, nameEnd) > 0) {
       return nameEnd;
     }
@@ -331,6 +346,7 @@ final class LineSecrets {
       return hide(start, line.stripTrailing().length());
     }
     int referenceEnd = endOf(REFERENCE, line, start);
+    // A reference reveals nothing itself, but the variable that it names holds the secret.
     if (referenceEnd > 0) {
       SecretNames.variableIn(line.substring(start, referenceEnd)).ifPresent(secretVariableSink);
       return nameEnd;
@@ -379,6 +395,10 @@ final class LineSecrets {
     return matcher.lookingAt() ? matcher.end() : -1;
   }
 
+  /**
+   * Marks the value between two indexes as secret, and returns its end. A value such as {@code
+   * true} or {@code $PASSWORD} reveals nothing and stays visible.
+   */
   private int hide(int start, int end) {
     if (start < end) {
       String value = line.substring(start, end);

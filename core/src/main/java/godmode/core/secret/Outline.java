@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  * in the text, and no method reads beyond its {@code limit}.
  */
 final class Outline {
-  /** Deeper values count as one scalar. */
+
+  /** Values that are nested more deeply count as one scalar, which bounds the recursion. */
   private static final int MAX_DEPTH = 100;
 
   /** A key in double quotes (group 1), in single quotes (group 2), or without quotes (group 3). */
@@ -56,6 +57,7 @@ final class Outline {
   /** The matcher that was tried last, whose groups the callers of {@link #matches} read. */
   private Matcher lastMatcher;
 
+  /** The number of blocks and brackets that enclose the position being read. */
   private int depth;
 
   private Outline(String text) {
@@ -63,7 +65,11 @@ final class Outline {
     this.lastMatcher = KEY.matcher(text);
   }
 
-  /** The root, whose children are the documents of a text with lines separated by line feeds. */
+  /**
+   * Returns the root entry, whose children are the documents of a text with lines separated by line
+   * feeds. An entry without a key, such as the root, a document or a list item, has the key {@code
+   * ""}.
+   */
   static Entry of(String text) {
     Outline outline = new Outline(text);
     Entry root = new Entry("");
@@ -122,8 +128,10 @@ final class Outline {
   /**
    * Reads a value and returns where it ends.
    *
-   * @param end of the lines that are indented below its key
+   * @param from the position after the key's separator or the item's dash
+   * @param end the end of the lines that are indented below its key
    * @param limit how far brackets and quotes may reach beyond that
+   * @param isItem whether the value follows the dash of a list item
    */
   private int readBlockValue(Entry entry, int from, int end, int limit, boolean isItem) {
     entry.start = skipBlank(from, end);
@@ -147,6 +155,7 @@ final class Outline {
     boolean mayNest = isItem || position > firstLineEnd;
     if ("|>".indexOf(text.charAt(position)) >= 0 && matches(BLOCK_SCALAR, position, end)) {
       entry.start = lastMatcher.end();
+      // "|" keeps the line breaks of the scalar, and ">" folds them.
       entry.isLiteral = text.charAt(position) == '|';
       readBlock(entry, entry.start, end);
       // A template action on a line of its own may print entries.
@@ -196,6 +205,7 @@ final class Outline {
       int start = position;
       Entry continuedScalar = openScalar;
       openScalar = null;
+      // HCL and JSON variants allow comments as in Java.
       if (text.startsWith("//", position)) {
         position = lineEnd(position, limit);
       } else if (text.startsWith("/*", position)) {
@@ -204,10 +214,12 @@ final class Outline {
         boolean isYaml = lastMatcher.start(4) >= 0;
         Entry entry = parent.add(matchedKey());
         position = readFlowValue(entry, skipBlank(lastMatcher.end(), limit), limit);
+        // Only a YAML value can continue like this. One after "=" ends with its line.
         openScalar = isYaml && !entry.isCollection ? entry : null;
       } else if (matches(HCL_BLOCK, position, limit)) {
         position = readHclBlock(parent, limit);
       } else if (text.charAt(position) != ',' && continuedScalar != null) {
+        // The throwaway entry only serves to find where the continuation ends.
         position = readFlowValue(new Entry(""), position, limit);
         continuedScalar.end = position;
         openScalar = continuedScalar;
@@ -231,6 +243,7 @@ final class Outline {
       return readHeredoc(entry, limit);
     }
     int position = first;
+    // The value ends at a separator, a closing bracket, the end of the line or a comment.
     while (position < limit
         && ",\n}])".indexOf(text.charAt(position)) < 0
         && !text.startsWith(" #", position)) {
@@ -279,8 +292,10 @@ final class Outline {
   }
 
   /**
-   * The end of the last line that belongs to the key or item at a position. Comments and template
-   * actions may have any indentation, and a YAML list need not be indented below its key.
+   * Returns the end of the last line that belongs to the key or item at a position. Comments and
+   * template actions may have any indentation.
+   *
+   * @param mayHoldList whether it is a YAML key, whose list items need not be indented below it
    */
   private int indentedEnd(int position, boolean mayHoldList, int limit) {
     int column = position - (text.lastIndexOf('\n', position) + 1);
@@ -293,6 +308,7 @@ final class Outline {
       int indentation = contentStart - previousLineEnd - 1;
       int contentEnd = lineEnd(contentStart, limit);
       if (contentStart < contentEnd) {
+        // A backslash at the end of the previous line continues the value at any indentation.
         if (indentation > column
             || text.charAt(previousLineEnd - 1) == '\\'
             || (mayHoldList && indentation == column && isItem(contentStart))) {
@@ -365,6 +381,10 @@ final class Outline {
     return lastMatcher.region(position, limit).lookingAt();
   }
 
+  /**
+   * Returns the name of the key that was just matched, from whichever group of {@link #NAME} holds
+   * it.
+   */
   private String matchedKey() {
     return lastMatcher.group(lastMatcher.start(1) >= 0 ? 1 : lastMatcher.start(2) >= 0 ? 2 : 3);
   }

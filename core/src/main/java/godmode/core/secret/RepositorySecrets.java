@@ -18,7 +18,13 @@ import java.util.stream.Collectors;
  */
 public final class RepositorySecrets {
   private final RepositorySnapshot snapshot;
+
+  /** By path, the secrets that each file shows when it is read alone. */
   private final Map<String, FileSecrets> secretsShownByFile = new ConcurrentHashMap<>();
+
+  /**
+   * By path, the secrets of each file when the declarations of related files are considered too.
+   */
   private final Map<String, FileSecrets> secretsInContext = new ConcurrentHashMap<>();
 
   /** The secret variables of each group of related files, such as the templates of one chart. */
@@ -91,6 +97,8 @@ public final class RepositorySecrets {
             variablesOfGroup(
                 "variables " + folder, file -> isIn(file, folder) && readsVariables(file.name())));
       }
+      // If Kustomize builds a Secret from this file, its name is listed among the secret variables,
+      // and all its values are secret.
       if (variables.contains(FileSecrets.fileVariable(path))) {
         variables.add(FileSecrets.WHOLE_FILE);
       }
@@ -98,6 +106,11 @@ public final class RepositorySecrets {
     return variables;
   }
 
+  /**
+   * Returns the variables that any file of a group declares secret.
+   *
+   * @param key identifies the group in the cache
+   */
   private Set<String> variablesOfGroup(String key, Predicate<SourceFile> isMember) {
     return variablesByGroup.computeIfAbsent(
         key,
@@ -133,6 +146,10 @@ public final class RepositorySecrets {
     return path.endsWith(".tf") || path.endsWith(".tofu") || path.endsWith(".tf.json");
   }
 
+  /**
+   * Whether a Terraform file may declare a variable as sensitive or ephemeral, both of which mark
+   * secrets.
+   */
   private static boolean declaresSensitive(String text) {
     return text.contains("variable") && (text.contains("sensitive") || text.contains("ephemeral"));
   }

@@ -59,7 +59,9 @@ final class SecretEntries {
 
   private final String text;
   private final Set<String> secretVariables;
-  private final Sink sink;
+  private final Sink secretSink;
+
+  /** Caches for each key whether it is the name of a secret. */
   private final Map<String, Boolean> isSecretByKey = new HashMap<>();
 
   /**
@@ -71,10 +73,12 @@ final class SecretEntries {
   SecretEntries(String text, Set<String> secretVariables, Sink sink) {
     this.text = text;
     this.secretVariables = secretVariables;
-    this.sink = sink;
+    this.secretSink = sink;
   }
 
   void findIn(Entry root) {
+    // Another file has declared all values of this one secret, as Kustomize does for the env file
+    // of a Secret.
     if (secretVariables.contains(FileSecrets.WHOLE_FILE)) {
       hide(root, false);
     }
@@ -85,7 +89,9 @@ final class SecretEntries {
    * Visits the children of an entry, whose siblings may declare a value secret, as in {@code name:
    * PASSWORD} beside {@code value}.
    *
-   * @param path the keys of the parent since the last scope, each followed by a dot
+   * @param path the keys that lead to the parent from the nearest of the {@link #SCOPES}, each
+   *     followed by a dot. With the key of a child, it is the name by which a reference such as
+   *     {@code .Values.auth.password} finds it.
    * @param inSecretObject whether the parent is within a Kubernetes Secret or a similar resource
    */
   private void visitChildren(Entry parent, String path, boolean inSecretObject) {
@@ -94,6 +100,7 @@ final class SecretEntries {
     boolean holdsSecret = parent.key.equals("set_sensitive");
     for (Entry child : parent.children) {
       String key = child.key.toLowerCase(Locale.ROOT);
+      // The suffix also covers kinds such as SealedSecret.
       isSecretObject |= key.equals("kind") && scalar(child).endsWith("Secret");
       holdsSecret |= isRaisedFlag(child) || (LABELS.contains(key) && isSecretLabel(scalar(child)));
     }
@@ -106,10 +113,17 @@ final class SecretEntries {
     }
   }
 
+  /**
+   * Hides an entry if it is secret, and otherwise searches it.
+   *
+   * @param path the dotted name by which a reference finds the entry, such as {@code auth.password}
+   */
   private void visit(Entry entry, String parentKey, String path, boolean inSecretObject) {
     if (entry.isCollection && COMPONENT_LISTS.contains(parentKey)) {
       visitChildren(entry, "", inSecretObject);
     } else if (isResourceType(entry, parentKey)) {
+      // Each child is one named resource. A type such as kubernetes_secret makes its payload
+      // secret.
       entry.children.forEach(body -> visitChildren(body, "", isSecretKey(entry.key)));
     } else if (entry.isCollection && isDeclarationList(parentKey)) {
       visitDeclaration(entry);
@@ -118,6 +132,7 @@ final class SecretEntries {
     } else if (isSecret(entry, path)) {
       hide(entry, true);
     } else {
+      // The path is empty for a document or a top-level list item, which adds nothing to a name.
       boolean startsNewPath = path.isEmpty() || SCOPES.contains(entry.key);
       visitChildren(entry, startsNewPath ? "" : path + ".", inSecretObject);
     }
@@ -131,6 +146,7 @@ final class SecretEntries {
     return TYPED_BLOCKS.contains(parentKey)
         && entry.isCollection
         && entry.key.contains("_")
+        // The children of a type are the named bodies of its resources.
         && entry.children.stream().allMatch(body -> body.isCollection && !body.key.isEmpty());
   }
 
@@ -138,6 +154,10 @@ final class SecretEntries {
     return key.equals("variable") || key.equals("output") || key.equals("Parameters");
   }
 
+  /**
+   * Visits a Terraform variable or output or a CloudFormation parameter, and hides its value or
+   * default if it is secret.
+   */
   private void visitDeclaration(Entry declaration) {
     if (declaration.children.stream().anyMatch(this::isRaisedFlag)) {
       secretVariables.add(declaration.key);
@@ -164,6 +184,8 @@ final class SecretEntries {
   }
 
   private boolean isSecret(Entry entry, String path) {
+    // A secret elsewhere refers to this entry, by its path or by its YAML anchor, which is listed
+    // as "*name".
     if (secretVariables.contains(path)
         || (!entry.anchor.isEmpty() && secretVariables.contains("*" + entry.anchor))) {
       return true;
@@ -172,6 +194,7 @@ final class SecretEntries {
       return isSecretKey(entry.key) || isSecretKey(entry.anchor) || isWrappedAssignment(entry);
     }
     // A collection with an image describes a component, such as a chart's "secrets" sidecar.
+    // A key such as "auth" groups ordinary settings too, so its children are judged one by one.
     return isSecretKey(entry.key)
         && !SecretNames.isSection(entry.key)
         && entry.children.stream().noneMatch(child -> child.key.equals("image"));
@@ -179,6 +202,7 @@ final class SecretEntries {
 
   /** A list item {@code PASSWORD=…} whose value goes on in the next line. */
   private boolean isWrappedAssignment(Entry item) {
+    // An entry with a key is no list item, and in a literal block a line break ends the assignment.
     if (!item.key.isEmpty() || item.isLiteral) {
       return false;
     }
@@ -190,7 +214,7 @@ final class SecretEntries {
     if (entry.isCollection) {
       entry.children.forEach(child -> hide(child, isSecretKey(child.key)));
     } else {
-      sink.hide(entry, isNamed);
+      secretSink.hide(entry, isNamed);
     }
     // CloudFormation's Ref takes the secret from a parameter, which is therefore secret too.
     if (entry.key.equals("Ref")) {
@@ -198,12 +222,14 @@ final class SecretEntries {
     }
   }
 
+  /** Whether an entry declares the value beside it secret, as {@code sensitive = true} does. */
   private boolean isRaisedFlag(Entry entry) {
     return FLAGS.contains(entry.key.toLowerCase(Locale.ROOT))
         && scalar(entry).matches("(?i)true|yes");
   }
 
   private boolean isSecretLabel(String label) {
+    // SecureString is the type of an encrypted parameter in AWS Systems Manager.
     return label.equalsIgnoreCase("SecureString") || isSecretKey(label);
   }
 

@@ -95,6 +95,7 @@ final class SecretNames {
 
   /** False if no part of a text is a secret name. */
   static boolean mayOccurIn(String text) {
+    // The result has a bit for each group of strings that occurs, and the stems are the only group.
     return STEMS.in(text.toLowerCase(Locale.ROOT)) != 0;
   }
 
@@ -129,6 +130,7 @@ final class SecretNames {
   /** A scalar without its quotes and the comment after it. */
   static String unquoted(String scalar) {
     String value = scalar.strip();
+    // Zero stands for a value without quotes, or with an opening quote only.
     int closingQuote =
         value.startsWith("\"") || value.startsWith("'") ? value.lastIndexOf(value.charAt(0)) : 0;
     if (closingQuote > 0) {

@@ -83,6 +83,7 @@ final class SecretScan {
       int end = lineEnd(start, text.length());
       String line = text.substring(start, end);
       BitSet secretCharacters = LineSecrets.in(line, variables::add);
+      // In code, a string literal may be the value of a secret name that ends the previous line.
       if (line.stripLeading().startsWith("\"") && endsWithSecretName(previousLine, line)) {
         secretCharacters.set(line.indexOf('"') + 1, line.stripTrailing().length());
       }
@@ -94,6 +95,7 @@ final class SecretScan {
       }
       // Lines that end in a backslash form one command with the next line.
       if (!line.endsWith("\\")) {
+        // A command of a single line has been scanned above.
         if (commandStart < start) {
           scanCommand(commandStart, end);
         }
@@ -104,11 +106,16 @@ final class SecretScan {
     }
   }
 
+  /**
+   * Whether the previous line ends with a secret name whose value follows in this line, as after
+   * {@code password =}.
+   */
   private static boolean endsWithSecretName(String previousLine, String line) {
     // Only the end of the line matters, and 60 characters hold any usual name.
     String tail = previousLine.substring(Math.max(0, previousLine.length() - 60));
     Matcher openExpression = OPEN_EXPRESSION.matcher(tail);
-    // In JSON, "name": "PASSWORD", is followed by another key.
+    // In JSON, "name": "PASSWORD", is followed by another key. A name with a leading dash is an
+    // option, whose value is found when the lines of its command are joined.
     return SecretNames.mayOccurIn(tail)
         && !line.contains("\":")
         && openExpression.find()
@@ -116,7 +123,11 @@ final class SecretScan {
         && SecretNames.isSecret(openExpression.group(1));
   }
 
-  /** A list of scalars, and a scalar of several lines, may be a command. */
+  /**
+   * Scans the values that may be a command of several lines: a list of scalars, and a scalar whose
+   * line breaks are folded into spaces. In a literal scalar, such as a script, each line stands
+   * alone.
+   */
   private void scanCommands(Entry entry) {
     List<Entry> children = entry.children;
     boolean isCommand =
@@ -127,6 +138,7 @@ final class SecretScan {
     if (isCommand && lineEnd(entry.start, entry.end) < entry.end) {
       scanCommand(entry.start, entry.end);
     }
+    // The children of a folded scalar are its own lines, which have just been scanned together.
     if (!isCommand || entry.isCollection) {
       children.forEach(this::scanCommands);
     }
@@ -160,6 +172,11 @@ final class SecretScan {
     secretCharacters.stream().forEach(index -> hidden.set(textOffsets[index]));
   }
 
+  /**
+   * Hides the value of a secret entry, without its quotes.
+   *
+   * @param isNamed whether its own name makes it secret, rather than the collection around it
+   */
   private void hideScalar(Entry scalar, boolean isNamed) {
     String rawValue = text.substring(scalar.start, scalar.end).stripTrailing();
     String value = SecretNames.unquoted(rawValue);
@@ -167,6 +184,7 @@ final class SecretScan {
     boolean isOneLine = rawValue.indexOf('\n') < 0;
     // LineSecrets hides the strings of a statement in code; the rest of it is no secret.
     boolean isCode = rawValue.endsWith(";") && text.startsWith(" = ", scalar.start - 3);
+    // A value such as "true" or a reference to a variable reveals nothing.
     if (isCode || (isOneLine && SecretNames.isHarmless(value))) {
       return;
     }
@@ -175,11 +193,18 @@ final class SecretScan {
     hideLines(scalar.start + quoteLength, scalar.start + rawValue.length() - quoteLength, isNamed);
   }
 
+  /**
+   * Hides the lines of a secret value, except those that reveal nothing, such as a reference.
+   *
+   * @param isNamed whether the value's own name makes it secret, rather than its surroundings
+   */
   private void hideLines(int start, int end, boolean isNamed) {
     for (int from = start; from < end; from = lineEnd(from, end) + 1) {
       int contentStart = skipSpaces(from, lineEnd(from, end));
       String line = text.substring(contentStart, lineEnd(from, end)).stripTrailing();
       Matcher setting = SETTING.matcher(line);
+      // In a file within a Secret, a line such as "appendonly yes" stays visible for findings to
+      // quote.
       boolean isSwitch = !isNamed && setting.matches() && SecretNames.isHarmless(setting.group(1));
       if (!isSwitch && !SecretNames.isHarmless(line)) {
         hidden.set(contentStart, contentStart + line.length());

@@ -17,12 +17,17 @@ public final class Secrets {
   /** Replaces what the text itself shows to be secret, by a name before it or by its form. */
   public static String redact(String text) {
     if (text.indexOf('\n') < 0) {
+      // The variables that stand in place of secrets are of no use without the rest of the file.
       return mask(text, LineSecrets.in(text, unused -> {}));
     }
     return Stream.of(text.split("\n", -1)).map(Secrets::redact).collect(Collectors.joining("\n"));
   }
 
-  /** The value of a setting, or the mask if the name of the setting says that it is secret. */
+  /**
+   * Returns the value of a setting, or the mask if the name of the setting says that it is secret.
+   * A value that reveals nothing, such as {@code true} or {@code $PASSWORD}, is not masked because
+   * of its name.
+   */
   public static String redact(String name, String value) {
     return SecretNames.isSecret(name) && !SecretNames.isHarmless(value) ? MASK : redact(value);
   }

@@ -7,6 +7,11 @@ import java.util.List;
 final class Substrings {
   private static final int ASCII = 128;
 
+  /**
+   * One of the strings to search for.
+   *
+   * @param groupBit a mask in which only the bit of its group is set
+   */
   private record Member(String text, long groupBit) {}
 
   private final Member[][] byFirstCharacter = new Member[ASCII][0];

@@ -3,9 +3,9 @@ package godmode.core.simulation;
 import java.util.List;
 
 /**
- * The events between nodes, in chronological order.
+ * The events of one simulated run, in chronological order.
  *
- * @param nodes names, servers first
+ * @param nodes the names of the simulated nodes, servers first; events refer to them by index
  * @param isWhole whether no event was omitted
  */
 public record EventTimeline(List<String> nodes, List<Event> events, boolean isWhole) {
@@ -29,9 +29,10 @@ public record EventTimeline(List<String> nodes, List<Event> events, boolean isWh
    * One event.
    *
    * @param at its time in nanoseconds
-   * @param node the index of the node where it happens
+   * @param node the index of the node where it happens; for a message, that of the sender
    * @param to the index of the receiver of a message; for other events, that of the node
    * @param arrives when the message arrives; for other events, their own time
+   * @param text the description of the message, new role, fault or violation, for display
    */
   public record Event(Kind kind, long at, int node, int to, long arrives, String text) {}
 }

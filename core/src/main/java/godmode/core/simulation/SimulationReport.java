@@ -4,22 +4,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The aggregated result of many runs of a protocol.
+ * The aggregated result of many simulated runs of a protocol.
  *
- * @param protocol {@code raft}
- * @param about what it is, as a phrase
- * @param given its parameters, as {@code name=value}
- * @param properties that were checked in every run
- * @param mutant the removed safety mechanism, as a phrase
- * @param seed of the first run; the others follow it
+ * @param protocol the name of the protocol, such as {@code raft}
+ * @param about a phrase that describes the protocol
+ * @param given the parameters of the simulation, as {@code name=value}
+ * @param properties the names of the guarantees that were checked in every run
+ * @param mutant a phrase for the safety mechanism that was removed on purpose; empty if none was
+ * @param seed the random seed of the first run; the seeds of the others follow it
  * @param requestedRuns the number of runs requested
  * @param runs the number of runs completed
  * @param failedRuns how many of them violated a property
- * @param events of all runs
- * @param first the first violation
+ * @param events the number of simulated events in all runs
+ * @param first the first run that violated a property; empty if none did
+ * @param distributions the measured values of all runs, one distribution for each metric
  * @param replay the command that replays the run of the timeline
- * @param faults of that run, as lines of a schedule
- * @param timeline of the first failing run, or of the first run if none failed
+ * @param faults the faults injected into that run, each as a line of a fault schedule
+ * @param timeline the events of the first failing run, or of the first run if none failed
  */
 public record SimulationReport(
     String protocol,
@@ -47,11 +48,13 @@ public record SimulationReport(
   /**
    * A failed run.
    *
-   * @param violations property and what happened, in order
-   * @param faults of its schedule
-   * @param needed the faults of the minimized schedule, as schedule lines
+   * @param seed the random seed that reproduces the run
+   * @param violations the properties that it violated, in order
+   * @param faults the number of faults that were injected into the run
+   * @param needed the faults that remain after removing those without which it still fails, each as
+   *     a line of a fault schedule
    * @param isFewest whether no smaller subset of its faults fails
-   * @param command replays the run
+   * @param command the command line that replays the run
    */
   public record Failure(
       long seed,

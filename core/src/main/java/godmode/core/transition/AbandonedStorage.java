@@ -15,8 +15,17 @@ import java.util.stream.Stream;
 
 /** Answers whether a store keeps its storage, and what happens to storage that is left behind. */
 final class AbandonedStorage {
+
+  /** What the files of the new revision still say about the resources of the old one. */
   private final RemainingResources remainingResources;
+
+  /**
+   * Determines whether the platform deletes or keeps the data of storage that is no longer
+   * declared.
+   */
   private final Removals removals;
+
+  /** The paths of the files that cannot be analyzed in the new revision, unlike in the old one. */
   private final Set<String> newlyUnreadFiles;
 
   AbandonedStorage(RemainingResources remainingResources, Set<String> newlyUnreadFiles) {
@@ -26,26 +35,32 @@ final class AbandonedStorage {
   }
 
   /**
-   * Judges the storage of an installation.
+   * Judges the storage of an installation, which is what the platform keeps for one workload,
+   * release or cloud resource.
    *
+   * @param before the installation in the old revision
    * @param successor the same installation in the new revision; empty if it was removed
+   * @param verdicts collects the effects of the change, and the questions that the files leave open
    */
   void judge(Installation before, Optional<Installation> successor, Verdicts verdicts) {
     for (Resource storage : before.storage()) {
-      Optional<Resource> kept = successor.flatMap(it -> same(storage, it));
+      Optional<Resource> sameStorage = successor.flatMap(it -> same(storage, it));
       Optional<Resource> replacement =
-          successor.filter(it -> kept.isEmpty()).flatMap(it -> replacement(storage, before, it));
+          successor
+              .filter(it -> sameStorage.isEmpty())
+              .flatMap(it -> replacement(storage, before, it));
       // Storage is abandoned if the store still runs without it, and either uses other storage or
       // lacks it.
       boolean isAbandoned =
-          kept.isEmpty()
+          sameStorage.isEmpty()
               && successor
                   .filter(it -> replacement.isPresent() || isMissed(storage, it))
                   .isPresent();
-      Deletion.Fate fate = removals.fateOf(storage, kept, before.environment());
+      Deletion.Fate fate = removals.fateOf(storage, sameStorage, before.environment());
       boolean isAtRisk = isAbandoned || fate.outcome() != Deletion.Outcome.KEPT;
       if (isAtRisk && isKnownToBeGone(storage, before, successor, verdicts)) {
-        Optional<SourceLocation> changedLocation = kept.or(() -> replacement).map(Resource::at);
+        Optional<SourceLocation> changedLocation =
+            sameStorage.or(() -> replacement).map(Resource::at);
         boolean mayBeFilled =
             replacement.filter(it -> mayBeFilled(it, storage, before.environment())).isPresent();
         report(storage, fate, isAbandoned, replacement, mayBeFilled, changedLocation, verdicts);
@@ -53,7 +68,11 @@ final class AbandonedStorage {
     }
   }
 
-  /** The resource of the new revision that the platform takes for the old one. */
+  /**
+   * Returns the resource of the new revision that the platform takes for the old one. It must be
+   * declared or referenced there, and one of its current or former ids must equal the old id, apart
+   * from a scope (such as a namespace) that is unknown.
+   */
   static Optional<Resource> same(Resource old, Installation after) {
     return after.resources().stream()
         .filter(it -> it.isInUse() && InstallationMatching.ids(it).anyMatch(old.id()::mayBe))
@@ -80,7 +99,11 @@ final class AbandonedStorage {
         .or(() -> added.stream().findFirst().filter(it -> added.size() == after.storage().size()));
   }
 
-  /** An application can give up a mount that it no longer needs. A server needs its last one. */
+  /**
+   * Whether the store still needs storage that it has lost. Storage without a mount path is not one
+   * of several with different purposes, so it is always needed. An application can give up a mount
+   * that it no longer needs, but a server needs its last one.
+   */
   private static boolean isMissed(Resource storage, Installation after) {
     return storage.mountPath().isEmpty()
         || (after.server().isPresent() && after.storage().isEmpty());
@@ -103,12 +126,15 @@ final class AbandonedStorage {
    */
   private boolean isKnownToBeGone(
       Resource storage, Installation before, Optional<Installation> successor, Verdicts verdicts) {
+    // This is an entry of the new revision that either releases the storage or stands for
+    // unreadable text that may declare it.
     Optional<Resource> covering = remainingResources.covering(before.environment(), storage.id());
     // Released storage is given up on purpose, without being deleted.
     if (covering.filter(it -> it.presence() == Presence.RELEASED).isPresent()) {
       return false;
     } else if (covering.isEmpty()
         && remainingResources.switchesOff(before.environment(), storage.id())) {
+      // The files explicitly switch the storage off, so no unreadable file can still declare it.
       return true;
     }
     Optional<SourceLocation> unreadableLocation =
@@ -122,6 +148,8 @@ final class AbandonedStorage {
             .map(Resource::at)
             .or(
                 () ->
+                    // The storage may be declared in its template, in the values file that fills
+                    // it, or with its installation.
                     Stream.of(storage.at(), storage.at().cited(), before.at())
                         .filter(
                             location ->
@@ -140,6 +168,15 @@ final class AbandonedStorage {
     return folder.isEmpty() ? !place.file().contains("/") : place.file().startsWith(folder);
   }
 
+  /**
+   * Adds the effect of losing the storage to the verdicts.
+   *
+   * @param fate whether the platform deletes the data, keeps it or refuses the change, and why
+   * @param isAbandoned whether the store keeps running without this storage
+   * @param replacement the storage that the store uses instead
+   * @param mayBeFilled whether the replacement may hold data already
+   * @param changedLocation where the new revision declares the storage or its replacement
+   */
   private static void report(
       Resource storage,
       Deletion.Fate fate,
@@ -151,11 +188,14 @@ final class AbandonedStorage {
     String store = verdicts.name();
     String startsEmpty =
         store + replacement.map(it -> " starts empty on " + it.label()).orElse(" starts empty");
+    // A store that keeps running needs the steps that carry its data over to a new id. Otherwise
+    // the steps describe a safe removal.
     List<String> steps = new ArrayList<>(isAbandoned ? storage.keepsIdentity() : fate.steps());
     SourceLocation citedLocation = changedLocation.orElse(storage.at());
     List<SourceLocation> evidence = changedLocation.stream().toList();
     List<SourceLocation> formerEvidence =
         Stream.concat(Stream.of(storage.at()), fate.evidence().stream()).toList();
+    // The topic identifies the result across runs.
     String topic = storage.id().name();
     switch (fate.outcome()) {
       case DELETED -> {
@@ -180,8 +220,9 @@ final class AbandonedStorage {
                   + (isKept ? "; its data stays in " : "; its data was in ")
                   + storage.label();
           if (!mayBeFilled) {
+            boolean isCertain = true;
             verdicts.add(
-                Effect.STARTS_EMPTY, true, topic, message, steps, evidence, formerEvidence);
+                Effect.STARTS_EMPTY, isCertain, topic, message, steps, evidence, formerEvidence);
           } else {
             verdicts.cannotJudge(
                 "it moves from "

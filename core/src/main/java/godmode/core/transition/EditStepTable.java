@@ -32,14 +32,24 @@ final class EditStepTable {
     UNJUDGED
   }
 
+  /**
+   * One step of an edit.
+   *
+   * @param stores the names of the stores that need the step: a product, {@code managed}, {@code
+   *     managed-} with a product, or {@code *} for any
+   * @param step the instruction to the user, which may contain placeholders such as <code>{product}
+   *     </code>
+   */
   private record Row(EditKind kind, List<String> stores, Condition condition, String step) {}
 
   private EditStepTable() {}
 
   /**
-   * The steps for the first of a store's names that has rows.
+   * Returns the steps for the first of a store's names that has rows.
    *
-   * @param names from the most specific to {@code *}
+   * @param names the names under which the table may list the store, from the most specific to
+   *     {@code *}
+   * @param conditions the conditions that are true of the store
    */
   static List<String> steps(EditKind kind, List<String> names, Set<Condition> conditions) {
     List<Row> rows = ROWS.getOrDefault(kind, List.of());

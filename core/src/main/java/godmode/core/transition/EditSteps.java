@@ -26,10 +26,14 @@ public final class EditSteps {
   /** Marks the place of the platform's steps among those of the table. */
   private static final String PLATFORM_PLACEHOLDER = "{platform}";
 
-  /** The steps of these edits include the backup. */
+  /**
+   * The attributes that are changed by adding or moving a volume. The steps of such an edit already
+   * include a backup, so no second one is added.
+   */
   private static final Set<Attribute<?>> VOLUME_ATTRIBUTES =
       Set.of(Attributes.PERSISTENT, Attributes.MISPLACED_VOLUME, Attributes.HOST_PATH);
 
+  /** The analyzed system, with its stores and services. */
   private final Design design;
 
   public EditSteps(Design design) {
@@ -39,6 +43,8 @@ public final class EditSteps {
   /** What the platform does with the edit, and what the product needs for it. */
   public List<String> of(PlannedEdit edit) {
     Optional<Cluster> cluster = design.cluster(edit.store());
+    // The edited component is either a cluster of a known product or one of the user's own
+    // services.
     Optional<RuleSubject> store =
         cluster.<RuleSubject>map(it -> it).or(() -> design.service(edit.store()));
     if (edit.kind() == EditKind.CHANGE_CONTAINER) {
@@ -46,6 +52,8 @@ public final class EditSteps {
       return cluster.flatMap(it -> rollout(it).backup()).stream().toList();
     }
     // An empty Optional means that the platform is unknown, and an empty list that it does no harm.
+    // Each effect is a harm that the platform does when it applies the edit, such as replacing a
+    // volume.
     Optional<List<Transition>> platformEffects =
         PlatformEffects.of(edit.kind(), design.installationsOf(edit.store()));
     Set<Condition> conditions = EnumSet.of(Condition.ALWAYS);
@@ -64,9 +72,12 @@ public final class EditSteps {
     List<String> steps =
         new ArrayList<>(EditStepTable.steps(edit.kind(), tableNames(store, cluster), conditions));
     steps.replaceAll(step -> fillPlaceholders(step, edit.values(), cluster));
+    // Without a placeholder, the platform's steps come first.
     int platformIndex = Math.max(0, steps.indexOf(PLATFORM_PLACEHOLDER));
     steps.remove(PLATFORM_PLACEHOLDER);
     steps.addAll(platformIndex, of(platformEffects.orElse(List.of())));
+    // The product's upgrade guide lists the settings that this kind of edit changes. Their steps
+    // precede all others.
     cluster.ifPresent(
         storeCluster ->
             steps.addAll(
@@ -85,7 +96,12 @@ public final class EditSteps {
     return values.isEmpty() ? List.of() : ofSettings(store, guide -> values);
   }
 
-  /** A managed service applies its settings itself. */
+  /**
+   * Returns the steps that the product's upgrade guide demands for new settings. There are none for
+   * a managed service, which applies its settings itself.
+   *
+   * @param values yields the new values by the keys of the settings, given the guide
+   */
   private List<String> ofSettings(
       Cluster store, Function<UpgradeGuide, Map<String, String>> values) {
     String product = store.technology().map(Technology::id).orElse("");

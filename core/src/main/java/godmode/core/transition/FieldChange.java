@@ -12,8 +12,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * A field whose value differs between two revisions.
+ * A field of a deployed resource whose value differs between two revisions.
  *
+ * @param name the name of the field, with dots between the levels of a nested one
+ * @param before the old value; {@code FieldValue.UNSET} if the field was not written
+ * @param after the new value, likewise
  * @param rule what the platform does when the field changes, and which changes trigger that
  * @param at its place in the new revision, or that of its owner if it was removed
  */
@@ -21,7 +24,11 @@ record FieldChange(
     String name, FieldValue before, FieldValue after, FieldRule rule, SourceLocation at) {
   private static final Pattern NUMBER = Pattern.compile("\\d+");
 
-  /** The changes whose rule applies or may apply. A field can be listed with several rules. */
+  /**
+   * Returns the changes whose rule applies or may apply. A field can be listed with several rules.
+   *
+   * @param owner where the resource that has the fields is declared
+   */
   static List<FieldChange> between(List<Field> before, List<Field> after, SourceLocation owner) {
     Map<List<?>, Field> unmatchedOldFields = new LinkedHashMap<>();
     before.forEach(field -> unmatchedOldFields.put(key(field), field));
@@ -34,7 +41,8 @@ record FieldChange(
               newField.name(), oldValue, newField.value(), newField.rule(), newField.at()));
     }
     for (Field oldField : unmatchedOldFields.values()) {
-      // The new revision can have another rule for the field, as after a change of the applier.
+      // The new revision can list the field with another rule, as when another tool applies the
+      // files. The field has not been removed then.
       if (after.stream().noneMatch(newField -> newField.name().equals(oldField.name()))) {
         changes.add(
             new FieldChange(
@@ -55,7 +63,10 @@ record FieldChange(
         .toList();
   }
 
-  /** The fields within a structure that comes or goes as a whole are no changes of their own. */
+  /**
+   * Whether this field lies within a structure that is added or removed as a whole. If that has the
+   * same consequence, this field is no change of its own.
+   */
   private boolean isPartOf(FieldChange other) {
     return name.startsWith(other.name + ".")
         && rule.behavior() == other.rule.behavior()
@@ -67,6 +78,8 @@ record FieldChange(
   }
 
   private boolean mayTriggerRule() {
+    // Nothing happens if the platform changes the field in place, if the normalized values are
+    // equal, or if the field is removed and the platform keeps its last value.
     if (rule.behavior() == FieldRule.Behavior.IN_PLACE
         || !isSetAsTriggerNeeds()
         || before.compared().equals(after.compared())
@@ -77,6 +90,7 @@ record FieldChange(
     if (!isKnown()) {
       return true;
     }
+    // Some rules hold only for certain old values. An empty list stands for all of them.
     if (!rule.onlyFrom().isEmpty() && !rule.onlyFrom().contains(before.compared())) {
       return false;
     }
@@ -112,6 +126,7 @@ record FieldChange(
         && before.ends().contradict(after.ends())) {
       return true;
     }
+    // If the platform chooses a value for a field that is not written, the old value is unknown.
     return before.isKnown()
         && after.isKnown()
         && !(rule.isKeptWhenUnset() && before.equals(FieldValue.UNSET));
@@ -148,6 +163,7 @@ record FieldChange(
     if (after.equals(FieldValue.UNSET)) {
       return "removing " + field;
     }
+    // A value has no text to show if it is unset, secret, long or unknown.
     if (after.shown().isEmpty()) {
       return (before.equals(FieldValue.UNSET) ? "adding " : "changing ") + field;
     }
