@@ -7,7 +7,10 @@ import java.util.List;
 
 /**
  * Judges what the changed fields of a resource do when they are applied: change it in place,
- * interrupt it, replace it, or get rejected. The results go to {@code verdicts}.
+ * interrupt it, replace it, or get rejected. A revision is the state of the files before or after
+ * the change.
+ *
+ * @param verdicts collects the results for the store that owns the resource
  */
 record FieldEffects(Verdicts verdicts) {
 
@@ -22,20 +25,26 @@ record FieldEffects(Verdicts verdicts) {
     }
   }
 
+  /**
+   * Returns what happens to the data if the platform replaces the resource. That is unknown unless
+   * both revisions describe what its deletion does.
+   */
   private static Deletion.Fate fateIfReplaced(Resource before, Resource after) {
     if (before.deletion().isEmpty() || after.deletion().isEmpty()) {
-      return Deletion.Fate.of(Deletion.Outcome.UNKNOWN, "");
+      return Deletion.Fate.of(Deletion.Outcome.UNKNOWN, /* because= */ "");
     }
     Deletion.Fate fate =
         Deletion.ofReplacement(before.deletion().orElseThrow(), after.deletion().orElseThrow());
     // Nothing is lost with a replica, but the store that was to take over its data starts empty.
     return before.lacksOwnData() && fate.outcome() == Deletion.Outcome.DELETED
-        ? Deletion.Fate.of(Deletion.Outcome.KEPT, "")
+        ? Deletion.Fate.of(Deletion.Outcome.KEPT, /* because= */ "")
         : fate;
   }
 
-  private void judge(FieldChange change, String label, Deletion.Fate ifReplaced) {
-    // Unpredictable changes are reported by Transitions, whether or not their values are known.
+  private void judge(FieldChange change, String resourceLabel, Deletion.Fate fateIfReplaced) {
+    // A change cannot be judged if its old or new value is unknown. Unpredictable changes, which
+    // can
+    // alter anything, are reported by Transitions whether or not their values are known.
     if (!change.isKnown() && change.rule().behavior() != FieldRule.Behavior.UNPREDICTABLE) {
       verdicts.cannotJudge(
           change.name() + " may change, and the files do not show both values", change.at());
@@ -45,12 +54,13 @@ record FieldEffects(Verdicts verdicts) {
     String storeName = verdicts.name();
     switch (change.rule().behavior()) {
       case IN_PLACE, UNPREDICTABLE -> {}
-      case REPLACE -> replace(change, label, ifReplaced);
+      case REPLACE -> replace(change, resourceLabel, fateIfReplaced);
       case MAY_REPLACE ->
-          verdicts.cannotJudge(cause + " replaces " + label + " in some cases", change.at());
+          verdicts.cannotJudge(
+              cause + " replaces " + resourceLabel + " in some cases", change.at());
       case UNKNOWN ->
           verdicts.cannotJudge(Sentences.because(cause, change.rule().because()), change.at());
-      case REJECT -> add(Effect.REJECTED, change, change.phraseOf(label) + " is refused");
+      case REJECT -> add(Effect.REJECTED, change, change.phraseOf(resourceLabel) + " is refused");
       case INTERRUPT ->
           add(Effect.INTERRUPTS, change, cause + " interrupts writes to " + storeName);
       case START_EMPTY ->
@@ -62,15 +72,15 @@ record FieldEffects(Verdicts verdicts) {
   private void add(Effect effect, FieldChange change, String statement) {
     verdicts.add(
         effect,
-        true,
+        /* isCertain= */ true,
         change.name(),
         Sentences.because(statement, change.rule().because()),
         change.rule().steps(),
         List.of(change.at()));
   }
 
-  private void replace(FieldChange change, String label, Deletion.Fate fate) {
-    String replacementClause = change.phrase() + " replaces " + label;
+  private void replace(FieldChange change, String resourceLabel, Deletion.Fate fate) {
+    String replacementClause = change.phrase() + " replaces " + resourceLabel;
     switch (fate.outcome()) {
       case DELETED ->
           replace(Effect.DESTROYS, change, replacementClause + " and deletes its data", fate);

@@ -16,24 +16,42 @@ final class InstallationMatching {
 
   /**
    * Pairs the installations by one key after another, from the strongest evidence to the weakest.
+   * The source of an installation consists of its environment, its platform, and its unit: the
+   * files that are read as a whole, such as one Compose project.
    */
   static Pairing<Installation> of(List<Installation> before, List<Installation> after) {
     return new Pairing<>(before, after)
-        .byAny(withEachId(it -> List.of(it.source(), it.name())))
-        .byAny(withEachId(it -> List.of(it.environment(), it.name(), it.at().file())))
-        .byAny(withEachId(it -> List.of(it.environment(), it.name())))
-        .by(it -> List.of(it.source(), it.name()))
-        .byAny(withEachId(it -> List.of(it.environment())))
+        .byAny(withEachId(installation -> List.of(installation.source(), installation.name())))
+        .byAny(
+            withEachId(
+                installation ->
+                    List.of(
+                        installation.environment(), installation.name(), installation.at().file())))
+        .byAny(withEachId(installation -> List.of(installation.environment(), installation.name())))
+        .by(installation -> List.of(installation.source(), installation.name()))
+        .byAny(withEachId(installation -> List.of(installation.environment())))
         // The name of an environment is a guess from paths and comments, which can change.
-        .byAny(withEachId(it -> List.of(it.name(), it.source().unit())))
-        .by(it -> List.of(it.environment(), it.source().platform(), it.name(), it.product()))
+        .byAny(
+            withEachId(installation -> List.of(installation.name(), installation.source().unit())))
+        .by(
+            installation ->
+                List.of(
+                    installation.environment(),
+                    installation.source().platform(),
+                    installation.name(),
+                    installation.product()))
         // One store of a product goes and another comes, in the same place: it was renamed.
-        .byAny(it -> productKeys(it, List.of(it.source(), it.at().file())))
-        .byAny(it -> productKeys(it, it.source()))
+        .byAny(
+            installation ->
+                productKeys(installation, List.of(installation.source(), installation.at().file())))
+        .byAny(installation -> productKeys(installation, installation.source()))
         .byAny(InstallationMatching::mountKeys);
   }
 
-  /** An application that is no known product is recognized by where it keeps its files. */
+  /**
+   * Returns the key for an application that is no known product, which is recognized by where it
+   * mounts its storage; none if it has no mounts.
+   */
   private static List<?> mountKeys(Installation installation) {
     List<String> paths =
         installation.storage().stream()
@@ -48,7 +66,11 @@ final class InstallationMatching {
                 installation.source(), installation.at().file(), installation.product(), paths));
   }
 
-  /** The key of a known product with storage in a place; none for anything else. */
+  /**
+   * Returns the key of a known product with storage; none for anything else.
+   *
+   * @param place any value that identifies where the installation is defined
+   */
   private static List<?> productKeys(Installation installation, Object place) {
     return installation.product().isEmpty() || installation.storage().isEmpty()
         ? List.of()
@@ -58,12 +80,14 @@ final class InstallationMatching {
   /**
    * Combines a key with the id of each resource in use, so that a match needs a shared resource.
    */
-  private static Function<Installation, List<?>> withEachId(Function<Installation, List<?>> key) {
+  private static Function<Installation, List<?>> withEachId(Function<Installation, List<?>> keyOf) {
     return installation ->
         installation.resources().stream()
+            // Other entries are only markers, such as for resources that are released or
+            // unreadable.
             .filter(Resource::isInUse)
             .flatMap(InstallationMatching::ids)
-            .map(id -> List.of(id, key.apply(installation)))
+            .map(id -> List.of(id, keyOf.apply(installation)))
             .toList();
   }
 

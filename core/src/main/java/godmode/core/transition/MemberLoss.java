@@ -11,7 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a cluster loses when members are removed at once, from the failure model. */
+/**
+ * What a cluster loses when members are removed at once, from the failure model.
+ *
+ * @param before the analysis of the cluster before the change
+ * @param after its analysis after the change
+ */
 record MemberLoss(StoreAnalysis before, StoreAnalysis after) {
   /** Empty unless the installation belongs to a cluster in both revisions. */
   static Optional<MemberLoss> of(
@@ -34,21 +39,34 @@ record MemberLoss(StoreAnalysis before, StoreAnalysis after) {
   Truth includes(UpgradeRule.Loss loss) {
     int countBefore = orZero(relevantCount(before, loss));
     int countAfter = orZero(remaining(loss));
-    // A cluster that is scaled to zero is stopped on purpose, and comes back as it was.
+    // A cluster that is scaled to zero is stopped on purpose, and comes back as it was. A count of
+    // 0
+    // can also be unknown, and one that does not shrink means that nothing is removed.
     if (orZero(after.members()) == 0 || countAfter == 0 || countAfter >= countBefore) {
       return Truth.NO;
     }
     return switch (loss) {
       case MEMBERS -> Truth.YES;
       case QUORUM ->
+          // The quorum is lost if more voters are removed than may fail.
           Truth.of(
               Quorum.of(before)
-                  .filter(it -> it.spare().matches(spare -> countBefore - countAfter > spare))
+                  .filter(
+                      quorum ->
+                          quorum
+                              .spare()
+                              .matches(
+                                  toleratedFailures ->
+                                      countBefore - countAfter > toleratedFailures))
                   .isPresent());
       case COPIES ->
-          // With fewer removed members, the result depends on where the copies are and who moved
-          // them.
-          before.replication().spareCopies().matches(spare -> countBefore - countAfter > spare)
+          // Data is certainly affected if more members are removed than copies of an item may fail.
+          // With
+          // fewer, the result depends on where the copies are and who moved them.
+          before
+                  .replication()
+                  .spareCopies()
+                  .matches(toleratedFailures -> countBefore - countAfter > toleratedFailures)
               ? Truth.YES
               : Truth.MAYBE;
     };
@@ -57,11 +75,17 @@ record MemberLoss(StoreAnalysis before, StoreAnalysis after) {
   /** The number that matters for a kind of loss: voters for the quorum, else members. */
   private static DerivedValue<Integer> relevantCount(StoreAnalysis cluster, UpgradeRule.Loss loss) {
     return loss == UpgradeRule.Loss.QUORUM
-        ? Quorum.of(cluster).map(it -> it.voters().size()).orElse(cluster.replication().voters())
+        ? Quorum.of(cluster)
+            .map(quorum -> quorum.voters().size())
+            .orElse(cluster.replication().voters())
         : cluster.members();
   }
 
-  /** The last member of a cluster looks like a single server, which has no voters. */
+  /**
+   * Returns the count after the change. The last member of a cluster looks like a single server,
+   * which has no voters, so it is counted as the one remaining voter. That does not apply if the
+   * voters were separate processes.
+   */
   private DerivedValue<Integer> remaining(UpgradeRule.Loss loss) {
     return after.members().is(1)
             && Quorum.of(after).isEmpty()

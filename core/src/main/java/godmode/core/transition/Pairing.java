@@ -15,7 +15,11 @@ final class Pairing<T> {
   record Pair<T>(T before, T after) {}
 
   private final List<Pair<T>> pairs = new ArrayList<>();
+
+  /** The items of the old revision that are not paired yet. */
   private List<T> removed;
+
+  /** The items of the new revision that are not paired yet. */
   private List<T> added;
 
   Pairing(List<T> before, List<T> after) {

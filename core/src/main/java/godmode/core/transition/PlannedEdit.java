@@ -9,8 +9,9 @@ import java.util.Optional;
 /**
  * An edit that advice proposes, before any file has it.
  *
- * @param store the id of the component
- * @param values the values for the placeholders in the steps of the edit
+ * @param store the id of the component to edit
+ * @param kind what the edit does, such as adding a volume
+ * @param values the values for the placeholders in the text of its steps, by the placeholder's name
  */
 public record PlannedEdit(String store, EditKind kind, Map<String, String> values) {
   public PlannedEdit {

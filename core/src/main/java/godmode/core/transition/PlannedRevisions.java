@@ -22,13 +22,19 @@ final class PlannedRevisions {
             .toList());
   }
 
-  /** A revision that declares only the objects on one side of the plans in {@code withPlans}. */
+  /**
+   * Returns a revision that declares only the objects on one side of the plans.
+   *
+   * @param withPlans a revision whose files include Terraform plans
+   * @param side {@code BEFORE_PLAN} for the objects that the plans delete, or {@code AFTER_PLAN}
+   *     for their replacements
+   */
   static Revision of(Revision withPlans, Presence side) {
     List<Installation> installations = new ArrayList<>();
     for (Installation installation : withPlans.installations()) {
       List<Resource> resources =
           installation.resources().stream()
-              .filter(it -> it.presence() == side)
+              .filter(resource -> resource.presence() == side)
               .map(Resource::declared)
               .toList();
       if (!resources.isEmpty()) {
@@ -36,11 +42,12 @@ final class PlannedRevisions {
             new Installation(
                 installation.name(),
                 installation.component(),
-                "", // so that no other store of the product is taken for its successor
+                // Without a product, no other store of the same product is taken for its successor.
+                /* product= */ "",
                 installation.source(),
                 installation.server(),
                 resources,
-                List.of(),
+                /* possibleEdits= */ List.of(),
                 installation.at()));
       }
     }

@@ -13,7 +13,12 @@ import java.util.Optional;
 final class PlatformEffects {
   private PlatformEffects() {}
 
-  /** The transitions that the edit causes; empty if they are unknown. */
+  /**
+   * Returns what the edit would do to the running system. That is unknown, and so empty, if no
+   * resource offers this kind of edit or some effect cannot be judged.
+   *
+   * @param installations the deployed containers, workloads or cloud resources of the store
+   */
   static Optional<List<Transition>> of(EditKind kind, List<Installation> installations) {
     List<Transition> transitions = new ArrayList<>();
     List<UnjudgedChange> unjudged = new ArrayList<>();

@@ -14,6 +14,10 @@ import java.util.Optional;
 
 /**
  * Judges new values of settings that are only proposed, by setting them on a copy of the server.
+ *
+ * @param store the id of the store's component
+ * @param product the catalog id of its product
+ * @param guide the rules that say which changes the product's data survives
  */
 record ProposedSettings(String store, String product, UpgradeGuide guide) {
 
@@ -25,7 +29,9 @@ record ProposedSettings(String store, String product, UpgradeGuide guide) {
    */
   List<String> steps(Map<String, String> values, List<Installation> installations) {
     Optional<Installation> member =
-        installations.stream().filter(it -> it.server().isPresent()).findFirst();
+        installations.stream()
+            .filter(installation -> installation.server().isPresent())
+            .findFirst();
     Server server = member.flatMap(Installation::server).orElseGet(this::unknownServer);
     Map<String, Server.Fact> facts = new HashMap<>(server.facts());
     List<String> editedSettings = new ArrayList<>();
@@ -42,11 +48,13 @@ record ProposedSettings(String store, String product, UpgradeGuide guide) {
     ServerChange change = new ServerChange(server, new Server(product, facts, server.at()));
     String storageLabel =
         member
-            .flatMap(it -> it.storage().stream().map(Resource::label).findFirst())
+            .flatMap(
+                installation -> installation.storage().stream().map(Resource::label).findFirst())
             .orElse("its volume");
     List<String> steps = new ArrayList<>();
     for (String setting : editedSettings.stream().sorted().toList()) {
       guide.rules().stream()
+          // The topic of a rule is the setting that it is about.
           .filter(rule -> rule.topic().equals(setting) && change.meets(rule) != Truth.NO)
           // The first rule of a topic decides, and one without an effect says that the change is
           // safe.
@@ -62,6 +70,7 @@ record ProposedSettings(String store, String product, UpgradeGuide guide) {
     placeholders.put("store", store);
     placeholders.put("storage", storageLabel);
     List<String> steps = new ArrayList<>(rule.stepsWith(placeholders));
+    // The warning states a fact, so it is added only if the rule certainly holds.
     if (change.meets(rule) == Truth.YES) {
       steps.add(0, EditSteps.warning(rule.messageWith(placeholders)));
     }
@@ -73,11 +82,14 @@ record ProposedSettings(String store, String product, UpgradeGuide guide) {
    * names.
    */
   private Server unknownServer() {
-    SourceLocation nowhere = SourceLocation.startOf(store);
+    SourceLocation placeholderLocation = SourceLocation.startOf(store);
     Map<String, Server.Fact> facts = new HashMap<>();
     for (UpgradeGuide.Setting setting : guide.settings()) {
-      facts.put(setting.name(), new Server.Fact(setting.name(), FieldValue.unknown(""), nowhere));
+      facts.put(
+          setting.name(),
+          new Server.Fact(
+              setting.name(), FieldValue.unknown(/* expression= */ ""), placeholderLocation));
     }
-    return new Server(product, facts, nowhere);
+    return new Server(product, facts, placeholderLocation);
   }
 }

@@ -12,7 +12,10 @@ public record Release(List<Integer> numbers) {
   /** Matches one to four numbers with dots between them, such as {@code 8} or {@code 8.4.2}. */
   private static final Pattern DOTTED_NUMBERS = Pattern.compile("\\d{1,6}(\\.\\d{1,6}){0,3}");
 
+  /** A full version has a major, a minor and a patch number. */
   private static final int FULL_LENGTH = 3;
+
+  /** The largest number that {@link #DOTTED_NUMBERS} accepts. */
   private static final int MAX_NUMBER = 999_999;
 
   public Release {

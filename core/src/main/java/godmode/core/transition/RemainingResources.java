@@ -15,14 +15,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Tells whether the new revision still has a resource, under whichever component. */
+/**
+ * Tells whether the new revision of the files still has a resource, such as a volume, under
+ * whichever component. The scope of a resource is what its name is unique in, such as a namespace.
+ */
 final class RemainingResources {
+
+  /** The id of a resource in one environment. */
   private record Placed(Environment environment, ResourceId id) {}
 
+  /** A scope, such as a namespace or a Terraform root, in one environment. */
   private record Scope(Environment environment, String name) {}
 
   private final Set<Placed> declaredAfter = new HashSet<>();
   private final Set<Placed> declaredBefore = new HashSet<>();
+
+  /** The ids that the new revision declares in an environment in which the old one did not. */
   private final Set<ResourceId> newlyDeclaredIds = new HashSet<>();
 
   /** The declared ids with their scope erased, to match an old id whose scope was unknown. */
@@ -41,14 +49,18 @@ final class RemainingResources {
       oldEnvironmentsByName.put(installation.environment().name(), installation.environment());
       installation
           .resources()
-          .forEach(it -> declaredBefore.add(new Placed(installation.environment(), it.id())));
+          .forEach(
+              resource ->
+                  declaredBefore.add(new Placed(installation.environment(), resource.id())));
     }
     for (Installation installation : after.installations()) {
-      installation.resources().forEach(it -> add(installation.environment(), it));
+      installation.resources().forEach(resource -> add(installation.environment(), resource));
     }
   }
 
   private void add(Environment environment, Resource resource) {
+    // An entry that is not in use is a marker. One that is in use but not declared is only a
+    // reference to an object that something else creates.
     if (!resource.isInUse()) {
       markersByScope
           .computeIfAbsent(
@@ -89,8 +101,8 @@ final class RemainingResources {
   }
 
   /**
-   * The marker that releases the resource, or that may hide it in an unreadable file. A release
-   * takes precedence.
+   * Returns the marker that releases the resource (gives it up without deleting it), or that may
+   * hide it in an unreadable file. A release takes precedence.
    */
   Optional<Resource> covering(Environment environment, ResourceId id) {
     return including(environment, id)
@@ -101,16 +113,17 @@ final class RemainingResources {
         .min(Comparator.comparing(Resource::presence));
   }
 
+  /** Whether the new revision still describes the resource, but with a count of zero. */
   boolean switchesOff(Environment environment, ResourceId id) {
     return including(environment, id)
-        .anyMatch(it -> it.presence() == Resource.Presence.SWITCHED_OFF);
+        .anyMatch(marker -> marker.presence() == Resource.Presence.SWITCHED_OFF);
   }
 
   /** Why the new revision refuses to delete the resource, if it does. */
   Optional<Deletion.Fate> protection(Environment environment, ResourceId id) {
     return including(environment, id)
-        .filter(it -> it.presence() == Resource.Presence.PROTECTED)
-        .flatMap(it -> it.deletion().stream())
+        .filter(marker -> marker.presence() == Resource.Presence.PROTECTED)
+        .flatMap(marker -> marker.deletion().stream())
         .map(Deletion::onRemoval)
         .findFirst();
   }
@@ -120,6 +133,6 @@ final class RemainingResources {
     return Stream.of(id.scope(), "")
         .flatMap(
             scope -> markersByScope.getOrDefault(new Scope(environment, scope), List.of()).stream())
-        .filter(it -> it.id().includes(id));
+        .filter(marker -> marker.id().includes(id));
   }
 }

@@ -15,9 +15,11 @@ import java.util.Optional;
  * Answers whether a revision deletes storage: directly, through an owner (an object that applies
  * it, such as a Helm release), or with its enclosure (an object that contains it, such as a
  * namespace).
+ *
+ * @param remaining tells which objects the new revision still has
  */
 record Removals(RemainingResources remaining) {
-  private static final Fate KEPT = Fate.of(Outcome.KEPT, "");
+  private static final Fate KEPT = Fate.of(Outcome.KEPT, /* because= */ "");
 
   /**
    * What happens to the data in storage of the old revision.
@@ -26,15 +28,19 @@ record Removals(RemainingResources remaining) {
    */
   Fate fateOf(Resource storage, Optional<Resource> current, Environment environment) {
     Deletion deletion = storage.deletion().orElseThrow();
-    Optional<Resource> declared = current.filter(it -> it.presence() == Presence.DECLARED);
+    Optional<Resource> declared =
+        current.filter(resource -> resource.presence() == Presence.DECLARED);
+    // The owners in the new revision are needed to see whether the storage was handed over, so they
+    // count only if its id can still be the same.
     List<Owner> newOwners =
         declared
-            .filter(it -> it.id().mayBe(storage.id()))
+            .filter(resource -> resource.id().mayBe(storage.id()))
             .flatMap(Resource::deletion)
             .map(Deletion::owners)
             .orElse(List.of());
     boolean isDeclared = declared.isPresent() || remaining.declares(environment, storage.id());
     Optional<Fate> protection = remaining.protection(environment, storage.id());
+    // A protection against deletion matters only for storage that is no longer declared.
     if (!isDeclared && protection.isPresent()) {
       return protection.get();
     }
@@ -43,6 +49,7 @@ record Removals(RemainingResources remaining) {
         storage.presence() == Presence.DECLARED
             ? fateOf(deletion, isDeclared, newOwners, environment)
             : KEPT;
+    // Storage that survives on its own is still deleted if its enclosure is.
     return ownFate.outcome() == Outcome.DELETED
         ? ownFate
         : deletion
@@ -52,7 +59,7 @@ record Removals(RemainingResources remaining) {
                     fateOf(
                         enclosure.deletion(),
                         remaining.declares(environment, enclosure.id()),
-                        List.of(),
+                        /* newOwners= */ List.of(),
                         environment))
             .filter(fate -> fate.outcome() == Outcome.DELETED)
             .orElse(ownFate);
@@ -61,6 +68,10 @@ record Removals(RemainingResources remaining) {
   /**
    * Walks the owners from the outermost inward, and then the resource itself. The first object that
    * its parent stops applying decides.
+   *
+   * @param deletion what the old revision says about the deletion of the resource
+   * @param isDeclared whether the new revision still declares the resource
+   * @param newOwners its owners in the new revision
    */
   private Fate fateOf(
       Deletion deletion, boolean isDeclared, List<Owner> newOwners, Environment environment) {
@@ -69,21 +80,28 @@ record Removals(RemainingResources remaining) {
       Optional<Owner> parent = ownerAt(owners, level - 1);
       // This is empty at the last level, which stands for the resource itself.
       Optional<Owner> ownerAtLevel = ownerAt(owners, level);
-      if (parent.filter(it -> !isOwnerDeclared(it, environment)).isPresent()) {
+      if (parent.filter(parentOwner -> !isOwnerDeclared(parentOwner, environment)).isPresent()) {
         continue; // it was left behind, and nothing applies its removal
       }
       boolean isStillDeclared =
-          ownerAtLevel.map(it -> isOwnerDeclared(it, environment)).orElse(isDeclared);
+          ownerAtLevel.map(owner -> isOwnerDeclared(owner, environment)).orElse(isDeclared);
       // An object that moves to another owner is still removed by its old one.
       if (isStillDeclared
-          && parent.filter(it -> isHandedOver(it, ownerAtLevel, newOwners)).isEmpty()) {
+          && parent
+              .filter(parentOwner -> isHandedOver(parentOwner, ownerAtLevel, newOwners))
+              .isEmpty()) {
         continue;
       }
-      Fate fate = ownerAtLevel.map(it -> fateWithout(it, environment)).orElse(deletion.onRemoval());
+      Fate fate =
+          ownerAtLevel.map(owner -> fateWithout(owner, environment)).orElse(deletion.onRemoval());
       Optional<Presence> parentPresence =
           parent
-              .flatMap(it -> remaining.covering(environmentOf(it, environment), it.id()))
+              .flatMap(
+                  parentOwner ->
+                      remaining.covering(environmentOf(parentOwner, environment), parentOwner.id()))
               .map(Resource::presence);
+      // The data survives this level if the removal keeps it, or if the parent was released, which
+      // gives up its objects without deleting them.
       if (fate.outcome() == Outcome.KEPT || parentPresence.equals(Optional.of(Presence.RELEASED))) {
         continue;
       }
@@ -117,13 +135,14 @@ record Removals(RemainingResources remaining) {
   }
 
   /**
-   * Whether another owner now applies an object.
+   * Whether the old parent is no longer among the owners, and another owner applies its child
+   * instead.
    *
-   * @param object empty for the resource itself
+   * @param child the owner below the parent; empty for the resource itself
    */
-  private static boolean isHandedOver(Owner parent, Optional<Owner> object, List<Owner> newOwners) {
+  private static boolean isHandedOver(Owner parent, Optional<Owner> child, List<Owner> newOwners) {
     List<ResourceId> ids = newOwners.stream().map(Owner::id).toList();
-    int level = object.map(it -> ids.indexOf(it.id())).orElse(ids.size());
+    int level = child.map(childOwner -> ids.indexOf(childOwner.id())).orElse(ids.size());
     // Level 0 has no parent, and -1 means that the object is not among the new owners.
     return level > 0 && ids.stream().noneMatch(parent.id()::mayBe);
   }

@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 /**
  * One state of the repository.
  *
- * @param unreadFiles files that could not be read in full
+ * @param designs the detected system, once for each deployment
+ * @param installations the deployed containers, workloads, releases and cloud resources
+ * @param unreadFiles the paths of files that could not be read in full
  */
 public record Revision(
     List<Design> designs, List<Installation> installations, Set<String> unreadFiles) {
@@ -22,28 +24,35 @@ public record Revision(
   public static Revision of(List<Design> designs, Topology topology) {
     return new Revision(
         designs,
-        topology.installations().stream().filter(it -> !it.hasOnlyPrecautions()).toList(),
+        // An entry that only backs up a component has no resources that a change could affect.
+        topology.installations().stream()
+            .filter(installation -> !installation.hasOnlyPrecautions())
+            .toList(),
         topology.unread().stream()
             // A file with only an unreadable detail, or one that was left out on purpose, counts as
             // read.
-            .filter(it -> !it.isDetail() && !it.isLeftOut())
+            .filter(input -> !input.isDetail() && !input.isLeftOut())
             .map(UnreadInput::at)
-            .map(it -> it.file())
+            .map(location -> location.file())
             .collect(Collectors.toSet()));
   }
 
   /** The deployment of an environment that runs a component. */
   Optional<Design> deploymentOf(String component, Environment environment) {
     return designs.stream()
+        // An environment also selects its variants, as "default" selects "default/compose".
         .filter(design -> environment.selects(design.environment()))
-        .filter(it -> it.cluster(component).isPresent() || it.service(component).isPresent())
+        .filter(
+            design ->
+                design.cluster(component).isPresent() || design.service(component).isPresent())
         .findFirst();
   }
 
   /** Whether the files or the design record say that the data of a store can be made again. */
   boolean isDisposable(String component, Environment environment) {
     return deploymentOf(component, environment)
-        .flatMap(design -> design.cluster(component).map(it -> FailureModel.of(design, it)))
+        .flatMap(
+            design -> design.cluster(component).map(cluster -> FailureModel.of(design, cluster)))
         .filter(store -> store.isCache())
         .isPresent();
   }

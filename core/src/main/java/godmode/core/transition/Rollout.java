@@ -13,7 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What it takes to restart the members of a store, as an edit of its settings does. */
+/**
+ * What it takes to restart the members of a store, as an edit of its settings does.
+ *
+ * @param store the store with its facts
+ * @param analysis what is derived from those facts, such as how it replicates
+ */
 record Rollout(Cluster store, StoreAnalysis analysis) {
   /** Changing these replaces no running member. */
   private static final Set<Attribute<?>> CHANGED_WITHOUT_RESTART =
@@ -61,6 +66,9 @@ record Rollout(Cluster store, StoreAnalysis analysis) {
           "Plan for an outage: " + store.id() + " has one member, and is down while it restarts.");
     }
     List<String> steps = new ArrayList<>();
+    // Compose has no rolling update. Elsewhere, the step says which outage even a rolling restart
+    // causes: one of two members is no majority, and a primary or a single replica has no
+    // substitute.
     if (runsOn(Orchestrator.COMPOSE)) {
       steps.add(
           "Deploy to one member at a time with 'docker compose up -d --no-deps SERVICE'; without a"

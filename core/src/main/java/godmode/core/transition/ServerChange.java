@@ -13,7 +13,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A server in two revisions, against which the conditions of rules are tested. */
+/**
+ * A server before and after a change, against which the conditions of upgrade rules are tested. Its
+ * facts are named values such as its version, its data directory and its settings. A rule's {@code
+ * from} side holds the conditions on the old server, and its {@code to} side those on the new one.
+ */
 record ServerChange(Server before, Server after) {
 
   /**
@@ -33,6 +37,7 @@ record ServerChange(Server before, Server after) {
 
   /** Whether the conditions of a rule hold, apart from those on the members. */
   Truth meets(UpgradeRule rule) {
+    // A rule that names no setting is about the version.
     if (rule.topic().equals(Server.VERSION) && !changesWhatItTests(rule)) {
       return Truth.NO;
     }
@@ -57,43 +62,47 @@ record ServerChange(Server before, Server after) {
         .anyMatch(fact -> changes(fact) != Truth.NO);
   }
 
-  Truth changes(String fact) {
-    FieldValue old = before.value(fact);
-    FieldValue current = after.value(fact);
+  /**
+   * Whether a fact has another value afterwards. Values are compared in a normal form, and the
+   * answer is open if one is unknown or may come from imported variables.
+   */
+  Truth changes(String factName) {
+    FieldValue old = before.value(factName);
+    FieldValue current = after.value(factName);
     if (old.compared().equals(current.compared())) {
       return Truth.NO;
     }
-    return old.isKnown() && current.isKnown() && !mayBeImported(fact) ? Truth.YES : Truth.MAYBE;
+    return old.isKnown() && current.isKnown() && !mayBeImported(factName) ? Truth.YES : Truth.MAYBE;
   }
 
   /**
-   * Whether a setting disappears just as an import of variables appears, or the reverse. It has
-   * then probably moved, and kept its value.
+   * Whether a setting disappears just as an import of variables (from a file or object that may not
+   * be in the repository) appears, or the reverse. It has then probably moved, and kept its value.
    */
-  private boolean mayBeImported(String fact) {
+  private boolean mayBeImported(String factName) {
     if (before.value(Server.IMPORTS).equals(after.value(Server.IMPORTS))) {
       return false;
     }
-    if (fact.equals(Server.FOLDER)) {
+    if (factName.equals(Server.FOLDER)) {
       // The folder follows from the data directory, which the imported variables may set.
       return !before.value(Server.DIRECTORY).equals(after.value(Server.DIRECTORY));
     }
     boolean isImportAdded = before.value(Server.IMPORTS).equals(FieldValue.UNSET);
-    return isWritten(isImportAdded ? before : after, fact)
-        && !isWritten(isImportAdded ? after : before, fact);
+    return isWritten(isImportAdded ? before : after, factName)
+        && !isWritten(isImportAdded ? after : before, factName);
   }
 
   /** Only a setting that the files write has a spelling of its own. */
-  private static boolean isWritten(Server server, String fact) {
-    return !server.fact(fact).spelling().equals(fact);
+  private static boolean isWritten(Server server, String factName) {
+    return !server.fact(factName).spelling().equals(factName);
   }
 
   /**
    * Tests a condition on a fact: {@code -} means unset, {@code *} is any text, and a leading {@code
    * !} negates.
    */
-  private static Truth has(Server server, String fact, String expected) {
-    FieldValue value = server.value(fact);
+  private static Truth has(Server server, String factName, String expected) {
+    FieldValue value = server.value(factName);
     if (!value.isKnown()) {
       return Truth.MAYBE;
     }
@@ -117,33 +126,42 @@ record ServerChange(Server before, Server after) {
     boolean isSameVersion = isSameProgram && changes(Server.VERSION) == Truth.NO;
     boolean comparesVersions =
         rule.from().versions().isPresent() && rule.to().versions().isPresent();
-    // A step needs two different versions of one program, and two ranges need a change of version.
+    // A step is a condition on how the version moves, such as "raises the major version"; isAny()
+    // means
+    // that the rule has none. A step needs two different versions of one program, and two ranges
+    // need
+    // a change of version.
     if ((!rule.step().isAny() && (!isSameProgram || isSameVersion))
         || (comparesVersions && isSameVersion)) {
       return Truth.NO;
     }
+    // A rule without any condition on versions holds for all of them.
     if (rule.step().isAny() && rule.from().versions().isEmpty() && rule.to().versions().isEmpty()) {
       return Truth.YES;
     }
-    List<Boolean> outcomes = new ArrayList<>();
+    List<Boolean> holdsForEachPair = new ArrayList<>();
     for (Release oldRelease : release(before).bounds()) {
       for (Release newRelease : release(after).bounds()) {
-        outcomes.add(
+        holdsForEachPair.add(
             includes(rule.from(), before, oldRelease)
                 && includes(rule.to(), after, newRelease)
                 && rule.step().holds(oldRelease, newRelease));
       }
     }
-    if (!outcomes.contains(true)) {
+    if (!holdsForEachPair.contains(true)) {
       return Truth.NO;
     }
     boolean needsOldVersion = !rule.step().isAny() || rule.from().versions().isPresent();
     boolean needsNewVersion = !rule.step().isAny() || rule.to().versions().isPresent();
     boolean lacksNeededVersion =
         (needsOldVersion && !hasVersion(before)) || (needsNewVersion && !hasVersion(after));
-    return lacksNeededVersion || outcomes.contains(false) ? Truth.MAYBE : Truth.YES;
+    return lacksNeededVersion || holdsForEachPair.contains(false) ? Truth.MAYBE : Truth.YES;
   }
 
+  /**
+   * Whether a release is in the version range of one side of a rule. A server whose version is
+   * unknown may be in any range.
+   */
   private static boolean includes(UpgradeRule.Side side, Server server, Release release) {
     return !hasVersion(server)
         || side.versions().map(range -> range.includes(release.toString())).orElse(true);
@@ -175,10 +193,10 @@ record ServerChange(Server before, Server after) {
 
   /** The values for the placeholders in the texts of a rule. */
   Map<String, String> words(UpgradeRule rule) {
-    Map<String, String> words = new HashMap<>();
-    words.put("old", title(before));
-    words.put("new", title(after));
-    words.put(
+    Map<String, String> placeholders = new HashMap<>();
+    placeholders.put("old", title(before));
+    placeholders.put("new", title(after));
+    placeholders.put(
         "stops",
         rule.step().skipped(release(before), release(after)).stream()
             .map(Release::toString)
@@ -189,10 +207,10 @@ record ServerChange(Server before, Server after) {
               // The setting is named as the files spell it, in the old revision if the new one
               // lacks it.
               Server serverWithSetting = after.fact(fact).spelling().equals(fact) ? before : after;
-              words.put("setting", serverWithSetting.fact(fact).spelling());
-              words.put("before", before.value(fact).shown());
-              words.put("after", after.value(fact).shown());
+              placeholders.put("setting", serverWithSetting.fact(fact).spelling());
+              placeholders.put("before", before.value(fact).shown());
+              placeholders.put("after", after.value(fact).shown());
             });
-    return words;
+    return placeholders;
   }
 }

@@ -17,13 +17,17 @@ import java.util.stream.Collectors;
 
 /**
  * Answers whether a new server can use the old data, and whether its cluster survives the step,
- * from the upgrade guide of its product.
+ * from the upgrade guide of its product. The guide's rules are grouped by topic: the version, one
+ * setting, the data directory, or the number of members.
  */
 final class ServerEffects {
   private final Revision before;
   private final Revision after;
 
-  /** The clusters whose loss of members is judged already, since each member is an installation. */
+  /**
+   * The clusters whose loss of members is judged already, as pairs of environment and component id.
+   * Each member is an installation of its own, so a cluster can come up several times.
+   */
   private final Set<List<?>> countedClusters = new HashSet<>();
 
   ServerEffects(Revision before, Revision after) {
@@ -31,15 +35,21 @@ final class ServerEffects {
     this.after = after;
   }
 
-  /** Judges the server of an installation, unless the verdicts so far leave it without its data. */
+  /**
+   * Judges the server of an installation (a deployed container, workload or cloud resource).
+   * Nothing is judged unless both revisions have a server, and it keeps its storage and its data.
+   */
   void judge(Installation old, Installation current, Verdicts verdicts) {
     Optional<Resource> keptStorage =
         old.storage().stream()
-            .flatMap(it -> AbandonedStorage.same(it, current).stream())
+            .flatMap(storage -> AbandonedStorage.same(storage, current).stream())
             .findFirst();
     boolean losesData =
         verdicts.transitions().stream()
-            .anyMatch(it -> it.effect() == Effect.DESTROYS || it.effect() == Effect.STARTS_EMPTY);
+            .anyMatch(
+                transition ->
+                    transition.effect() == Effect.DESTROYS
+                        || transition.effect() == Effect.STARTS_EMPTY);
     if (keptStorage.isEmpty()
         || losesData
         || old.server().isEmpty()
@@ -48,13 +58,16 @@ final class ServerEffects {
     }
     ServerChange change = new ServerChange(old.server().get(), current.server().get());
     Optional<UpgradeGuide> guide = UpgradeGuides.bundled().of(change.after().product());
+    // Products that can use each other's data, such as MySQL and MariaDB, share one guide.
     boolean sharesGuide = guide.equals(UpgradeGuides.bundled().of(change.before().product()));
     if (!sharesGuide) {
       verdicts.cannotJudge(
           "another product takes over " + keptStorage.get().label(), change.after().at());
       return;
     }
-    // Data outside the volume does not outlive the container, whatever else changes.
+    // FOLDER is the data directory's path within its volume, and is unset if it is on none. Such
+    // data
+    // does not outlive the container, whatever else changes.
     if (change.before().value(Server.FOLDER).equals(FieldValue.UNSET)) {
       return;
     }
@@ -78,17 +91,23 @@ final class ServerEffects {
    * @param storage the label of the storage that the server keeps
    */
   private record Judgement(ServerChange change, String storage, Verdicts verdicts) {
-    void ofData(List<List<UpgradeRule>> topics) {
+
+    /** Judges whether the new server finds and accepts the old data. */
+    void ofData(List<List<UpgradeRule>> rulesOfEachTopic) {
       Truth isMoved = change.changes(Server.FOLDER);
       List<UpgradeRule> undecidedRules = new ArrayList<>();
+      // A move of the data directory is reported here unless a rule already deals with it.
       boolean isMoveExplained = false;
-      for (List<UpgradeRule> rules : topics) {
+      for (List<UpgradeRule> rules : rulesOfEachTopic) {
         Optional<UpgradeRule> decidingRule =
-            decide(rules.stream().filter(it -> isRelevant(it, isMoved)).toList(), undecidedRules);
+            decide(
+                rules.stream().filter(candidate -> isRelevant(candidate, isMoved)).toList(),
+                undecidedRules);
         if (decidingRule.isPresent()) {
           UpgradeRule rule = decidingRule.get();
           isMoveExplained |= rule.appliesIfMoved();
           report(rule, change.words(rule), verdicts.name(), place(rule));
+          // Every effect is dangerous except a mere interruption of writes.
           if (rule.effect().filter(Effect::isDangerous).isPresent()) {
             return; // The server does not get far enough for another topic to matter.
           }
@@ -106,7 +125,9 @@ final class ServerEffects {
     }
 
     /**
-     * After a certain move of the data directory, the server sees no old data, so few rules apply.
+     * Whether a rule applies. After a certain move of the data directory, the server sees no old
+     * data, so only rules that are marked for that case apply. Otherwise all apply except those
+     * about the move itself.
      */
     private static boolean isRelevant(UpgradeRule rule, Truth isMoved) {
       return isMoved == Truth.YES ? rule.appliesIfMoved() : !rule.topic().equals(Server.FOLDER);
@@ -123,6 +144,8 @@ final class ServerEffects {
       boolean mayBeSafe = false;
       for (UpgradeRule rule : rules) {
         Truth holds = change.meets(rule);
+        // A rule without an effect declares the change safe. If an earlier one may do so, a later
+        // danger is not certain.
         if (holds == Truth.YES && (!mayBeSafe || rule.effect().isEmpty())) {
           // A certain danger makes possible ones irrelevant, but a harmless result does not.
           if (rule.effect().filter(Effect::isDangerous).isEmpty()) {
@@ -140,6 +163,7 @@ final class ServerEffects {
     }
 
     private String whyUndecided(UpgradeRule rule) {
+      // Such a rule is about a change of one setting; the others are about the version.
       if (rule.changes().isPresent()) {
         return change.words(rule).get("setting")
             + " may change, and the files do not show all that this depends on";
@@ -163,8 +187,8 @@ final class ServerEffects {
               : describe(folder.value().shown()) + " of " + storage;
       verdicts.add(
           Effect.STARTS_EMPTY,
-          true,
-          "data directory",
+          /* isCertain= */ true,
+          /* topic= */ "data directory",
           "%s starts empty: it looks for its data in %s, but the data lies in %s of the volume"
               .formatted(verdicts.name(), newLocation, describe(oldFolder)),
           List.of(
@@ -178,13 +202,18 @@ final class ServerEffects {
       return folder.equals("/") ? "the top folder" : "the folder " + folder.substring(1);
     }
 
-    void ofMembers(String cluster, List<UpgradeRule> rules, MemberLoss loss) {
+    /**
+     * Reports the first rule about removed members that holds, or else says that one may hold.
+     *
+     * @param clusterName the id of the cluster's component
+     */
+    void ofMembers(String clusterName, List<UpgradeRule> rules, MemberLoss loss) {
       Optional<UpgradeRule> undecidedRule = Optional.empty();
       for (UpgradeRule rule : rules) {
         UpgradeRule.Loss lossKind = rule.loses().orElseThrow();
         Truth holds = change.meets(rule) == Truth.YES ? loss.includes(lossKind) : Truth.NO;
         if (holds == Truth.YES) {
-          report(rule, loss.words(lossKind), cluster, place(loss, lossKind));
+          report(rule, loss.words(lossKind), clusterName, place(loss, lossKind));
           return;
         }
         undecidedRule = holds == Truth.MAYBE ? Optional.of(rule) : undecidedRule;
@@ -203,9 +232,12 @@ final class ServerEffects {
     }
 
     private void report(
-        UpgradeRule rule, Map<String, String> words, String store, SourceLocation at) {
-      Map<String, String> placeholders = new LinkedHashMap<>(words);
-      placeholders.put("store", store);
+        UpgradeRule rule,
+        Map<String, String> rulePlaceholders,
+        String storeName,
+        SourceLocation at) {
+      Map<String, String> placeholders = new LinkedHashMap<>(rulePlaceholders);
+      placeholders.put("store", storeName);
       placeholders.put("storage", storage);
       rule.effect()
           .ifPresent(

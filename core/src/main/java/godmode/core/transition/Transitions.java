@@ -28,6 +28,9 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
 
   public static final Transitions NONE = new Transitions(List.of(), List.of());
 
+  /**
+   * Orders development environments last, and then by effect, whose constants start with the worst.
+   */
   private static final Comparator<Transition> WORST_FIRST =
       Comparator.comparing((Transition transition) -> transition.environment().isForDevelopment())
           .thenComparing(Transition::effect)
@@ -52,6 +55,7 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
   /** Compares two revisions, and adds what the plans do that only the new one has. */
   public static Transitions between(Revision before, Revision after) {
     Transitions compared = compare(before, after);
+    // A plan that the old revision already had is not part of this change.
     List<Transition> transitions = new ArrayList<>(planned(after).found());
     transitions.removeAll(new HashSet<>(planned(before).found()));
     transitions.addAll(compared.found());
@@ -77,6 +81,8 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
       judgeWhatStays(pair.before(), pair.after(), verdicts);
       servers.judge(pair.before(), pair.after(), verdicts);
       // The transitions of a pair count only if both sides are the same, comparable deployment.
+      // Without
+      // transitions there is nothing to doubt.
       if (!pairTransitions.isEmpty() && getsFirstEnvironment(pair.before(), pair.after())) {
         verdicts.cannotJudge(
             "it now has the values of an environment, which may be a second deployment",
@@ -98,15 +104,21 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
         transitions.stream()
             // Losing rebuildable data is harmless, but a rejected change still fails the
             // deployment.
-            .filter(it -> it.effect() == Effect.REJECTED || !isDisposable(it, before, after))
-            .map(it -> inItsDeployment(it, before, after))
+            .filter(
+                transition ->
+                    transition.effect() == Effect.REJECTED
+                        || !isDisposable(transition, before, after))
+            .map(transition -> inItsDeployment(transition, before, after))
             .distinct()
             .sorted(WORST_FIRST)
             .toList(),
         unjudged.stream().distinct().toList());
   }
 
-  /** The first variable file of a root hides the deployment that still runs with the defaults. */
+  /**
+   * Whether a Terraform root had no environment, and has got one from its first variable file. That
+   * file hides the deployment that may still run with the defaults.
+   */
   private static boolean getsFirstEnvironment(Installation before, Installation after) {
     return after.source().platform() == SourceFileKind.CLOUD
         && before.source().unit().equals(after.source().unit())
@@ -129,6 +141,7 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
         .toList();
   }
 
+  /** Judges the changed fields of the resources that both revisions declare. */
   private static void judgeWhatStays(Installation before, Installation after, Verdicts verdicts) {
     FieldEffects fieldEffects = new FieldEffects(verdicts);
     for (Resource old : before.resources().stream().filter(Resource::isInUse).toList()) {
@@ -136,10 +149,10 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
       // The fields of an object that is only referred to are not in the files.
       if (old.presence() == Resource.Presence.DECLARED) {
         current
-            .filter(it -> it.presence() == Resource.Presence.DECLARED)
+            .filter(resource -> resource.presence() == Resource.Presence.DECLARED)
             // If the scope is known on one side only, the two may be different objects.
-            .filter(it -> it.id().hasUnknownScope() == old.id().hasUnknownScope())
-            .ifPresent(it -> fieldEffects.ofResource(old, it));
+            .filter(resource -> resource.id().hasUnknownScope() == old.id().hasUnknownScope())
+            .ifPresent(resource -> fieldEffects.ofResource(old, resource));
       }
     }
   }
@@ -149,6 +162,10 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
         || after.isDisposable(transition.component(), transition.environment());
   }
 
+  /**
+   * Labels a transition with the exact deployment of its component, such as {@code default/compose}
+   * instead of {@code default}.
+   */
   private static Transition inItsDeployment(
       Transition transition, Revision before, Revision after) {
     return after

@@ -16,11 +16,15 @@ import java.util.regex.Pattern;
  * Describes which changes of version, image, settings and size a product survives with its data.
  * The README of the catalog describes the notation.
  *
- * @param charts the charts that run it, by publisher and name: {@code bitnami/redis}
- * @param operators the operators that run it, by API group and kind
+ * @param images the patterns that read facts, such as the version, from the names of container
+ *     images
+ * @param settings the settings that the rules test
+ * @param charts the Helm charts that run it, by publisher and name: {@code bitnami/redis}
+ * @param operators the Kubernetes operators that run it, by API group and kind
  * @param migrators words that mark an image, a command or a kind of object as converting the data
  * @param edits the settings that each kind of proposed edit changes, with their new values
- * @param rules the rules; within each topic, the first that holds decides
+ * @param rules the rules; of those about one subject, such as the version, the first that holds
+ *     decides
  */
 public record UpgradeGuide(
     List<ImagePattern> images,
@@ -50,9 +54,10 @@ public record UpgradeGuide(
     public boolean isCalled(String key) {
       return spellings.stream()
           .anyMatch(
-              it ->
-                  it.length() == key.length()
-                      && withUnderscores(it).equalsIgnoreCase(withUnderscores(key)));
+              spelling ->
+                  // The length is compared first to avoid creating strings for most keys.
+                  spelling.length() == key.length()
+                      && withUnderscores(spelling).equalsIgnoreCase(withUnderscores(key)));
     }
 
     private static String withUnderscores(String name) {
@@ -61,6 +66,7 @@ public record UpgradeGuide(
 
     /** A written value; {@code yes} equals {@code true}. */
     public FieldValue value(String text) {
+      // An empty value reveals no secret.
       return isSecret && !text.isEmpty()
           ? FieldValue.hidden(text)
           : FieldValue.of(text, BooleanSettingParser.of(text).map(String::valueOf).orElse(text));
@@ -82,6 +88,8 @@ public record UpgradeGuide(
    * Where the resource of an operator names its server, as paths below {@code spec}.
    *
    * @param image the program that it runs by default, as an image without a tag
+   * @param imagePath the path of the field that replaces the image, if there is one
+   * @param versionPath the path of the field that sets the version, if there is one
    */
   public record Operator(String image, Optional<String> imagePath, Optional<String> versionPath) {}
 

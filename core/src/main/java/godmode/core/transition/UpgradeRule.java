@@ -14,10 +14,15 @@ import java.util.regex.Pattern;
  *
  * @param from the conditions on the old server
  * @param to the conditions on the new server
- * @param changes a fact that must have another value afterwards
+ * @param step how the version must change, such as a rise of the major version
+ * @param changes the name of a setting or other fact that must have another value afterwards
  * @param loses what the cluster must lose with the members that are removed
  * @param appliesIfMoved whether the rule also holds if the data directory moves within the volume
  * @param effect the effect of the change; empty if it is safe
+ * @param isCertain false if the effect depends on something that the files do not show
+ * @param message the description of the effect, with placeholders in braces
+ * @param steps the safe way to make the change, as sentences with placeholders
+ * @param provenance the sources that confirm the rule
  */
 public record UpgradeRule(
     Side from,
@@ -41,7 +46,9 @@ public record UpgradeRule(
   /**
    * Conditions on the server of one revision.
    *
-   * @param facts a value for each: {@code -} is unset, {@code *} any text, {@code !} negates
+   * @param versions the range in which its version must be; empty for any version
+   * @param facts the required values by the name of the fact: {@code -} is unset, {@code *} any
+   *     text, {@code !} negates
    */
   public record Side(Optional<VersionRange> versions, Map<String, String> facts) {}
 
@@ -67,7 +74,8 @@ public record UpgradeRule(
     return PLACEHOLDER
         .matcher(text)
         .replaceAll(
-            it -> Matcher.quoteReplacement(placeholders.getOrDefault(it.group(1), it.group())));
+            match ->
+                Matcher.quoteReplacement(placeholders.getOrDefault(match.group(1), match.group())));
   }
 
   /** The fact that the rule is about. Rules of one topic exclude each other. */

@@ -7,15 +7,28 @@ import java.util.List;
 /**
  * Collects what a change does to one installation. Results are appended to the two lists, which the
  * caller owns.
+ *
+ * @param subject the deployed container, workload or cloud resource that is judged
+ * @param transitions receives the known effects of the change on the running system
+ * @param unjudged receives the changes that may be dangerous, but cannot be judged from the files
  */
 record Verdicts(Installation subject, List<Transition> transitions, List<UnjudgedChange> unjudged) {
 
   /** The name of the installation in a sentence. */
   String name() {
-    // The name of a cloud resource begins with the path of its stack.
+    // The name of a cloud resource begins with the path of its stack and a colon, which would read
+    // badly, so the id of its component is used instead.
     return subject.name().contains(":") ? subject.component() : subject.name();
   }
 
+  /**
+   * Adds an effect of the change.
+   *
+   * @param isCertain false if it depends on something that the files do not show
+   * @param topic what changes: a field, a resource or {@code version}
+   * @param steps the safe way to make the change, as full sentences
+   * @param evidence places in the new revision, the changed line first
+   */
   void add(
       Effect effect,
       boolean isCertain,
@@ -48,6 +61,9 @@ record Verdicts(Installation subject, List<Transition> transitions, List<Unjudge
             cited(formerEvidence)));
   }
 
+  /**
+   * Returns the places to show: for a template line that prints a chart value, that of the value.
+   */
   private static List<SourceLocation> cited(List<SourceLocation> places) {
     return places.stream().map(SourceLocation::cited).distinct().toList();
   }

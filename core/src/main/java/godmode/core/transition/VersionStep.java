@@ -38,7 +38,9 @@ public record VersionStep(
         && (skips.isEmpty() || !skipped(old, current).isEmpty())
         && (lowersBelow.isEmpty()
             || lowersBelow.stream()
-                .anyMatch(it -> old.orderAgainst(it) >= 0 && current.orderAgainst(it) < 0));
+                .anyMatch(
+                    boundary ->
+                        old.orderAgainst(boundary) >= 0 && current.orderAgainst(boundary) < 0));
   }
 
   List<Release> skipped(Release old, Release current) {

@@ -74,6 +74,7 @@ public final class SharedPhrases {
       return millis + "ms";
     }
     long seconds = time.toSeconds();
+    // Zero is a whole number of every unit, and is written in seconds.
     if (seconds == 0 || seconds % 60 != 0) {
       return seconds + "s";
     }
