@@ -12,7 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the name of a service says about its work.
+ * What the name of a service says about its work. It names the user function, such as "place an
+ * order", that the service performs. Each {@link Vocabulary} constant is a list of words of one
+ * kind.
  *
  * @param words the words of the name, in lower case
  * @param product those of its words that name the whole system, as "shop" in {@code shop-worker}
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
 public record ServiceName(List<String> words, List<String> product) {
   /** The names of all services of a deployment, by their ids. */
   public static Map<String, ServiceName> allOf(Design design) {
+    // Only applications are named by the team; a proxy or a job would distort the counts.
     List<ServiceName> applicationNames =
         design.services().stream()
             .filter(it -> it.type() == ComponentType.SERVICE || it.type() == ComponentType.WEB_APP)
@@ -30,7 +33,10 @@ public record ServiceName(List<String> words, List<String> product) {
             .flatMap(it -> it.subject().stream())
             .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
     List<String> systemWords = Vocabulary.wordsOf(design.id());
-    // A product's name is no common word, and is in the system's name or in most service names.
+    // A product's name has more than two letters, and is in the system's name or in most service
+    // names.
+    // It is no common word: no business subject ("order"), no kind of work ("payment", "auth") and
+    // no tool ("backup").
     Predicate<String> namesProduct =
         word ->
             word.length() > 2
@@ -63,6 +69,7 @@ public record ServiceName(List<String> words, List<String> product) {
 
   /** The only word in the name of a system that can name its product. */
   public static Optional<String> productOf(Design design) {
+    // Words such as "demo", and business subjects such as "order", do not name a product.
     List<String> words =
         Vocabulary.without(of(design.id()).subject(), Vocabulary.REPOSITORY, Vocabulary.SUBJECT);
     return words.stream().filter(it -> words.size() == 1 && it.length() > 2).findFirst();
@@ -74,6 +81,8 @@ public record ServiceName(List<String> words, List<String> product) {
         Vocabulary.wordsOf(id).stream()
             .flatMap(
                 word ->
+                    // A suffix is split off "orderservice", but a generic word such as
+                    // "microservice" stays whole.
                     Vocabulary.ROLE.has(word)
                         ? Stream.of(word)
                         : Vocabulary.SUFFIX.splitOff(word).stream())
@@ -100,6 +109,8 @@ public record ServiceName(List<String> words, List<String> product) {
   /** Whether it is there for developers or operators, as tests, builds and consoles are. */
   public boolean isTool() {
     List<String> significantWords = subject().isEmpty() ? words : subject();
+    // A word such as "e2e" marks a tool anywhere in the name. A word such as "backup" does so only
+    // if the name has no other significant word.
     return Vocabulary.TOOL.hasAny(words.stream().filter(it -> !product.contains(it)).toList())
         // The first two words are joined, because a tool's name can be written with a separator.
         || Vocabulary.TOOL_ALONE.has(String.join("", words.subList(0, Math.min(2, words.size()))))
@@ -107,14 +118,23 @@ public record ServiceName(List<String> words, List<String> product) {
             && significantWords.stream().allMatch(Vocabulary.TOOL_ALONE::has));
   }
 
+  /**
+   * Whether it is named like a background worker. A name such as {@code queue-api} still serves
+   * requests.
+   */
   public boolean isWorker() {
     return Vocabulary.WORKER.hasAny(words) && !servesRequests();
   }
 
+  /**
+   * Whether it is named like a scheduler. A name such as {@code scheduler-api} still serves
+   * requests.
+   */
   public boolean isScheduler() {
     return Vocabulary.SCHEDULER.hasAny(words) && !servesRequests();
   }
 
+  /** Whether it is named like a website. A name such as {@code web-api} is that of an API. */
   public boolean isSite() {
     return Vocabulary.SITE.hasAny(words) && !Vocabulary.API.hasAny(words);
   }
@@ -123,7 +143,10 @@ public record ServiceName(List<String> words, List<String> product) {
     return Vocabulary.GATEWAY.hasAny(words);
   }
 
-  /** False for a gateway or proxy to one subject, such as {@code payment-gateway}. */
+  /**
+   * Whether it is the entrance to the whole system. This is false for a gateway to one business
+   * subject or step, such as {@code payment-gateway}.
+   */
   public boolean isGatewayOfSystem() {
     return isGateway() && Vocabulary.SUBJECT.phraseOfLast(subject()).isEmpty() && !namesWork();
   }
@@ -147,6 +170,8 @@ public record ServiceName(List<String> words, List<String> product) {
 
   /** What it does for users, if it is a mail server. */
   public Optional<Phrase> mailService() {
+    // With a further word, as in "postfix-exporter", the name is not that of the mail server
+    // itself.
     return subject().size() == 1
         ? Vocabulary.MAIL_SERVER.phraseOfLast(subject())
         : Optional.empty();
@@ -154,6 +179,8 @@ public record ServiceName(List<String> words, List<String> product) {
 
   /** This name, or that of the product if it has no more than words such as "app". */
   public ServiceName orProduct(Optional<String> productName) {
+    // The name of a site or an API already gives "use the website" or "use the api". That of a
+    // gateway says nothing about what lies behind it.
     boolean saysNothing =
         product.isEmpty() && subject().isEmpty() && (isGateway() || !servesRequests());
     return saysNothing && productName.isPresent()
@@ -161,15 +188,24 @@ public record ServiceName(List<String> words, List<String> product) {
         : this;
   }
 
+  /**
+   * Returns the most specific phrase that the name allows. A site is only ever "used", because the
+   * subject in a name such as {@code order-web} does not tell what its visitors do.
+   */
   private Phrase useByName() {
+    // Some names have a fixed phrase: "auth" gives "sign in".
     Optional<Phrase> knownFunction = Vocabulary.TO_SERVE.phraseOfLast(subject());
     if (knownFunction.isPresent() && !isSite()) {
       return knownFunction.get();
     }
+    // A business subject gives "manage orders". A gateway only forwards requests, and so manages
+    // nothing.
     Optional<Phrase> knownSubject = Vocabulary.SUBJECT.phraseOfLast(subject());
     if (knownSubject.isPresent() && !isSite() && !isGateway()) {
       return Phrase.subject(subject()).after(RouteMeaning.MANAGE);
     }
+    // Any other subject gives "use the billing service". A gateway falls through to "use the
+    // application".
     if (!subject().isEmpty() && !isSite() && !isGateway()) {
       return genericPhrase("use");
     }
@@ -178,6 +214,7 @@ public record ServiceName(List<String> words, List<String> product) {
           .after("use");
     }
     boolean isApi = Vocabulary.API.hasAny(words);
+    // A name such as "shop-web" gives "use shop", while "shop-api" gives "use the api".
     if (!product.isEmpty() && subject().isEmpty() && !isApi) {
       return new Phrase(String.join(" ", product), Phrase.ORDINARY).after("use");
     }
@@ -193,6 +230,9 @@ public record ServiceName(List<String> words, List<String> product) {
    */
   public Optional<Phrase> work(String channel) {
     if (!subject().isEmpty()) {
+      // A known kind of work has a fixed phrase, and a business subject gives "process orders". Any
+      // other name gives "run the x service", except for a worker or scheduler, whose work remains
+      // unnamed.
       return Vocabulary.TO_WORK
           .phraseOfLast(subject())
           .or(
@@ -205,6 +245,7 @@ public record ServiceName(List<String> words, List<String> product) {
                   Optional.of(new Phrase(genericPhrase("run").text(), Phrase.MINOR))
                       .filter(unused -> !isWorker() && !isScheduler()));
     }
+    // Without words such as "queue", the channel's name counts only if a single word remains.
     List<String> channelWords =
         Vocabulary.without(Vocabulary.wordsOf(channel), Vocabulary.FILLER, Vocabulary.MESSAGING);
     return channelWords.size() != 1
@@ -219,7 +260,10 @@ public record ServiceName(List<String> words, List<String> product) {
     return Vocabulary.TO_WORK.phraseOfLast(subject()).isPresent();
   }
 
+  /** Returns a phrase such as "use the billing service", as short as the length limit requires. */
   private Phrase genericPhrase(String verb) {
+    // The weight says how much the function matters to the business; an unknown subject matters
+    // least.
     int weight =
         Vocabulary.SUBJECT.phraseOfLast(subject()).map(Phrase::weight).orElse(Phrase.MINOR);
     Phrase subject = new Phrase(String.join(" ", subject()), weight);

@@ -28,8 +28,14 @@ enum Vocabulary {
 
   /** Words of service names that say nothing about their work, such as "svc". */
   ROLE,
+
+  /** Words for a website, such as "frontend". */
   SITE,
+
+  /** Words for an API, such as "backend". */
   API,
+
+  /** Words for a gateway or proxy, such as "bff". */
   GATEWAY,
 
   /** Words for a service that signs users in. */
@@ -37,7 +43,11 @@ enum Vocabulary {
 
   /** Words that are also found at the end of another, as in "orderservice". */
   SUFFIX,
+
+  /** Words for a service that starts timed jobs, such as "cron". */
   SCHEDULER,
+
+  /** Words for a background worker, such as "consumer". */
   WORKER,
 
   /** Words that mark a service as a tool wherever they occur in its name, such as "e2e". */
@@ -51,8 +61,14 @@ enum Vocabulary {
 
   /** Path segments that only services or operators request, such as "admin". */
   INTERNAL_PATH,
+
+  /** Verbs that read, such as "list". */
   READING,
+
+  /** Verbs that create, such as "submit". */
   CREATING,
+
+  /** Verbs that change or delete, such as "cancel". */
   CHANGING,
 
   /** Path segments that name a function by themselves, such as "login". */
@@ -60,6 +76,8 @@ enum Vocabulary {
 
   /** First path segments under which other systems call back, such as "webhook". */
   CALLBACK,
+
+  /** Words for users and their identity, such as "account". */
   PERSON,
 
   /** Things that most products have, such as "profile". */
@@ -82,6 +100,8 @@ enum Vocabulary {
 
   /** What all the work of a service is called: "sign in" for "auth". */
   TO_SERVE,
+
+  /** Mail servers, with what they do for users: "read mail" for "dovecot". */
   MAIL_SERVER,
 
   /** Words in a repository's name that do not name its product, such as "demo". */
@@ -90,6 +110,7 @@ enum Vocabulary {
   /** Business subjects, spelled as they are after a verb. */
   SUBJECT;
 
+  /** The fewest letters that each half of a split word must have. */
   private static final int SHORTEST_WORD = 3;
 
   /** Matches the word boundaries in {@code order-api}, {@code orderApi} and {@code HTTPServer}. */

@@ -25,8 +25,14 @@ final class AvailabilityCheck {
   private static final int NAMES_SHOWN = 3;
 
   private final Design design;
+
+  /** What the user function depends on, and how it behaves when that fails. */
   private final FunctionBehavior behavior;
+
+  /** What the failure of one instance, node or zone does to the function. */
   private final Impact impact;
+
+  /** The unit that fails: one member (an instance), one node or one zone. */
   private final Fault fault;
 
   AvailabilityCheck(Design design, FunctionBehavior behavior) {
@@ -48,6 +54,9 @@ final class AvailabilityCheck {
     return fault == Fault.MEMBER ? "instance" : fault.toString();
   }
 
+  /**
+   * Compares what the failure does to the function with the worst effect that the record allows.
+   */
   Provision onFailure(FunctionPromise.OnFailure allowed) {
     String component = impact.component();
     Provision provision =
@@ -72,14 +81,23 @@ final class AvailabilityCheck {
               allowed == FunctionPromise.OnFailure.MAY_BE_LATE
                   ? Provision.of(
                       Requirement.Status.MET, "Its work waits while " + component + " is down.")
+                  // The impact is uncertain if it depends on a dependency of unknown type, or on
+                  // where the scheduler places instances.
                   : gap(impact.certain() ? "Its work waits for " : "Its work may wait for ");
           case STOPS -> gap(impact.certain() ? "It stops with " : "It may stop with ");
         };
     return provision.at(impact.evidence());
   }
 
+  /**
+   * Returns the unmet requirement.
+   *
+   * @param opening the start of the sentence, which the name of the failing component continues
+   */
   private Provision gap(String opening) {
     String component = impact.component();
+    // Shared infrastructure (a "part"), such as a NAT gateway, brings its own advice. For a
+    // component, the advice is derived from its outage.
     Fix fix =
         DependencyGraph.of(design)
             .part(component)
@@ -100,10 +118,13 @@ final class AvailabilityCheck {
    * Checks the requirement that the function refuses work when a dependency is unreachable (CP).
    */
   Provision refusing() {
+    // The function cannot do without its "awaited" dependencies. It catches up later with its
+    // "deferred" ones, or does without them.
     TradeOff tradeOff = behavior.tradeOff();
     if (!tradeOff.hasDependencies()) {
       return withoutDependencies();
     }
+    // Work that only messages or a schedule start has nobody to return an error to.
     if (tradeOff.awaited().isEmpty() && tradeOff.caller() == TradeOff.Caller.NONE) {
       return Provision.of(Requirement.Status.NOT_CHECKED, "It has no caller that it could refuse.");
     }
@@ -118,6 +139,7 @@ final class AvailabilityCheck {
     }
     List<ComponentNeed> awaited = preferCertain(tradeOff.awaited());
     Provision provision =
+        // The trade-off is certain if the function is known to wait for at least one dependency.
         tradeOff.isCertain()
             ? Provision.of(Requirement.Status.MET, "It waits for " + names(awaited) + ".")
             : Provision.unknown(
@@ -145,9 +167,12 @@ final class AvailabilityCheck {
                 + ", or give its call a timeout and a fallback.");
     return tradeOff.isCertain()
         ? Provision.gap(
-            true, "It fails without " + names(awaited) + ".", fallback, evidence(awaited))
+            /* isCertain= */ true,
+            "It fails without " + names(awaited) + ".",
+            fallback,
+            evidence(awaited))
         : Provision.gap(
-            false,
+            /* isCertain= */ false,
             "It may fail without " + names(awaited) + ".",
             fallback.or(
                 "Or, if it works without, declare that under 'needs' in the design record."),
@@ -159,8 +184,14 @@ final class AvailabilityCheck {
         Requirement.Status.NOT_CHECKED, "Nothing was found that it needs over a network.");
   }
 
-  /** The hint for the first edge of unknown type on the way to a component. */
+  /**
+   * Advises how to declare the first dependency of unknown type on the way to a component.
+   *
+   * @param edgeType the key in the design record that declares it, such as {@code waits}
+   */
   private static String declarationHint(ComponentNeed need, String edgeType) {
+    // The steps lead back from the component to the entry point, which has no previous step. All
+    // steps after an uncertain one are uncertain too, so the earliest one is the cause.
     Step step = need.step();
     while (step.previous() != null && !step.previous().certain()) {
       step = step.previous();

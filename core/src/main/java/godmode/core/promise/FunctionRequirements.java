@@ -34,6 +34,8 @@ public final class FunctionRequirements {
 
   /** Returns the requirements, the worst first. */
   public List<Requirement> all() {
+    // A behavior belongs to this function if it has the same name and was computed for the same
+    // routes and services, which the record lists under "covers".
     Optional<FunctionBehavior> behavior =
         FunctionBehavior.allOf(design).stream()
             .filter(
@@ -111,22 +113,32 @@ public final class FunctionRequirements {
                     + ", or remove the function. 'godmode distributed --failures' prints their names.");
     return requirement(
         Requirement.Kind.FUNCTION_PRESENCE,
+        // The first entry under "covers" locates the function in the design record.
         function.fact(DeclaredFunction.FIRST_COVERED),
         path,
         "exist in the deployment",
         provision);
   }
 
+  /** Returns the requirement for one entry of the promise, such as {@code may-lose}. */
   private Requirement requirement(
-      Requirement.Kind kind, Attribute<?> part, String need, Provision provision) {
+      Requirement.Kind kind, Attribute<?> promiseEntry, String need, Provision provision) {
     return requirement(
         kind,
-        function.fact(part),
-        DesignRecordKey.of(part.record(), function.name()),
+        function.fact(promiseEntry),
+        DesignRecordKey.of(promiseEntry.record(), function.name()),
         need,
         provision);
   }
 
+  /**
+   * Returns one requirement.
+   *
+   * @param promise the entry of the design record that makes the demand
+   * @param path the key of that entry in the record
+   * @param need what is demanded, such as "take effect only once"
+   * @param provision how the function behaves today, with the resulting status
+   */
   private Requirement requirement(
       Requirement.Kind kind, Fact<?> promise, String path, String need, Provision provision) {
     List<Fact<?>> missingFacts =
@@ -159,6 +171,8 @@ public final class FunctionRequirements {
   /** The worst requirement as the outcome of a rule; empty if the promise requires nothing. */
   public Optional<RuleOutcome> outcome() {
     List<Requirement> requirements = all();
+    // The requirements are sorted worst first. One that was not checked counts only if no other
+    // exists.
     return requirements.stream()
         .filter(requirement -> requirement.status() != Requirement.Status.NOT_CHECKED)
         .findFirst()
@@ -173,7 +187,8 @@ public final class FunctionRequirements {
             location ->
                 new SupportingFact(
                     clause(requirement.have()),
-                    new FactOrigin.Detected(location, "function", InferenceLevel.STATED)))
+                    new FactOrigin.Detected(
+                        location, /* detector= */ "function", InferenceLevel.STATED)))
         .toList();
   }
 }

@@ -55,6 +55,8 @@ public final class Requirements {
    */
   public static Optional<Requirement> duplicates(Design design, BusinessOperation operation) {
     Fact<DuplicateHandling> handling = operation.fact(Attributes.DUPLICATES);
+    // An absent fact was never mentioned. One that is present without a value is unknown, and is
+    // reported as such.
     if (handling.isAbsent() || handling.value().equals(Optional.of(DuplicateHandling.HARMLESS))) {
       return Optional.empty();
     }

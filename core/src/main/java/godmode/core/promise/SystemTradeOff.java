@@ -16,9 +16,10 @@ import java.util.Set;
 /**
  * The CAP and PACELC choices of the user functions of the main deployment, taken together.
  *
- * @param choices the CAP choices of the functions for which an answer or a certain edge decides
- * @param classes the PACELC classes of those among them that behave as they should
- * @param unknown how many functions need something over an edge of unknown type only
+ * @param choices the CAP choices of the functions for which the design record or a proven
+ *     dependency decides
+ * @param classes the PACELC classes of those among them whose detected behavior matches that choice
+ * @param unknown how many functions have dependencies, but no known choice
  * @param usesNetwork whether the deployment has any connection or store
  */
 public record SystemTradeOff(
@@ -37,20 +38,23 @@ public record SystemTradeOff(
    */
   public static Optional<SystemTradeOff> of(Review review) {
     SystemConsistency consistency = SystemConsistency.of(review.designs(), review.declared());
+    // A CP or AP decision about any class of data describes the system instead, and contradictory
+    // decisions must be resolved first.
     if (!consistency.contradictions().isEmpty()
         || consistency.data().stream().anyMatch(guarantee -> guarantee.cap().isPresent())) {
       return Optional.empty();
     }
+    // The first design is that of the main deployment.
     Design design = new FunctionEnvironments(review.designs(), review.topology()).designs().get(0);
     // Without declared functions, a decision about partitions of the data takes precedence.
     if (design.functions().isEmpty()
         && consistency.data().stream().anyMatch(guarantee -> !guarantee.partition().isEmpty())) {
       return Optional.empty();
     }
-    boolean isAnswered =
+    boolean hasDeclaredChoice =
         design.functions().stream().anyMatch(it -> it.promise().unreachable().isPresent());
     // Data with a single copy has no CAP choice of its own, so the functions decide.
-    return isAnswered || consistency.data().stream().allMatch(DataClassGuarantee::isSingle)
+    return hasDeclaredChoice || consistency.data().stream().allMatch(DataClassGuarantee::isSingle)
         ? Optional.of(ofFunctions(design))
         : Optional.empty();
   }
@@ -61,15 +65,20 @@ public record SystemTradeOff(
     int unknown = 0;
     for (FunctionBehavior behavior : FunctionBehavior.allOf(design)) {
       TradeOff currentTradeOff = behavior.tradeOff();
+      // The choice in the design record comes first, and then the one that the detected behavior
+      // implies.
       Optional<FunctionPromise.WhenUnreachable> choice =
           behavior.function().promise().unreachable().or(() -> behavior.asPromise().unreachable());
       choice.ifPresent(choices::add);
+      // The PACELC class describes the detected behavior, so it would mislead if that contradicts
+      // the choice.
       if (choice.isPresent() && choice.equals(currentTradeOff.choice())) {
         currentTradeOff.pacelc().ifPresent(classes::add);
       } else if (choice.isEmpty() && currentTradeOff.hasDependencies()) {
         unknown++;
       }
     }
+    // A function with dependencies proves that a network is used, even if no connection was found.
     boolean usesNetwork = !design.links().isEmpty() || !design.clusters().isEmpty() || unknown > 0;
     return new SystemTradeOff(choices, classes, unknown, usesNetwork);
   }

@@ -32,7 +32,11 @@ import java.util.stream.Stream;
  * ordered worst first, so the minimum is the one to report.
  */
 final class WorkCheck {
+
+  /** The deployment that runs the function. */
   private final Design design;
+
+  /** The stores and message paths that the user function depends on, with what they can lose. */
   private final FunctionBehavior behavior;
 
   WorkCheck(Design design, FunctionBehavior behavior) {
@@ -42,11 +46,14 @@ final class WorkCheck {
 
   /** Returns the worst known way to lose work, or else what is unknown about it. */
   Provision loss() {
+    // The answer is empty if it is unknown; only a definite "no" meets the promise.
     if (behavior.canLose().equals(Optional.of(false))) {
       return Provision.of(
           Requirement.Status.MET,
           "No crash or restart loses data of its stores or one of its messages.");
     }
+    // A delivery is the way of a message from its producer through the broker to its consumer;
+    // whole() judges these stages together.
     Stream<Provision> messageLosses =
         behavior.deliveries().stream()
             // A notification only tells somebody about the work, so its loss does not lose the
@@ -54,6 +61,8 @@ final class WorkCheck {
             .filter(it -> !it.isNotification())
             .flatMap(
                 delivery -> delivery.whole().losses().stream().map(cause -> lost(delivery, cause)));
+    // A "weak" store survives a restart, but can lose work by key eviction, in a crash, or for lack
+    // of a backup. One whose weakness is not proven is reported only if nothing else is.
     return Stream.of(
             behavior.storeLosses().stream().map(this::lost),
             messageLosses,
@@ -76,6 +85,7 @@ final class WorkCheck {
               Fix.needsDecision("Keep work on a server whose maxmemory-policy is noeviction."));
       case CRASH -> {
         StoreAnalysis analysis = FailureModel.of(design, design.cluster(store).orElseThrow());
+        // The loss of all data is the worse case, so it is named before the loss of recent writes.
         FailureOutcome outcome =
             OrdinaryLosses.ofAllData(analysis)
                 .or(() -> OrdinaryLosses.inFailoverOrCrash(analysis))
@@ -103,24 +113,28 @@ final class WorkCheck {
     };
   }
 
-  private static Provision risk(WeakStore weakStore, String provided, Fix change) {
+  private static Provision risk(WeakStore weakStore, String presentBehavior, Fix change) {
     return new Provision(
         weakStore.certain() ? Requirement.Status.AT_RISK : Requirement.Status.UNKNOWN,
-        provided,
+        presentBehavior,
         Optional.of(change),
         weakStore.evidence());
   }
 
   private Provision lost(FunctionBehavior.StoreLoss loss) {
     FailureOutcome outcome = loss.outcome();
+    // The "store" can be an application that erases its own data, such as one with an in-memory
+    // database.
     Optional<ErasureAtStart> erasureAtStart =
         design.service(loss.store()).flatMap(ErasureAtStart::of);
     if (erasureAtStart.isPresent()) {
-      String provided =
+      String presentBehavior =
           "Whenever it restarts, " + loss.store() + " loses its data: " + outcome.because() + ".";
-      return Provision.gap(true, provided, erasureAtStart.get().fix(), outcome.evidence());
+      return Provision.gap(
+          /* isCertain= */ true, presentBehavior, erasureAtStart.get().fix(), outcome.evidence());
     }
     StoreAnalysis store = FailureModel.of(design, design.cluster(loss.store()).orElseThrow());
+    // Both must be certain: that the store loses data, and that the function uses the store.
     boolean isCertain =
         outcome.certain() && behavior.need(loss.store()).filter(ComponentNeed::certain).isPresent();
     String condition =
@@ -161,6 +175,8 @@ final class WorkCheck {
         .map(ChannelEnd::handler)
         .anyMatch(
             handler ->
+                // A start of the function names a component ("handler") and its route, listener or
+                // schedule. The end of the path must have the same two.
                 behavior.function().starts().stream()
                     .filter(it -> it.handler().equals(handler.owner()))
                     .anyMatch(it -> it.route().equals(handler.trigger().function())));
@@ -184,7 +200,8 @@ final class WorkCheck {
     List<String> stores =
         behavior.needs().stream()
             // The work succeeds without an optional store, so it is not kept there. Nor is it kept
-            // in a cache or an internal store.
+            // in a
+            // cache, or in an internal store, such as one for a broker's metadata or for logs.
             .filter(it -> it.effect() != ComponentNeed.Effect.DEGRADED)
             .flatMap(it -> design.cluster(it.component()).stream())
             .filter(
@@ -192,6 +209,7 @@ final class WorkCheck {
                     store.type() != ComponentType.CACHE
                         && design.internalStoreReason(store).isEmpty())
             .map(store -> FailureModel.of(design, store))
+            // A database can hold only a cache too, which only the analysis of its settings shows.
             .filter(it -> !it.isCache() && mayLose(it))
             .map(StoreAnalysis::component)
             .toList();
@@ -207,6 +225,7 @@ final class WorkCheck {
                 + " to the files, or declare them in the design record.");
   }
 
+  /** Whether the store is not known to keep its data when one member crashes or all restart. */
   private static boolean mayLose(StoreAnalysis store) {
     return Stream.of(Fault.MEMBER, Fault.RESTART)
         .flatMap(it -> store.outcome(it).stream())
@@ -221,6 +240,7 @@ final class WorkCheck {
           "Its messages arrive at most once, or their consumers skip repeats.");
     }
     return behavior.deliveries().stream()
+        // A repeat matters only if some stage can cause one, and the consumer does not skip it.
         .filter(it -> !it.whole().idempotent() && !it.whole().repeats().isEmpty())
         .map(this::repeated)
         .min(Comparator.comparing(Provision::status))
@@ -242,6 +262,8 @@ final class WorkCheck {
         .map(
             harm ->
                 Provision.gap(
+                    // The gap is certain only if the message belongs to the function's own
+                    // handlers.
                     isOwnDelivery(delivery),
                     arrivesTwice + ", and " + harm.when() + ".",
                     Fix.needsDecision(harm.change() + "."),

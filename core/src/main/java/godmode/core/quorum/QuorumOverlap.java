@@ -8,8 +8,8 @@ public final class QuorumOverlap {
   private QuorumOverlap() {}
 
   /** Whether every r nodes and every w nodes out of n share one. */
-  public static boolean isCertain(int nodes, int read, int write) {
-    return read + write > nodes;
+  public static boolean isCertain(int nodes, int readQuorum, int writeQuorum) {
+    return readQuorum + writeQuorum > nodes;
   }
 
   /** The smallest group that shares a node with every group of that size out of n. */

@@ -41,11 +41,12 @@ public final class Recoveries {
           && backups.stream().noneMatch(Precaution.Backup::isMade)) {
         continue;
       }
+      // Having a backup is itself a sign that the store holds data of record.
       if (StoresOfRecord.includes(
           design, store, backups.stream().anyMatch(Precaution.Backup::isMade))) {
         recoveries.add(recovery(design, store, backups));
       } else if (backups.stream().allMatch(it -> it.mode() == Mode.UNUSED)
-          // The store has no known users and no backup in use, but may be a bucket with the
+          // No backup is set up (UNUSED) and no user is known, but it may be a bucket with the
           // product's data.
           && StoresOfRecord.mayHoldProductData(design, store)) {
         recoveries.add(recovery(design, store, backups));
@@ -59,6 +60,8 @@ public final class Recoveries {
 
   private static StoreRecovery recovery(
       Design design, RuleSubject store, List<Precaution.Backup> backups) {
+    // An installation is the workload or cloud resource that runs the store, with its volumes. A
+    // fate is what a deletion does to their data.
     List<Installation> installations = design.installationsOf(store.component());
     Optional<Fate> deletion = WorstDeletion.of(installations);
     Optional<Precaution.Backup> bestBackup = backups.stream().findFirst();
@@ -72,6 +75,7 @@ public final class Recoveries {
     return new StoreRecovery(
         store.component(),
         backup,
+        // The store is protected if the platform refuses the deletion, or keeps the data.
         deletion
             .filter(it -> it.outcome() == Outcome.REFUSED || it.outcome() == Outcome.KEPT)
             .isPresent(),
@@ -95,6 +99,7 @@ public final class Recoveries {
         .or(
             () ->
                 installations.stream()
+                    // An installation that only backs the store up does not define it.
                     .filter(it -> !it.hasOnlyPrecautions())
                     .map(Installation::at)
                     .findFirst())
@@ -126,6 +131,8 @@ public final class Recoveries {
                     .or(() -> definition(store, design.installationsOf(store.component())))
                     .map(
                         location ->
+                            // The record gives no schedule, so the weaker kind of backup is
+                            // assumed.
                             Precaution.Backup.of(
                                 Mode.PERIODIC,
                                 backupName,
@@ -133,6 +140,8 @@ public final class Recoveries {
                                 location)))
         .ifPresent(backups::add);
     Fact<BackupAbsence> noBackupAnswer = store.fact(Attributes.NO_BACKUP);
+    // The record says that there is no backup. That counts only if the files show neither a backup
+    // nor that backups are switched off.
     if (noBackupAnswer.value().isPresent()
         && backups.stream().noneMatch(it -> it.isMade() || it.mode() == Mode.OFF)) {
       // The answer settles whether a script that nothing is known to run makes a backup.
@@ -143,7 +152,10 @@ public final class Recoveries {
               location ->
                   backups.add(
                       Precaution.Backup.of(
-                          Mode.OFF, "", "the design record says that there is none", location)));
+                          Mode.OFF,
+                          /* by= */ "",
+                          "the design record says that there is none",
+                          location)));
     }
     return backups.stream()
         .distinct()
@@ -157,6 +169,7 @@ public final class Recoveries {
   private static Optional<Precaution.Backup> backupFromFact(Design design, RuleSubject store) {
     Fact<Boolean> fact = store.fact(Attributes.BACKUPS);
     String managedService = store.fact(Attributes.MANAGED_SERVICE).value().orElse("");
+    // The setting is written, but its value cannot be read.
     if (fact instanceof Fact.Unknown<Boolean> unknown && !fact.isAbsent()) {
       return definition(store, design.installationsOf(store.component()))
           .map(

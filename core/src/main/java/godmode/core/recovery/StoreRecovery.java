@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a deletion leaves of one store of record.
+ * What a deletion leaves of one store of record, which holds data that cannot be made again.
  *
+ * @param component the id of the store
+ * @param backup the best way in which it is backed up
  * @param isProtected whether the platform refuses to delete it, or keeps its data
  * @param because one clause, with the settings: {@code backup_retention_period = 0}
+ * @param evidence the place that shows the backup, or else the one that defines the store
  * @param methods its backups, the most useful first, and then those that are not made
  * @param deletion the worst that removing it from the files does; empty if no tool applies them
  */

@@ -68,6 +68,8 @@ final class StoresOfRecord {
    * unless its name, or that of its resource, gives it another purpose.
    */
   static boolean mayHoldProductData(Design design, Cluster store) {
+    // Only a cloud bucket without known users is in doubt. One that is named after a host serves a
+    // site, and a cache can be filled again.
     if (!design.isUnattachedBucket(store)
         || HOST.matcher(store.id()).matches()
         || FailureModel.of(design, store).isCache()) {
@@ -88,9 +90,12 @@ final class StoresOfRecord {
    * by backing it up or by saying so.
    */
   static boolean includes(Design design, Cluster store, boolean isBackedUp) {
+    // The store is deployed if the files name its platform, or install more than a backup of it.
     boolean isDeployed =
         store.fact(Attributes.ORCHESTRATOR).value().isPresent()
             || design.installationsOf(store.id()).stream().anyMatch(it -> !it.hasOnlyPrecautions());
+    // The design record can say that the data is not disposable, or give the store a role. Without
+    // either, the type of the store decides.
     boolean isRecord =
         isBackedUp
             || store.declared().get(Attributes.CACHE_ONLY).value().equals(Optional.of(false))
@@ -100,6 +105,8 @@ final class StoresOfRecord {
                     () ->
                         store.type() == ComponentType.DATABASE
                             || store.type() == ComponentType.OBJECT_STORE);
+    // An internal store holds only a broker's metadata, schedules or logs. A database can be a mere
+    // cache too, if its settings or the record show that.
     return isDeployed
         && isRecord
         && (isBackedUp || !isOnlyWebsiteAddress(design, store))
@@ -109,6 +116,7 @@ final class StoresOfRecord {
 
   /** The address of a site is no sign that anything keeps data in the bucket with its name. */
   private static boolean isOnlyWebsiteAddress(Design design, Cluster store) {
+    // A cloud bucket that is named after a host, and is only called over HTTP, serves a website.
     return store.type() == ComponentType.OBJECT_STORE
         && store.fact(Attributes.MANAGED_SERVICE).value().isPresent()
         && HOST.matcher(store.id()).matches()
@@ -146,6 +154,7 @@ final class StoresOfRecord {
   }
 
   private static boolean keepsFiles(Installation installation) {
+    // A detector records an UNUSED backup when it finds a volume of uploads that nothing backs up.
     return installation.precautions().stream()
             .anyMatch(
                 precaution ->

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the worst that one destroy, prune or uninstall does to the data of a component. */
+/**
+ * Finds the worst that one destroy, prune or uninstall does to the data of a component. A fate is
+ * such an outcome with its cause.
+ */
 final class WorstDeletion {
   private static final List<Outcome> WORST_FIRST =
       List.of(Outcome.DELETED, Outcome.UNKNOWN, Outcome.KEPT, Outcome.REFUSED);
@@ -28,23 +31,26 @@ final class WorstDeletion {
         .flatMap(WorstDeletion::fates)
         .min(
             Comparator.comparing((Fate it) -> WORST_FIRST.indexOf(it.outcome()))
+                // Of equally bad outcomes, a certain one comes first.
                 .thenComparing(it -> !it.isCertain()));
   }
 
   /** The resource can be removed itself, with one of its owners, or with its namespace. */
   private static Stream<Fate> fates(Deletion deletion) {
+    // A veto, such as Terraform's prevent_destroy, stops every kind of removal.
     Optional<Fate> refusal = deletion.veto().filter(it -> it.outcome() == Outcome.REFUSED);
     if (refusal.isPresent()) {
       return refusal.stream();
     }
     List<Fate> fates = new ArrayList<>();
-    // Without owners, a resource that survives its own removal shows no tool that manages it, so it
-    // adds no fate.
+    // The owners are the objects that apply the resource, such as a Helm release. Without owners, a
+    // resource that survives its own removal shows no tool that manages it, so it adds no fate.
     if (!deletion.owners().isEmpty() || deletion.onRemoval().outcome() != Outcome.KEPT) {
       fates.add(deletion.onRemoval());
     }
     deletion.owners().stream()
         .map(Deletion.Owner::onAnyRemoval)
+        // An owner or a namespace matters only if its removal can take the data along.
         .filter(it -> it.outcome() != Outcome.KEPT)
         .map(it -> ifOwnerIsDeleted(it, deletion))
         .forEach(fates::add);
@@ -59,8 +65,9 @@ final class WorstDeletion {
   }
 
   /**
-   * A transition doubts whether an owner that leaves the files is deleted. Here that is the
-   * premise, so the outcome is as certain as that of deleting the object itself.
+   * Corrects the certainty of an owner's fate. That fate is uncertain because an owner that leaves
+   * the files may never be deleted, but here its deletion is the premise. The certainty is taken
+   * from a replacement, which always deletes the old object.
    */
   private static Fate ifOwnerIsDeleted(Fate fate, Deletion deletion) {
     return new Fate(

@@ -34,6 +34,8 @@ import java.util.stream.Stream;
  * selects the rows and fills in the numbers.
  */
 public final class Remedies {
+
+  /** Causes that lose data, as opposed to those that only stop writes. */
   private static final Set<Cause> DATA_LOSS_CAUSES =
       EnumSet.of(
           Cause.VOLATILE_STORAGE,
@@ -67,13 +69,14 @@ public final class Remedies {
   /** How a store would keep accepting writes under one fault. */
   public static Fix availability(Design design, StoreAnalysis store, FailureOutcome outcome) {
     FailureDomain domain = outcome.fault() == Fault.ZONE ? FailureDomain.ZONE : FailureDomain.NODE;
-    return new Remedies(design, store, 1, domain).availability(outcome.causes());
+    return new Remedies(design, store, /* failuresToSurvive= */ 1, domain)
+        .availability(outcome.causes());
   }
 
   /** How a store keeps the data that it loses in an outcome. */
   public static Fix durability(Design design, StoreAnalysis store, FailureOutcome outcome) {
-    return new Remedies(design, store, 1, FailureDomain.NODE)
-        .durability(outcome.causes(), outcome.loss() == Loss.RECENT);
+    return new Remedies(design, store, /* failuresToSurvive= */ 1, FailureDomain.NODE)
+        .durability(outcome.causes(), /* keepsLatestWrites= */ outcome.loss() == Loss.RECENT);
   }
 
   public Fix availability(Set<Cause> causes) {
@@ -106,10 +109,15 @@ public final class Remedies {
             causes.stream()
                 .filter(DATA_LOSS_CAUSES::contains)
                 .filter(it -> keepsLatestWrites || !RECENT_LOSS_CAUSES.contains(it)));
+    // Without a cause of data loss, the remedy is the one that keeps more members running.
     return topics.isEmpty() ? availability(causes) : fix(topics);
   }
 
-  /** Returns how reads would see every acknowledged write. */
+  /**
+   * Returns how reads would see every acknowledged write.
+   *
+   * @param readsStale whether reads can be answered by a replica that lags
+   */
   public Fix freshness(Set<Cause> causes, boolean readsStale) {
     List<String> topics =
         new ArrayList<>(topics(causes.stream().filter(DATA_LOSS_CAUSES::contains)));
@@ -142,7 +150,9 @@ public final class Remedies {
     return switch (cause) {
       case VOLATILE_STORAGE -> Stream.of(storageTopic());
       case ASYNCHRONOUS -> acknowledgmentTopics().stream();
+      // With replicas to spare, writes stop only because they wait for too many acknowledgments.
       case TOO_FEW_COPIES -> Stream.of(hasSpareCopies() ? "too-many-acks" : "too-few-copies");
+      // On one host, as in a Compose project, members cannot be spread over nodes or zones.
       case SHARED_PLACEMENT -> Stream.of(analysis.isOnOneHost() ? "one-host" : "shared-" + domain);
       default -> Stream.of(cause.toString());
     };
@@ -157,6 +167,7 @@ public final class Remedies {
     if (store.fact(Attributes.STABLE_HOSTNAME).value().equals(Optional.of(false))) {
       return "unstable-hostname";
     }
+    // A volume exists, but is not mounted where the data is.
     if (store.fact(Attributes.MISPLACED_VOLUME).value().isPresent()) {
       return "misplaced-volume";
     }
@@ -165,6 +176,8 @@ public final class Remedies {
 
   /** Whether a write could wait for two copies and the failures would still be tolerated. */
   private boolean hasSpareCopies() {
+    // Only a store with a minimum of in-sync replicas, such as Kafka, can be told to wait for
+    // fewer.
     return store.fact(Attributes.MIN_INSYNC_REPLICAS).value().isPresent()
         && analysis.replication().copies().matches(copies -> copies - lostCopies(copies) >= 2);
   }
@@ -172,12 +185,16 @@ public final class Remedies {
   /** How many copies of an item the failures take, if the copies are spread evenly. */
   private int lostCopies(int copies) {
     Optional<Integer> zones = store.fact(Attributes.ZONES).value().filter(count -> count > 1);
+    // The worst zone holds the share of the copies rounded up, while a node holds one copy.
     return domain == FailureDomain.ZONE && zones.isPresent()
         ? failuresToSurvive * ((copies + zones.get() - 1) / zones.get())
         : failuresToSurvive;
   }
 
-  /** Of 3 copies in 2 zones, one zone holds 2, and its loss would stop writes that need 2. */
+  /**
+   * Returns the replication factor with which two copies survive the failures. With two zones it is
+   * even: of 3 copies, one zone holds 2, and its loss would stop writes that need 2.
+   */
   private int copiesForTwoAcknowledgments() {
     int copies = failuresToSurvive + 2;
     boolean hasTwoZones = store.fact(Attributes.ZONES).value().equals(Optional.of(2));
@@ -237,6 +254,7 @@ public final class Remedies {
     return FixCompletion.of(fix, store, design);
   }
 
+  /** Returns the values for the placeholders in the steps that apply an edit to a running store. */
   private Map<String, String> editParameters(EditKind kind) {
     return Map.of(
         "copies",
@@ -245,6 +263,8 @@ public final class Remedies {
         // The edit that requires more copies asks for two, the fewest with which a write survives
         // the loss of one.
         kind == EditKind.REQUIRE_MORE_COPIES ? "2" : fillPlaceholders("{acks}"),
+        // This completes "kafka-configs.sh --entity-type", so that the change holds for all
+        // brokers.
         "entity",
         "brokers --entity-default",
         "members",
@@ -252,6 +272,7 @@ public final class Remedies {
   }
 
   private String fillPlaceholders(String text) {
+    // An unknown replication factor counts as 0.
     int copies = analysis.replication().copies().value().orElse(0);
     return text.replace("{voters}", Integer.toString(2 * failuresToSurvive + 1))
         .replace("{copies}", Integer.toString(copiesForTwoAcknowledgments()))

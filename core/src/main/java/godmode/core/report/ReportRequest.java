@@ -24,7 +24,8 @@ import java.util.function.Consumer;
  * @param below where the reviewed directory is in its repository, ending with {@code /}; empty at
  *     the root
  * @param sources the text of the reviewed files
- * @param shown the first screen, if the user has already seen it
+ * @param shown the text of the first screen of the report, if the user has already seen it; else
+ *     empty
  * @param explained whether findings come with their reasons, counterexamples and the checklist
  * @param exit how the run ends, where the caller knows
  * @param fixes the edits for findings
@@ -60,10 +61,10 @@ public record ReportRequest(
           Optional.empty(),
           Transitions.NONE,
           COLUMNS,
-          "",
+          /* below= */ "",
           SourceLines.NONE,
-          "",
-          false,
+          /* shown= */ "",
+          /* explained= */ false,
           Optional.empty(),
           AutomaticFixes.NONE);
 
@@ -167,6 +168,7 @@ public record ReportRequest(
   /** The checklist items that it is about, in their order: all of them for the whole design. */
   public List<ChecklistItem> items() {
     return isWhole()
+        // The --validate section covers every item of the checklist.
         ? ReviewSection.VALIDATE.items()
         : parts.stream().flatMap(section -> section.items().stream()).distinct().sorted().toList();
   }
