@@ -49,6 +49,11 @@ import java.util.stream.Stream;
 /**
  * The vocabulary of all attributes.
  *
+ * <p>An observable attribute is read from the files of the repository. A declarable one can also be
+ * stated in the design record, the file of the user's decisions, under the given key path, in which
+ * {@code *} stands for a name. A decision also has the question that asks the user for it. "It" in
+ * the comments is the subject of the section, such as a store or a service.
+ *
  * <p>Check for an existing attribute before adding one: this file exists to prevent two names for
  * one concept. A constant spells the name of its attribute. After renaming a released attribute,
  * add it to {@link ReleasedAttributeNames}.
@@ -261,7 +266,9 @@ public final class Attributes {
   public static final Attribute<BackupAbsence> NO_BACKUP =
       Attribute.declarable("no-backup", BackupAbsence.class, "data.*.no-backup");
 
-  /** The role that a correction of the map gives a store. */
+  /**
+   * The role of a store, such as cache or queue, where the design record corrects the detected one.
+   */
   public static final Attribute<DeclaredStoreRole> STORE_ROLE =
       Attribute.observable("store-role", DeclaredStoreRole.class);
 
@@ -815,7 +822,10 @@ public final class Attributes {
   /** What starts it: {@code POST /orders}, {@code a message}, {@code a clock}. */
   public static final Attribute<String> TRIGGER = Attribute.observable("trigger", String.class);
 
-  /** The external effect. */
+  /**
+   * The change outside the process that a flow makes, such as a database write or a remote call, in
+   * words.
+   */
   public static final Attribute<String> EFFECT = Attribute.observable("effect", String.class);
 
   /** The mechanism that keeps a second instance from doing the same, or {@code nothing}. */
@@ -856,7 +866,7 @@ public final class Attributes {
   public static final Attribute<String> CONFLICT_CHECK =
       Attribute.observable("conflict-check", String.class);
 
-  /** The value that is computed or decided on. */
+  /** The stored value that a flow reads before it writes, such as {@code version}. */
   public static final Attribute<String> VALUE = Attribute.observable("value", String.class);
 
   /** The product that keeps a value under a key: {@code Redis}. */
@@ -918,7 +928,10 @@ public final class Attributes {
   public static final Attribute<String> ON_FAILURE =
       Attribute.observable("on-failure", String.class);
 
-  /** What removes a hazard in the library at hand, as a sentence without a full stop. */
+  /**
+   * The change to the code that removes a hazard in the library at hand, as a sentence without a
+   * full stop.
+   */
   public static final Attribute<String> CHANGE = Attribute.observable("change", String.class);
 
   /** The maximum number of attempts, including the first. */
@@ -960,7 +973,7 @@ public final class Attributes {
   public static final Attribute<String> FALLBACK_RUN_BY =
       Attribute.observable("fallback-run-by", String.class);
 
-  /** The setting that enables it. */
+  /** The setting that would switch a missing mechanism on, such as the circuit breaker of Feign. */
   public static final Attribute<String> ENABLED_BY =
       Attribute.observable("enabled-by", String.class);
 
@@ -1013,6 +1026,7 @@ public final class Attributes {
       Map<String, Attribute<?>> byName = new HashMap<>();
       for (Attribute<?> attribute : ALL) {
         byName.put(attribute.name(), attribute);
+        // Files written by an earlier release may still use the name from before a rename.
         byName.put(attribute.releasedName(), attribute);
       }
       return byName;

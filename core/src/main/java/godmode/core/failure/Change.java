@@ -8,6 +8,8 @@ import java.util.List;
  * One consequence of a change for one store.
  *
  * @param component its id after the change, or before it if the store was removed
+ * @param environment the deployment in which the store runs, such as production
+ * @param direction whether the store gets worse, better or neither
  * @param topic what changed, stable across runs: a fault such as {@code restart}, or a margin such
  *     as {@code copies}
  * @param message one sentence with before and after, without a full stop
@@ -69,10 +71,10 @@ public record Change(
         topic,
         newMessage,
         evidence,
-        false,
-        false,
-        false,
-        true);
+        /* losesData= */ false,
+        /* losesTolerance= */ false,
+        /* isTrade= */ false,
+        /* isUndecided= */ true);
   }
 
   /** Whether it is serious enough to be a finding. */

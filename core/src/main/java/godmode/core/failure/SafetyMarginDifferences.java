@@ -38,7 +38,7 @@ final class SafetyMarginDifferences {
   static List<StoreDifference> of(StoreBeforeAndAfter store) {
     SafetyMarginDifferences margins = new SafetyMarginDifferences(store);
     margins.compareSizes();
-    margins.compareStorage("", StoreAnalysis::placement);
+    margins.compareStorage(/* topicPrefix= */ "", StoreAnalysis::placement);
     margins.compareStorage("voters-", StoreAnalysis::voterPlacement);
     margins.comparePlacement("members", StoreAnalysis::placement);
     margins.comparePlacement("voters", StoreAnalysis::voterPlacement);
@@ -152,12 +152,16 @@ final class SafetyMarginDifferences {
   private boolean isResizeWithoutEffect() {
     Replication before = store.before().replication();
     Replication after = store.after().replication();
+    // In a consensus store whose voters all hold a copy, the number of voters changed, but as many
+    // of them may fail as before, and at least one. An example is going from 3 to 4.
     boolean isEvenVoter =
         before.family().is(ReplicationFamily.CONSENSUS)
             && !before.voters().value().equals(after.voters().value())
             && before.spareVoters().matches(spare -> spare > 0 && after.spareVoters().is(spare))
             && before.copies().value().equals(before.voters().value())
             && after.copies().value().equals(after.voters().value());
+    // The instances of a single-node product do not replicate, so their number only matters if it
+    // drops to zero.
     return isEvenVoter
         || (before.family().is(ReplicationFamily.SINGLE_NODE)
             && after.family().is(ReplicationFamily.SINGLE_NODE)
@@ -165,6 +169,7 @@ final class SafetyMarginDifferences {
   }
 
   private void compareStorage(String topicPrefix, Function<StoreAnalysis, Placement> placementOf) {
+    // The members have no prefix, and the voters have one.
     String dataPhrase = topicPrefix.isEmpty() ? "its data " : "the data of its voters ";
     compare(
             store,
@@ -227,6 +232,7 @@ final class SafetyMarginDifferences {
             it -> placementOf.apply(it).zoneSpread(),
             (was, now) -> spread(noun, "zones", was, now))
         .ifPresent(differences::add);
+    // The number of zones is reported once, for the members, and not again for the voters.
     if (topicPrefix.isEmpty()) {
       moreIsBetter(
               "zones",
@@ -234,7 +240,8 @@ final class SafetyMarginDifferences {
               (was, now) -> versus("runs in " + count(now, "zone", "zones"), "it ran in " + was))
           .ifPresent(differences::add);
     }
-    // No budget is the same at every size, and a budget that blocks drains is judged above.
+    // Without a budget a drain may evict everything, which is mapped to one value for all group
+    // sizes. A budget that blocks drains is judged above, so it counts as 1 here.
     Function<StoreAnalysis, DerivedValue<Integer>> evictionLimit =
         analysis ->
             placementOf
@@ -312,6 +319,7 @@ final class SafetyMarginDifferences {
       boolean topicSettingsChanged =
           copies.isPresent()
               || !minInSyncReplicas(earlierTopic).value().equals(minInSyncReplicas(topic).value());
+      // The topic had a copy to spare for writes, and no longer has one.
       if (topicSettingsChanged
           && spareBefore.matches(n -> n > 0)
           && spareAfter.matches(n -> n <= 0)) {
@@ -351,6 +359,7 @@ final class SafetyMarginDifferences {
   private void compareUsers() {
     List<String> usersBefore = store.before().margins().users();
     List<String> usersAfter = store.after().margins().users();
+    // Only a store has users in this sense; a service with a data volume has callers.
     if (usersBefore.size() == usersAfter.size()
         || !(store.after().subject() instanceof Cluster cluster)) {
       return;

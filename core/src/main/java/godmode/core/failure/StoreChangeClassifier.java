@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  *
  * <p>A shift is a changed outcome of one fault, and a margin is a number such as the tolerated
  * failures. A protection is a setting that guards acknowledged writes. A trade gains availability
- * at the cost of such writes, or the reverse.
+ * at the cost of such writes, or the reverse. The topic of a difference is the key of what changed,
+ * such as {@code tolerated} for the number of tolerated failures.
  */
 final class StoreChangeClassifier {
 
@@ -84,6 +85,7 @@ final class StoreChangeClassifier {
             .filter(it -> arePeers(store, it))
             .findFirst();
     boolean isReplaced = stores.added().stream().anyMatch(it -> arePeers(store, it));
+    // The removal is harmless if no similar server remains, or if a new one takes its place.
     if (peer.isEmpty() || isReplaced) {
       return change(store, NEUTRAL, Change.REMOVAL_TOPIC, " was removed", List.of());
     }
@@ -121,10 +123,10 @@ final class StoreChangeClassifier {
         topic,
         store.component() + clause,
         evidence,
-        false,
-        false,
-        false,
-        false);
+        /* losesData= */ false,
+        /* losesTolerance= */ false,
+        /* isTrade= */ false,
+        /* isUndecided= */ false);
   }
 
   private static String summary(StoreAnalysis store) {
@@ -162,7 +164,7 @@ final class StoreChangeClassifier {
         .forEach(this::addMargin);
     // What became known or unknown is news only if nothing definite changed.
     if (changes.isEmpty()) {
-      unknowns.forEach(it -> add(it, true));
+      unknowns.forEach(it -> add(it, /* withCause= */ true));
     }
     Set<String> messages = new HashSet<>();
     return changes.stream().filter(it -> messages.add(it.message())).toList();
@@ -171,6 +173,8 @@ final class StoreChangeClassifier {
   /** A workload of an unknown product has storage only while it mounts a data volume. */
   private void addLostVolume() {
     DerivedValue<?> storageBefore = store.before().storage();
+    // A stated orchestrator shows that its deployment files were read, so the volume is really
+    // gone. A store of a known product is left to the comparison of restart outcomes.
     boolean isVolumeGone =
         store.before().storage().matches(it -> it.survivesRestart())
             && store.after().storage().isAbsent()
@@ -181,7 +185,7 @@ final class StoreChangeClassifier {
       add(
           new StoreDifference(
               "restart-loss", WORSE, Stake.DATA, clause, storageBefore.facts(), List.of()),
-          false);
+          /* withCause= */ false);
     }
   }
 
@@ -195,6 +199,8 @@ final class StoreChangeClassifier {
       return false;
     }
     ChangeDirection opposite = protection.direction() == BETTER ? WORSE : BETTER;
+    // These are the shifts that involve waiting for replicas or a split brain, which a protection
+    // can explain.
     List<Shift> causedShifts = shifts.stream().filter(Shift::followsFromProtection).toList();
     Optional<StoreDifference> toleranceMargin =
         margins.stream()
@@ -252,7 +258,7 @@ final class StoreChangeClassifier {
       StoreDifference withFailoverRisk =
           writes.saying(writes.clause() + ", but a failover may lose the latest writes");
       if (writes.direction() == WORSE) {
-        add(writes, true);
+        add(writes, /* withCause= */ true);
       } else {
         // The gain is an improvement only if it comes from additional copies.
         addTrade(copiesTrend() > 0 ? withFailoverRisk : withFailoverRisk.as(NEUTRAL));
@@ -262,22 +268,24 @@ final class StoreChangeClassifier {
     for (StoreDifference difference :
         concat(OutcomeDifferences.ofWrites(others), losses, OutcomeDifferences.ofReads(others))) {
       if (difference.direction() == NEUTRAL) {
+        // The outcome became known or unknown, so it has no direction.
         unknowns.add(difference);
       } else {
         // A cache can be refilled, so the loss of its data is neither better nor worse.
         add(
             store.isCache() && losses.contains(difference) ? difference.as(NEUTRAL) : difference,
-            true);
+            /* withCause= */ true);
       }
     }
     for (StoreDifference difference : NewlyBadOutcomes.of(store)) {
       if (difference.direction() == NEUTRAL) {
         unknowns.add(difference);
       } else {
-        add(difference, true);
+        add(difference, /* withCause= */ true);
       }
     }
-    // These margins would only repeat an outcome.
+    // These margins would only repeat an outcome: the tolerated failures that of a lost member, and
+    // the storage that of a restart.
     for (Shift shift : shifts) {
       if (shift.fault() == Fault.MEMBER && shift.before().survives() != shift.after().survives()) {
         margins.removeIf(it -> it.topic().equals("tolerated"));
@@ -292,6 +300,7 @@ final class StoreChangeClassifier {
   private boolean isFailover(Shift shift, boolean isProtectionUnchanged) {
     FailureOutcome before = shift.before();
     FailureOutcome after = shift.after();
+    // A changed protection explains the loss by itself, unless the number of copies changed too.
     return (isProtectionUnchanged || copiesTrend() != 0)
         && (onlyFailoverLoses(before, after) || onlyFailoverLoses(after, before));
   }
@@ -318,18 +327,19 @@ final class StoreChangeClassifier {
    * @param withCause whether to name the facts that differ, which a margin's own numbers repeat
    */
   private void add(StoreDifference difference, boolean withCause) {
-    add(difference, withCause, false);
+    add(difference, withCause, /* isTrade= */ false);
   }
 
   private void addTrade(StoreDifference difference) {
-    add(difference, true, true);
+    add(difference, /* withCause= */ true, /* isTrade= */ true);
   }
 
   private void add(StoreDifference difference, boolean withCause, boolean isTrade) {
     ChangedFacts causes = new ChangedFacts(store, difference);
     if (difference.direction() == BETTER && causes.areOnlyUnreadable()) {
-      // The model falls back on a default for some facts that it cannot read.
-      add(difference.undecided("cannot be compared with its earlier state"), true);
+      // The model falls back on a default for some facts that it cannot read, so such an
+      // improvement may not be real.
+      add(difference.undecided("cannot be compared with its earlier state"), /* withCause= */ true);
       return;
     }
     boolean isWorse = difference.direction() == WORSE;
