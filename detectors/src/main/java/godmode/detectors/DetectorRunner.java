@@ -85,9 +85,12 @@ public final class DetectorRunner {
       allEvidence.addAll(outcome.evidence());
       outcome.cause().ifPresent(causes::add);
     }
+    // The inventory lists relevant files that no evidence cites as passed over.
     Set<String> citedFiles = new HashSet<>();
     allEvidence.forEach(evidence -> citedFiles.add(evidence.at().file()));
     List<ReadProblem> problems = UnreadFileInventory.unread(repository, citedFiles);
+    // An object in a malformed document is not missing, so conclusions from its absence are
+    // withdrawn.
     UnreadDocuments.withdrawFrom(allEvidence, problems, repository.snapshot());
     problems.forEach(problem -> allEvidence.add(unreadable(problem)));
     List<Evidence> redacted =
@@ -105,7 +108,7 @@ public final class DetectorRunner {
             problem.what(),
             problem.isDetail(),
             /* isAdvisory= */ false,
-            problem.kind() == ProblemKind.NOT_DEPLOYED),
+            /* isLeftOut= */ problem.kind() == ProblemKind.NOT_DEPLOYED),
         at,
         READER,
         InferenceLevel.STATED,

@@ -38,10 +38,21 @@ final class EvidenceRedactor {
    */
   private static final Pattern NAME = Pattern.compile("path:.*|[a-z0-9._-]*+");
 
+  /**
+   * The secrets that each file shows, so that they are also masked where they appear without a key.
+   */
   private final RepositorySecrets secrets;
+
+  /**
+   * Caches each text with the secrets masked that its own form reveals, such as a password in a
+   * URL.
+   */
   private final Map<String, String> redactedTexts = new ConcurrentHashMap<>();
 
-  /** By file and text. The claims about a file repeat the same few texts. */
+  /**
+   * Caches each fully redacted text, by its file and its original. The claims about a file repeat
+   * the same few texts.
+   */
   private final Map<String, Map<String, String>> redactedInFiles = new ConcurrentHashMap<>();
 
   EvidenceRedactor(RepositorySnapshot snapshot) {
@@ -89,6 +100,8 @@ final class EvidenceRedactor {
 
   private <T> ObservedValue<T> redactValue(ObservedValue<T> observed) {
     Attribute<T> attribute = observed.attribute();
+    // A product's setting may be secret by its name alone, such as "password". The attributes that
+    // godmode defines have no such names.
     Object value =
         attribute.isSetting() && observed.value() instanceof String text
             ? Secrets.redact(attribute.label(), text)

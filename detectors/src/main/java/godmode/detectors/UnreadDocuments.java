@@ -22,7 +22,8 @@ import java.util.regex.Pattern;
 
 /**
  * Withdraws what was concluded from the absence of a Kubernetes object that stands in a malformed
- * document. A budget with a syntax error is not a missing budget.
+ * document. A PodDisruptionBudget with a syntax error is not a missing budget. An attribute becomes
+ * unknown through a "gap", which is a claim that its value could not be read.
  */
 final class UnreadDocuments {
 
@@ -91,12 +92,14 @@ final class UnreadDocuments {
   /** The keys of the statements that are withdrawn even if a file states them. */
   private final Set<List<Object>> withdrawn = new HashSet<>();
 
+  /** The gaps and markers that take the place of the withdrawn statements. */
   private final List<Evidence> addedEvidence = new ArrayList<>();
 
   private UnreadDocuments(List<Evidence> allEvidence) {
     for (Evidence evidence : allEvidence) {
       if (evidence.claim() instanceof Claim.ComponentSeen seen
           && seen.presence() == ExistenceEvidenceKind.DEPLOYED
+          // CLUSTER is the kind of Kubernetes manifests, charts and overlays.
           && evidence.source().platform() == SourceFileKind.CLUSTER) {
         deployedComponents.add(new Deployed(seen, evidence));
       }
@@ -108,6 +111,7 @@ final class UnreadDocuments {
       List<Evidence> evidence, List<ReadProblem> problems, RepositorySnapshot snapshot) {
     List<UnreadManifest> manifests =
         problems.stream()
+            // Only a problem that loses a whole document can hide an object.
             .filter(YamlReader::losesDocument)
             .flatMap(
                 problem ->
@@ -135,6 +139,8 @@ final class UnreadDocuments {
           effect.unset().forEach(attribute -> addGap(component, attribute, why, withdrawnIfUnset));
           effect.overridden().forEach(attribute -> addGap(component, attribute, why, withdrawn));
         }
+        // The object may be the one that a reference seemed to lack, so a wider circle of
+        // components loses its mismatches.
         for (Deployed component : deployedComponents) {
           if (isNear(component, manifest) || manifest.mentions(component.component().name())) {
             effect.mismatches().forEach(attribute -> withdrawn.add(key(component, attribute)));
@@ -149,7 +155,8 @@ final class UnreadDocuments {
    * If it names none, as in a template, it may belong to any of that folder.
    */
   private List<Deployed> affectedComponents(UnreadManifest manifest, String kind) {
-    // An application names the stores that it uses, and changes nothing about them.
+    // An application names the stores that it uses, and changes nothing about them. So only the
+    // name and the images of a workload are searched.
     boolean isWorkload = WORKLOAD.matcher(kind).matches();
     UnreadManifest searched = isWorkload ? manifest.identity() : manifest;
     List<Deployed> mentionedComponents =
@@ -164,6 +171,7 @@ final class UnreadDocuments {
                             .filter(searched::mentions)
                             .isPresent())
             .toList();
+    // A workload that names no known component is a different one, and affects none.
     List<Deployed> candidates =
         mentionedComponents.isEmpty() && !isWorkload ? deployedComponents : mentionedComponents;
     List<Deployed> nearbyComponents =
@@ -171,12 +179,21 @@ final class UnreadDocuments {
     return nearbyComponents.isEmpty() ? mentionedComponents : nearbyComponents;
   }
 
+  /**
+   * Whether the manifest lies in the component's folder, or within the folder of the unit that
+   * deploys it.
+   */
   private static boolean isNear(Deployed deployed, UnreadManifest manifest) {
     String folder = RepositoryPath.folder(manifest.at().file());
     return folder.equals(RepositoryPath.folder(deployed.evidence().at().file()))
         || (folder + "/").startsWith(deployed.evidence().source().unit() + "/");
   }
 
+  /**
+   * Makes an attribute unknown, once for each component.
+   *
+   * @param withdrawnKeys the set that decides which of its statements are withdrawn
+   */
   private void addGap(
       Deployed deployed, Attribute<?> attribute, String why, Set<List<Object>> withdrawnKeys) {
     if (withdrawnKeys.add(key(deployed, attribute))) {
@@ -188,6 +205,8 @@ final class UnreadDocuments {
   private void addUnreadConfiguration(Deployed deployed, UnreadManifest manifest, String why) {
     String name = deployed.component().name();
     for (String technology : deployed.component().technology().stream().toList()) {
+      // The first marker is product-neutral; the rules about one product's settings read the
+      // second.
       for (Attribute<String> marker :
           List.of(
               Attributes.UNREAD_CONFIGURATION,

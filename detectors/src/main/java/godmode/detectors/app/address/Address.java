@@ -14,7 +14,7 @@ public record Address(String scheme, String host, String port, String database) 
     return scheme.isEmpty() && port.isEmpty() && database.isEmpty();
   }
 
-  /** Whether the host is the local machine, or not a host name at all. */
+  /** Whether the host is the local machine, or the machine that runs the container. */
   public boolean isLocal() {
     return host.equals("localhost")
         || host.startsWith("127.")

@@ -38,6 +38,7 @@ public final class AddressParser {
   private static final Pattern HOST =
       Pattern.compile("[A-Za-z0-9](?:[A-Za-z0-9_-]*[A-Za-z0-9])?(?:\\.[A-Za-z0-9][A-Za-z0-9_-]*)*");
 
+  /** Matches a port number. */
   private static final Pattern PORT = Pattern.compile("\\d{2,5}");
 
   /**
@@ -103,12 +104,16 @@ public final class AddressParser {
   /** Splits {@code db_host} and {@code dbHost} into words. */
   private static final Pattern WORD_BREAK = Pattern.compile("[-_.]|(?<=[a-z0-9])(?=[A-Z])");
 
+  /** Matches the separators in a list of hosts. */
   private static final Pattern LIST_BREAK = Pattern.compile("[,;\\s]+");
 
   /** Matches the separator between two URLs that each have a scheme. */
   private static final Pattern URL_BREAK = Pattern.compile("[,\\s]+(?=[A-Za-z][A-Za-z0-9+.-]*://)");
 
+  /** Matches what follows a port, such as the path in {@code 5432/shop}. */
   private static final Pattern AFTER_PORT = Pattern.compile("[:/].*$");
+
+  /** Matches an IPv4 address or a version number. */
   private static final Pattern NUMERIC = Pattern.compile("[0-9.]+");
 
   /** A placeholder of a shell or a template, without others inside it. */
@@ -150,6 +155,7 @@ public final class AddressParser {
       return List.of();
     }
     String text = withoutUnknownCredentials(stripped);
+    // The braces remain from expressions that are nested or not closed.
     if (text.contains(GAP) || text.contains("${") || text.contains("{{")) {
       return List.of();
     }
@@ -162,7 +168,7 @@ public final class AddressParser {
     }
     List<Address> addresses = new ArrayList<>();
     for (String item : LIST_BREAK.split(OPTIONS.matcher(text).replaceFirst(""), -1)) {
-      Optional<Address> address = hostAndPort("", item, "");
+      Optional<Address> address = hostAndPort(/* scheme= */ "", item, /* database= */ "");
       if (address.isEmpty()) {
         return List.of(); // a word that is not a host means that the text is prose
       }
@@ -187,10 +193,13 @@ public final class AddressParser {
   /** The server of a connection string that is not a URL. */
   private static Optional<Address> connectionString(String text) {
     Matcher goMatcher = GO_MYSQL.matcher(text);
+    // The search for the text is a quick test before the regular expression.
     if (text.contains("@tcp(") && goMatcher.matches()) {
-      return hostAndPort("", goMatcher.group(1), goMatcher.group(2));
+      return hostAndPort(/* scheme= */ "", goMatcher.group(1), goMatcher.group(2));
     }
     Matcher server = SERVER.matcher(text);
+    // A connection string is one line of key=value pairs, with a server and a database or user.
+    // Several lines are a configuration file.
     if (!text.contains("=")
         || text.contains("\n")
         || !server.find()
@@ -198,7 +207,8 @@ public final class AddressParser {
       return Optional.empty();
     }
     String port = server.group(2) == null ? firstGroup(PAIRED_PORT, text) : server.group(2);
-    return hostAndPort("", server.group(1) + ":" + port, firstGroup(PAIRED_DATABASE, text));
+    return hostAndPort(
+        /* scheme= */ "", server.group(1) + ":" + port, firstGroup(PAIRED_DATABASE, text));
   }
 
   private static String firstGroup(Pattern pattern, String text) {
@@ -225,6 +235,11 @@ public final class AddressParser {
     return addresses;
   }
 
+  /**
+   * The database that a URL selects; empty if it names none.
+   *
+   * @param rest the part of the URL after the hosts
+   */
   private static String database(String rest) {
     Matcher property = PROPERTY.matcher(rest);
     if (property.find()) {

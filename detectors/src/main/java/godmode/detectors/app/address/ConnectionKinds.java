@@ -25,6 +25,7 @@ public final class ConnectionKinds {
       case ADMIN -> ConnectionKind.ADMIN;
       case METRICS -> ConnectionKind.METRICS;
       case GATEWAY, LOAD_BALANCER, WEB_SERVER ->
+          // A proxy passes requests on instead of making calls of its own.
           kind == ConnectionKind.CALL ? ConnectionKind.ROUTE : kind;
       // A collector of traces or logs reads from its broker.
       case TRACING, LOGGING -> kind == ConnectionKind.DEPENDENCY ? ConnectionKind.CONSUME : kind;

@@ -30,14 +30,19 @@ public final class ApplicationFolders {
               + "|tools|benchmarks?)/.*|.*\\.(unit|integration|functional)?tests?/.*"
               + "|.*([._-](test|tests|spec)|Tests?|IT)\\.\\w+|(.*/)?test_[^/]*");
 
+  /** The folders of the modules that files deploy or that can be started. */
   private final Set<String> applicationFolders = new TreeSet<>();
+
   private final Modules modules;
+
+  /** Tells which of the containers that are built from one folder run a file. */
   private final ContainersBuiltFromModule containers;
 
   /**
    * An application as the subject of claims.
    *
-   * @param id a name or {@code path:…}
+   * @param id the name of a container, or {@code path:} and the folder of a module
+   * @param source the unit and environment under which claims about it are reported
    */
   public record Owner(String id, Evidence.Source source) {}
 
@@ -62,6 +67,7 @@ public final class ApplicationFolders {
           .toList();
     }
     Optional<String> folder = around(file);
+    // There are such programs only if the folder alone does not identify the application.
     List<ContainersBuiltFromModule.Program> containerPrograms = containers.running(file, folder);
     return containerPrograms.isEmpty()
         ? folder.map(Module::id).map(ApplicationFolders::module).stream().toList()
@@ -95,6 +101,7 @@ public final class ApplicationFolders {
   /** The folder of the application that runs a file; empty for tests and unowned files. */
   Optional<String> around(SourceFile file) {
     String folder = file.folder();
+    // This walks up to the nearest application; the empty folder is the root, which may be one too.
     while (!folder.isEmpty() && !applicationFolders.contains(folder)) {
       folder = RepositoryPath.folder(folder);
     }

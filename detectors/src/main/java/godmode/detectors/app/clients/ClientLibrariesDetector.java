@@ -56,6 +56,7 @@ public final class ClientLibrariesDetector implements Detector {
   private static final Pattern CONFIG_CLIENT =
       Pattern.compile(".*:spring-cloud-(config-client|starter-(\\w+-)*config)");
 
+  /** Finds the name of an embedded database in a path or a configuration file. */
   private static final Pattern EMBEDDED_NAME =
       Pattern.compile("(?i)\\b(h2|hsql(db)?|derby|sqlite)\\b");
 
@@ -90,6 +91,9 @@ public final class ClientLibrariesDetector implements Detector {
     return application == null ? List.of() : application.brokers();
   }
 
+  /**
+   * The clients of all applications. The type is the key under which the repository caches them.
+   */
   private record Applications(Map<ApplicationFolders.Owner, Application> byOwner) {
     static Applications of(ParsedRepository repository, TechnologyLookup catalog) {
       return repository.shared(Applications.class, it -> new Applications(find(it, catalog)));
@@ -101,6 +105,7 @@ public final class ClientLibrariesDetector implements Detector {
     Modules modules = Modules.of(repository);
     ApplicationFolders folders = new ApplicationFolders(repository, modules);
     Map<ApplicationFolders.Owner, Application> applications = new LinkedHashMap<>();
+    // The key is the folder of a module.
     Map<String, Clients> clientsByModule = new HashMap<>();
     for (SourceFile file : repository.files().ending(ImportedPackages.EXTENSIONS)) {
       List<ApplicationFolders.Owner> owners = folders.owners(file);
@@ -116,6 +121,8 @@ public final class ClientLibrariesDetector implements Detector {
       for (ApplicationFolders.Owner owner : owners) {
         Application application = applications.computeIfAbsent(owner, unused -> new Application());
         uses.forEach(use -> application.add(use, ApplicationFolders.areOne(owners)));
+        // Only an application's own sources count, and those for the JVM are parsed by other
+        // detectors.
         if (ApplicationFolders.areOne(owners) && !ImportedPackages.isOfJvm(file)) {
           application.sources.add(file);
         }
@@ -128,7 +135,7 @@ public final class ClientLibrariesDetector implements Detector {
                 use ->
                     applications
                         .computeIfAbsent(owner, unused -> new Application())
-                        .add(use, true));
+                        .add(use, /* isExclusive= */ true));
       }
     }
     return applications;
@@ -165,18 +172,24 @@ public final class ClientLibrariesDetector implements Detector {
     void report(String owner, EvidenceSink.Scoped out) {
       firstUseByTechnology.forEach(
           (technologyId, use) -> {
-            List<Use> clients =
+            List<Use> ownImports =
                 exclusiveUses.stream()
                     .filter(it -> it.technology().id().equals(technologyId))
                     .toList();
-            if (clients.isEmpty() && !sources.isEmpty() && !ImportedPackages.isLinked(use.file())) {
+            // No file of its own imports this client. For Go and C#, the build shows that it
+            // contains the shared file anyway.
+            if (ownImports.isEmpty()
+                && !sources.isEmpty()
+                && !ImportedPackages.isLinked(use.file())) {
               return; // it has sources of its own, and may never load the shared one
             }
-            for (ConnectionKind kind : kinds(use.technology(), clients)) {
+            for (ConnectionKind kind : kinds(use.technology(), ownImports)) {
               // The evidence cites a file whose text shows this direction, or else the first
               // import.
               Use citedUse =
-                  clients.stream()
+                  ownImports.stream()
+                      // The keywords of a broker's client count only in languages that no parser
+                      // reads.
                       .filter(
                           client ->
                               client.technology().type() != ComponentType.BROKER
@@ -187,6 +200,8 @@ public final class ClientLibrariesDetector implements Detector {
                                   .contains(kind))
                       .findFirst()
                       .orElse(use);
+              // The prefix "client:" tells the assembler that only the technology of the target is
+              // known.
               out.inferred(
                   new ConnectionSeen(
                       owner, "client:" + technologyId, kind, technologyId, List.of()),
@@ -202,13 +217,13 @@ public final class ClientLibrariesDetector implements Detector {
           .toList();
     }
 
-    private List<ConnectionKind> kinds(Technology technology, List<Use> clients) {
+    private List<ConnectionKind> kinds(Technology technology, List<Use> ownImports) {
       if (technology.type() != ComponentType.BROKER) {
         return List.of(ConnectionKind.to(technology.type()));
       }
       // With several brokers, a file that imports no client does not show which one it uses.
       return PublishOrConsumeClassifier.directions(
-          untracedTexts(clients.stream().map(Use::file)),
+          untracedTexts(ownImports.stream().map(Use::file)),
           brokers().size() > 1 ? List.of() : untracedTexts(sources.stream()));
     }
 
@@ -226,7 +241,10 @@ public final class ClientLibrariesDetector implements Detector {
 
   /** Finds the clients that the files of one module import. Most files repeat the same imports. */
   private static final class Clients {
+
+    /** The names of the packages that the module's build file declares. */
     private final Set<String> dependencies;
+
     private final TechnologyLookup catalog;
     private final Map<ImportedPackages.Import, List<Technology>> technologiesByImport =
         new HashMap<>();
@@ -251,7 +269,7 @@ public final class ClientLibrariesDetector implements Detector {
 
     private List<Technology> technologies(ImportedPackages.Import imported) {
       return imported.packageNames(dependencies).stream()
-          .map(name -> new ImportedPackages.Import(imported.ecosystem(), name, 0))
+          .map(name -> new ImportedPackages.Import(imported.ecosystem(), name, /* line= */ 0))
           .flatMap(it -> technology(it, dependencies, catalog).stream())
           .toList();
     }
@@ -309,6 +327,7 @@ public final class ClientLibrariesDetector implements Detector {
 
   private static Optional<Technology> technology(
       ImportedPackages.Import imported, Set<String> dependencies, TechnologyLookup catalog) {
+    // Such a library names no product, so the declared driver has to tell.
     if (RELATIONAL.matcher(imported.name()).matches()) {
       return driver(imported.ecosystem(), dependencies, catalog);
     }
@@ -317,8 +336,10 @@ public final class ClientLibrariesDetector implements Detector {
             ? catalog.byJavaImport(imported.name())
             : catalog.byDependency(imported.ecosystem(), imported.name());
     return matches.stream()
+        // The pattern must mark a client, and be specific enough to identify the product by itself.
         .filter(match -> match.side() == ConnectionSide.CLIENT && match.strong())
         .map(FingerprintMatch::technology)
+        // Stores and brokers count, and so do the servers for authentication and discovery.
         .filter(
             technology ->
                 PublishOrConsumeClassifier.isShared(technology) || isServer(technology, imported))

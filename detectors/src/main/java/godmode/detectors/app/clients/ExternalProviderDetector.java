@@ -30,7 +30,12 @@ import java.util.regex.Pattern;
 /** Finds external providers by the SDKs that code imports, and by a text search for SMTP hosts. */
 @AutoService(Detector.class)
 public final class ExternalProviderDetector implements Detector {
-  /** A provider with one API host and the same SDK name in every language. */
+
+  /**
+   * A provider with one API host and the same SDK name in every language.
+   *
+   * @param imported matches the imports of its SDK
+   */
   private record Provider(String name, String host, Pattern imported) {
     Provider(String name, String host) {
       this(
@@ -51,7 +56,10 @@ public final class ExternalProviderDetector implements Detector {
           new Provider("sendgrid", "api.sendgrid.com"),
           new Provider("cloudinary", "api.cloudinary.com"));
 
-  /** Libraries whose server is usually named only at run time. */
+  /**
+   * Libraries whose server is usually named only at run time, by import name. Each is reported as
+   * an omission: a part of the system that the review cannot show.
+   */
   private static final Map<String, Omission.Kind> CLIENTS =
       Map.ofEntries(
           Map.entry("nodemailer", Omission.Kind.MAIL_CLIENT),
@@ -86,6 +94,7 @@ public final class ExternalProviderDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     Modules modules = Modules.of(repository);
     ApplicationFolders folders = new ApplicationFolders(repository, modules);
+    // An application reports each kind of omission, and each host, only once.
     Set<String> reportedKeys = new HashSet<>();
     Map<String, Optional<Provider>> providersByImport = new HashMap<>();
     for (SourceFile file : repository.files().ending(ImportedPackages.EXTENSIONS)) {
@@ -116,7 +125,11 @@ public final class ExternalProviderDetector implements Detector {
     }
   }
 
-  /** A place where code uses an external provider. */
+  /**
+   * A place where code uses an external provider.
+   *
+   * @param name the short name that becomes an alias of the host, such as {@code stripe}
+   */
   private record Use(
       String host, String name, ComponentType type, String protocol, SourceLocation at) {
     void report(String owner, EvidenceSink.Scoped out) {
@@ -126,7 +139,9 @@ public final class ExternalProviderDetector implements Detector {
           at);
       out.inferred(new CalledAlso(host, name), at);
       out.inferred(
-          new ConnectionSeen(owner, host, ConnectionKind.to(type), protocol, List.of()), at);
+          new ConnectionSeen(
+              owner, host, ConnectionKind.to(type), protocol, /* properties= */ List.of()),
+          at);
     }
   }
 
@@ -157,6 +172,7 @@ public final class ExternalProviderDetector implements Detector {
                           new SourceLocation(file.path(), imported.line(), 1))));
     }
     String text = file.text().orElse("");
+    // A quick test spares most files the regular expression.
     List<String> lines = text.contains("smtp.") ? text.lines().toList() : List.of();
     for (int i = 0; i < lines.size(); i++) {
       Matcher mailHost = MAIL_HOST.matcher(lines.get(i));

@@ -40,6 +40,7 @@ public final class HostGoProgramDetector implements Detector {
   /** Finds {@code package main} followed by {@code func main(}. */
   private static final Pattern MAIN = Pattern.compile("(?m)^package main\\b[\\s\\S]*^func main\\(");
 
+  /** Finds the calls with which a Go program starts to listen. */
   private static final Pattern SERVER = Pattern.compile("\\bListenAndServe|\\bnet\\.Listen\\(");
 
   /** Finds a listen address such as {@code ":8080"}; group 1 is the port. */
@@ -55,7 +56,11 @@ public final class HostGoProgramDetector implements Detector {
     return ID;
   }
 
-  /** A folder with a main function, and the sources of its package. */
+  /**
+   * A folder with a main function, and the sources of its package.
+   *
+   * @param start the beginning of the file with the main function
+   */
   private record Program(String folder, SourceLocation start, List<SourceFile> files) {
     String name() {
       // A folder such as orders/cmd/server is named "orders".
@@ -83,7 +88,11 @@ public final class HostGoProgramDetector implements Detector {
     find(repository, catalog).evidence().forEach(sink::accept);
   }
 
-  /** What the programs of a repository show. */
+  /**
+   * What the programs of a repository show.
+   *
+   * @param brokerUses the connections to brokers, whose direction a parser determines later
+   */
   record Found(List<Evidence> evidence, List<ScriptBrokerUse> brokerUses) {}
 
   static Found find(ParsedRepository repository, TechnologyLookup catalog) {
@@ -105,9 +114,11 @@ public final class HostGoProgramDetector implements Detector {
     }
     for (Program program : programs) {
       List<ConnectionSeen> connections = new ArrayList<>();
+      // A component without a name of its own is identified by its folder.
       String id = "path:" + program.folder();
       for (SourceFile file : program.files()) {
         for (StoresUsedByScripts.Use use : storeUses.ofGo(file)) {
+          // Several files may use one store, which gives one connection from this program.
           if (!connections.contains(use.from(id))) {
             connections.add(use.from(id));
             if (use.isOfBroker()) {
@@ -130,7 +141,8 @@ public final class HostGoProgramDetector implements Detector {
         // If several programs listen on the port, the target of the call is unknown.
         if (listeners.size() == 1 && !listeners.contains(program)) {
           String target = "path:" + listeners.get(0).folder();
-          connections.add(new ConnectionSeen(id, target, ConnectionKind.CALL, "", List.of()));
+          connections.add(
+              new ConnectionSeen(id, target, ConnectionKind.CALL, /* protocol= */ "", List.of()));
         }
       }
       if (!connections.isEmpty() || program.isServer()) {
@@ -157,6 +169,8 @@ public final class HostGoProgramDetector implements Detector {
     ApplicationFolders folders = new ApplicationFolders(repository, Modules.of(repository));
     Map<String, List<SourceFile>> filesByFolder = new TreeMap<>();
     for (SourceFile file : repository.files().ending(List.of("go"))) {
+      // The root folder gives a program no name, and a file with an owner is already part of a
+      // known application.
       if (!file.folder().isEmpty()
           && ApplicationFolders.isRun(file.path())
           && folders.owners(file).isEmpty()) {

@@ -76,12 +76,14 @@ final class ImportedPackages {
       if (!RENAMED.contains(ecosystem)) {
         return List.of(name);
       }
+      // Without a dependency file, the usual spelling of the package is the best guess.
       if (declaredDependencies.isEmpty()) {
         return List.of(name.replace('_', '-'));
       }
       String foldedName = fold(name);
       return declaredDependencies.stream()
           .filter(it -> isNamed(it, foldedName))
+          // PyPI treats names as equal regardless of case, dashes and underscores.
           .map(
               dependency ->
                   ecosystem == PackageEcosystem.PYPI
@@ -104,6 +106,7 @@ final class ImportedPackages {
         importsByName.putIfAbsent(name, new Import(ecosystem, name, importLine.line()));
       }
     }
+    // Only JavaScript and TypeScript can name a NestJS transport.
     String text = ecosystem == PackageEcosystem.NPM ? file.text().orElse("") : "";
     if (text.contains("Transport.")) {
       for (Matcher transport = TRANSPORT.matcher(text); transport.find(); ) {
@@ -129,6 +132,7 @@ final class ImportedPackages {
         switch (ecosystem) {
           case PYPI -> module.indexOf('.');
           case NPM -> module.indexOf('/', module.startsWith("@") ? module.indexOf('/') + 1 : 0);
+          // In the other ecosystems, the whole import names the package.
           default -> -1;
         };
     return end < 0 ? module : module.substring(0, end);
@@ -149,7 +153,10 @@ final class ImportedPackages {
     return ecosystem(file).filter(TRACED::contains).isPresent();
   }
 
-  /** Whether it is known which applications are built with a shared source of this language. */
+  /**
+   * Whether it is known which applications are built with a shared source of this language: Go's
+   * imports and the project references of .NET show that.
+   */
   static boolean isLinked(SourceFile file) {
     return file.name().endsWith(".go") || file.name().endsWith(".cs");
   }
@@ -158,12 +165,13 @@ final class ImportedPackages {
    * Whether a package name is or contains a module name. Short names must be a whole word: {@code
    * re} does not match redis.
    */
-  private static boolean isNamed(String name, String module) {
+  private static boolean isNamed(String name, String foldedModuleName) {
     String folded = fold(name);
-    return folded.contains(module)
-        && (module.length() > 3
-            || folded.equals(module)
-            || List.of(name.toLowerCase(Locale.ROOT).split("[^a-z0-9]+", -1)).contains(module));
+    return folded.contains(foldedModuleName)
+        && (foldedModuleName.length() > 3
+            || folded.equals(foldedModuleName)
+            || List.of(name.toLowerCase(Locale.ROOT).split("[^a-z0-9]+", -1))
+                .contains(foldedModuleName));
   }
 
   /** Keeps only letters and digits, in lower case. */

@@ -24,6 +24,7 @@ public final class LaravelRouteDetector implements Detector {
   /** Larger files are generated or bundled. */
   private static final long MAX_FILE_BYTES = 300_000;
 
+  /** Longer lines are generated or minified. */
   private static final int MAX_LINE_LENGTH = 500;
 
   /** Finds a call such as {@code Route::post('/orders', ...)}. */
@@ -57,10 +58,11 @@ public final class LaravelRouteDetector implements Detector {
       if (lines.get(i).length() < MAX_LINE_LENGTH && matcher.find()) {
         RegisteredOperation route =
             RegisteredOperation.route(
-                Optional.empty(),
+                /* name= */ Optional.empty(),
                 matcher.group("method").toUpperCase(Locale.ROOT),
                 matcher.group("path"),
                 new SourceLocation(path, i + 1, 1));
+        // The trigger is the method and the path, such as "POST /orders".
         routesByTrigger.putIfAbsent(route.trigger(), route);
       }
     }

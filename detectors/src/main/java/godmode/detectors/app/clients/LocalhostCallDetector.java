@@ -79,12 +79,15 @@ public final class LocalhostCallDetector implements Detector {
       lineNumber++;
       Matcher address = ADDRESS.matcher(line);
       if (line.length() <= MAX_LINE_LENGTH && address.find()) {
+        // The match begins with the character that assigns or passes the address.
         String textBefore = line.substring(0, address.start() + 1);
+        // Every scheme that the pattern accepts, including WebSocket, counts as HTTP.
         String protocol = address.group(1) == null ? "" : "http";
         SourceLocation at = new SourceLocation(file.path(), lineNumber, address.start(2) + 1);
         if (!NOT_CODE.matcher(textBefore).find() && !LocalhostResolver.isNotCalled(textBefore)) {
           localhost
               .answering(Integer.parseInt(address.group(2)), module)
+              // Each pair of caller and target is reported once.
               .filter(target -> reportedCalls.add(module.id() + " " + target))
               .map(
                   target ->

@@ -27,6 +27,8 @@ final class LocalhostResolver {
 
   private final ParsedRepository repository;
   private final Modules modules;
+
+  /** Tells which files deploy a module. */
   private final DeployedModuleSettings deployments;
 
   LocalhostResolver(ParsedRepository repository) {
@@ -44,6 +46,8 @@ final class LocalhostResolver {
   Optional<Module> application(SourceFile file) {
     return modules
         .around(file)
+        // In a deployed container, localhost is the container itself, so it reaches no other
+        // program.
         .filter(module -> deployments.of(module).isEmpty() || module.dependsOn(BROWSER_FRAMEWORK));
   }
 
@@ -52,10 +56,12 @@ final class LocalhostResolver {
    * is linked to and not called.
    */
   Optional<String> answering(int port, Module caller) {
+    // These are the modules whose code or settings listen on the port.
     Set<String> listeners = ListeningPorts.of(repository).at(port);
     return PublishedPorts.of(repository)
         .owner(port, caller.folder(), Environment.DEFAULT)
         .or(() -> listeners.size() == 1 ? listeners.stream().findFirst() : Optional.empty())
+        // If the caller itself listens on the port, the address is its own.
         .filter(owner -> !owner.equals(caller.id()) && !listeners.contains(caller.id()))
         .filter(owner -> !isFrontEnd(owner));
   }

@@ -87,8 +87,10 @@ public final class LocalhostStoreConnectionDetector implements Detector {
     }
     Modules modules = Modules.of(repository);
     DeployedModuleSettings deployments = DeployedModuleSettings.of(repository, modules);
+    // These are the names under which modules and deployed services can be addressed.
     ModuleAndServiceNames names = ModuleAndServiceNames.of(repository, modules);
     Map<String, Module> hostModulesByFolder = new TreeMap<>();
+    // A module that no file deploys runs on the host, where localhost reaches the published ports.
     for (Module module : modules.startable()) {
       if (deployments.of(module).isEmpty()) {
         hostModulesByFolder.put(module.folder(), module);
@@ -138,6 +140,7 @@ public final class LocalhostStoreConnectionDetector implements Detector {
         connect(Integer.parseInt(address.group(1)), at, module, ports, catalog, out);
       }
     }
+    // Separate keys for host and port are only searched in settings files.
     Matcher pair =
         HOST_AND_PORT_KEYS.matcher(SETTINGS_FILE.matcher(file.path()).matches() ? text : "");
     while (pair.find()) {
@@ -159,6 +162,7 @@ public final class LocalhostStoreConnectionDetector implements Detector {
         ports
             .image(port, module.folder(), Environment.DEFAULT)
             .flatMap(catalog::byImage)
+            // "Shared" means a store or broker, as opposed to an application or a tool.
             .filter(PublishOrConsumeClassifier::isShared);
     Optional<String> owner = ports.owner(port, module.folder(), Environment.DEFAULT);
     if (technology.isPresent() && owner.isPresent()) {
@@ -187,6 +191,7 @@ public final class LocalhostStoreConnectionDetector implements Detector {
     for (String line : file.text().orElse("").lines().toList()) {
       lineNumber++;
       Matcher variable = URL_VARIABLE.matcher(line);
+      // Only the URL of a store or broker counts, because a web address may just be displayed.
       Optional<Technology> technology =
           variable.matches()
               ? catalog.byUrlScheme(variable.group(1)).filter(PublishOrConsumeClassifier::isShared)
@@ -194,6 +199,7 @@ public final class LocalhostStoreConnectionDetector implements Detector {
       if (technology.isPresent()) {
         SourceLocation at = new SourceLocation(file.path(), lineNumber, variable.start(1) + 1);
         for (Address address : AddressParser.in(variable.group(1))) {
+          // The host must be a module or a deployed service, and not this application itself.
           if (names.isKnown(address.host()) && !names.isOf(address.host(), module.id())) {
             out.stated(connectionTo(module, address.host(), technology.get()), at);
           }

@@ -58,12 +58,17 @@ final class PublishOrConsumeClassifier {
     return SHARED_TYPES.contains(technology.type());
   }
 
-  /** One kind, or two for a client that both publishes and consumes. */
+  /**
+   * The kinds of connection that a source file has to a technology: one kind, or two for a client
+   * that both publishes and consumes.
+   *
+   * @param text the text of a file that imports the technology's client
+   */
   static List<ConnectionKind> kinds(Technology technology, String text) {
     if (technology.type() != ComponentType.BROKER) {
       return List.of(ConnectionKind.to(technology.type()));
     }
-    return directions(List.of(text), List.of());
+    return directions(List.of(text), /* otherTexts= */ List.of());
   }
 
   /**

@@ -15,7 +15,8 @@ import java.util.Optional;
  * A modifying route or a background task in a language outside the JVM. What it changes is not
  * known.
  *
- * @param trigger such as {@code POST /orders}
+ * @param name the name of its function or task, or one that is derived from the route
+ * @param trigger what starts it, such as {@code POST /orders}
  */
 public record RegisteredOperation(String name, String trigger, SourceLocation at) {
   /** The id of the detector in its evidence, for every language. */

@@ -16,7 +16,11 @@ import java.util.stream.Stream;
  * its files to find out whether it publishes or consumes.
  *
  * @param detector the id of the detector that found the program
- * @param target a container, or the technology of a client library
+ * @param owner the program
+ * @param files the source files of the program
+ * @param target the name of the broker's container, or its technology if only a client library
+ *     shows it
+ * @param at the place that the evidence cites
  */
 public record ScriptBrokerUse(
     String detector,
