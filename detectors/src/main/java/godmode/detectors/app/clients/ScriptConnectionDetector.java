@@ -56,7 +56,13 @@ public final class ScriptConnectionDetector implements Detector {
     find(repository, catalog).evidence().forEach(sink::accept);
   }
 
-  /** What the scripts of a repository show. */
+  /**
+   * What the scripts of a repository show.
+   *
+   * @param evidence the claims about the programs and their connections
+   * @param brokerUses the scripts that use a broker, which are parsed later to learn whether they
+   *     publish or consume
+   */
   record Found(List<Evidence> evidence, List<ScriptBrokerUse> brokerUses) {}
 
   static Found find(ParsedRepository repository, TechnologyLookup catalog) {
@@ -69,19 +75,22 @@ public final class ScriptConnectionDetector implements Detector {
     ApplicationFolders folders = new ApplicationFolders(repository, Modules.of(repository));
     StoresUsedByScripts storeUses = new StoresUsedByScripts(repository, catalog);
     SourceMountingContainers mountingContainers = new SourceMountingContainers(repository, catalog);
+    // Each connection is reported once, under the key "OWNER TARGET".
     Set<String> reportedConnections = new TreeSet<>();
     Set<String> takenNames = new TreeSet<>();
     for (SourceFile file : repository.files().ending(List.of("py"))) {
+      // Tests, samples and third-party code, which their paths give away, do not run in production.
       if (file.size() > MAX_FILE_BYTES || !ApplicationFolders.isRun(file.path())) {
         continue;
       }
-      List<SourceMountingContainers.Owner> owners = mountingContainers.running(file.path());
+      List<SourceMountingContainers.Owner> runningContainers =
+          mountingContainers.running(file.path());
       // The files of an application are read by other detectors.
-      if (owners.isEmpty() && folders.around(file).isPresent()) {
+      if (runningContainers.isEmpty() && folders.around(file).isPresent()) {
         continue;
       }
       List<StoresUsedByScripts.Use> fileUses = storeUses.of(file);
-      for (SourceMountingContainers.Owner owner : owners) {
+      for (SourceMountingContainers.Owner owner : runningContainers) {
         connect(
             new ApplicationFolders.Owner(owner.name(), owner.source()),
             file,
@@ -89,7 +98,9 @@ public final class ScriptConnectionDetector implements Detector {
             result,
             reportedConnections);
       }
-      if (owners.isEmpty() && !fileUses.isEmpty() && isProgram(file)) {
+      // A script that no container mounts becomes a component of its own if it uses a store and can
+      // be started. Its id has the form "path:FILE".
+      if (runningContainers.isEmpty() && !fileUses.isEmpty() && isProgram(file)) {
         String program = "path:" + file.path();
         EvidenceSink.Scoped out = sink.of(ID, ApplicationFolders.module(program).source());
         SourceLocation start = SourceLocation.startOf(file.path());
@@ -97,7 +108,7 @@ public final class ScriptConnectionDetector implements Detector {
             new ComponentSeen(
                 program,
                 Optional.of(ComponentType.SERVICE),
-                Optional.empty(),
+                /* technology= */ Optional.empty(),
                 ExistenceEvidenceKind.BUILT),
             start);
         String name = name(file);
@@ -121,6 +132,10 @@ public final class ScriptConnectionDetector implements Detector {
     return GENERIC_NAMES.contains(name) && !folder.isEmpty() ? folder : name;
   }
 
+  /**
+   * Reports the connections from {@code owner}, the container or program that runs the file, to the
+   * stores that the file uses.
+   */
   private static void connect(
       ApplicationFolders.Owner owner,
       SourceFile file,

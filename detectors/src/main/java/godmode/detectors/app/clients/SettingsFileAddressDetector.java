@@ -104,8 +104,11 @@ public final class SettingsFileAddressDetector implements Detector {
     Modules modules = Modules.of(repository);
     ApplicationFolders folders = new ApplicationFolders(repository, modules);
     LocalhostResolver localhost = new LocalhostResolver(repository);
+    // Each connection is reported once as certain, and once as possible, at most.
     Set<String> reportedKeys = new HashSet<>();
     for (SourceFile file : settingsFiles(repository, catalog)) {
+      // The owners are the applications that run the file. If several do, it is unknown whose
+      // addresses these are.
       List<ApplicationFolders.Owner> owners = folders.owners(file);
       Optional<Module> module =
           ApplicationFolders.areOne(owners) ? modules.around(file) : Optional.empty();
@@ -154,7 +157,7 @@ public final class SettingsFileAddressDetector implements Detector {
                 build -> build.tool() == BuildTool.MAVEN || build.tool() == BuildTool.GRADLE);
   }
 
-  /** A connection, with the setting that holds its address. */
+  /** Reads the connection and its setting. */
   private record Found(ConnectionSeen claim, RawSetting setting) {
     /** The key without general last words: {@code Urls.Orders} of {@code Urls.Orders.Host}. */
     String path() {
@@ -172,13 +175,20 @@ public final class SettingsFileAddressDetector implements Detector {
     }
   }
 
-  /** Reads one file. */
+  /**
+   * Reads one settings file.
+   *
+   * @param localhost tells which component listens on a port of the developer's machine
+   * @param module the source module whose settings the file holds
+   */
   private record Reader(
       ParsedRepository repository,
       TechnologyLookup catalog,
       LocalhostResolver localhost,
       SourceFile file,
       Module module) {
+
+    /** The connections that the file gives to the application with the id {@code owner}. */
     List<Found> connections(String owner) {
       String text = file.text().orElse("");
       List<RawSetting> settings =
@@ -191,7 +201,8 @@ public final class SettingsFileAddressDetector implements Detector {
         RawSetting setting = settings.get(i);
         String value = setting.value().replace("127.0.0.1", "localhost");
         for (Address address : AddressParser.in(value)) {
-          // A single word is a host only if its key says so.
+          // A single word is a host only if its key says so. Keys such as "AllowedOrigins" or
+          // "CallbackUrl" hold addresses that the application does not call.
           if ((!address.isBare() || HOST_KEY.matcher(setting.key()).matches())
               && !LocalhostResolver.isNotCalled(setting.key())) {
             String port = address.port().isEmpty() ? portBeside(settings, i) : address.port();
@@ -220,6 +231,7 @@ public final class SettingsFileAddressDetector implements Detector {
         String environment, DeployedModuleSettings.Deployment deployment) {
       List<String> selected =
           ENVIRONMENT_VARIABLES.stream()
+              // These are the environment variables that the deployment gives to the application.
               .flatMap(it -> Stream.ofNullable(deployment.activation().variables().get(it)))
               .map(it -> it.text().orElse(""))
               .toList();
@@ -234,6 +246,8 @@ public final class SettingsFileAddressDetector implements Detector {
     boolean isIgnored(Found url, List<Found> addresses) {
       SettingMentionSearch mentions = SettingMentionSearch.of(repository);
       List<String> folders = mentions.folders(module);
+      // Only HTTP calls are judged; the routes of a gateway are read by its framework, not by its
+      // code.
       return url.claim().kind() == ConnectionKind.CALL
           && url.claim().protocol().equals("http")
           && mentions.isUnusedInCode(folders, url.name())
@@ -250,6 +264,8 @@ public final class SettingsFileAddressDetector implements Detector {
      */
     private Optional<String> target(Address address, String port) {
       if (address.isLocal()) {
+        // "localhost" is the developer's machine only for an application that nothing deploys, or
+        // that a browser runs.
         return localhost
             .application(file)
             // The port may be missing, or be a variable.
@@ -258,6 +274,7 @@ public final class SettingsFileAddressDetector implements Detector {
       }
       ModuleAndServiceNames names = ModuleAndServiceNames.of(repository, Modules.of(repository));
       return Optional.of(address.host())
+          // The host must name a component of the repository, and not the module itself.
           .filter(host -> names.isKnown(host) && !names.isOf(host, module.id()));
     }
 
@@ -280,6 +297,8 @@ public final class SettingsFileAddressDetector implements Detector {
           .byUrlScheme(setting.value())
           .filter(technology -> technology.type() == ComponentType.DATABASE)
           .filter(technology -> address.isLocal() && !address.database().isEmpty())
+          // This holds only for an application that nothing deploys, or that a browser runs; in a
+          // container, "localhost" is the container itself.
           .filter(technology -> localhost.application(file).isPresent())
           .map(Technology::id)
           .map(

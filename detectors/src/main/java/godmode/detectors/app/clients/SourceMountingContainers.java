@@ -24,9 +24,14 @@ final class SourceMountingContainers {
   private static final List<Pattern> PREFERRED_ROLES =
       List.of(Pattern.compile("(?i)worker|executor"), Pattern.compile("(?i)schedul"));
 
-  private final List<Mounted> mounted = new ArrayList<>();
+  private final List<Mounted> mounts = new ArrayList<>();
 
-  /** A container as the subject of claims. */
+  /**
+   * A container as the subject of claims.
+   *
+   * @param name the name of its Compose service
+   * @param source the Compose project and the environment that define it
+   */
   record Owner(String name, Evidence.Source source) {}
 
   /**
@@ -48,8 +53,12 @@ final class SourceMountingContainers {
             service
                 .image()
                 .flatMap(image -> catalog.byImage(image.written()))
+                // A shared technology is a server that several applications use, such as a database
+                // or a broker.
                 .filter(PublishOrConsumeClassifier::isShared)
                 .isPresent();
+        // A store does not run the files that it mounts as a program, and a job that runs to
+        // completion is no lasting component.
         if (!isStore && !service.isJob()) {
           addMounts(service, new Owner(service.name(), source));
         }
@@ -66,14 +75,14 @@ final class SourceMountingContainers {
               : Optional.empty();
       // A mount of the whole repository does not show which files the container runs.
       path.filter(mountedPath -> !mountedPath.isEmpty())
-          .ifPresent(mountedPath -> mounted.add(new Mounted(mountedPath, words, owner)));
+          .ifPresent(mountedPath -> mounts.add(new Mounted(mountedPath, words, owner)));
     }
   }
 
   /** The containers that run a file; none if it is not mounted. */
   List<Owner> running(String file) {
     List<Mounted> containingMounts =
-        mounted.stream()
+        mounts.stream()
             .filter(mount -> file.equals(mount.path()) || file.startsWith(mount.path() + "/"))
             .toList();
     // The empty pattern comes last and matches every container.

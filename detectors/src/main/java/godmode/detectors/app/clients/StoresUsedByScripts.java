@@ -28,6 +28,10 @@ import java.util.stream.Stream;
  * Finds which stores and brokers of the Compose files a script uses, by its imports and by a text
  * search for their names in quotes. It reads no calls: {@link ScriptBrokerUse} leaves these to the
  * parser.
+ *
+ * <p>A technology is "shared" if it is a server that several applications use, such as a database
+ * or a broker. A match in the catalog is "strong" if it identifies the technology without other
+ * evidence.
  */
 final class StoresUsedByScripts {
 
@@ -70,7 +74,8 @@ final class StoresUsedByScripts {
   /**
    * A store that a script uses.
    *
-   * @param target a container, or the technology of a client library
+   * @param target the host name of a container, or else the technology of a client library, as in
+   *     {@code client:redis}
    */
   record Use(String target, Technology technology, SourceLocation at) {
     /** The connection, which has no direction if it leads to a broker. */
@@ -94,6 +99,7 @@ final class StoresUsedByScripts {
     Map<String, Use> usesByTechnology = new LinkedHashMap<>();
     Map<String, Use> clientUses = new LinkedHashMap<>();
     for (ImportedPackages.Import imported : ImportedPackages.of(file)) {
+      // Python modules have underscores where the names of their packages have hyphens.
       technologyOfClient(imported.name().replace('_', '-'))
           .filter(this::isDeployed)
           .ifPresent(
@@ -121,10 +127,10 @@ final class StoresUsedByScripts {
         }
       }
 
-      Matcher format = SPARK.matcher(usesSpark ? line : "");
-      while (format.find()) {
+      Matcher sparkFormat = SPARK.matcher(usesSpark ? line : "");
+      while (sparkFormat.find()) {
         catalog
-            .byId(format.group(1))
+            .byId(sparkFormat.group(1))
             .filter(this::isDeployed)
             .ifPresent(it -> clientUses.putIfAbsent(it.id(), ofClient(it, at)));
       }

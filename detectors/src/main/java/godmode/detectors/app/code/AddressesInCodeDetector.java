@@ -130,8 +130,12 @@ public final class AddressesInCodeDetector implements Detector {
     Modules modules = Modules.of(repository);
     ModuleAndServiceNames names = ModuleAndServiceNames.of(repository, modules);
     DeployedModuleSettings deployments = DeployedModuleSettings.of(repository, modules);
+    // These are the folders of the applications: those that a deployment builds, and the modules
+    // that can be started.
     Set<String> folders = new TreeSet<>(deployments.folders());
     modules.startable().forEach(module -> folders.add(module.folder()));
+    // The key is the folder of an application, or "service NAME" for a container that runs only
+    // some of a folder's files.
     Map<String, Reader> readers = new TreeMap<>();
     for (String folder : folders) {
       String id = Module.id(folder);
@@ -146,12 +150,15 @@ public final class AddressesInCodeDetector implements Detector {
       if (!isRun || file.size() > SIZE_MAX || isLeftToOthers(file, modules)) {
         continue;
       }
+      // The addresses in a .NET or Go library belong to the applications that are built with it.
       Optional<List<Module>> libraryUsers = containers.builtWith(file);
       if (libraryUsers.isPresent()) {
         libraryUsers.get().stream()
             .flatMap(module -> Stream.ofNullable(readers.get(module.folder())))
             .forEach(reader -> reader.files.add(file));
       } else {
+        // If several containers are built from one folder, each gets the files that it runs.
+        // Otherwise this list is empty.
         List<ContainersBuiltFromModule.Program> programs = containers.running(file, folder);
         for (ContainersBuiltFromModule.Program program : programs) {
           readers
@@ -199,7 +206,11 @@ public final class AddressesInCodeDetector implements Detector {
 
   /** Reads the sources of one application. */
   private static final class Reader {
+
+    /** The id of the application or container whose sources are read. */
     private final String owner;
+
+    /** The names of all components that the repository builds or deploys. */
     private final ModuleAndServiceNames names;
 
     /** The environment variables that the application's deployments set. */
@@ -247,7 +258,8 @@ public final class AddressesInCodeDetector implements Detector {
           equalsIndex >= 0;
           equalsIndex = line.indexOf('=', equalsIndex + 1)) {
         for (String end : PAIR_ENDS) {
-          if (line.regionMatches(true, equalsIndex - end.length(), end, 0, end.length())) {
+          if (line.regionMatches(
+              /* ignoreCase= */ true, equalsIndex - end.length(), end, 0, end.length())) {
             return true;
           }
         }
@@ -278,29 +290,43 @@ public final class AddressesInCodeDetector implements Detector {
       }
       Matcher pair = PAIR.matcher(line);
       while (mayHavePair(line) && pair.find()) {
-        report("", pair.group(1), sourceLine, pair.start(1));
+        report(/* keyName= */ "", pair.group(1), sourceLine, pair.start(1));
       }
       Matcher quoted = QUOTED.matcher(line);
       while (line.contains(":") && quoted.find()) {
         if (quoted.group(1).contains("://")) {
-          report("", quoted.group(1), sourceLine, quoted.start(1));
+          report(/* keyName= */ "", quoted.group(1), sourceLine, quoted.start(1));
         } else if (HOST_AND_PORT.matcher(quoted.group(1)).matches()) {
           // Keeps the host, and drops the port.
-          report("", quoted.group(1).replaceFirst(":.*", ""), sourceLine, quoted.start(1));
+          report(
+              /* keyName= */ "",
+              quoted.group(1).replaceFirst(":.*", ""),
+              sourceLine,
+              quoted.start(1));
         }
       }
     }
 
-    private void report(String name, String value, SourceLine line, int column) {
+    /**
+     * Reports the addresses in a string.
+     *
+     * @param keyName the variable or option that is set to it, which may tell the technology; empty
+     *     if there is none
+     * @param column where the string starts, counted from 0
+     */
+    private void report(String keyName, String value, SourceLine line, int column) {
       // Cuts the value at its first placeholder, as in "http://orders/${id}".
       for (Address address : AddressParser.in(value.replaceFirst("\\$?\\{.*$", ""))) {
         String host = address.host();
+        // Only other components of the repository count, not unknown hosts or the application
+        // itself.
         if (!names.isKnown(host) || names.isOf(host, owner) || host.equals(owner)) {
           continue;
         }
-        Optional<Technology> technology = catalog.byUrlScheme(value).or(() -> byVariable(name));
+        Optional<Technology> technology = catalog.byUrlScheme(value).or(() -> byVariable(keyName));
         ConnectionKind kind =
-            ConnectionKinds.between(Optional.empty(), technology.map(Technology::type));
+            ConnectionKinds.between(
+                /* source= */ Optional.empty(), technology.map(Technology::type));
         String protocol =
             technology
                 .map(Technology::id)
@@ -324,6 +350,10 @@ public final class AddressesInCodeDetector implements Detector {
       }
     }
 
+    /**
+     * The technology whose clients use an environment variable, such as {@code REDIS_URL}. A strong
+     * match identifies it without other evidence.
+     */
     private Optional<Technology> byVariable(String name) {
       return catalog.byEnvironmentVariable(name).stream()
           .filter(match -> match.side() == ConnectionSide.CLIENT && match.strong())

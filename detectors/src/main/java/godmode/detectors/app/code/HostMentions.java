@@ -42,6 +42,7 @@ final class HostMentions {
         if (hasName(text, index + 1, lineEnd)) {
           lineNumbers.add(line);
         }
+        // The rest of the line has been searched, so the loop goes on at its line break.
         index = lineEnd - 1;
         // A carriage return before a line feed is part of the same line break.
       } else if (character == '\n' || (character == '\r' && !text.startsWith("\n", index + 1))) {

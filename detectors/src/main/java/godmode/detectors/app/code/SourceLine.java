@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 /**
  * A line of source code in any language.
  *
+ * @param path the path of the file in the repository
  * @param number counted from 1
- * @param source the whole file
+ * @param source the text of the whole file
  * @param lines the lines of that file
  */
 record SourceLine(String path, int number, String source, List<String> lines) {

@@ -54,6 +54,8 @@ public final class UnusedAddressConstants {
   private static final int ENTRIES_MAX = 100;
 
   private final List<SourceFile> sources;
+
+  /** Counts how often each identifier occurs in the sources; null until it is first needed. */
   private @Nullable IdentifierUsageCounter uses;
 
   /** For the sources of one application, which are indexed on demand. */
@@ -67,6 +69,8 @@ public final class UnusedAddressConstants {
     SourceLine line = new SourceLine(file.path(), literal.line(), text, text.lines().toList());
     return literal.line() <= line.lines().size()
         && literal.column() <= line.text().length()
+        // Columns of a location count from 1, so as an index this is the first character after the
+        // opening quote.
         && isUnused(line, literal.column());
   }
 
@@ -109,6 +113,9 @@ public final class UnusedAddressConstants {
     // Line numbers count from 1, so the line above has the index number - 2.
     for (int i = line.number() - 2; i >= Math.max(0, line.number() - ENTRIES_MAX); i--) {
       String above = line.lines().get(i);
+      // The nearest opening brace above must be that of the map, unless it is part of another
+      // entry, as in "${host}". A closing brace ends the search, because the map before it is
+      // another one.
       if (above.contains("{") && !ENTRY.matcher(above).lookingAt()) {
         Matcher map = MAP.matcher(above);
         return map.matches() && isDeclaration(map, line)

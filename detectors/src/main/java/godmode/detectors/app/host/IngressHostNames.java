@@ -25,6 +25,12 @@ public final class IngressHostNames {
 
   private final Map<String, List<Route>> byHost = new HashMap<>();
 
+  /**
+   * A routing rule of one host.
+   *
+   * @param path the prefix of the paths that it matches
+   * @param service the name of the Kubernetes Service that it leads to
+   */
   private record Route(String path, String service) {}
 
   private IngressHostNames() {}

@@ -23,7 +23,12 @@ public final class ListeningPorts {
   /** Matches a port of four or five digits after an optional quote; it is group 1 of every form. */
   private static final String PORT = "[\"']?(\\d{4,5})\\b";
 
-  /** How one kind of file names the application's port. */
+  /**
+   * How one kind of file names the application's port.
+   *
+   * @param file matches the names of such files
+   * @param port finds the port in their text, as group 1
+   */
   private record Form(Pattern file, Pattern port) {
     Form(String file, String port) {
       this(Pattern.compile(file), Pattern.compile(port));
@@ -49,7 +54,7 @@ public final class ListeningPorts {
   /** Larger files are generated or bundled; in bytes. */
   private static final long SIZE_MAX = 100_000;
 
-  private final Map<Integer, Set<String>> byPort = new HashMap<>();
+  private final Map<Integer, Set<String>> moduleIdsByPort = new HashMap<>();
 
   private ListeningPorts() {}
 
@@ -69,9 +74,12 @@ public final class ListeningPorts {
       }
     }
     for (SpringApplication application : repository.of(SpringApplication.class)) {
+      // A library has settings too, but listens on no port.
       if (modules.isStartable(application.folder())) {
         application
-            .view(new SpringApplication.Activation(List.of(), Map.of()))
+            .view(
+                new SpringApplication.Activation(
+                    /* profiles= */ List.of(), /* variables= */ Map.of()))
             .text("server.port")
             // This is Spring Boot's default port.
             .or(() -> Optional.of("8080"))
@@ -100,11 +108,11 @@ public final class ListeningPorts {
   }
 
   private void add(String port, String module) {
-    byPort.computeIfAbsent(Integer.valueOf(port), unused -> new TreeSet<>()).add(module);
+    moduleIdsByPort.computeIfAbsent(Integer.valueOf(port), unused -> new TreeSet<>()).add(module);
   }
 
   /** The ids of the modules that listen on a port. */
   public Set<String> at(int port) {
-    return Set.copyOf(byPort.getOrDefault(port, Set.of()));
+    return Set.copyOf(moduleIdsByPort.getOrDefault(port, Set.of()));
   }
 }

@@ -24,8 +24,10 @@ public final class PublishedPorts {
   /**
    * A published port.
    *
-   * @param owner the module that the container runs, or else the name of its service
-   * @param image empty if it is built
+   * @param owner the id of the module that the container runs, or else the name of its service
+   * @param image the image of the container; empty if it is built
+   * @param folder the folder of the Compose project; empty at the root
+   * @param environment the environment of that project
    */
   private record Published(String owner, String image, String folder, Environment environment) {
     /**
@@ -38,6 +40,7 @@ public final class PublishedPorts {
       String[] otherSegments = otherFolder.split("/", -1);
       while (sharedDepth < ownSegments.length
           && sharedDepth < otherSegments.length
+          // The root splits into one empty segment, which is no common folder.
           && !ownSegments[sharedDepth].isEmpty()
           && ownSegments[sharedDepth].equals(otherSegments[sharedDepth])) {
         sharedDepth++;
@@ -109,7 +112,7 @@ public final class PublishedPorts {
     TreeSet<String> owners = new TreeSet<>();
     nearestPublishers.forEach(published -> owners.add(published.owner()));
     // A tie goes to the caller's environment, and else to the setups that developers start on their
-    // machine.
+    // machine: the one for development, or DEFAULT, whose files name no environment.
     for (Environment preferred : List.of(environment, Environment.DEV, Environment.DEFAULT)) {
       if (owners.size() > 1
           && nearestPublishers.stream()

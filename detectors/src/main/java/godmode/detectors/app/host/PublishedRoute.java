@@ -64,6 +64,7 @@ public record PublishedRoute(String host, String path, String backend, SourceLoc
                       rule ->
                           items(rule, "services")
                               .flatMap(it -> it.at("name").stream())
+                              // A name that is not a plain text, such as a map, names no Service.
                               .filter(it -> it.text().isPresent())
                               .flatMap(
                                   serviceName ->
@@ -105,7 +106,10 @@ public record PublishedRoute(String host, String path, String backend, SourceLoc
     return path.replaceFirst("[*(].*$", "");
   }
 
-  /** Its host and path as far as they are written; the fallback if they say nothing. */
+  /**
+   * The name for the work that this route starts, such as {@code shop.example/api}: its host and
+   * path as far as they are written, or the fallback if they say nothing.
+   */
   public String function(String fallback) {
     // A wildcard or templated host names nothing. The pattern removes the "/", "/." or "/?" that
     // remains of a catch-all path.
@@ -129,7 +133,10 @@ public record PublishedRoute(String host, String path, String backend, SourceLoc
     // The older API version calls the default backend "backend".
     return Stream.concat(
         rules,
-        routesTo(service(spec.at("defaultBackend").or(() -> spec.at("backend"))), List.of(), "/"));
+        routesTo(
+            service(spec.at("defaultBackend").or(() -> spec.at("backend"))),
+            /* hosts= */ List.of(),
+            /* path= */ "/"));
   }
 
   private static Optional<ConfigNode> service(Optional<ConfigNode> backend) {

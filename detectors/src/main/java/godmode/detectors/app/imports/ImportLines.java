@@ -71,6 +71,10 @@ public record ImportLines(List<Import> imports) {
     return new ImportLines(List.copyOf(lines.imports));
   }
 
+  /**
+   * Collects the imports of the lines that match {@code statement}. It runs only on lines that
+   * start with one of the {@code keywords}, which is faster.
+   */
   private static void statements(Lines lines, Pattern statement, String... keywords) {
     while (lines.next()) {
       for (String keyword : keywords) {
@@ -90,7 +94,7 @@ public record ImportLines(List<Import> imports) {
     while (lines.next()) {
       if (lines.startsWith("import ")) {
         continuedPackage = "";
-        lines.addAll(PYTHON_NAME, lines.before("#").substring("import".length()), "");
+        lines.addAll(PYTHON_NAME, lines.before("#").substring("import".length()), /* prefix= */ "");
       } else if (lines.startsWith("from ")) {
         String line = lines.before("#");
         Matcher fromImport = PYTHON_FROM.matcher(line);
@@ -106,6 +110,8 @@ public record ImportLines(List<Import> imports) {
       } else if (!continuedPackage.isEmpty()) {
         String line = lines.before("#");
         lines.addAll(PYTHON_NAME, line, continuedPackage);
+        // The list of names ends at its closing parenthesis, or at an empty line if backslashes
+        // continued it.
         if (line.contains(")") || lines.current().isEmpty()) {
           continuedPackage = "";
         }
@@ -117,19 +123,21 @@ public record ImportLines(List<Import> imports) {
     while (lines.next()) {
       // Skips comment lines, and runs the slow pattern only on lines that can match.
       if (!lines.startsWith("/") && !lines.startsWith("*") && lines.mayImportText()) {
-        lines.addAll(JAVASCRIPT, lines.before(" //"), "");
+        lines.addAll(JAVASCRIPT, lines.before(" //"), /* prefix= */ "");
       }
     }
   }
 
   private static void go(Lines lines) {
-    boolean isInGroup = false;
+    boolean isInImportBlock = false;
     // All imports of a Go file precede its first function.
     while (lines.next() && !lines.startsWith("func ")) {
-      if (isInGroup || lines.startsWith("import")) {
+      if (isInImportBlock || lines.startsWith("import")) {
         String line = lines.before("//");
-        lines.addAll(GO, line, "");
-        isInGroup = isInGroup ? !line.startsWith(")") : line.contains("(") && !line.contains(")");
+        lines.addAll(GO, line, /* prefix= */ "");
+        // A block opens with "import (" and ends at a line that starts with ")".
+        isInImportBlock =
+            isInImportBlock ? !line.startsWith(")") : line.contains("(") && !line.contains(")");
       }
     }
   }
@@ -139,7 +147,11 @@ public record ImportLines(List<Import> imports) {
     private final String text;
     private final List<Import> imports = new ArrayList<>();
     private int lineNumber;
+
+    /** The offset of the first visible character of the current line. */
     private int lineStart;
+
+    /** The offset of the line break that ends the current line; -1 before the first line. */
     private int lineEnd = -1;
 
     Lines(String text) {
@@ -176,6 +188,8 @@ public record ImportLines(List<Import> imports) {
           if (endsAt("from", wordEnd) || endsAt("import", wordEnd) || endsAt("require", wordEnd)) {
             return true;
           }
+          // Spaces and a parenthesis may stand between the keyword and the quote, as in
+          // require("pg").
         } else if (character > ' ' && character != '(') {
           wordEnd = index + 1;
         }
@@ -202,6 +216,10 @@ public record ImportLines(List<Import> imports) {
       imports.add(new Import(module, lineNumber));
     }
 
+    /**
+     * Adds group 1 of each match in the code as an import, after a prefix such as the Python
+     * package {@code a.b.}.
+     */
     void addAll(Pattern pattern, String code, String prefix) {
       for (Matcher match = pattern.matcher(code); match.find(); ) {
         add(prefix + match.group(1));

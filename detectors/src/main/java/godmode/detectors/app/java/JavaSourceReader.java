@@ -51,10 +51,10 @@ public final class JavaSourceReader implements FormatReader<JavaSource> {
     return SourceLoader.read(
         candidates,
         ParallelExecutor.onAllCores()::map,
-        path ->
+        unparsedPath ->
             problems.accept(
                 new ReadProblem(
-                    SourceLocation.startOf(path),
+                    SourceLocation.startOf(unparsedPath),
                     "invalid Java, file skipped; its connections are unknown")));
   }
 

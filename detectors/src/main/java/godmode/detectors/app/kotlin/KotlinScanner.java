@@ -62,8 +62,13 @@ final class KotlinScanner {
    */
   private static final Pattern ADDRESS = Pattern.compile("\"(?:https?|lb|wss?)://[^\"\\n]*\"");
 
+  /** The file, which knows the offsets that lie inside string literals. */
   private final MaskedKotlinText text;
+
+  /** The text of the file, with its comments blanked. */
   private final String code;
+
+  /** The values of the file's string constants, by name. */
   private final Map<String, String> constants = new HashMap<>();
 
   private KotlinScanner(MaskedKotlinText text) {
@@ -71,23 +76,28 @@ final class KotlinScanner {
     this.code = text.code();
   }
 
-  /** Scans one file of a module. */
+  /**
+   * Scans one file.
+   *
+   * @param folder the folder of its module
+   * @param source the text of the file
+   */
   static JavaSource of(String folder, String path, String source) {
     KotlinScanner scanner = new KotlinScanner(new MaskedKotlinText(path, source));
     Matcher constant = CONSTANT.matcher(scanner.code);
     while (constant.find()) {
       scanner.constants.putIfAbsent(constant.group(1), MaskedKotlinText.valueOf(constant.group(2)));
     }
-    Map<String, String> types = scanner.types();
+    Map<String, String> typesByVariable = scanner.types();
     return new JavaSource(
         folder,
         path,
         scanner.annotations(),
-        scanner.calls(types),
+        scanner.calls(typesByVariable),
         scanner.addresses(),
-        new TreeSet<>(types.values()),
-        List.of(),
-        true);
+        new TreeSet<>(typesByVariable.values()),
+        /* declared= */ List.of(),
+        /* connects= */ true);
   }
 
   /** The types of fields and parameters. A name that is declared twice has no known type. */
@@ -158,6 +168,7 @@ final class KotlinScanner {
       // An unescaped quote inside means an expression such as "a" + b + "c".
       boolean hasInnerQuote =
           !stripped.startsWith("\"\"\"") && stripped.indexOf('"', 1) < stripped.length() - 1;
+      // If the literal has an escaped quote, the inner quote is taken to be that one.
       return hasInnerQuote && !stripped.contains("\\\"")
           ? StringValue.UNKNOWN
           : MaskedKotlinText.valueOf(stripped);
@@ -184,6 +195,7 @@ final class KotlinScanner {
         continue;
       }
       depth += "([{".indexOf(c) >= 0 ? 1 : ")]}".indexOf(c) >= 0 ? -1 : 0;
+      // An argument ends at the closing bracket, or at a comma that is not nested.
       if (depth == 0 || (c == ',' && depth == 1)) {
         add(argumentStart, i, arguments);
         argumentStart = i + 1;
@@ -203,13 +215,14 @@ final class KotlinScanner {
     }
   }
 
-  private List<Invocation> calls(Map<String, String> types) {
+  private List<Invocation> calls(Map<String, String> typesByVariable) {
     List<Invocation> invocations = new ArrayList<>();
     Matcher call = CALL.matcher(code);
     while (call.find()) {
       String receiver = call.group(1);
       // A capitalized receiver is a class or an object, so it is its own type.
-      String type = Character.isUpperCase(receiver.charAt(0)) ? receiver : types.get(receiver);
+      String type =
+          Character.isUpperCase(receiver.charAt(0)) ? receiver : typesByVariable.get(receiver);
       if (type != null && !text.isQuoted(call.start())) {
         invocations.add(invocation(type, call.group(2), call.start(2), call.end() - 1));
         Matcher chainedCall = NEXT_CALL.matcher(code);
