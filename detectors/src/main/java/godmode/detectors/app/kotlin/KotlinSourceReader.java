@@ -45,10 +45,12 @@ public final class KotlinSourceReader implements FormatReader<KotlinSource> {
     TreeMap<String, List<String>> filesByModule = new TreeMap<>();
     for (SourceFile file : snapshot.files()) {
       Matcher path = SOURCE.matcher(file.path());
+      // The test of the extension saves the slower pattern for most files.
       if (!file.path().endsWith(".kt") || !path.matches()) {
         continue;
       }
       String folder = Optional.ofNullable(path.group(1)).orElse("");
+      // The sources of test fixtures and project templates do not run, so they count as empty.
       String text = JavaSourceReader.isModule(folder) ? file.text().orElse("") : "";
       if (!text.isEmpty() && text.length() <= LENGTH_MAX) {
         sources.add(new KotlinSource(KotlinScanner.of(folder, file.path(), text)));

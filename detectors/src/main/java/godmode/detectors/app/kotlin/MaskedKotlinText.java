@@ -10,11 +10,14 @@ final class MaskedKotlinText {
   private static final String RAW_QUOTES = "\"\"\"";
 
   private final String path;
+
+  /** The characters of the file, with spaces in place of comments. */
   private final char[] code;
 
   /** For each offset, whether it lies in a string literal. */
   private final boolean[] quoted;
 
+  /** The offset at which each line starts, in ascending order. */
   private final int[] lineStarts;
 
   MaskedKotlinText(String path, String text) {
@@ -122,6 +125,7 @@ final class MaskedKotlinText {
    * unknown.
    */
   static String valueOf(String literal) {
+    // A shorter text cannot hold both the opening and the closing quotes of a raw string.
     boolean isRaw = literal.startsWith(RAW_QUOTES) && literal.length() >= 2 * RAW_QUOTES.length();
     String content =
         isRaw

@@ -55,6 +55,8 @@ public final class ContainersBuiltFromModule {
           "ex");
 
   private final ParsedRepository repository;
+
+  /** The containers by their build context, which is a folder; the root is the empty string. */
   private final Map<String, List<Program>> programsByContext = new TreeMap<>();
 
   /** The languages of the code in and below each folder. */
@@ -63,14 +65,17 @@ public final class ContainersBuiltFromModule {
   /** What each container copies; absent if its Dockerfile is unknown or copies nothing. */
   private final Map<Program, CopiedPaths> copied = new HashMap<>();
 
-  /** Whether several workloads run different folders of the root module. */
+  /**
+   * Whether several Kubernetes workloads run different folders of the module at the root of the
+   * repository.
+   */
   private boolean isRootSplit;
 
   /**
-   * A container.
+   * A container that runs code from the repository.
    *
    * @param name the name of its service or workload
-   * @param source the source of claims about it
+   * @param source the Compose project or manifests that declare it, with their environment
    * @param folder the folder of its own code; empty if unknown
    * @param isWebServer whether its image only serves files, so that it runs no shared code
    */
@@ -92,10 +97,10 @@ public final class ContainersBuiltFromModule {
 
   private static ContainersBuiltFromModule find(ParsedRepository repository) {
     ContainersBuiltFromModule containers = new ContainersBuiltFromModule(repository);
-    Set<String> folders = new TreeSet<>();
+    Set<String> sourceFolders = new TreeSet<>();
     for (SourceFile file : repository.snapshot().files()) {
       if (SOURCE_FILE.matcher(file.path()).matches()) {
-        folders.add(file.folder());
+        sourceFolders.add(file.folder());
         containers.noteLanguage(file);
       }
     }
@@ -108,27 +113,35 @@ public final class ContainersBuiltFromModule {
       List<ComposeService> builtServices =
           project.services().stream().filter(it -> it.build().isPresent()).toList();
       for (ComposeService service : project.services()) {
+        // A job runs to completion, so it is not one of the programs that keep running.
         Optional<ComposeBuild> build =
             build(service, builtServices).filter(unused -> !service.isJob());
         // A context with a colon is a URL, such as that of a Git repository.
         Optional<String> context =
             build.flatMap(it -> it.context().text()).filter(text -> !text.contains(":"));
-        context.ifPresent(folder -> containers.add(service, build.get(), source, folder, folders));
+        context.ifPresent(
+            folder -> containers.add(service, build.get(), source, folder, sourceFolders));
       }
     }
     // Workloads are matched by their image names only if Compose builds nothing from the root.
     if (!containers.programsByContext.containsKey("")) {
-      containers.addWorkloads(folders);
+      containers.addWorkloads(sourceFolders);
     }
     return containers;
   }
 
+  /**
+   * Adds the container of a Compose service.
+   *
+   * @param context the folder that its image is built from
+   * @param sourceFolders all folders of the repository that directly contain source files
+   */
   private void add(
       ComposeService service,
       ComposeBuild build,
       Evidence.Source source,
       String context,
-      Set<String> folders) {
+      Set<String> sourceFolders) {
     Optional<Dockerfile> dockerfile =
         build
             .dockerfile()
@@ -138,7 +151,7 @@ public final class ContainersBuiltFromModule {
         new Program(
             service.name(),
             source,
-            folder(service, build, context, folders)
+            folder(service, build, context, sourceFolders)
                 .filter(programFolder -> !isDjangoProject(programFolder, repository)),
             dockerfile
                 .flatMap(Dockerfile::base)
@@ -146,6 +159,8 @@ public final class ContainersBuiltFromModule {
                 .isPresent());
     programsByContext.computeIfAbsent(context, unused -> new ArrayList<>()).add(program);
     dockerfile
+        // Without a base image or any copied path, the Dockerfile does not show what the image
+        // contains.
         .filter(it -> it.base().isPresent() && !it.copied().isEmpty())
         .ifPresent(it -> copied.put(program, CopiedPaths.of(service, it, context, repository)));
   }
@@ -161,16 +176,19 @@ public final class ContainersBuiltFromModule {
   }
 
   /** Adds the workloads of a root module {@code shop} whose images are {@code shop-FOLDER}. */
-  private void addWorkloads(Set<String> folders) {
+  private void addWorkloads(Set<String> sourceFolders) {
     Modules modules = Modules.of(repository);
     List<String> prefixes =
         modules.in("").stream()
             .flatMap(root -> root.builds().stream())
+            // A JVM build has a module for each program, so only other builds have several programs
+            // in one module.
             .filter(build -> build.tool() != BuildTool.MAVEN && build.tool() != BuildTool.GRADLE)
             .map(build -> RepositoryPath.name(build.name()) + "-")
             .toList();
     List<Program> programs = new ArrayList<>();
-    Map<String, Optional<String>> folderByWord = new HashMap<>();
+    // This caches the folder that each candidate name stands for, if there is one.
+    Map<String, Optional<String>> folderByName = new HashMap<>();
     for (DeployedImage deployed : DeployedImage.all(repository)) {
       String image = deployed.baseName();
       prefixes.stream()
@@ -179,8 +197,8 @@ public final class ContainersBuiltFromModule {
               prefix -> Stream.of(deployed.workload(), image.substring(prefix.length()), image))
           .flatMap(
               word ->
-                  folderByWord
-                      .computeIfAbsent(fold(word), it -> folderNamed(it, "", folders))
+                  folderByName
+                      .computeIfAbsent(fold(word), it -> folderNamed(it, "", sourceFolders))
                       .stream())
           .findFirst()
           // A folder that is a module of its own is a component anyway.
@@ -191,6 +209,7 @@ public final class ContainersBuiltFromModule {
                       new Program(
                           deployed.workload(), deployed.source(), Optional.of(folder), false)));
     }
+    // A single folder means that the module is one application after all.
     if (programs.stream().map(Program::folder).distinct().count() > 1) {
       programsByContext.put("", programs);
       isRootSplit = true;
@@ -219,9 +238,13 @@ public final class ContainersBuiltFromModule {
                     .findFirst());
   }
 
-  /** The Dockerfile's folder, or the one that build arguments, command or service name mention. */
+  /**
+   * Returns the folder of a container's own code: that of its Dockerfile, or else the one that its
+   * build arguments, command or service name mention. A Dockerfile directly in the build context
+   * does not single out a program.
+   */
   private static Optional<String> folder(
-      ComposeService service, ComposeBuild build, String context, Set<String> folders) {
+      ComposeService service, ComposeBuild build, String context, Set<String> sourceFolders) {
     Optional<String> dockerfileFolder =
         build
             .dockerfile()
@@ -245,8 +268,9 @@ public final class ContainersBuiltFromModule {
             .flatMap(words -> words);
     return hints
         .map(word -> fold(word.substring(word.lastIndexOf('/') + 1)))
+        // An empty word or a single character, as from "." or "-c", would match by accident.
         .filter(word -> word.length() > 1)
-        .flatMap(word -> folderNamed(word, context, folders).stream())
+        .flatMap(word -> folderNamed(word, context, sourceFolders).stream())
         .findFirst();
   }
 
@@ -264,9 +288,10 @@ public final class ContainersBuiltFromModule {
   }
 
   /** The folder of that name, below the context or below a folder that holds programs. */
-  private static Optional<String> folderNamed(String word, String context, Set<String> folders) {
+  private static Optional<String> folderNamed(
+      String word, String context, Set<String> sourceFolders) {
     String start = context.isEmpty() ? "" : context + "/";
-    for (String folder : folders) {
+    for (String folder : sourceFolders) {
       if (folder.startsWith(start)) {
         String[] names = folder.substring(start.length()).split("/", -1);
         for (int i = 0; i < names.length; i++) {
@@ -280,6 +305,7 @@ public final class ContainersBuiltFromModule {
     return Optional.empty();
   }
 
+  /** Normalizes a name for comparison, so that {@code Order_API} equals {@code order-api}. */
   private static String fold(String name) {
     return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
   }
@@ -297,6 +323,8 @@ public final class ContainersBuiltFromModule {
       return List.of();
     }
     List<Program> owningPrograms = programs.stream().filter(program -> program.owns(file)).toList();
+    // A file in a program's own folder runs only there. A shared file in a language other than Go
+    // runs in every container that can execute it.
     if (!owningPrograms.isEmpty() || !file.path().endsWith(".go")) {
       return owningPrograms.isEmpty()
           ? withFileInImage(
@@ -321,14 +349,19 @@ public final class ContainersBuiltFromModule {
     List<Program> programsWithFile =
         programs.stream()
             .filter(
+                // A container whose copied paths are unknown may have any file.
                 it -> Stream.ofNullable(copied.get(it)).allMatch(paths -> paths.has(sharedFile)))
             .toList();
+    // Other files, such as configuration, are not judged by what the image copies.
     return programsWithFile.isEmpty() || !SOURCE_FILE.matcher(sharedFile.path()).matches()
         ? programs
         : programsWithFile;
   }
 
-  /** A program whose own code is in other languages does not run a shared file. */
+  /**
+   * Whether a program can run a shared file, which it cannot if its own code is in other languages.
+   * That is not known if it has no code of its own, or if the file is no source file.
+   */
   private boolean canRun(Program program, SourceFile sharedFile) {
     Set<String> ownLanguages = program.folder().map(languages::get).orElse(Set.of());
     return ownLanguages.isEmpty()
@@ -344,8 +377,10 @@ public final class ContainersBuiltFromModule {
   /** The applications that use a file of a .NET or Go library; empty for other files. */
   public Optional<List<Module>> builtWith(SourceFile source) {
     Modules modules = Modules.of(repository);
+    // A module that cannot be started is a library.
     Optional<Module> library =
         modules.nearest(source).filter(module -> !modules.isStartable(module.folder()));
+    // A module at the root lies above every file, which does not make the file part of a library.
     if (library.isEmpty() || library.get().folder().isEmpty()) {
       return Optional.empty();
     }

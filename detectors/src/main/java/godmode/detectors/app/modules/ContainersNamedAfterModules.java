@@ -31,7 +31,8 @@ final class ContainersNamedAfterModules {
    *
    * @param container the name of the service
    * @param image its image without the tag
-   * @param hasCommonPort whether all ports that it shares with the module are common ones
+   * @param hasCommonPort whether all ports that it shares with the module are among {@link
+   *     #COMMON_PORTS}
    */
   record Match(Module module, String container, String image, boolean hasCommonPort) {
     private String publisher() {
@@ -46,18 +47,19 @@ final class ContainersNamedAfterModules {
     List<ComposeService> services =
         repository.of(ComposeProject.class).stream().flatMap(it -> it.services().stream()).toList();
     Set<String> runningModuleIds = new HashSet<>();
+    // These services are candidates: they are neither built here nor exactly named after a module.
     List<ComposeService> unassignedServices = new ArrayList<>();
     for (ComposeService service : services) {
-      Optional<String> owner =
+      Optional<String> namedModuleId =
           names.owner(service.name()).or(() -> names.owner(DeployedImage.baseName(image(service))));
-      owner.ifPresent(runningModuleIds::add);
+      namedModuleId.ifPresent(runningModuleIds::add);
       service
           .build()
           .flatMap(it -> it.context().text())
           .map(Module::id)
           .ifPresent(runningModuleIds::add);
       // An image without a publisher is a product, or was built on this machine.
-      if (owner.isEmpty() && service.build().isEmpty() && image(service).contains("/")) {
+      if (namedModuleId.isEmpty() && service.build().isEmpty() && image(service).contains("/")) {
         unassignedServices.add(service);
       }
     }
@@ -106,6 +108,7 @@ final class ContainersNamedAfterModules {
                   .map(it -> String.valueOf(it.target()))
                   .filter(modulePorts::contains)
                   .toList();
+      // A name that several modules share cannot identify one of them.
       if (!sharedPorts.isEmpty()
           && names.of(module).stream()
               .anyMatch(it -> it.unique() && serviceWords.contains(delimitedWords(it.text())))) {
@@ -123,6 +126,7 @@ final class ContainersNamedAfterModules {
       byFolder.put(
           application.folder(),
           Stream.concat(
+                  // The base configuration, without any profile, can set a port too.
                   Stream.of(SpringApplication.Activation.NONE),
                   application.profiles().stream().map(SpringApplication.Activation::of))
               .flatMap(it -> application.view(it).text("server.port").stream())

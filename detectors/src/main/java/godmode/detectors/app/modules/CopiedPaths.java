@@ -15,6 +15,12 @@ import java.util.stream.Stream;
  * @param prefixes how their paths start; folders and files end with a slash
  */
 public record CopiedPaths(List<String> prefixes) {
+
+  /**
+   * Returns the paths that a service mounts from the repository, or that its Dockerfile copies.
+   *
+   * @param context the folder that the image is built from
+   */
   public static CopiedPaths of(
       ComposeService service, Dockerfile dockerfile, String context, ParsedRepository repository) {
     Stream<String> mounted =
@@ -30,6 +36,7 @@ public record CopiedPaths(List<String> prefixes) {
             .filter(it -> !it.contains("://") && !it.startsWith("<<"))
             // An absolute source is relative to the build context, too.
             .flatMap(it -> prefix(context, it.replaceFirst("^/+", "./")).stream())
+            // The empty prefix matches every file.
             .map(it -> exists(it, repository) || isSupportFile(it) ? it : "");
     return new CopiedPaths(Stream.concat(copied, mounted).distinct().toList());
   }
@@ -37,6 +44,8 @@ public record CopiedPaths(List<String> prefixes) {
   /** A path is known up to its first wildcard or variable. */
   private static Optional<String> prefix(String folder, String path) {
     String literalStart = path.split("[*?\\[$]", 2)[0];
+    // A start that ends within a name, as "app" in app*.jar, gets no slash, so that it matches
+    // longer names.
     boolean isCompletePath =
         literalStart.equals(path) || literalStart.isEmpty() || literalStart.endsWith("/");
     return RepositoryPath.resolve(folder, literalStart.isEmpty() ? "." : literalStart)

@@ -8,7 +8,13 @@ import godmode.formats.kubernetes.PodSpecs;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The image of the first container of a Kubernetes workload. */
+/**
+ * The image of the first container of a Kubernetes workload.
+ *
+ * @param workload the name of the workload, such as a Deployment
+ * @param image the full image reference, as written
+ * @param source the manifests that declare the workload, with their environment
+ */
 record DeployedImage(String workload, String image, Evidence.Source source) {
   static List<DeployedImage> all(ParsedRepository repository) {
     List<DeployedImage> images = new ArrayList<>();

@@ -24,11 +24,18 @@ import java.util.TreeSet;
 public final class DeployedModuleSettings {
   private static final String ACTIVE_PROFILES_VARIABLE = "SPRING_PROFILES_ACTIVE";
 
-  /** One deployment of a module. */
+  /**
+   * One deployment of a module.
+   *
+   * @param environment the environment that it belongs to, such as staging or production
+   * @param activation the Spring profiles and environment variables that it supplies
+   */
   public record Deployment(Environment environment, Activation activation) {}
 
+  /** The deployments by the id of their module. */
   private final TreeMap<String, List<Deployment>> deploymentsByModule = new TreeMap<>();
 
+  /** The folders that Compose services are built from, except the root. */
   private final TreeSet<String> buildContexts = new TreeSet<>();
 
   private final ModuleNames names;
@@ -59,20 +66,22 @@ public final class DeployedModuleSettings {
     for (ComposeProject project : repository.of(ComposeProject.class)) {
       Environment environment = Environment.named(project.environment());
       for (ComposeService service : project.services()) {
-        Optional<String> module = module(service, modules, names);
-        module.ifPresent(id -> settings.add(id, environment, service.environment()));
+        Optional<String> moduleId = module(service, modules, names);
+        moduleId.ifPresent(id -> settings.add(id, environment, service.environment()));
         service
             .build()
             .map(ComposeBuild::context)
             .flatMap(ConfigNode::text)
-            // A context with a colon is a URL, such as that of a Git repository.
+            // The empty path is the root of the repository. A context with a colon is a URL, such
+            // as that
+            // of a Git repository.
             .filter(folder -> !folder.isEmpty() && !folder.contains(":"))
             .ifPresent(
                 folder -> {
                   settings.buildContexts.add(folder);
                   // The context's own module also gets the variables, if it is not the one found
                   // above.
-                  if (!module.equals(Optional.of(Module.id(folder)))) {
+                  if (!moduleId.equals(Optional.of(Module.id(folder)))) {
                     settings.add(Module.id(folder), environment, service.environment());
                   }
                 });

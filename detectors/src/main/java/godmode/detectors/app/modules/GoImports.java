@@ -28,6 +28,9 @@ public final class GoImports {
   /** The folders of imported packages, by the folder of the package that imports them. */
   private final Map<String, Set<String>> importsByFolder = new HashMap<>();
 
+  /**
+   * Caches, by the folder of a program, the folders of all packages that it contains or imports.
+   */
   private final Map<String, Set<String>> reachableByProgram = new ConcurrentHashMap<>();
 
   private GoImports() {}
@@ -72,6 +75,8 @@ public final class GoImports {
         importPath.substring(Math.min(importPath.length(), modulePath.length() + 1));
     return folders.stream()
         .filter(
+            // If several modules have this path, only one whose folder contains the importer
+            // counts. The root contains all files.
             moduleFolder ->
                 folders.size() == 1
                     || moduleFolder.isEmpty()
@@ -85,15 +90,17 @@ public final class GoImports {
   }
 
   /** Whether a program in or below a folder imports the package in another folder. */
-  public boolean reach(String program, String other) {
-    return reachableByProgram.computeIfAbsent(program, this::reachableFrom).contains(other);
+  public boolean reach(String programFolder, String packageFolder) {
+    return reachableByProgram
+        .computeIfAbsent(programFolder, this::reachableFrom)
+        .contains(packageFolder);
   }
 
-  private Set<String> reachableFrom(String program) {
+  private Set<String> reachableFrom(String programFolder) {
     Set<String> visited = new HashSet<>();
     Deque<String> pending = new ArrayDeque<>();
     importsByFolder.keySet().stream()
-        .filter(folder -> folder.equals(program) || folder.startsWith(program + "/"))
+        .filter(folder -> folder.equals(programFolder) || folder.startsWith(programFolder + "/"))
         .forEach(pending::add);
     while (!pending.isEmpty()) {
       String folder = pending.pop();

@@ -17,9 +17,11 @@ import java.util.regex.Pattern;
 /**
  * A folder with build files.
  *
- * @param folder empty at the root
- * @param builds at least one
+ * @param folder its path in the repository; empty at the root
+ * @param builds what each of its build files, such as {@code pom.xml}, declares; at least one
  * @param dependencies runtime dependencies, including those of the repository's own libraries
+ * @param annotations the annotations in its main sources that start an application or make it a
+ *     server, such as {@code EnableEurekaServer}
  * @param dockerfile the Dockerfile in the folder, or another one that runs the module
  */
 public record Module(
@@ -57,7 +59,10 @@ public record Module(
           "(?i)(.*[-_.])?(tests?|testing|e2e|it|integration-?tests?|benchmarks?|load-?tests?"
               + "|test-?(suite|utils?|support|app))([-_.](tests?|suite|app))?");
 
-  /** Cached matches: thousands of modules share most patterns and coordinates. */
+  /**
+   * Caches, for each pattern, which dependency coordinates match it. Thousands of modules share
+   * most patterns and coordinates.
+   */
   private static final Map<Pattern, Map<String, Boolean>> MATCHES = new ConcurrentHashMap<>();
 
   public Module {
@@ -66,7 +71,10 @@ public record Module(
     annotations = List.copyOf(annotations);
   }
 
-  /** The name in claims, which no name in a file can collide with. */
+  /**
+   * Returns the name under which detectors report the module. No name in a file can collide with
+   * it.
+   */
   public String id() {
     return id(folder);
   }
@@ -117,7 +125,9 @@ public record Module(
 
   /**
    * Whether it has a sign of an application besides Spring Boot's plugin, which libraries apply
-   * too.
+   * too. The signs are a Dockerfile, an application annotation, a start script or main class, an
+   * image that the build produces, a web archive, and a Quarkus or Jib plugin. A plugin that all
+   * modules inherit from their parent does not count.
    */
   boolean hasMain() {
     return dockerfile.isPresent()
@@ -146,6 +156,7 @@ public record Module(
               ? Optional.empty()
               : build.start().or(() -> dockerfileLocation(build));
       case DOTNET ->
+          // Any other .NET project type, such as a web application, is an executable.
           build.packaging().equals("library")
               ? dockerfileLocation(build)
               : Optional.of(build.nameAt());
@@ -173,6 +184,7 @@ public record Module(
         signs.add(plugin.at());
       }
     }
+    // A web archive is deployed to an application server, so it needs no main class.
     if (build.packaging().equals("war")) {
       signs.add(build.nameAt());
     }

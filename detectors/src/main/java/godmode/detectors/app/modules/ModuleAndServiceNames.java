@@ -14,6 +14,11 @@ import java.util.stream.Stream;
 /** The names of the repository's modules and deployed services. */
 public final class ModuleAndServiceNames {
   private final ModuleNames names;
+
+  /**
+   * The service, container and host names of Compose, and the names of Kubernetes Services, in
+   * lower case.
+   */
   private final Set<String> deployedNames = new TreeSet<>();
 
   private ModuleAndServiceNames(ModuleNames names) {

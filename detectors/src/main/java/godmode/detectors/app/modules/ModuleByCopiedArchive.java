@@ -53,6 +53,7 @@ final class ModuleByCopiedArchive {
   /** Tries the Dockerfile's folder and each one above it as the build context. */
   private Optional<String> moduleFolderInAnyContext(Dockerfile file, String folder) {
     Optional<String> moduleFolder = folder(file, folder);
+    // The root, whose path is empty, is the last context to try.
     return moduleFolder.isPresent() || folder.isEmpty()
         ? moduleFolder
         : moduleFolderInAnyContext(file, RepositoryPath.folder(folder));
@@ -97,6 +98,8 @@ final class ModuleByCopiedArchive {
 
   /** In a stage that holds a copy of the context, only the end of the path is known. */
   private Optional<String> inStage(String path, String context) {
+    // If the context is a single module, the path can only lead to that module's own output, and a
+    // nested module must not be matched by accident.
     boolean isSingleModuleBuild =
         buildsByFolder.getOrDefault(context, List.of()).stream()
             .filter(build -> isOnJvm(build) && !build.packaging().equals("pom"))

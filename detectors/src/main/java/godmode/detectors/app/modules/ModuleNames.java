@@ -21,9 +21,11 @@ import java.util.stream.Stream;
 
 /** The names of startable modules, from build files, Spring settings, folders and images. */
 public final class ModuleNames {
+
   /**
    * A name of a module.
    *
+   * @param at where the repository gives it that name
    * @param unique whether no other module has it
    */
   record Name(String text, SourceLocation at, boolean unique) {}
@@ -47,7 +49,9 @@ public final class ModuleNames {
   /** A name with the line that gives it. */
   private record Written(String text, SourceLocation at) {}
 
+  /** The names of each module, by its id. */
   private final TreeMap<String, List<Written>> namesByModule = new TreeMap<>();
+
   private final TreeMap<String, Set<String>> moduleIdsByName = new TreeMap<>();
 
   private ModuleNames() {}
@@ -79,6 +83,7 @@ public final class ModuleNames {
             .forEach(shortForm -> names.add(module, shortForm, modules.startOf(module)));
       }
     }
+    // A multi-module Maven project with a single application lends its name to that application.
     for (Module reactor : modules.all()) {
       onlyApplication(reactor, modules).ifPresent(module -> names.addReactor(module, reactor));
     }
@@ -125,6 +130,7 @@ public final class ModuleNames {
     Map<String, Map<String, String>> imagesByPrefixAndModule = new TreeMap<>();
     for (String image : images) {
       Matcher separator = SEPARATOR.matcher(image);
+      // An image that has exactly the name of a module needs no prefix removed.
       while (owner(image).isEmpty() && separator.find()) {
         Optional<String> module = owner(image.substring(separator.end()));
         if (module.isPresent()) {
@@ -145,6 +151,8 @@ public final class ModuleNames {
 
   /** The only startable module of a Maven reactor; the others are its libraries. */
   private static Optional<Module> onlyApplication(Module reactor, Modules modules) {
+    // A project at the root names the whole repository, and one that can be started keeps its own
+    // name. The packaging "pom" marks an aggregator.
     boolean isReactor =
         !reactor.folder().isEmpty()
             && !modules.isStartable(reactor.folder())

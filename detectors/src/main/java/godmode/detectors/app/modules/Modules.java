@@ -25,11 +25,20 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The modules of a repository by folder, and which of them can be started. */
 public final class Modules {
   private final TreeMap<String, Module> byFolder = new TreeMap<>();
+
+  /**
+   * For the folder of each module that can be started, the place that shows it, such as a main
+   * class or a Dockerfile.
+   */
   private final TreeMap<String, SourceLocation> startEvidenceByFolder = new TreeMap<>();
 
-  /** The folders of modules that cannot be started. */
+  /**
+   * The folders of the modules that cannot be started, to be found by the coordinates of a
+   * dependency.
+   */
   private final RepositoryArtifactIndex<String> libraries = new RepositoryArtifactIndex<>();
 
+  /** Caches the libraries that a module uses, by the module's folder. */
   private final Map<String, List<Module>> librariesByFolder = new ConcurrentHashMap<>();
 
   /** The modules that use a library, by the library's folder. */
@@ -39,6 +48,8 @@ public final class Modules {
   private final Map<String, Set<String>> projectReferencesByFolder = new HashMap<>();
 
   private final RepositorySnapshot snapshot;
+
+  /** Finds the module whose JAR or WAR file a Dockerfile copies. */
   private final ModuleByCopiedArchive archives;
 
   private Modules(RepositorySnapshot snapshot, ModuleByCopiedArchive archives) {
@@ -87,16 +98,19 @@ public final class Modules {
     return modules;
   }
 
+  /** Finds the modules that are applications of their own, and indexes all others as libraries. */
   private void findStartable(ModulesThatStartServers servers) {
     byFolder.forEach(
         (folder, module) ->
             module
                 .startable()
+                // Weaker signs are a Spring application name with the actuator, and code that opens
+                // a port.
                 .or(() -> NamedSpringApplications.at(module, snapshot))
                 .or(() -> servers.at(module))
                 .ifPresent(evidence -> startEvidenceByFolder.put(folder, evidence)));
     Map<String, Set<String>> dependentsByFolder = dependentApplications();
-    Set<String> foldersOfParts = new HashSet<>();
+    Set<String> embeddedFolders = new HashSet<>();
     for (String folder : startEvidenceByFolder.keySet()) {
       Module module = Optional.ofNullable(byFolder.get(folder)).orElseThrow();
       // A nested front end belongs to its module, and a root package only starts the others.
@@ -104,14 +118,14 @@ public final class Modules {
           startEvidenceByFolder.keySet().stream().anyMatch(other -> isInside(folder, other));
       boolean isRootAboveOthers = folder.isEmpty() && startEvidenceByFolder.size() > 1;
       boolean isOnlyNpm = module.builds().stream().allMatch(build -> build.tool() == BuildTool.NPM);
-      boolean isPartOfOther = isOnlyNpm && (isNested || isRootAboveOthers);
+      boolean belongsToOther = isOnlyNpm && (isNested || isRootAboveOthers);
       // A module with its own Dockerfile is deployed by itself in any case.
       if (module.dockerfile().isEmpty()
-          && (isPartOfOther || runsInOthers(module, dependentsByFolder))) {
-        foldersOfParts.add(folder);
+          && (belongsToOther || runsInOthers(module, dependentsByFolder))) {
+        embeddedFolders.add(folder);
       }
     }
-    foldersOfParts.forEach(startEvidenceByFolder::remove);
+    embeddedFolders.forEach(startEvidenceByFolder::remove);
     for (Module module : byFolder.values()) {
       for (BuildModule build : module.builds()) {
         if (!startEvidenceByFolder.containsKey(module.folder())) {
@@ -162,6 +176,8 @@ public final class Modules {
       }
     }
     dependentFolders.remove(module.folder());
+    // hasMain() is true for a stronger sign of an application than Spring Boot's plugin, such as a
+    // main class or a Dockerfile.
     return dependentFolders.size() > 1
         || (!module.hasMain()
             && dependentFolders.stream()

@@ -79,10 +79,13 @@ public final class ModulesDetector implements Detector {
     Set<String> foldersWithRoutes = foldersWithRoutes(repository);
     ModulesMountedIntoContainers.report(repository, id(), sink);
     for (Module module : modules.startable()) {
-      // A module that several different containers run is reported as those containers.
+      // If several Kubernetes workloads run different folders of the module, they are the
+      // components,
+      // and the module itself is none.
       if (ContainersBuiltFromModule.of(repository).isSplit(module)) {
         continue;
       }
+      // A module is the same in every deployment, so its evidence names no environment.
       EvidenceSink.Scoped moduleSink =
           sink.of(
               id(),
@@ -94,12 +97,16 @@ public final class ModulesDetector implements Detector {
                   .anyMatch(name -> GATEWAY_NAME.matcher(name.text()).find());
       Optional<Server> server =
           server(module, catalog)
+              // Without routes or a gateway's name, a gateway needs an annotation, and no data of
+              // its own.
               .filter(
                   candidate ->
                       looksLikeGateway
                           || candidate.technology().type() != ComponentType.GATEWAY
                           || (candidate.stated() && !module.dependsOn(DATA_ACCESS_LIBRARY)));
       Optional<String> framework = framework(module, catalog);
+      // For an infrastructure server, type and technology are left open here and reported by the
+      // next statement.
       moduleSink.stated(
           new ComponentSeen(
               module.id(),
@@ -135,8 +142,9 @@ public final class ModulesDetector implements Detector {
   }
 
   /**
-   * An infrastructure server that a module is.
+   * An infrastructure server that a module is, such as a Eureka registry.
    *
+   * @param at the annotation or dependency that shows it
    * @param stated true if an annotation shows it, false if it is inferred from a dependency
    */
   private record Server(Technology technology, SourceLocation at, boolean stated) {
@@ -171,6 +179,8 @@ public final class ModulesDetector implements Detector {
       Module module, TechnologyLookup catalog, ComponentType type) {
     for (ApplicationAnnotation annotation : module.annotations()) {
       for (FingerprintMatch match : catalog.byAnnotation(annotation.name())) {
+        // The annotation of a client, such as EnableEurekaClient, does not make the module a
+        // server.
         if (match.side() == ConnectionSide.SERVER && match.technology().type() == type) {
           return Optional.of(new Server(match.technology(), annotation.at(), true));
         }
@@ -186,8 +196,11 @@ public final class ModulesDetector implements Detector {
       for (Dependency dependency : build.runtimeDependencies()) {
         for (FingerprintMatch match : byDependency(catalog, build.tool(), dependency)) {
           Technology technology = match.technology();
+          // A strong match identifies the technology without further evidence.
           boolean isServerLibrary = match.side() == ConnectionSide.SERVER && match.strong();
           boolean hasServerAnnotation = !technology.fingerprints().serverAnnotations().isEmpty();
+          // If no annotation at all was found, the sources are unknown, and one cannot be called
+          // missing.
           boolean areSourcesRead = !module.annotations().isEmpty();
           // Spring Authorization Server is enabled without an annotation.
           boolean needsMissingAnnotation =
@@ -203,6 +216,11 @@ public final class ModulesDetector implements Detector {
     return Optional.empty();
   }
 
+  /**
+   * Returns the catalog id of the framework that the module serves requests with, such as Spring
+   * Boot. A client library does not count, and neither does a weak match, which only supports other
+   * evidence.
+   */
   private static Optional<String> framework(Module module, TechnologyLookup catalog) {
     for (BuildModule build : module.builds()) {
       for (Dependency dependency : build.runtimeDependencies()) {

@@ -30,6 +30,8 @@ final class ModulesMountedIntoContainers {
             .filter(
                 image -> RUNTIME_IMAGE.matcher(DeployedImage.baseName(image.written())).matches())
             .isPresent();
+    // A service with a build is matched by its context, and a job only runs a task, such as a
+    // build, to completion.
     if (!isRuntime || service.build().isPresent() || service.isJob()) {
       return Optional.empty();
     }
@@ -45,6 +47,11 @@ final class ModulesMountedIntoContainers {
     return folders.size() == 1 ? modules.in(folders.get(0)) : Optional.empty();
   }
 
+  /**
+   * Reports each such service as another name of its module.
+   *
+   * @param detector the id of the detector to which the evidence is attributed
+   */
   static void report(ParsedRepository repository, String detector, EvidenceSink sink) {
     for (ComposeProject project : repository.of(ComposeProject.class)) {
       Evidence.Source source =

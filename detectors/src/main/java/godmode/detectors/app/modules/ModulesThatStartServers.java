@@ -55,6 +55,8 @@ final class ModulesThatStartServers {
               + "|(.*/)?test_[^/]*");
 
   private static final Pattern GO_MAIN = Pattern.compile("(?m)^package main\\b");
+
+  /** Larger files are not searched, which bounds the time. */
   private static final long MAX_FILE_BYTES = 100_000;
 
   /**
@@ -79,7 +81,11 @@ final class ModulesThatStartServers {
             .toList();
   }
 
-  /** The source that opens a port; empty for libraries, and where an image may run it. */
+  /**
+   * Returns the source file that opens a port. It is empty for libraries and tests, and for a
+   * module that an outer Dockerfile may build, because the container of that image is the component
+   * then.
+   */
   Optional<SourceLocation> at(Module module) {
     for (BuildModule build : module.builds()) {
       Sign sign = SIGNS.get(build.tool());
