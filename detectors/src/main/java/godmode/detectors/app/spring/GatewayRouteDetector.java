@@ -69,6 +69,11 @@ public final class GatewayRouteDetector implements Detector {
   private static final Pattern REGISTRY_CLIENT =
       Pattern.compile(
           ".*(eureka|eureka-client|consul-discovery|consul-all|zookeeper-discovery|nacos-discovery)");
+
+  /**
+   * Matches the annotations of Spring Cloud's own servers, which register themselves but are not
+   * meant for users.
+   */
   private static final Pattern INFRASTRUCTURE_ANNOTATION =
       Pattern.compile(
           "Enable(ConfigServer|EurekaServer|AdminServer|Turbine|TurbineStream|HystrixDashboard"
@@ -90,6 +95,8 @@ public final class GatewayRouteDetector implements Detector {
       Gateway gateway = new Gateway(profile, hosts, profile.sink(id(), sink));
       gateway.reportZuulRoutes();
       for (Property property : profile.settings()) {
+        // A config server gives common settings to every application, so a route counts only if it
+        // is in the module's own files, or the module has a gateway library.
         if (GATEWAY_URI.matcher(property.key()).matches()
             && profile.uses(property.value().place(), GATEWAY_DEPENDENCY)) {
           gateway.route(
@@ -98,15 +105,16 @@ public final class GatewayRouteDetector implements Detector {
       }
     }
     reportImplicitRoutes(profiles, repository, sink);
+    // Only the first source file with an HTTP client is needed, as the place to cite.
     for (ApplicationProfile profile : profiles) {
       if (isGateway(profile.module())) {
         ModuleSources.of(repository).of(profile.module()).stream()
             .filter(GatewayRouteDetector::hasHttpClient)
             .findFirst()
             .ifPresent(
-                client ->
+                clientSource ->
                     mayAskForSignIn(
-                        profile, profiles, SourceLocation.startOf(client.path()), sink));
+                        profile, profiles, SourceLocation.startOf(clientSource.path()), sink));
       }
     }
   }
@@ -146,6 +154,8 @@ public final class GatewayRouteDetector implements Detector {
   private void reportImplicitRoutes(
       List<ApplicationProfile> profiles, ParsedRepository repository, EvidenceSink sink) {
     ModuleSources sources = ModuleSources.of(repository);
+    // A profile with a base is only a Spring profile that overlays the default settings. The others
+    // are the default configuration and the deployments.
     List<ApplicationProfile> deployedProfiles =
         profiles.stream().filter(profile -> profile.base().isEmpty()).toList();
     List<Module> gateways =
@@ -159,6 +169,7 @@ public final class GatewayRouteDetector implements Detector {
       return;
     }
     for (ApplicationProfile gateway : deployedProfiles) {
+      // Settings on a config server outside the repository could define routes.
       boolean isFullyKnownGateway =
           gateway.module().equals(gateways.get(0)) && gateway.hasAllSettings(repository);
       if (!isFullyKnownGateway || hasRoutes(gateway, sources)) {
@@ -232,7 +243,12 @@ public final class GatewayRouteDetector implements Detector {
         .findFirst();
   }
 
-  /** One gateway in one environment. */
+  /**
+   * One gateway in one environment.
+   *
+   * @param profile the settings of the gateway in that environment
+   * @param hosts tells which module listens on a local port
+   */
   private record Gateway(
       ApplicationProfile profile, ModuleAndServiceHosts hosts, EvidenceSink.Scoped sink) {
 
@@ -245,6 +261,8 @@ public final class GatewayRouteDetector implements Detector {
       Map<String, Route> routes = new LinkedHashMap<>();
       for (Property property : profile.below("zuul.routes.")) {
         Matcher matcher = ZUUL_ROUTE.matcher(property.key());
+        // Common settings from a config server count only for a module that has Zuul. Options such
+        // as strip-prefix would be misread as a part of the route's id.
         if (!profile.uses(property.value().place(), ZUUL_DEPENDENCY)
             || !matcher.matches()
             || ZUUL_OPTION.matcher(property.key()).matches()) {
@@ -289,6 +307,8 @@ public final class GatewayRouteDetector implements Detector {
 
     /** Reports a route as a connection and, if its path is known, as an entry. */
     private void route(String path, String target, SourceLocation at) {
+      // This sink passes all evidence on, and adds a public entry for each connection. A value
+      // without a leading slash is no usable path.
       EvidenceSink connectionAndEntrySink =
           evidence -> {
             sink.sink().accept(evidence);
@@ -311,6 +331,7 @@ public final class GatewayRouteDetector implements Detector {
       if (text.startsWith("forward:") || text.startsWith("no:")) {
         return;
       }
+      // A target such as localhost:8081 means the module that listens on that port.
       Optional<String> localModule = hosts.onLocalPort(text, profile);
       if (localModule.isPresent()) {
         routeSink.stated(

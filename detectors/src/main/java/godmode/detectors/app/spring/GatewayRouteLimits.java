@@ -45,7 +45,12 @@ final class GatewayRouteLimits {
 
   private GatewayRouteLimits() {}
 
-  /** The general limits of a gateway, and for each route those that are in effect there. */
+  /**
+   * Returns the general limits of a gateway, and for each route those that are in effect there.
+   *
+   * @param profile the settings of the gateway in one environment
+   * @param routeProgram the catalog's description of the settings that a route can have
+   */
   static List<Limit> addedTo(
       List<Limit> generalLimits, ApplicationProfile profile, LimitedProgram routeProgram) {
     List<Limit> limits = new ArrayList<>(generalLimits);
@@ -66,10 +71,13 @@ final class GatewayRouteLimits {
               .or(() -> retries(configuration, gatewayPrefix + "default-filters"));
       retries.ifPresent(settings::add);
       Section section =
-          Section.of(settings, Optional.empty(), uri.value().place()).towards(host.group(1), "");
+          Section.of(settings, /* version= */ Optional.empty(), uri.value().place())
+              .towards(host.group(1), /* newRoute= */ "");
       List<Limit> routeLimits = routeProgram.limits(profile.module().id(), section);
       limits.addAll(routeLimits);
-      // Another route to the same host must not hide what this one inherits.
+      // A route without a response timeout of its own inherits the general one. That is repeated
+      // for
+      // the route's host, so that the timeout of another route to the same host does not hide it.
       generalLimits.stream()
           .filter(
               limit ->

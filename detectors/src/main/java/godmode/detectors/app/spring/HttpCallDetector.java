@@ -93,6 +93,8 @@ public final class HttpCallDetector implements Detector {
     Map<String, UnusedAddressConstants> constantsByFolder = new HashMap<>();
     for (ApplicationProfile profile : profiles) {
       Caller caller = new Caller(profile, hosts, variableTypes, profile.sink(id(), sink));
+      // A shared library can declare clients for many services, so only those that the application
+      // refers to count.
       for (JavaSource source : sources.reachedBy(profile.module(), caller::hasNamed)) {
         source.annotations().stream()
             .filter(caller::isNamed)
@@ -110,6 +112,7 @@ public final class HttpCallDetector implements Detector {
             .flatMap(use -> use.first("value").stream())
             .forEach(caller::reportInjectedName);
         source.invocations().forEach(caller::invocation);
+        // The texts are the initializers of fields and variables that look like addresses.
         for (StringValue text : source.texts()) {
           // An internal address in a constant that no code uses is only a possible connection.
           boolean isUnused =
@@ -143,16 +146,24 @@ public final class HttpCallDetector implements Detector {
     /** A client calls it. */
     CALL;
 
+    /** Whether the address certainly belongs to an HTTP client, used or not. */
     boolean isClient() {
       return this == CLIENT || this == CALL;
     }
 
+    /** Whether a request is sent to the address. */
     boolean isCalled() {
       return this == REQUEST || this == CALL;
     }
   }
 
-  /** Finds the calls of one application in one environment. */
+  /**
+   * Finds the calls of one application in one environment.
+   *
+   * @param profile the settings of the application in that environment
+   * @param hosts tells which hosts and local ports belong to this system
+   * @param variableTypes tells whether any code has a variable of a client's type, and so uses it
+   */
   private record Caller(
       ApplicationProfile profile,
       ModuleAndServiceHosts hosts,
@@ -166,6 +177,8 @@ public final class HttpCallDetector implements Detector {
       if (isOnlyMentioned) {
         return;
       }
+      // HTTP clients have a method uri() too, which defines no route. Outside a gateway, no method
+      // does.
       boolean isRoute = !isClient && ROUTE_METHODS.contains(call.method());
       if (isRoute && profile.module().dependsOn(GATEWAY)) {
         call.arguments().forEach(text -> route(text, call.method().equals("lb")));
@@ -178,7 +191,12 @@ public final class HttpCallDetector implements Detector {
       call.arguments().forEach(text -> address(text, sign, kind));
     }
 
-    /** Reports the target of a route that is defined in code. */
+    /**
+     * Reports the target of a route that is defined in code.
+     *
+     * @param isServiceName whether the target is a name to look up in the registry, as in {@code
+     *     lb("orders")}
+     */
     private void route(StringValue target, boolean isServiceName) {
       String text = resolved(target);
       if (isServiceName && isUsable(text) && differsFromBase(target)) {
@@ -208,6 +226,7 @@ public final class HttpCallDetector implements Detector {
       urls.addAll(ClientAddressLookup.addresses(client, profile.configuration()));
       for (StringValue url : urls) {
         String text = resolved(url);
+        // Feign accepts a URL without a scheme.
         String address = text.contains("://") || text.isBlank() ? text : "http://" + text;
         if (isUsable(address) && differsFromBase(url)) {
           call(address, sign, ConnectionKind.CALL, url);
@@ -245,6 +264,7 @@ public final class HttpCallDetector implements Detector {
 
     /** Reports a bare service name that is injected into the code. */
     void reportInjectedName(StringValue text) {
+      // Any value can happen to equal the name of a service, so the key must suggest a host too.
       String name = resolved(text);
       boolean isOtherService = hosts.isKnown(name) && !hosts.isSelf(name, profile);
       if (isOtherService
@@ -254,6 +274,7 @@ public final class HttpCallDetector implements Detector {
       }
     }
 
+    /** Whether the URL leads to a service of this system or to localhost. */
     boolean isInternal(StringValue url) {
       return ConnectionString.ofUrl(url.text()).hosts().stream()
           .anyMatch(host -> hosts.isKnown(host) || ConnectionString.isLoopback(host));
@@ -272,11 +293,15 @@ public final class HttpCallDetector implements Detector {
       Optional<String> localModule = hosts.onLocalPort(url, profile);
       localModule.ifPresent(module -> connect(module, sign, kind, literal));
       for (String host : ConnectionString.ofUrl(url).hosts()) {
+        // A local address was resolved by its port above, or else is unknown. A call to itself is
+        // no dependency.
         if (localModule.isPresent()
             || ConnectionString.isLoopback(host)
             || hosts.isSelf(host, profile)) {
           continue;
         }
+        // An address of this system counts wherever it appears, and an external one only in a
+        // client.
         if (hosts.isKnown(host)) {
           connect(host, sign, kind, literal);
         } else if (sign.isClient() && !isExample(host)) {
@@ -292,6 +317,8 @@ public final class HttpCallDetector implements Detector {
     /** The evidence is the code, and the settings that supply the address. */
     private void connect(String target, Sign sign, ConnectionKind kind, StringValue literal) {
       String caller = profile.module().id();
+      // Only a request that is really sent marks the connection as synchronous. Routes and token
+      // lookups keep their own kind.
       ConnectionSeen connection =
           sign.isCalled() && kind == ConnectionKind.CALL
               ? ConnectionSeen.call(caller, target, "http", literal.at())
@@ -307,7 +334,10 @@ public final class HttpCallDetector implements Detector {
       return profile.configuration().replaced(text.text()).strip();
     }
 
-    /** Whether the value in this environment differs from the default. */
+    /**
+     * Whether the value is news in this environment. A Spring profile has the default settings as
+     * its base, and reports only what differs from them; without a base, everything is reported.
+     */
     private boolean differsFromBase(StringValue text) {
       return profile
           .base()
@@ -315,6 +345,10 @@ public final class HttpCallDetector implements Detector {
           .orElse(true);
     }
 
+    /**
+     * Whether the text is known: it starts with no part that the code computes, and has no
+     * unresolved placeholder.
+     */
     private static boolean isUsable(String text) {
       return !text.isBlank() && !text.contains("${") && !text.startsWith(StringValue.UNKNOWN);
     }

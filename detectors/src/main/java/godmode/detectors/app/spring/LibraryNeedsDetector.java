@@ -50,9 +50,12 @@ public final class LibraryNeedsDetector implements Detector {
   /** The setting that turns a use on; the dependency if it needs none. */
   private static Optional<SourceLocation> evidence(LibraryNames use, ApplicationProfile profile) {
     Optional<Dependency> library = profile.module().dependency(use.pattern("library"));
+    // The key "off" holds the pattern of a setting that turns the use off.
     if (library.isEmpty() || matching(use, "off", profile.configuration().settings()).isPresent()) {
       return Optional.empty();
     }
+    // A use that needs no setting is the same in every Spring profile, so a profile that only
+    // overlays a base configuration does not report it again.
     return use.any("setting").isEmpty()
         ? library.filter(unused -> profile.base().isEmpty()).map(Dependency::at)
         : matching(use, "setting", profile.settings()).map(property -> property.value().place());
@@ -66,6 +69,7 @@ public final class LibraryNeedsDetector implements Detector {
     return settings.stream()
         .filter(
             property ->
+                // A use without that key has no pattern, and matches nothing.
                 !use.any(patternKey).isEmpty()
                     && use.pattern(patternKey)
                         .matcher(property.key() + "=" + property.value().written())
@@ -78,6 +82,8 @@ public final class LibraryNeedsDetector implements Detector {
    * would be wrong.
    */
   private static boolean hasOtherUse(LibraryNames use, Module module, ParsedRepository repository) {
+    // The keys "unless-code" and "unless-library" hold the signs of such another use. Entries
+    // without the first are never in doubt.
     if (use.any("unless-code").isEmpty()) {
       return false;
     }
@@ -99,6 +105,7 @@ public final class LibraryNeedsDetector implements Detector {
 
   private static Claim need(LibraryNames use, Module module) {
     EdgeType type = EdgeType.valueOf(use.one("type").toUpperCase(Locale.ROOT));
+    // The target "technology:redis" stands for the module's connections to that product.
     return new Claim.WiringSeen(
         Wiring.Need.of(module.id(), "technology:" + use.one("target"), type, use.one("because")));
   }

@@ -49,6 +49,8 @@ public final class LocalKafkaAddressDetector implements Detector {
     List<SourceLocation> localAddresses = new ArrayList<>();
     List<SourceFile> otherFiles = new ArrayList<>();
     for (SourceFile file : repository.files().ending("yml", "yaml", "properties", "env")) {
+      // Only the files under src/main/resources are settings of an application. Any other file may
+      // belong to a deployment that overrides them.
       if (!file.path().contains("src/main/resources/")) {
         otherFiles.add(file);
         continue;
@@ -73,12 +75,16 @@ public final class LocalKafkaAddressDetector implements Detector {
 
   private static boolean mayOverride(SourceFile file) {
     String text = file.text().orElse("");
+    // Test settings are not deployed.
     return !file.path().contains("src/test/")
         && (OVERRIDE.matcher(text).find()
             || BOOTSTRAP_SERVERS.matcher(text).results().anyMatch(it -> isOfSpring(it.group())));
   }
 
-  /** The variables of tools such as Kafka Connect have a prefix of their own. */
+  /**
+   * Whether an application can read the setting. The variables of tools such as Kafka Connect have
+   * a prefix of their own.
+   */
   private static boolean isOfSpring(String setting) {
     return setting.strip().matches("(?i)(kafka[._])?bootstrap.*");
   }

@@ -70,7 +70,7 @@ public final class LogShippingDetector implements Detector {
       List<String> folders =
           moduleAndLibraries.stream()
               // The root folder contains every other module, so only its own sources count.
-              .map(part -> part.folder().isEmpty() ? "src/" : part.folder() + "/")
+              .map(module -> module.folder().isEmpty() ? "src/" : module.folder() + "/")
               .toList();
       for (SourceFile file : files) {
         if (folders.stream().noneMatch(file.path()::startsWith)) {
@@ -134,6 +134,8 @@ public final class LogShippingDetector implements Detector {
             : ConnectionString.ofHosts(address);
     profile.connectTo(
         sink, catalog, endpoint.technology(), hosts, ConnectionKind.LOG, endpoint.at());
+    // The host gets the product's name, such as "logstash", as an alias. Localhost names no
+    // component.
     hosts.hosts().stream()
         .filter(host -> !ConnectionString.isLoopback(host))
         .forEach(host -> sink.stated(new CalledAlso(host, endpoint.technology()), endpoint.at()));

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * How code uses a broker: listeners consume, templates publish, and Spring Cloud Stream bindings
  * follow their interfaces.
  *
- * @param directions each direction with its first place
+ * @param directions whether the code publishes or consumes, each with the first place that shows it
  * @param declaresBindings whether the code declares its bindings, so that no others exist
  */
 record MessagingCode(Map<ConnectionKind, SourceLocation> directions, boolean declaresBindings) {
@@ -59,6 +59,7 @@ record MessagingCode(Map<ConnectionKind, SourceLocation> directions, boolean dec
         if (use.name().equals(PRODUCER_ANNOTATIONS.get(broker))) {
           directions.putIfAbsent(ConnectionKind.PUBLISH, use.at());
         }
+        // Bindings name no broker, so they count only for the one that Spring Cloud Stream uses.
         if (usesCloudStream) {
           declaresBindings |= use.name().equals("EnableBinding");
           addBindingDirections(use, directions);
@@ -68,6 +69,7 @@ record MessagingCode(Map<ConnectionKind, SourceLocation> directions, boolean dec
         boolean isTemplateCall =
             TEMPLATE_TYPES.containsKey(broker) && isTemplate(call.receiver(), broker);
         boolean sends = SENDING.matches(call.method());
+        // StreamBridge is the class through which code sends with Spring Cloud Stream.
         if ((isTemplateCall && sends)
             || (usesCloudStream && sends && call.receiver().equals("StreamBridge"))) {
           directions.putIfAbsent(ConnectionKind.PUBLISH, call.at());

@@ -40,6 +40,7 @@ public final class MessagingDetector implements Detector {
   /**
    * Spring's settings for a broker.
    *
+   * @param technology the catalog id of the broker
    * @param dependency matches the libraries that are clients of it
    * @param stream matches its binders for Spring Cloud Stream and Spring Cloud Bus
    * @param addresses the keys of its address
@@ -163,6 +164,7 @@ public final class MessagingDetector implements Detector {
       TechnologyLookup catalog,
       EvidenceSink.Scoped sink) {
     List<ConfigNode> addresses = new ArrayList<>();
+    // The keys are in order of preference, and the first that is set wins.
     for (String key : broker.addresses()) {
       if (addresses.isEmpty()) {
         addresses.addAll(profile.list(key));
@@ -178,6 +180,8 @@ public final class MessagingDetector implements Detector {
     addresses.removeIf(address -> !profile.uses(address.place(), broker.dependency()));
     Map<ConnectionKind, SourceLocation> directions = directions(profile, broker, sources);
     if (addresses.isEmpty()) {
+      // A Spring profile lists only what differs from the default settings. An address that it
+      // inherits was already reported for those.
       boolean hasInheritedAddress =
           broker.addresses().stream().anyMatch(key -> !profile.configuration().list(key).isEmpty());
       if (!hasInheritedAddress) {
@@ -192,6 +196,8 @@ public final class MessagingDetector implements Detector {
                         broker.technology(),
                         List.of()),
                     location));
+        // Spring Cloud's own traffic follows from the libraries, which are the same in every
+        // profile, so a profile that only overlays a base does not report it again.
         if (directions.isEmpty() && profile.base().isEmpty()) {
           reportCloudTraffic(profile, broker, sink);
         }
@@ -207,6 +213,8 @@ public final class MessagingDetector implements Detector {
       ConnectionString hosts =
           ApplicationProfile.withDefaultPort(
               address(profile, broker, address), catalog, broker.technology());
+      // Without code or settings that show a direction, it is inferred. Either way, the hosts are
+      // reported as running the broker.
       if (directions.isEmpty()) {
         for (ConnectionKind kind : likelyDirections(profile, broker)) {
           profile.inferred(sink, catalog, broker.technology(), hosts, kind, address.place());
@@ -223,6 +231,7 @@ public final class MessagingDetector implements Detector {
                   hosts,
                   kind,
                   location,
+                  // Only a Kafka producer has the acks setting.
                   kind == ConnectionKind.PUBLISH && broker.technology().equals("kafka")
                       ? acknowledgmentSetting(profile)
                       : new ObservedValue<?>[0]));
@@ -254,6 +263,7 @@ public final class MessagingDetector implements Detector {
 
   /** Custom keys that end in a client option, for applications that create their own clients. */
   private static List<ConfigNode> customAddresses(ApplicationProfile profile, Broker broker) {
+    // Only Kafka's option, bootstrap-servers, is distinctive enough to be found under a custom key.
     if (!broker.technology().equals("kafka") || !profile.module().dependsOn(broker.dependency())) {
       return List.of();
     }
@@ -324,6 +334,8 @@ public final class MessagingDetector implements Detector {
         && !profile.module().dependsOn(APPLICATION_CLIENT)) {
       return List.of(); // the library is there for traces, which go over another broker
     }
+    // A module with a client of its own, or without a library that explains the address, is taken
+    // to publish. Otherwise the broker carries only Spring Cloud's traffic.
     return cloudDirections.isEmpty() || profile.module().dependsOn(APPLICATION_CLIENT)
         ? List.of(ConnectionKind.PUBLISH)
         : List.copyOf(cloudDirections);
@@ -344,6 +356,7 @@ public final class MessagingDetector implements Detector {
     String id = broker.technology();
     boolean usesCloudStream = profile.module().dependsOn(broker.stream());
     MessagingCode moduleCode = MessagingCode.of(sources.of(profile.module()), id, usesCloudStream);
+    // Shared libraries count only if the module's own code shows no direction.
     MessagingCode code =
         moduleCode.directions().isEmpty()
             ? MessagingCode.of(sources.withLibraries(profile.module()), id, usesCloudStream)
@@ -370,6 +383,8 @@ public final class MessagingDetector implements Detector {
     return prefixes.stream()
         .flatMap(prefix -> profile.configuration().below(prefix).stream())
         .map(Property::keyPlace)
+        // Common settings from a config server count only for a module that has a client of the
+        // broker.
         .filter(location -> profile.uses(location, broker.dependency()))
         .min(Comparator.naturalOrder());
   }

@@ -32,8 +32,17 @@ final class ModuleAndServiceHosts {
   private static final String DEFAULT_PORT = "8080";
 
   private final ModuleAndServiceNames names;
+
+  /** The ports that Compose files publish on the host. */
   private final PublishedPorts publishedPorts;
+
+  /**
+   * The ports that applications listen on according to a text search, which runs only if it is
+   * needed.
+   */
   private final Supplier<ListeningPorts> listeningPorts;
+
+  /** The ids of the Spring modules, by their {@code server.port}. */
   private final Map<String, Set<String>> modulesByPort = new TreeMap<>();
 
   private ModuleAndServiceHosts(

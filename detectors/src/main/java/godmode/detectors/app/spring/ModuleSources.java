@@ -17,7 +17,11 @@ import java.util.function.Predicate;
 final class ModuleSources {
   private final Modules modules;
   private final ReachableLibraryTypes libraryTypes;
+
+  /** The sources by the folder of their module. */
   private final TreeMap<String, List<JavaSource>> byFolder = new TreeMap<>();
+
+  /** Caches the paths of the library sources that a module refers to, by the module's folder. */
   private final Map<String, Set<String>> reachedPathsByFolder = new ConcurrentHashMap<>();
 
   private ModuleSources(Modules modules, ReachableLibraryTypes libraryTypes) {
@@ -40,6 +44,7 @@ final class ModuleSources {
       }
       sources.byFolder.computeIfAbsent(source.folder(), unused -> new ArrayList<>()).add(source);
     }
+    // shown() gives what the scan of a Kotlin file found, in the model for Java files.
     for (KotlinSource source : repository.of(KotlinSource.class)) {
       sources
           .byFolder
@@ -80,6 +85,7 @@ final class ModuleSources {
               module.folder(), unused -> libraryTypes.reached(module, modules.librariesOf(module)));
       librarySources.stream()
           .filter(
+              // References are followed only in Java files.
               source -> !source.path().endsWith(".java") || reachedPaths.contains(source.path()))
           .forEach(sources::add);
     }

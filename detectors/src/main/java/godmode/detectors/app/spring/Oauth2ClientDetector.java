@@ -39,6 +39,8 @@ public final class Oauth2ClientDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
+    // A profile with a base is only a Spring profile that overlays the default settings.
+    // Annotations are the same there, so it is left out.
     List<ApplicationProfile> baseProfiles =
         ApplicationProfiles.of(repository).stream()
             .filter(profile -> profile.base().isEmpty())

@@ -46,6 +46,8 @@ public final class PoolSizeDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
       Optional<Property> sizeSetting = profile.setting(POOL_SIZE_KEYS);
+      // Without a configured size, Spring Boot uses HikariCP's default, if the module has a
+      // database URL and a library that needs a pool.
       Optional<ObservedValue<Integer>> size =
           sizeSetting.isPresent()
               ? sizeSetting

@@ -55,6 +55,8 @@ final class ReachableLibraryTypes {
         while (i < text.length() && Character.isJavaIdentifierPart(text.charAt(i))) {
           i++;
         }
+        // No identifier starts here. A dot continues the dotted name, and any other character ends
+        // it.
         if (i == start) {
           boolean isWildcardImport =
               dottedNameStart >= 0 && text.startsWith("*", i) && text.charAt(i - 1) == '.';
@@ -66,6 +68,7 @@ final class ReachableLibraryTypes {
           continue;
         }
         dottedNameStart = dottedNameStart < 0 ? start : dottedNameStart;
+        // By convention a type is capitalized. It is qualified if a dotted name began before it.
         if (Character.isUpperCase(text.charAt(start))) {
           names.add(text.substring(start, i));
           if (dottedNameStart < start) {
@@ -93,6 +96,7 @@ final class ReachableLibraryTypes {
     ReachableLibraryTypes libraryTypes = new ReachableLibraryTypes();
     for (SourceFile file : repository.files().ending("java")) {
       int rootIndex = file.path().lastIndexOf(SOURCE_ROOT);
+      // The source root must start a path segment, which excludes a folder such as "testsrc/".
       if (rootIndex < 0 || (rootIndex > 0 && file.path().charAt(rootIndex - 1) != '/')) {
         continue;
       }
@@ -114,30 +118,30 @@ final class ReachableLibraryTypes {
 
   /** The paths of the sources of libraries that an application reaches. */
   Set<String> reached(Module application, Collection<Module> libraries) {
-    Map<String, List<Type>> byName = new HashMap<>();
-    Deque<Type> pending = new ArrayDeque<>(of(application));
-    Set<String> reached = new HashSet<>();
+    Map<String, List<Type>> libraryTypesByName = new HashMap<>();
+    Deque<Type> typesToSearch = new ArrayDeque<>(of(application));
+    Set<String> reachedPaths = new HashSet<>();
     for (Module library : libraries) {
       for (Type type : of(library)) {
-        byName.computeIfAbsent(type.name(), unused -> new ArrayList<>()).add(type);
-        if (words(type).isStarted() && reached.add(type.file().path())) {
-          pending.add(type);
+        libraryTypesByName.computeIfAbsent(type.name(), unused -> new ArrayList<>()).add(type);
+        if (words(type).isStarted() && reachedPaths.add(type.file().path())) {
+          typesToSearch.add(type);
         }
       }
     }
-    while (!pending.isEmpty()) {
-      Type referrer = pending.remove();
+    while (!typesToSearch.isEmpty()) {
+      Type referrer = typesToSearch.remove();
       Words words = words(referrer);
       for (String name : words.names()) {
-        for (Type type : byName.getOrDefault(name, List.of())) {
+        for (Type type : libraryTypesByName.getOrDefault(name, List.of())) {
           boolean isVisible = referrer.packageName().equals(type.packageName()) || words.sees(type);
-          if (isVisible && reached.add(type.file().path())) {
-            pending.add(type);
+          if (isVisible && reachedPaths.add(type.file().path())) {
+            typesToSearch.add(type);
           }
         }
       }
     }
-    return reached;
+    return reachedPaths;
   }
 
   private List<Type> of(Module module) {

@@ -62,7 +62,8 @@ public final class RegistryLookupDetector implements Detector {
     ModuleSources sources = ModuleSources.of(repository);
     for (ApplicationProfile profile : profiles) {
       Caller caller = new Caller(profile, hosts, profile.sink(id(), sink), new HashSet<>());
-      // The code is the same in every profile, so only the base profile reports it.
+      // The code is the same in every Spring profile, so a profile that only overlays a base
+      // configuration does not report it again.
       if (profile.base().isEmpty()) {
         for (JavaSource source :
             sources.reachedBy(profile.module(), RegistryLookupDetector::looksUp)) {
@@ -96,6 +97,8 @@ public final class RegistryLookupDetector implements Detector {
   /**
    * Finds the lookups of one application in one environment.
    *
+   * @param profile the settings of the application in that environment
+   * @param hosts tells which hosts and local ports belong to this system
    * @param once the targets that have been reported, so that each is reported once
    */
   private record Caller(
@@ -106,6 +109,8 @@ public final class RegistryLookupDetector implements Detector {
     void lookUp(Invocation call) {
       StringValue name = call.arguments().get(0);
       otherComponent(name)
+          // The prefix keeps an observed call apart from a mere mention of the same target, so that
+          // both are reported.
           .filter(target -> once.add("call " + target))
           .ifPresent(target -> sink.stated(callTo(target, name.at()), name.at()));
     }
@@ -151,6 +156,7 @@ public final class RegistryLookupDetector implements Detector {
         Optional<String> localOwner = hosts.onLocalPort(server, profile);
         localOwner.ifPresent(owner -> connect(owner, servers.place()));
         for (String host : ConnectionString.ofHosts(server).hosts()) {
+          // A server whose local port has identified it is already reported.
           if (localOwner.isEmpty() && hosts.isKnown(host) && !hosts.isSelf(host, profile)) {
             connect(host, servers.place());
           }

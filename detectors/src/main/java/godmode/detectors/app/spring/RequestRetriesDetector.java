@@ -61,7 +61,12 @@ public final class RequestRetriesDetector implements Detector {
   private static final Pattern HTTP_METHOD =
       Pattern.compile("GET|HEAD|PUT|DELETE|POST|PATCH|OPTIONS");
 
-  /** The methods of a filter, and the place of the first that is not idempotent. */
+  /**
+   * What an application retries.
+   *
+   * @param methods the HTTP methods that are retried
+   * @param at the first setting that retries a method that is not idempotent
+   */
   private record Repeated(SortedSet<String> methods, SourceLocation at) {}
 
   @Override
@@ -75,6 +80,8 @@ public final class RequestRetriesDetector implements Detector {
     Set<String> reportedModules = new HashSet<>();
     for (ApplicationProfile application : ApplicationProfiles.of(repository)) {
       Optional<Repeated> retried = retriedMethods(application, sources);
+      // An overlay is a Spring profile that no deployment activates; its base is the default
+      // configuration.
       boolean isOverlay = application.base().isPresent();
       if (retried.isEmpty() || (isOverlay && !isFirstToReport(application, reportedModules))) {
         continue;
@@ -99,8 +106,9 @@ public final class RequestRetriesDetector implements Detector {
   }
 
   /**
-   * The filter of an undeployed profile is reported on the gateway, because nothing else may
-   * mention that profile.
+   * Whether the retries of an undeployed profile are reported for the module in general, because
+   * nothing else may mention that profile. The test profile never runs in production, and a module
+   * is reported only once.
    */
   private static boolean isFirstToReport(ApplicationProfile profile, Set<String> reportedModules) {
     return !profile.environment().equals(Environment.named("test"))
@@ -109,6 +117,7 @@ public final class RequestRetriesDetector implements Detector {
 
   private static Optional<Repeated> retriedMethods(
       ApplicationProfile profile, ModuleSources sources) {
+    // The map serves as a set of the keys of all Retry filters.
     Map<String, Boolean> retryFilters = new TreeMap<>();
     for (Property property : profile.configuration().settings()) {
       Matcher filter = FILTER.matcher(normalizedKey(property));
@@ -141,6 +150,8 @@ public final class RequestRetriesDetector implements Detector {
     String value = property.value().written().strip();
     Matcher methodsKey = METHODS.matcher(key);
     Matcher filterKey = FILTER.matcher(key);
+    // Common settings from a config server count only for a module that has the library which reads
+    // them.
     boolean isGateway = profile.uses(property.value().place(), GATEWAY_LIBRARY);
     boolean listsRetryMethods =
         methodsKey.matches() && retryFilters.containsKey(methodsKey.group(1));
@@ -148,6 +159,7 @@ public final class RequestRetriesDetector implements Detector {
     if (isGateway && (listsRetryMethods || (filterKey.matches() && value.startsWith("Retry=")))) {
       HTTP_METHOD.matcher(value).results().forEach(word -> retriedMethods.add(word.group()));
     }
+    // "All operations" is recorded as GET, and also as POST unless the module's clients only read.
     if (RETRY_ALL_KEY.matcher(key).matches()
         && value.equals("true")
         && profile.uses(property.value().place(), BALANCER_LIBRARY)) {
@@ -162,7 +174,7 @@ public final class RequestRetriesDetector implements Detector {
   /** Whether all retried requests only read. Forwarded requests may have any method. */
   private static boolean onlyReads(Module module, ModuleSources sources) {
     return !module.dependsOn(FORWARDER_LIBRARY)
-        && ClientHttpMethods.onlyRead(sources.reachedBy(module, source -> true));
+        && ClientHttpMethods.onlyRead(sources.reachedBy(module, /* isWanted= */ source -> true));
   }
 
   /** Spring ignores dashes and case in keys. */
