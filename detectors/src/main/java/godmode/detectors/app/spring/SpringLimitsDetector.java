@@ -40,7 +40,7 @@ public final class SpringLimitsDetector implements Detector {
   private static final Pattern DRIVER =
       Pattern.compile("jdbc:(?:\\w+:)?(postgresql|mysql|mariadb):");
 
-  /** The pattern of each dependency that the catalog names. */
+  /** The compiled patterns of the dependencies that the catalog names, by their text. */
   private static final Map<String, Pattern> DEPENDENCIES = new ConcurrentHashMap<>();
 
   @Override
@@ -50,6 +50,8 @@ public final class SpringLimitsDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
+    // A program is a server, pool or gateway, such as Tomcat or HikariCP. The pattern matches the
+    // build dependency that shows its use.
     Map<String, Pattern> dependencyByProgram = LimitCatalog.dependencies();
     Map<LimitedProgram, Boolean> isCustomizedByProgram = new HashMap<>();
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
@@ -64,6 +66,8 @@ public final class SpringLimitsDetector implements Detector {
         // The catalog names a dependency that displaces the program, as Jetty or Undertow does
         // Tomcat.
         if (dependency(profile.module(), program, "spring.unless").isEmpty()) {
+          // Defaults can only be assumed if neither a config server outside the repository nor code
+          // may set the values.
           boolean hasAllSettings =
               profile.hasAllSettings(repository)
                   && !isCustomizedByProgram.computeIfAbsent(
@@ -73,16 +77,21 @@ public final class SpringLimitsDetector implements Detector {
         }
       }
       limits.stream()
-          // The base profile reports the defaults, so an overlay reports only what is set.
+          // A profile with a base is an overlay, such as application-prod.yaml. Its base reports
+          // the defaults, so it reports only what is set.
           .filter(it -> profile.base().isEmpty() || it.value().origin() != Limit.Origin.DEFAULT)
           .forEach(it -> LimitedProgram.report(it, profile.sink(id(), sink)));
     }
   }
 
+  /**
+   * Returns where a module has the dependency that the program's catalog entry names under this
+   * key.
+   */
   private static Optional<SourceLocation> dependency(
-      Module module, LimitedProgram program, String hint) {
+      Module module, LimitedProgram program, String catalogKey) {
     return program
-        .hint(hint)
+        .hint(catalogKey)
         .map(it -> DEPENDENCIES.computeIfAbsent(it, Pattern::compile))
         .flatMap(module::dependency)
         .map(Dependency::at);
@@ -91,6 +100,7 @@ public final class SpringLimitsDetector implements Detector {
   private static List<Limit> limits(
       ApplicationProfile profile, LimitedProgram program, Section section) {
     List<Limit> generalLimits = program.limits(profile.module().id(), section);
+    // A gateway's catalog entry names a second entry for the limits of its single routes.
     return program
         .hint("spring.routes")
         .map(LimitCatalog::named)
@@ -101,6 +111,9 @@ public final class SpringLimitsDetector implements Detector {
   /**
    * Collects the settings of one program, such as a pool or a server; empty for a client without an
    * address.
+   *
+   * @param at the dependency that shows that the program is used
+   * @param hasAllSettings whether a setting that is not found has its default
    */
   private static Optional<Section> section(
       ApplicationProfile profile,
@@ -125,6 +138,7 @@ public final class SpringLimitsDetector implements Detector {
             .filter(it -> BOOT.matcher(it.coordinate()).matches())
             .flatMap(it -> it.version().stream())
             .findFirst();
+    // Only a client, such as a pool, has a setting for its address: spring.datasource.url.
     Optional<String> addressKey = program.hint("spring.address");
     return addressKey.isEmpty()
         ? Optional.of(Section.of(settings, version, at))
@@ -134,7 +148,7 @@ public final class SpringLimitsDetector implements Detector {
             .map(
                 url ->
                     Section.of(settings, version, url.place())
-                        .towards(database(url.written()), ""));
+                        .towards(database(url.written()), /* newRoute= */ ""));
   }
 
   /**
@@ -153,6 +167,8 @@ public final class SpringLimitsDetector implements Detector {
   /** The driver's protocol also matches a pooler in front of the database. */
   private static String database(String url) {
     Matcher driver = DRIVER.matcher(url);
+    // The catalog treats MariaDB as MySQL. "technology:" names the target by its product instead of
+    // its host.
     return "technology:"
         + (driver.lookingAt() ? driver.group(1).replace("mariadb", "mysql") : "database");
   }

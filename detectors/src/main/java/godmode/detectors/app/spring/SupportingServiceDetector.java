@@ -31,6 +31,7 @@ public final class SupportingServiceDetector implements Detector {
    * A key whose value is an address.
    *
    * @param key matches the key in lower case, without dashes and underscores
+   * @param kind what the connection is for, such as tracing or mail
    * @param technology a catalog id, or {@code http} for any
    * @param dependency matches the libraries that read the key
    */
@@ -92,6 +93,7 @@ public final class SupportingServiceDetector implements Detector {
               + "[-_]?(ur[li]s?|host(name)?|endpoints?|address|path|server|services?|api|app|config"
               + "|clients?|base|default|\\d+)?");
 
+  /** The ends of keys under which a service states its own public address. */
   private static final List<String> OWN_ADDRESS_SUFFIXES =
       List.of(".baseurl", ".publicurl", ".externalurl");
 
@@ -101,6 +103,7 @@ public final class SupportingServiceDetector implements Detector {
   /** Only Keycloak has this in its issuer path. */
   private static final Pattern REALM = Pattern.compile("/realms/[^/]+");
 
+  /** Matches the build dependencies that send traces to Zipkin. */
   private static final Pattern ZIPKIN_CLIENT =
       Pattern.compile(
           ".*:(spring-cloud-(starter|sleuth)-zipkin|zipkin-reporter-brave"
@@ -128,6 +131,8 @@ public final class SupportingServiceDetector implements Detector {
       for (Property property : profile.settings()) {
         String key = lowerCase(property.key()).replace("-", "").replace("_", "");
         reportSupportingService(profile, key, property.value(), hosts, profileSink);
+        // Any other setting may address a service that the application calls, unless no code reads
+        // it.
         if (!FRAMEWORK_KEY.matcher(key).matches()
             && !isOwnAddress(profile, key)
             && !isLeftOver(property, profile, modules, mentions)) {
@@ -189,6 +194,7 @@ public final class SupportingServiceDetector implements Detector {
       sink.stated(
           new ConnectionSeen(
               profile.module().id(),
+              // "tech:" stands for whichever component runs that product.
               "tech:" + broker.get(),
               ConnectionKind.TRACE,
               broker.get(),
@@ -199,6 +205,8 @@ public final class SupportingServiceDetector implements Detector {
         profile.configuration().settings().stream()
             .map(property -> lowerCase(property.key()).replace("-", ""))
             .anyMatch(key -> key.startsWith("spring.zipkin.") || key.contains("tracing.endpoint"));
+    // The default address only applies without tracing settings. It is reported once, for the
+    // default configuration, and not again for each profile on top of it.
     if (hasTracingSetting || profile.base().isPresent()) {
       return;
     }
@@ -223,10 +231,15 @@ public final class SupportingServiceDetector implements Detector {
       ConfigNode value,
       ModuleAndServiceHosts hosts,
       EvidenceSink.Scoped sink) {
+    // A custom key counts as a mail server too if its value is obviously one.
     boolean isSmtp = key.endsWith("host") && SMTP_HOST.matcher(value.written()).matches();
     for (LinkKey link : KEYS) {
+      // A config server gives common settings to every application, so the setting must be the
+      // module's own, or the module must have the library that reads it.
       if ((link.key().matcher(key).matches() || (isSmtp && link.kind() == ConnectionKind.MAIL))
           && profile.uses(value.place(), link.dependency())) {
+        // Such a server may be a module of this repository, which an address like localhost:8081
+        // identifies by its port.
         if (link.technology().equals("http")) {
           hosts
               .onLocalPort(value.written(), profile)
@@ -246,6 +259,7 @@ public final class SupportingServiceDetector implements Detector {
             link.technology().equals("http") && REALM.matcher(value.written()).find();
         String technology = isKeycloakRealm ? "keycloak" : link.technology();
         profile.connect(sink, address, link.kind(), technology, value.place());
+        // A mail host that is not local is registered as an external mail server.
         address.hosts().stream()
             .filter(
                 host -> link.kind() == ConnectionKind.MAIL && !ConnectionString.isLoopback(host))
@@ -265,6 +279,7 @@ public final class SupportingServiceDetector implements Detector {
       return;
     }
     SourceLocation location = value.place();
+    // An address like localhost:8081 means the module or container that has this port.
     hosts
         .onLocalPort(text, profile)
         .ifPresent(
@@ -274,6 +289,7 @@ public final class SupportingServiceDetector implements Detector {
                         profile.module().id(), module, ConnectionKind.CALL, "http", List.of()),
                     location));
     for (String host : ConnectionString.ofUrl(text).hosts()) {
+      // A known host is a module or service of this repository; other hosts are third parties.
       if (hosts.isKnown(host) && !hosts.isSelf(host, profile)) {
         profile.connect(sink, ConnectionString.ofHost(host), ConnectionKind.CALL, "http", location);
       }

@@ -9,8 +9,10 @@ import java.util.Optional;
 /**
  * The anti-affinity of a chart's members.
  *
- * @param strength for charts with their own presets
- * @param written affinity or constraints in pod syntax; an empty string if there are none
+ * @param strength what a preset such as {@code soft} or {@code hard} means; empty if the value is
+ *     in pod syntax instead
+ * @param written the value of the chart: a preset, affinity or constraints in pod syntax, or an
+ *     empty string if there are none
  */
 public record ChartAntiAffinity(Optional<SpreadConstraint> strength, ConfigNode written) {
   private static final Map<String, SpreadConstraint> CONSTRAINT_BY_PRESET =
@@ -30,7 +32,12 @@ public record ChartAntiAffinity(Optional<SpreadConstraint> strength, ConfigNode 
           "none",
           SpreadConstraint.NONE);
 
-  /** The first value that configures it; empty if none is known. */
+  /**
+   * Reads the first value that configures it; empty if none is known.
+   *
+   * @param servers the catalog's description of the chart, which lists the paths of such values by
+   *     precedence
+   */
   static Optional<ChartAntiAffinity> of(PublicChart.Servers servers, ChartValues values) {
     Optional<ChartAntiAffinity> emptySetting = Optional.empty();
     for (String path : servers.spread()) {
@@ -62,6 +69,8 @@ public record ChartAntiAffinity(Optional<SpreadConstraint> strength, ConfigNode 
   public boolean equals(Object other) {
     return other instanceof ChartAntiAffinity affinity
         && affinity.strength.equals(strength)
+        // Two presets of the same strength are equal however they are spelled; pod syntax is
+        // compared as text.
         && (strength.isPresent() || affinity.written.toString().equals(written.toString()));
   }
 

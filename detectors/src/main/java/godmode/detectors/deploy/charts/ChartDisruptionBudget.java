@@ -26,7 +26,10 @@ public record ChartDisruptionBudget(Optional<ConfigNode> limits) {
     // In the catalog, "." means that the limits are at the top level of the values.
     String prefix = servers.budget().get().equals(".") ? "" : servers.budget().get() + ".";
     for (String key : SWITCHES) {
+      // At the top level, "enabled" would be the switch of the whole chart. Only a key that the
+      // values or the chart's defaults have is a switch.
       boolean hasSwitch = !prefix.isEmpty() && values.knows(prefix + key);
+      // The switch is off, so the chart creates no budget.
       if (hasSwitch && !values.holds(List.of(prefix + key))) {
         return Optional.of(new ChartDisruptionBudget(Optional.empty()));
       }
@@ -38,13 +41,15 @@ public record ChartDisruptionBudget(Optional<ConfigNode> limits) {
           entries.isEmpty() && values.knows(prefix + limit)
               ? values.value(prefix + limit)
               : Optional.empty();
-      limitValue // a template condition treats 0 as unset
+      // The pattern matches an empty text and 0, both of which a template condition treats as
+      // unset.
+      limitValue
           .filter(value -> !value.text().orElse("").matches("0?"))
           .ifPresent(value -> entries.add(new ConfigNode.Entry(limit, value.place(), value)));
     }
     if (entries.isEmpty()) {
-      return Optional
-          .empty(); // enabled without a limit: the chart has a default that the catalog lacks
+      // The budget is enabled without a limit, so the chart has a default that the catalog lacks.
+      return Optional.empty();
     }
     return Optional.of(
         new ChartDisruptionBudget(

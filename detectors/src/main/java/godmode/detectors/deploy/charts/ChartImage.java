@@ -55,6 +55,8 @@ public final class ChartImage {
     SourceLocation tagLocation = tag.map(ConfigNode::place).orElse(chart.at());
     facts.image(
         repository + ":" + tag.map(ChartImage::text).or(() -> defaultTag).orElse(""), tagLocation);
+    // The version of the server is unknown, so the chart's major version stands in for it when two
+    // revisions are compared.
     if (tag.isEmpty() && defaultTag.isEmpty()) {
       // Charts announce a server that cannot read the old data with a new major version.
       // The first number of the version: "^12.1.0" gives 12.
@@ -68,7 +70,10 @@ public final class ChartImage {
             .toList();
     boolean isInMemory =
         StorageKindResolver.switchedOff(server.technology(), settings, tagLocation).isPresent();
+    // A server without persistence has no data folder. Otherwise it has one, whose path only the
+    // chart knows.
     facts.put(Server.FOLDER, isInMemory ? FieldValue.UNSET : FieldValue.unknown(""), chart.at());
+    // Any value may name an image or command that converts the data during an upgrade.
     facts.migrator(chart.values().stream().flatMap(ChartImage::scalars), chart.at());
     return Optional.of(facts.with(settings, tagLocation));
   }
@@ -88,6 +93,8 @@ public final class ChartImage {
   }
 
   private static Optional<ConfigNode> nonEmptyValue(ExternalChart chart, String path) {
+    // A value that cannot be evaluated still overrides the chart's default, whereas an empty one
+    // does not.
     return chart.value(path).filter(it -> it.isUnresolved() || !it.text().orElse("").isEmpty());
   }
 
@@ -103,7 +110,8 @@ public final class ChartImage {
       ChartName chart, PublicChart catalogChart, UpgradeGuide.Chart images) {
     String version = chart.version().orElse("").replaceFirst("^v", "");
     // The tags are known only from the first version in the guide up to the version that the
-    // catalog describes.
+    // catalog describes, which is read(). So the reference must not name a later version, allow one
+    // before the guide's first, or allow a later major version.
     if (images.tags().isEmpty()
         || ChartVersion.of(version.replaceFirst("^\\D+", "")).compareTo(catalogChart.read()) > 0
         || chart.mayBe(ChartVersion.FIRST, Optional.of(images.tags().firstKey()))
@@ -118,6 +126,7 @@ public final class ChartImage {
         tags.add(tagSinceVersion.getValue().replace(CHART_VERSION_PLACEHOLDER, version));
       }
     }
+    // A tag such as "latest" says nothing about the version.
     return tags.size() == 1 ? tags.stream().filter(Release::isVersion).findAny() : Optional.empty();
   }
 

@@ -44,6 +44,8 @@ public final class ChartPodGroup {
   public ResolvedChartValue<Boolean> persistent() {
     return resolve(
         (servers, values) ->
+            // The catalog lists the conditions under which the data is on volumes; without any,
+            // persistence is not known.
             Optional.of(servers.persistent())
                 .filter(conditions -> !conditions.isEmpty())
                 .map(values::holds));

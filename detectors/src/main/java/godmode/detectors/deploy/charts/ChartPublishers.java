@@ -24,6 +24,7 @@ final class ChartPublishers {
    * unspecified.
    */
   static List<PublicChart> of(ExternalChart externalChart, TechnologyLookup catalog) {
+    // An assumed chart is not referenced anywhere; only a values file suggests it.
     if (externalChart.isAssumed()) {
       return bestFittingCharts(externalChart, catalog);
     }
@@ -45,6 +46,8 @@ final class ChartPublishers {
     catalog
         .byId(name)
         .or(() -> catalog.byImage(name))
+        // If the name is another name of a product, such as that of its image, the product's charts
+        // are candidates too. Those of the same name are already listed.
         .filter(technology -> !technology.id().equals(name))
         .ifPresent(technology -> candidates.addAll(catalog.charts(technology.id())));
     List<PublicChart> bestCharts = new ArrayList<>();

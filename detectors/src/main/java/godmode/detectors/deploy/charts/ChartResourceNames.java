@@ -29,6 +29,7 @@ public final class ChartResourceNames {
   /** The conventional name: release and chart, unless one contains the other. */
   public static String name(ExternalChart chart) {
     Optional<String> override = chart.value("fullnameOverride").flatMap(ConfigNode::text);
+    // The key of a chart is its alias in the parent chart, or else its name.
     String chartName =
         chart
             .value("nameOverride")

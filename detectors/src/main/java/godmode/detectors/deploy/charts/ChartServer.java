@@ -22,13 +22,19 @@ import java.util.function.Function;
  * candidates share are reported.
  */
 public final class ChartServer {
+
+  /** The reference to the chart in the repository, with the values that it sets. */
   private final ExternalChart chart;
+
   private final Technology technology;
+
+  /** The charts and versions of the catalog that the reference may mean. */
   private final List<Candidate> candidates;
 
   /**
    * A chart that the reference may mean.
    *
+   * @param chart the catalog's description of it
    * @param version the first version of a range in which the chart's description stays the same
    * @param hasDefaults whether its defaults are known; they are not for a newer major version or a
    *     chart from another source
@@ -48,6 +54,8 @@ public final class ChartServer {
     if (descriptions.isEmpty() && chart.isAssumed()) {
       return Optional.empty();
     }
+    // A chart that is not in the catalog is recognized if it is named after a product or its
+    // Bitnami image.
     Optional<Technology> technology =
         descriptions.isEmpty()
             ? catalog.byId(chart.name()).or(() -> catalog.byImage("bitnami/" + chart.name()))
@@ -65,7 +73,7 @@ public final class ChartServer {
                         new Candidate(
                             UncatalogedChartDescription.of(chart, product),
                             ChartVersion.FIRST,
-                            false))
+                            /* hasDefaults= */ false))
                     : candidates(chart, descriptions)));
   }
 
@@ -78,13 +86,16 @@ public final class ChartServer {
 
   private static List<Candidate> candidates(ExternalChart chart, List<PublicChart> descriptions) {
     List<Candidate> candidates = new ArrayList<>();
+    // read() is the chart version on which a description is based, and "newer" means a later major
+    // version.
     boolean isVersionDescribed =
         descriptions.stream()
             .anyMatch(description -> !chart.chart().isNewerThan(description.read()));
     for (PublicChart description : descriptions) {
       boolean isNewer = chart.chart().isNewerThan(description.read());
       if (isNewer && isVersionDescribed) {
-        continue; // another publisher has that version
+        // This publisher's chart has no such version, but that of another publisher does.
+        continue;
       }
       boolean hasDefaults = ChartPublishers.isFrom(description, chart.chart()) && !isNewer;
       List<ChartVersion> changeVersions = List.copyOf(description.changeVersions());
@@ -130,7 +141,7 @@ public final class ChartServer {
       return new ResolvedChartValue<>(
           Optional.empty(),
           chart.at(),
-          false,
+          /* isWritten= */ false,
           Optional.of("chart " + chart.name() + " is not in the repository"));
     }
     List<ResolvedChartValue<T>> answers = new ArrayList<>();
@@ -140,7 +151,8 @@ public final class ChartServer {
       answers.add(values.tell(question.apply(values)));
     }
     ResolvedChartValue<T> value = ResolvedChartValue.of(answers, chart.name());
-    // Another publisher's chart of this name has other switches, so the gap must name none.
+    // A gap is the reason why the value is unknown. If the chart comes from a publisher that the
+    // catalog lacks, it has other switches, so that reason must name none.
     return value.gap().isPresent()
             && candidates.stream()
                 .noneMatch(candidate -> ChartPublishers.isFrom(candidate.chart(), chart.chart()))
@@ -166,6 +178,7 @@ public final class ChartServer {
                     servers ->
                         values
                             .sum(List.of(servers.shards().orElse("1")))
+                            // A layout without a shard count has one shard.
                             .flatMap(
                                 shards ->
                                     values
@@ -245,6 +258,7 @@ public final class ChartServer {
         .flatMap(candidate -> candidate.chart().technology())
         .flatMap(catalog::byId)
         .map(product -> new ChartServer(chart, product, coordinatorCandidates))
+        // A coordinator that is switched off has no number of members.
         .filter(server -> server.members().value().isPresent());
   }
 
@@ -280,6 +294,7 @@ public final class ChartServer {
   /** The settings of the server in its values: whole files as texts, or mappings. */
   public List<RawSetting> settings() {
     List<RawSetting> settings = new ArrayList<>();
+    // The name of the product's configuration file tells the parser its syntax.
     String file = technology.spelling().files().stream().findFirst().orElse("server.conf");
     Optional<PublicChart> description = candidates.stream().map(Candidate::chart).findFirst();
     for (String path : description.map(PublicChart::texts).orElse(List.of())) {
@@ -293,7 +308,9 @@ public final class ChartServer {
     description.map(PublicChart::settings).stream()
         .flatMap(settingsByPath -> settingsByPath.entrySet().stream())
         .forEach(setting -> configuredSetting(setting).ifPresent(settings::add));
-    // Both markers keep the product's own defaults from being assumed for omitted settings.
+    // Both markers keep the product's own defaults from being assumed for omitted settings. With
+    // "unread", anything may be set. "Unseen" is for a known chart that is not plain, which means
+    // that it overrides defaults of the product.
     if (candidates.stream().noneMatch(Candidate::hasDefaults)) {
       settings.add(
           RawSetting.unread("the defaults of chart " + chart.name() + " are unknown", chart.at()));
@@ -303,7 +320,7 @@ public final class ChartServer {
     return settings;
   }
 
-  /** The path of the value that holds a setting of the server. */
+  /** The path of the value that holds a setting of the server, according to the first candidate. */
   Optional<String> pathOf(String setting) {
     return candidates.stream()
         .limit(1)
@@ -335,6 +352,7 @@ public final class ChartServer {
       defaultValue(setting.getKey())
           .ifPresent(value -> defaults.add(new RawSetting(setting.getValue(), value, chart.at())));
     }
+    // The name of the product's configuration file tells the parser its syntax.
     String file = technology.spelling().files().stream().findFirst().orElse("server.conf");
     for (String path : description.texts()) {
       defaultValue(path)

@@ -19,6 +19,7 @@ public final class ChartValueChanges {
 
   /** New values by path; empty if the chart has none for the fact, or its versions disagree. */
   public static Map<String, String> of(ChartServer server, Attribute<?> attribute, String value) {
+    // A raw setting of the product, such as maxmemory, has a chart value of its own or none.
     if (attribute.isSetting()) {
       return server.pathOf(attribute.label()).map(it -> Map.of(it, value)).orElse(Map.of());
     }
@@ -30,11 +31,13 @@ public final class ChartValueChanges {
 
   private static Map<String, String> changes(
       PublicChart.Servers servers, ChartValues values, Attribute<?> attribute, String value) {
+    // In a sharded chart, the count is per shard, so a total cannot be written to it.
     if (attribute.equals(Attributes.MEMBERS) && servers.shards().isEmpty()) {
       return size(servers.members(), values, Integer.parseInt(value));
     } else if (attribute.equals(Attributes.SENTINELS)) {
       return size(servers.sentinels().stream().toList(), values, Integer.parseInt(value));
     } else if (attribute.equals(Attributes.PERSISTENT)) {
+      // The only change that is ever asked for is to switch persistence on.
       return switches(servers.persistent(), values);
     } else if (attribute.equals(Attributes.NODE_SPREAD)) {
       return spread(servers, values, value.equals("required"));
@@ -78,6 +81,7 @@ public final class ChartValueChanges {
       PublicChart.Servers servers, ChartValues values, boolean isRequired) {
     for (String path : servers.spread()) {
       String currentValue = values.ifKnown(path).flatMap(ConfigNode::text).orElse("");
+      // A value is known to be a preset if it holds "soft", or has the name that Bitnami gives it.
       if (currentValue.equals("soft") || path.endsWith("podAntiAffinityPreset")) {
         return Map.of(path, isRequired ? "hard" : "soft");
       }
@@ -90,16 +94,19 @@ public final class ChartValueChanges {
    * limits, so {@code minAvailable} is emptied, which makes templates leave it out.
    */
   private static Map<String, String> budget(String budgetPath, ChartValues values, String limit) {
+    // In the catalog, "." means that the limits are at the top level of the values.
     String prefix = budgetPath.equals(".") ? "" : budgetPath + ".";
     Map<String, String> changes = new TreeMap<>();
     boolean hasMaxUnavailable = values.knows(prefix + "maxUnavailable");
-    if (!hasMaxUnavailable
-        && !values.knows(prefix + "create")) { // all of Bitnami's have both limits
+    // The chart must be known to accept maxUnavailable. A "create" switch marks a Bitnami chart,
+    // and all of those have both limits.
+    if (!hasMaxUnavailable && !values.knows(prefix + "create")) {
       return changes;
     }
     changes.putAll(
         switches(
             Stream.of(prefix + "create", prefix + "enabled")
+                // At the top level, "enabled" would be the switch of the whole chart.
                 .filter(it -> !prefix.isEmpty() && values.knows(it))
                 .toList(),
             values));
@@ -107,6 +114,7 @@ public final class ChartValueChanges {
     if (!textAt.apply(prefix + "maxUnavailable").equals(limit)) {
       changes.put(prefix + "maxUnavailable", limit);
     }
+    // A chart whose maxUnavailable is not in the catalog may have a default for minAvailable.
     if (!hasMaxUnavailable || !textAt.apply(prefix + "minAvailable").isEmpty()) {
       changes.put(prefix + "minAvailable", "");
     }

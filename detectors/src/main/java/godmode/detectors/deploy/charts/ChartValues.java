@@ -23,8 +23,12 @@ final class ChartValues {
   /** A larger count is not plausible, and is treated as unreadable. */
   private static final int MAX_MEMBERS = 10_000;
 
+  /** The reference to the chart in the repository, with the values that it sets. */
   private final ExternalChart chart;
+
+  /** What the catalog knows about the chart: its layouts of servers and its defaults. */
   private final PublicChart description;
+
   private final ChartVersion version;
   private final boolean hasDefaults;
 
@@ -53,8 +57,11 @@ final class ChartValues {
    */
   Optional<PublicChart.Servers> servers() {
     for (PublicChart.Servers servers : description.servers()) {
+      // A layout exists from some chart version on.
       if (servers.from().compareTo(version) <= 0) {
         boolean conditionsHold = holds(servers.when());
+        // A condition could not be read, so it is unknown whether this layout or a later one
+        // applies.
         if (gap.isPresent()) {
           return Optional.empty();
         }
@@ -178,7 +185,7 @@ final class ChartValues {
     if (defaultText.isEmpty()) {
       recordGap("no values file sets " + path);
     }
-    return defaultText.map(text -> ConfigNode.scalar(chart.at(), text, false));
+    return defaultText.map(text -> ConfigNode.scalar(chart.at(), text, /* quoted= */ false));
   }
 
   /** The configured or known value, without recording a gap if there is neither. */

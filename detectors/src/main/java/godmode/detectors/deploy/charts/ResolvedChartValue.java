@@ -34,6 +34,7 @@ public record ResolvedChartValue<T>(
     ResolvedChartValue<T> first = unknown.orElse(relevantAnswers.get(0));
     boolean doAllAgree =
         relevantAnswers.stream().allMatch(answer -> answer.value().equals(first.value()));
+    // If one answer is unknown, that answer and its reason are returned.
     return doAllAgree || unknown.isPresent()
         ? first
         : new ResolvedChartValue<>(

@@ -18,40 +18,40 @@ final class UncatalogedChartDescription {
   static PublicChart of(ExternalChart chart, Technology technology) {
     PublicChart.Servers servers =
         new PublicChart.Servers(
-            ChartVersion.FIRST,
-            List.of(),
-            firstConfigured(chart, "replicaCount", "replicas"),
-            List.of(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            firstConfigured(
+            /* from= */ ChartVersion.FIRST,
+            /* when= */ List.of(),
+            /* members= */ firstConfigured(chart, "replicaCount", "replicas"),
+            /* voters= */ List.of(),
+            /* arbiters= */ List.of(),
+            /* sentinels= */ Optional.empty(),
+            /* quorum= */ Optional.empty(),
+            /* persistent= */ firstConfigured(
                 chart,
                 "persistence.enabled",
                 "persistence.data.enabled",
                 "persistentVolume.enabled"),
-            List.of("affinity", "topologySpreadConstraints", "podAntiAffinityPreset"),
-            firstConfigured(chart, "pdb", "podDisruptionBudget").stream().findFirst(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            List.of());
+            /* spread= */ List.of("affinity", "topologySpreadConstraints", "podAntiAffinityPreset"),
+            /* budget= */ firstConfigured(chart, "pdb", "podDisruptionBudget").stream().findFirst(),
+            /* shards= */ Optional.empty(),
+            /* shardReplicas= */ Optional.empty(),
+            /* voterGroup= */ Optional.empty(),
+            /* anyMember= */ List.of());
     return new PublicChart(
         chart.name(),
-        "",
+        /* publisher= */ "",
         Optional.of(technology.id()),
-        List.of(),
-        ChartVersion.FIRST,
+        /* repositories= */ List.of(),
+        /* read= */ ChartVersion.FIRST,
         List.of(servers),
-        new TreeMap<>(),
-        new TreeMap<>(),
-        List.of(),
-        false,
-        List.of(),
-        new TreeMap<>(),
-        List.of(),
-        Optional.empty(),
-        new SourceCitations(List.of(), true, Optional.empty()));
+        /* defaults= */ new TreeMap<>(),
+        /* settings= */ new TreeMap<>(),
+        /* texts= */ List.of(),
+        /* isPlain= */ false,
+        /* aliases= */ List.of(),
+        /* subcharts= */ new TreeMap<>(),
+        /* facts= */ List.of(),
+        /* coordinator= */ Optional.empty(),
+        new SourceCitations(List.of(), /* unverified= */ true, Optional.empty()));
   }
 
   /** Returns the first of the paths that the repository sets, as a list of at most one. */

@@ -44,22 +44,27 @@ final class ArgumentValues {
     return values.get(0).text().stream()
         .filter(text -> values.size() == 1 && text.length() <= MAX_SHOWN_LENGTH)
         .filter(text -> !SECRET.matcher(argument).find())
+        // A text with a slash is a link or a resource ID, which is compared by its hash so that
+        // redaction cannot make two of them equal.
         .map(text -> FieldValue.of(text, text.contains("/") ? digest(normalized) : normalized))
         .findFirst()
         .orElseGet(() -> FieldValue.hidden(normalized));
   }
 
   /**
-   * The literal ends of a name such as {@code orders-${var.stage}}. Links and ARNs are left out,
-   * because providers accept several spellings of them.
+   * Returns the known start and end of a value that is not known in full, as in {@code
+   * orders-${var.stage}}; they can prove that it changed. Links and ARNs are left out, because
+   * providers accept several spellings of them.
    */
   private static FieldValue.Ends ends(String argument, List<Value> values) {
     List<Value> items = values.get(0).items();
-    // Lists of different lengths differ. A single item can be a list itself, in the old syntax.
+    // Lists of different lengths differ, so a text that encodes the length serves as the start. A
+    // single item can be a list itself, in the old Terraform syntax.
     if (values.size() == 1 && items.size() > 1 && areDistinctReferences(items)) {
       return new FieldValue.Ends("[" + "?,".repeat(items.size()) + "]", "");
     }
     String text = values.get(0).partialText().toLowerCase(Locale.ROOT);
+    // GAP is the marker that stands for each unknown part of the text.
     int firstGap = text.indexOf(Value.GAP);
     boolean isName = values.size() == 1 && !text.contains("/") && !text.contains(":");
     return isName && firstGap >= 0 && !SECRET.matcher(argument).find()
@@ -102,6 +107,7 @@ final class ArgumentValues {
     } else if (value.isMap()) {
       TreeMap<String, String> entries = new TreeMap<>();
       value.entries().forEach((key, it) -> entries.put(key, compared(type, argument, it)));
+      // An entry with an empty value is the same as one that is left out.
       entries.values().removeIf(String::isEmpty);
       return entries.toString();
     }

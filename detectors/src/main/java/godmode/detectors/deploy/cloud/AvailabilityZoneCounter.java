@@ -20,6 +20,8 @@ final class AvailabilityZoneCounter {
     List<ManagedResource> referenced = graph.referencedBy(subnets);
     List<ManagedResource> declaredSubnets =
         referenced.stream().filter(resource -> resource.type().equals("aws_subnet")).toList();
+    // Each listed subnet must be a resource of this repository that certainly exists, without a
+    // count or condition that cannot be evaluated. Only then can their zones be compared.
     boolean areAllDeclared =
         !declaredSubnets.isEmpty()
             && declaredSubnets.size() >= subnets.items().size()
@@ -75,9 +77,14 @@ final class AvailabilityZoneCounter {
 
   /** The end of its name tells a zone from the others of its region: {@code ${var.region}a}. */
   private static boolean isIdentified(Value zone) {
+    // GAP stands for an unknown part of the text.
     return !zone.partialText().isEmpty() && !zone.partialText().endsWith(Value.GAP);
   }
 
+  /**
+   * Returns the zone of a subnet, or else its unique address, so that it counts as a zone of its
+   * own.
+   */
   private static String zone(ManagedResource subnet) {
     return Stream.of("availability_zone", "availability_zone_id")
         .map(subnet::argument)

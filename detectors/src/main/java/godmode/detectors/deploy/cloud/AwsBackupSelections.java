@@ -28,6 +28,10 @@ final class AwsBackupSelections {
 
   private static final String BACKUP_TOOL = "AWS Backup";
 
+  /**
+   * A selection resource or a backup module, and the Terraform or CloudFormation stack that
+   * declares it.
+   */
   private record Selection(Stack stack, Resource resource) {}
 
   /**
@@ -45,6 +49,8 @@ final class AwsBackupSelections {
   AwsBackupSelections(List<Stack> stacks) {
     for (Stack stack : stacks) {
       stack.resources().stream()
+          // The type of a module call is its source. The test for "backup" only saves most runs of
+          // the pattern.
           .filter(
               resource ->
                   SELECTIONS.contains(resource.type())
@@ -63,7 +69,9 @@ final class AwsBackupSelections {
     List<Precaution.Backup> backups = new ArrayList<>();
     for (Selection selection : selections) {
       Environment environment = selection.stack().environment();
+      // A stack with the DEFAULT environment names none, and so applies to every deployment.
       if (environment.equals(stack.environment()) || environment.equals(Environment.DEFAULT)) {
+        // References to a resource's address only hold within one stack.
         boolean isInStack = selection.stack().source().equals(stack.source());
         Coverage coverage = coverage(selection.resource(), isInStack, store, service);
         String address = selection.resource().address();
@@ -102,6 +110,7 @@ final class AwsBackupSelections {
         Stream.of("condition.string_equals", "conditions.string_equals")
             .flatMap(it -> valuesAt(body, it))
             .toList();
+    // The selection excludes the store explicitly.
     if (byArn(valuesAt(body, "not_resources").toList(), isInStack, store, service)
         == Coverage.YES) {
       return Coverage.NO;
@@ -110,10 +119,12 @@ final class AwsBackupSelections {
         Stream.concat(Stream.of(byArn), tags.stream().map(it -> byTag(it, store)))
             .max(Comparator.naturalOrder())
             .orElseThrow();
+    // A module that does not use the usual input for resources may select the store through another
+    // one.
     if (selected == Coverage.NO
         && !SELECTIONS.contains(selection.type())
         && valuesAt(body, "backup_resources").findAny().isEmpty()) {
-      return Coverage.MAYBE; // A module can have other inputs.
+      return Coverage.MAYBE;
     }
     return Stream.concat(Stream.of(selected), conditions.stream().map(it -> byTag(it, store)))
         .min(Comparator.naturalOrder())
@@ -137,6 +148,8 @@ final class AwsBackupSelections {
       boolean isOfOtherResource =
           !arn.references().isEmpty()
               && arn.references().stream().noneMatch(it -> it.contains("data."));
+      // A specific ARN of the same service may be this store's, and so may an unknown one that
+      // refers to no other resource.
       if (isOfService || (!arn.isKnown() && !isOfOtherResource)) {
         best = Coverage.MAYBE;
       }
@@ -175,6 +188,7 @@ final class AwsBackupSelections {
     Resource resource = selection.resource();
     Set<String> referencedAddresses = new HashSet<>();
     resource.attributes().values().forEach(it -> referencedAddresses.addAll(it.references()));
+    // A module has no separate plan, and holds the rules itself.
     Resource plan =
         selection.stack().resources().stream()
             .filter(it -> PLANS.contains(it.type()) && referencedAddresses.contains(it.address()))

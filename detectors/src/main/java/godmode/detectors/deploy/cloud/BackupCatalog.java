@@ -35,11 +35,17 @@ final class BackupCatalog {
 
   private void add(String name, String text) {
     for (Body.Block block : ManagedServiceCatalog.parse(name, text).blocks()) {
+      // The labels of a block are the resource types that it describes.
       block.labels().forEach(type -> blocks.put(List.of(block.type(), type), block.body()));
     }
   }
 
-  /** The block for a resource as it is written, or else for the type that it stands for. */
+  /**
+   * The block for a resource as it is written, or else for the type that it stands for, as a module
+   * call stands for the resource that it creates.
+   *
+   * @param blockType the keyword with which the block starts in the catalog
+   */
   Optional<Body> of(String blockType, ManagedResource store) {
     return Stream.of(store.resource.type(), store.type())
         .flatMap(type -> Stream.ofNullable(blocks.get(List.of(blockType, type))))
