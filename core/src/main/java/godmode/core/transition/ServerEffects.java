@@ -58,7 +58,7 @@ final class ServerEffects {
     }
     ServerChange change = new ServerChange(old.server().get(), current.server().get());
     Optional<UpgradeGuide> guide = UpgradeGuides.bundled().of(change.after().product());
-    // Products that can use each other's data, such as MySQL and MariaDB, share one guide.
+    // Products that can use each other's data, such as Redis and Valkey, share one guide.
     boolean sharesGuide = guide.equals(UpgradeGuides.bundled().of(change.before().product()));
     if (!sharesGuide) {
       verdicts.cannotJudge(

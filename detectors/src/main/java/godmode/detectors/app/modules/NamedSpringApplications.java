@@ -25,8 +25,9 @@ final class NamedSpringApplications {
 
   private NamedSpringApplications() {}
 
-  /** Where the configuration is; empty for libraries, parents and tests. */
+  /** Returns the file that names the application; empty for libraries, parents and tests. */
   static Optional<SourceLocation> at(Module module, RepositorySnapshot snapshot) {
+    // In Maven, the packaging "pom" marks a parent that only groups other modules.
     boolean isParentOrTest =
         module.builds().stream().anyMatch(build -> build.packaging().equals("pom"))
             || module.isForTests();

@@ -7,10 +7,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Looks up the repository's artifacts by dependency coordinates. A library of another group may
- * have the same name as a module.
+ * Looks up the repository's artifacts by dependency coordinates. The group is compared too, because
+ * a library of another group may have the same name as a module.
+ *
+ * @param <T> what the caller stores for each artifact
  */
 final class RepositoryArtifactIndex<T> {
+
+  /**
+   * One artifact.
+   *
+   * @param group its Maven group id; empty if unknown
+   */
   private record Entry<T>(String group, T value) {}
 
   private final Map<String, List<Entry<T>>> byName = new HashMap<>();
@@ -21,7 +29,11 @@ final class RepositoryArtifactIndex<T> {
         .add(new Entry<>(build.group(), value));
   }
 
-  /** The artifacts that match a dependency, in insertion order. */
+  /**
+   * Returns the values of the artifacts that match a dependency, in insertion order.
+   *
+   * @param coordinate {@code group:name}, or only the name
+   */
   List<T> matching(String coordinate) {
     int colon = coordinate.lastIndexOf(':');
     String group = coordinate.substring(0, Math.max(0, colon));
@@ -37,6 +49,7 @@ final class RepositoryArtifactIndex<T> {
   }
 
   private static boolean isUnknown(String group) {
+    // "${" is left from a build property that could not be resolved.
     return group.isEmpty() || group.contains("${");
   }
 }

@@ -11,10 +11,10 @@ import java.util.Set;
 
 /** Finds the image that the root Dockerfile builds, when no name ties it to its module. */
 public final class RootDockerfileImage {
-  private final Optional<String> name;
+  private final Optional<String> imageName;
 
-  private RootDockerfileImage(Optional<String> name) {
-    this.name = name;
+  private RootDockerfileImage(Optional<String> imageName) {
+    this.imageName = imageName;
   }
 
   /** The shared instance for a repository. */
@@ -25,7 +25,7 @@ public final class RootDockerfileImage {
 
   /** The id of the root module, if this is its image. The image has no registry and no tag. */
   public Optional<String> moduleOf(String image) {
-    return name.filter(image::equals).map(unused -> Module.id(""));
+    return imageName.filter(image::equals).map(unused -> Module.id(/* folder= */ ""));
   }
 
   /**
@@ -35,18 +35,23 @@ public final class RootDockerfileImage {
   private static Optional<String> find(ParsedRepository repository, TechnologyLookup catalog) {
     Modules modules = Modules.of(repository);
     DeployedModuleSettings deployments = DeployedModuleSettings.of(repository, modules);
-    Optional<Module> root =
+    // The root module (its folder is "") needs this search only if it is a program with a
+    // Dockerfile and no deployment is known to run it. A module that is split into several
+    // workloads is no component itself.
+    Optional<Module> rootModule =
         modules
             .in("")
             .filter(module -> modules.isStartable("") && module.dockerfile().isPresent())
             .filter(module -> deployments.of(module).isEmpty())
             .filter(module -> !ContainersBuiltFromModule.of(repository).isSplit(module));
-    if (root.isEmpty()) {
+    if (rootModule.isEmpty()) {
       return Optional.empty();
     }
     ModuleNames names = ModuleNames.of(modules, repository);
     Map<String, Set<String>> workloadsByImage = new HashMap<>();
     for (DeployedImage deployed : DeployedImage.all(repository)) {
+      // The image is a candidate if it neither is nor resembles a known product, and neither its
+      // workload nor the image itself is named after a module.
       if (catalog.byImage(deployed.image()).isEmpty()
           && catalog.byImageName(deployed.image()).isEmpty()
           && names.owner(deployed.workload()).isEmpty()
@@ -59,9 +64,9 @@ public final class RootDockerfileImage {
     List<String> candidates =
         workloadsByImage.entrySet().stream()
             .filter(
-                image ->
+                imageAndWorkloads ->
                     workloadsByImage.size() == 1
-                        || isAnyNamedAfterScript(image.getValue(), repository))
+                        || isAnyNamedAfterScript(imageAndWorkloads.getValue(), repository))
             .map(Map.Entry::getKey)
             .toList();
     return candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty();

@@ -45,15 +45,27 @@ public final class SettingMentionSearch {
           "(?i)(SPRING|QUARKUS|MICRONAUT|EUREKA|MANAGEMENT|ZUUL|SECURITY|OTEL|JAEGER|DD|NEXTAUTH"
               + "|JAVA|HTTPS?)_.*|.*(__|\\.).*");
 
+  /** Larger files are not searched. */
   private static final long MAX_FILE_BYTES = 300_000;
 
   /** In a larger application, every setting counts as mentioned. */
   private static final int CHARACTERS_MAX = 6_000_000;
 
-  /** The text of a file, and its letters and digits in lower case. */
+  /**
+   * The text of a file.
+   *
+   * @param written the text as it is
+   * @param folded only its letters and digits, in lower case, so that spellings of a name compare
+   *     equal
+   */
   private record Text(String written, String folded) {}
 
-  /** The texts of some files. The same names are sought for every deployment. */
+  /**
+   * The texts of some files.
+   *
+   * @param mentions caches whether any text contains a folded name, because the same names are
+   *     sought for every deployment
+   */
   private record Texts(List<Text> all, Map<String, Boolean> mentions) {
     boolean mention(String name) {
       return mentions.computeIfAbsent(
@@ -61,12 +73,18 @@ public final class SettingMentionSearch {
           foldedName -> all.stream().anyMatch(text -> text.folded.contains(foldedName)));
     }
 
+    /**
+     * Whether the name is certainly missing. An empty list means that the folder has no code or too
+     * much, which proves nothing.
+     */
     boolean lack(String name) {
       return !all.isEmpty() && !mention(name);
     }
   }
 
   private final ParsedRepository repository;
+
+  /** Caches the texts by folder, excluded file and pattern of paths. */
   private final Map<String, Texts> textsBySearch = new ConcurrentHashMap<>();
 
   private SettingMentionSearch(ParsedRepository repository) {
@@ -90,7 +108,8 @@ public final class SettingMentionSearch {
 
   /** The same for code alone, because configuration is repeated for each environment. */
   public boolean isUnusedInCode(Collection<String> folders, String name) {
-    return folders.stream().allMatch(folder -> texts(folder, "", CODE).lack(name));
+    return folders.stream()
+        .allMatch(folder -> texts(folder, /* excludedFile= */ "", CODE).lack(name));
   }
 
   /**
@@ -107,9 +126,9 @@ public final class SettingMentionSearch {
     }
     List<Texts> sources =
         folders(module).stream().map(folder -> texts(folder, excludedFile, READERS)).toList();
-    return sources.stream().noneMatch(it -> it.mention(variable))
+    return sources.stream().noneMatch(folderTexts -> folderTexts.mention(variable))
         && sources.stream()
-            .flatMap(it -> it.all().stream())
+            .flatMap(folderTexts -> folderTexts.all().stream())
             .anyMatch(text -> otherAddressNames.stream().anyMatch(text.written()::contains));
   }
 
@@ -134,6 +153,7 @@ public final class SettingMentionSearch {
     long totalSize = 0;
     for (SourceFile file : repository.files().below(folder)) {
       String path = file.path();
+      // The file that sets a setting, and tests, do not show that the application reads it.
       if (!path.equals(excludedFile)
           && file.size() <= MAX_FILE_BYTES
           && pathPattern.matcher(path).matches()

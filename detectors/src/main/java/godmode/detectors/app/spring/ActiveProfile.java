@@ -31,54 +31,71 @@ final class ActiveProfile {
   private ActiveProfile() {}
 
   /**
-   * The configuration that runs: the profile that an option of the JVM or the Dockerfile names.
-   * Where the name is left to the person who deploys, it is the only profile whose database is
-   * deployed, and otherwise unknown.
+   * Returns the configuration that runs: the profile that an option of the JVM or the Dockerfile
+   * names. Where the name is left to the person who deploys, it is the only profile whose database
+   * is deployed, and otherwise unknown.
+   *
+   * @param profile the configuration of an application in one environment, which is returned if no
+   *     option selects another
+   * @param allProfiles the configurations of all applications
    */
   static Optional<ApplicationProfile> of(
       ApplicationProfile profile,
       List<ApplicationProfile> allProfiles,
       ParsedRepository repository) {
-    // Only the configuration of a named profile has a base.
+    // A configuration has a base if it only comes from a named Spring profile that no deployment
+    // activates. The default configuration and those of deployments have none.
     List<ApplicationProfile> namedProfiles =
         allProfiles.stream()
-            .filter(it -> it.module().id().equals(profile.module().id()) && it.base().isPresent())
+            .filter(
+                candidate ->
+                    candidate.module().id().equals(profile.module().id())
+                        && candidate.base().isPresent())
             .toList();
     Optional<String> profileOption =
         DeployedModuleSettings.of(repository, Modules.of(repository)).of(profile.module()).stream()
-            .filter(it -> it.environment().equals(profile.environment()))
+            .filter(deployment -> deployment.environment().equals(profile.environment()))
             .findFirst()
             .map(DeployedModuleSettings.Deployment::activation)
             // The search is needed only if the deployment names no profile and there are profiles
             // to choose from.
             .filter(
-                it ->
-                    it.profiles().isEmpty() && profile.base().isEmpty() && !namedProfiles.isEmpty())
-            .flatMap(it -> findProfileOption(it.variables(), profile.module()));
+                activation ->
+                    activation.profiles().isEmpty()
+                        && profile.base().isEmpty()
+                        && !namedProfiles.isEmpty())
+            .flatMap(activation -> findProfileOption(activation.variables(), profile.module()));
     if (profileOption.isEmpty()) {
       return Optional.of(profile);
     }
+    // A dollar sign marks a variable whose value is not in the repository.
     if (profileOption.get().contains("$")) {
       List<ApplicationProfile> withDeployedDatabase =
-          namedProfiles.stream().filter(it -> hasDeployedDatabase(it, repository)).toList();
+          namedProfiles.stream()
+              .filter(candidate -> hasDeployedDatabase(candidate, repository))
+              .toList();
       return withDeployedDatabase.size() == 1
           ? Optional.of(withDeployedDatabase.get(0))
           : Optional.empty();
     }
     List<String> names = List.of(profileOption.get().split(",", -1));
     return namedProfiles.stream()
-        .filter(it -> !Collections.disjoint(it.configuration().profiles(), names))
+        .filter(candidate -> !Collections.disjoint(candidate.configuration().profiles(), names))
         .findFirst()
         .or(() -> Optional.of(profile));
   }
 
-  /** Whether it is only a profile, and every deployment of its application names other ones. */
+  /**
+   * Whether the configuration is never used: it only comes from a named Spring profile (it has a
+   * base), and every deployment of its application activates other profiles.
+   */
   static boolean isPassedOver(ApplicationProfile profile, ParsedRepository repository) {
     List<DeployedModuleSettings.Deployment> deployments =
         DeployedModuleSettings.of(repository, Modules.of(repository)).of(profile.module());
     return profile.base().isPresent()
         && !deployments.isEmpty()
-        && deployments.stream().noneMatch(it -> it.activation().profiles().isEmpty());
+        && deployments.stream()
+            .noneMatch(deployment -> deployment.activation().profiles().isEmpty());
   }
 
   private static Optional<String> findProfileOption(
@@ -90,22 +107,23 @@ final class ActiveProfile {
       return Optional.of("$");
     }
     return Stream.concat(
-            variables.entrySet().stream().map(it -> it.getKey() + "=" + it.getValue().written()),
+            variables.entrySet().stream()
+                .map(variable -> variable.getKey() + "=" + variable.getValue().written()),
             module.dockerfile().flatMap(SourceFile::text).stream())
-        .flatMap(it -> PROFILE_OPTION.matcher(it).results())
-        .map(it -> it.group(1))
+        .flatMap(text -> PROFILE_OPTION.matcher(text).results())
+        .map(match -> match.group(1))
         .findFirst();
   }
 
   private static boolean hasDeployedDatabase(
       ApplicationProfile profile, ParsedRepository repository) {
-    List<String> containers =
+    List<String> composeServiceNames =
         repository.of(ComposeProject.class).stream()
-            .flatMap(it -> it.services().stream())
-            .map(it -> it.name())
+            .flatMap(project -> project.services().stream())
+            .map(service -> service.name())
             .toList();
     return profile.setting(ErasedDataDetector.URLS).stream()
-        .flatMap(it -> HOST.matcher(it.value().written()).results())
-        .anyMatch(it -> containers.contains(it.group(1)));
+        .flatMap(url -> HOST.matcher(url.value().written()).results())
+        .anyMatch(hostMatch -> composeServiceNames.contains(hostMatch.group(1)));
   }
 }

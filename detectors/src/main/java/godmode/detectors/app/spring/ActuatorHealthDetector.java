@@ -12,7 +12,10 @@ import godmode.formats.properties.Property;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Finds the actuator endpoints whose health includes all dependencies of an application. */
+/**
+ * Reports the path of the actuator's health endpoint, whose result includes all dependencies of an
+ * application, if the application moves it from the default.
+ */
 @AutoService(Detector.class)
 public final class ActuatorHealthDetector implements Detector {
   private static final Pattern ACTUATOR = Pattern.compile(".*spring-boot-starter-actuator.*");
@@ -27,9 +30,11 @@ public final class ActuatorHealthDetector implements Detector {
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
       if (profile.module().dependsOn(ACTUATOR)) {
         EvidenceSink.Scoped profileSink = profile.sink(id(), sink);
-        String module = profile.module().id();
+        String moduleId = profile.module().id();
         profile
             .setting(List.of("management.endpoints.web.base-path"))
+            // A base path must start with a slash; this also skips a value that could not be
+            // resolved.
             .filter(basePath -> text(basePath).startsWith("/"))
             .map(
                 basePath ->
@@ -38,7 +43,8 @@ public final class ActuatorHealthDetector implements Detector {
                         text(basePath).replaceFirst("/+$", "") + "/health",
                         basePath.value().place()))
             .ifPresent(
-                observed -> profileSink.stated(new AttributeSeen(module, observed), observed.at()));
+                observed ->
+                    profileSink.stated(new AttributeSeen(moduleId, observed), observed.at()));
       }
     }
   }

@@ -33,16 +33,17 @@ public final class ActuatorReadinessDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    Map<String, List<ApplicationProfile>> byModule =
+    Map<String, List<ApplicationProfile>> profilesByModuleId =
         ApplicationProfiles.of(repository).stream()
             .filter(profile -> profile.module().dependsOn(ACTUATOR))
             .collect(Collectors.groupingBy(profile -> profile.module().id()));
-    if (byModule.isEmpty()) {
+    if (profilesByModuleId.isEmpty()) {
       return;
     }
+    // A profile is the configuration of one application in one environment.
     for (ReadinessProbe probe : ReadinessProbe.all(repository, catalog)) {
       List<ApplicationProfile> profiles =
-          probe.module(repository, catalog).map(byModule::get).orElse(List.of());
+          probe.module(repository, catalog).map(profilesByModuleId::get).orElse(List.of());
       deployedProfile(probe, profiles).ifPresent(profile -> report(probe, profile, sink));
     }
   }
@@ -69,25 +70,31 @@ public final class ActuatorReadinessDetector implements Detector {
       return;
     }
     Predicate<String> isAsked = indicatorsAskedBy(probe.path(), settings);
+    // Each entry describes a health indicator: its key, such as "db", the libraries that activate
+    // it, and the target that it checks.
     for (LibraryNames indicator :
         LibraryNames.of("library-needs.yaml").groups().getOrDefault("indicators", List.of())) {
-      String key = indicator.one("key");
-      if (isAsked.test(key)
-          && isEnabled(key, probe, settings)
+      String indicatorKey = indicator.one("key");
+      if (isAsked.test(indicatorKey)
+          && isEnabled(indicatorKey, probe, settings)
           && profile.module().dependsOn(indicator.pattern("library"))) {
         probe.report(
             "technology:" + indicator.one("target"),
             "its readiness probe calls "
                 + probe.path()
                 + ", which includes the health indicator "
-                + key,
+                + indicatorKey,
             id(),
             sink);
       }
     }
   }
 
-  /** Which indicators answer a path. A group has only those that it includes. */
+  /**
+   * Returns a test of whether a probe's path includes the health indicator with a key, such as
+   * {@code db}. The main health path includes all, and that of a group only those that the group
+   * lists.
+   */
   private static Predicate<String> indicatorsAskedBy(String path, SpringConfiguration settings) {
     String healthPath =
         settings
@@ -96,29 +103,35 @@ public final class ActuatorReadinessDetector implements Detector {
                 .replaceFirst("/+$", "")
             + "/health";
     if (path.endsWith(healthPath)) {
-      return key -> true;
+      return indicatorKey -> true;
     }
     String lastSegment = path.substring(path.lastIndexOf('/') + 1);
     // Spring Boot offers /readyz as an additional path of the readiness group.
     if (!path.equals("/readyz") && !path.endsWith(healthPath + "/" + lastSegment)) {
-      return key -> false;
+      return indicatorKey -> false;
     }
     String group = HEALTH_PREFIX + "group." + (path.equals("/readyz") ? "readiness" : lastSegment);
     List<String> included = names(settings, group + ".include");
     List<String> excluded = names(settings, group + ".exclude");
     // The path can also name one indicator, as in /actuator/health/db.
-    return key ->
-        key.equals(lastSegment)
-            || ((included.contains(key) || included.contains("*")) && !excluded.contains(key));
+    return indicatorKey ->
+        indicatorKey.equals(lastSegment)
+            || ((included.contains(indicatorKey) || included.contains("*"))
+                && !excluded.contains(indicatorKey));
   }
 
   private static List<String> names(SpringConfiguration settings, String key) {
     return settings.list(key).stream().map(ConfigNode::written).toList();
   }
 
-  /** The variables of a unit include those of its ConfigMaps, which its profile lacks. */
-  private static boolean isEnabled(String key, ReadinessProbe probe, SpringConfiguration settings) {
-    return Stream.of(key, "defaults")
+  /**
+   * Whether an indicator is enabled, by its own setting or else by that for all ({@code defaults}).
+   * The variables of the deployed workload come first, because they include those of its
+   * ConfigMaps, which the Spring configuration lacks.
+   */
+  private static boolean isEnabled(
+      String indicatorKey, ReadinessProbe probe, SpringConfiguration settings) {
+    return Stream.of(indicatorKey, "defaults")
         .map(name -> "management.health." + name + ".enabled")
         .flatMap(
             setting ->

@@ -35,6 +35,8 @@ import java.util.stream.Collectors;
  *
  * <p>A target such as {@code tech:redis} stands for whichever component runs that technology.
  *
+ * @param module the module of the repository that builds the application
+ * @param configuration all effective settings in this environment
  * @param base the default configuration, if the environment is only a profile; empty for the
  *     default environment and for deployments
  * @param around resolves host names and local ports to components
@@ -76,6 +78,7 @@ record ApplicationProfile(
   /** The items of an inline or indexed list that is specific to this environment. */
   List<ConfigNode> list(String key) {
     List<ConfigNode> items = configuration.list(key);
+    // The lists are compared as text, which ignores where their items are written.
     return base.isPresent() && base.get().list(key).toString().equals(items.toString())
         ? List.of()
         : items;
@@ -97,6 +100,7 @@ record ApplicationProfile(
 
   /** Whether a file is the module's own. */
   boolean isOwnFile(SourceLocation place) {
+    // An empty folder is the root of the repository, which contains every file.
     return module.folder().isEmpty() || place.file().startsWith(module.folder() + "/");
   }
 
@@ -128,26 +132,31 @@ record ApplicationProfile(
       ConnectionKind kind,
       String protocol,
       SourceLocation at,
-      ObservedValue<?>... properties) {
+      ObservedValue<?>... connectionFacts) {
     for (String target : targets(address, protocol)) {
-      sink.stated(new ConnectionSeen(module.id(), target, kind, protocol, List.of(properties)), at);
+      sink.stated(
+          new ConnectionSeen(module.id(), target, kind, protocol, List.of(connectionFacts)), at);
     }
   }
 
   /**
-   * The targets of an address. A local address means the container that publishes its port, or else
-   * one of that technology; with only a protocol, the target is unknown.
+   * Returns the components that an address leads to. A local address means the container that
+   * publishes its port, or else one of that technology. HTTP is only a protocol and names no
+   * technology, so the target of a local HTTP address is unknown.
    */
   private List<String> targets(ConnectionString address, String protocol) {
     Set<String> targets = new LinkedHashSet<>();
     for (String host : address.hosts()) {
       if (!ConnectionString.isLoopback(host)) {
-        targets.add(around.hosts().service(host, "").orElse(host));
+        // A public host name that the repository serves stands for the service behind it.
+        targets.add(around.hosts().service(host, /* address= */ "").orElse(host));
       } else if (!protocol.equals("http")) {
         List<String> portOwners =
             address.localPorts().stream()
                 .flatMap(port -> around.ports().owner(port, module.folder(), environment).stream())
-                // A module of the repository shows its own technology.
+                // An id that starts with "path:" is a module of the repository. It is left out,
+                // because a
+                // module shows its own technology, by which the fallback below finds it.
                 .filter(owner -> !owner.startsWith("path:"))
                 .toList();
         targets.addAll(portOwners.isEmpty() ? List.of("tech:" + protocol) : portOwners);
@@ -216,6 +225,7 @@ record ApplicationProfile(
       SourceLocation at,
       ObservedValue<?>... properties) {
     connect(sink, address, kind, technology, at, properties);
+    // The address has hosts, but all of them are unresolved placeholders.
     if (!address.complete() && address.hosts().isEmpty()) {
       sink.inferred(
           new ConnectionSeen(
@@ -224,16 +234,22 @@ record ApplicationProfile(
     }
   }
 
-  /** Reports the hosts of one list as one store, unless the repository deploys one of them. */
+  /**
+   * Reports the hosts of one list as members of one store, unless the repository deploys one of
+   * them.
+   */
   void oneCluster(EvidenceSink.Scoped sink, List<String> hosts, SourceLocation at) {
     if (hosts.stream().distinct().count() > 1 && hosts.stream().allMatch(this::isUndeployed)) {
+      // JOINED says that the members form one cluster.
       sink.attribute(hosts.get(0), ObservedValue.inferred(Attributes.JOINED, true, at));
       hosts.stream().skip(1).forEach(host -> sink.stated(new SameAs(hosts.get(0), host), at));
     }
   }
 
+  /** Whether a host is neither the local machine nor a public name that the repository serves. */
   private boolean isUndeployed(String host) {
-    return !ConnectionString.isLoopback(host) && around.hosts().service(host, "").isEmpty();
+    return !ConnectionString.isLoopback(host)
+        && around.hosts().service(host, /* address= */ "").isEmpty();
   }
 
   /** Reports the technology of the hosts of an address. */
@@ -244,7 +260,7 @@ record ApplicationProfile(
       ConnectionString address,
       SourceLocation at) {
     // Several hosts of a store are its members, whereas those of a service may be unrelated.
-    if (catalog.byId(technology).filter(it -> it.type().keepsState()).isPresent()) {
+    if (catalog.byId(technology).filter(product -> product.type().keepsState()).isPresent()) {
       oneCluster(sink, address.hosts(), at);
     }
     for (String host : address.hosts()) {

@@ -54,10 +54,13 @@ final class ApplicationProfiles {
       Module module,
       DeployedModuleSettings deployments,
       HostResolver hosts) {
+    // The result has one entry for each deployed environment, one for the default environment, and
+    // one for each remaining Spring profile.
     List<ApplicationProfile> profiles = new ArrayList<>();
     List<Environment> coveredEnvironments = new ArrayList<>();
     List<String> activatedProfiles = new ArrayList<>();
     for (DeployedModuleSettings.Deployment deployment : deployments.of(module)) {
+      // Of several deployments in one environment, the first counts.
       if (!coveredEnvironments.contains(deployment.environment())) {
         SpringConfiguration configuration = application.view(deployment.activation());
         profiles.add(
@@ -67,7 +70,7 @@ final class ApplicationProfiles {
         activatedProfiles.addAll(configuration.profiles());
       }
     }
-    SpringConfiguration base =
+    SpringConfiguration defaultConfiguration =
         profiles.stream()
             .filter(candidate -> candidate.environment().equals(Environment.DEFAULT))
             .findFirst()
@@ -75,23 +78,27 @@ final class ApplicationProfiles {
             .orElseGet(() -> application.view(Activation.NONE));
     if (!coveredEnvironments.contains(Environment.DEFAULT)) {
       profiles.add(
-          0, new ApplicationProfile(module, Environment.DEFAULT, base, Optional.empty(), hosts));
-      activatedProfiles.addAll(base.profiles());
+          0,
+          new ApplicationProfile(
+              module, Environment.DEFAULT, defaultConfiguration, Optional.empty(), hosts));
+      activatedProfiles.addAll(defaultConfiguration.profiles());
     }
-    for (String profile : application.profiles()) {
-      Environment environment = Environment.named(profile);
-      // A profile that no deployment activates is an environment of its own. The profile "native"
-      // only selects the file backend of a config server.
-      if (!activatedProfiles.contains(profile)
-          && !profile.equals("native")
+    for (String profileName : application.profiles()) {
+      Environment environment = Environment.named(profileName);
+      // A profile that no deployment activates is an environment of its own, unless its name
+      // denotes one
+      // that already has an entry. The profile "native" only selects the file backend of a config
+      // server.
+      if (!activatedProfiles.contains(profileName)
+          && !profileName.equals("native")
           && !coveredEnvironments.contains(environment)
           && !environment.equals(Environment.DEFAULT)) {
         profiles.add(
             new ApplicationProfile(
                 module,
                 environment,
-                application.view(Activation.of(profile)),
-                Optional.of(base),
+                application.view(Activation.of(profileName)),
+                Optional.of(defaultConfiguration),
                 hosts));
       }
     }

@@ -44,7 +44,9 @@ public final class CircuitBreakerDashboardDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    // Profiles that no deployment activates are left out.
+    // A configuration with a base only comes from a Spring profile that no deployment activates,
+    // and
+    // is left out.
     List<ApplicationProfile> profiles =
         ApplicationProfiles.of(repository).stream()
             .filter(profile -> profile.base().isEmpty())
@@ -59,7 +61,7 @@ public final class CircuitBreakerDashboardDetector implements Detector {
                 // The stream variants receive their metrics from a broker instead.
                 boolean pollsApplications = turbine.name().equals("EnableTurbine");
                 if (pollsApplications) {
-                  collect(profile, breakerSites, profileSink);
+                  connectToMonitoredApplications(profile, breakerSites, profileSink);
                 }
                 connectDashboard(profile, profiles, turbine, profileSink);
               });
@@ -76,6 +78,7 @@ public final class CircuitBreakerDashboardDetector implements Detector {
         continue;
       }
       sources.of(module).stream()
+          // Hystrix is the circuit breaker whose metrics Turbine collects.
           .flatMap((JavaSource source) -> source.annotated("HystrixCommand").stream())
           .map(AnnotationUse::at)
           .findFirst()
@@ -85,7 +88,13 @@ public final class CircuitBreakerDashboardDetector implements Detector {
     return sitesByModule;
   }
 
-  private static void collect(
+  /**
+   * Connects Turbine to the applications that it lists, or else to all others that have breakers.
+   *
+   * @param turbine the configuration of the Turbine application
+   * @param breakerSites a place of a circuit breaker, by the id of its module
+   */
+  private static void connectToMonitoredApplications(
       ApplicationProfile turbine,
       Map<String, SourceLocation> breakerSites,
       EvidenceSink.Scoped sink) {
@@ -102,9 +111,9 @@ public final class CircuitBreakerDashboardDetector implements Detector {
     }
     if (listedApplications.isEmpty()) {
       breakerSites.forEach(
-          (module, at) -> {
-            if (!module.equals(turbine.module().id())) {
-              sink.inferred(connection(turbine.module(), module, "http"), at);
+          (moduleId, at) -> {
+            if (!moduleId.equals(turbine.module().id())) {
+              sink.inferred(connection(turbine.module(), moduleId, "http"), at);
             }
           });
     }
@@ -124,6 +133,7 @@ public final class CircuitBreakerDashboardDetector implements Detector {
             .map(ApplicationProfile::module)
             .distinct()
             .filter(module -> annotation(module, DASHBOARD).isPresent())
+            // A dashboard that is a Turbine itself reads its own stream.
             .filter(module -> annotation(module, TURBINE).isEmpty())
             .toList();
     if (dashboards.size() == 1) {

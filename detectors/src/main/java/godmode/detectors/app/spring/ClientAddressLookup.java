@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Looks up the address of a client whose code has only a configuration key. */
+/**
+ * Looks up the address of a declarative HTTP client whose annotation has only a name. In the
+ * templates of keys, {@code %s} stands for that name.
+ */
 final class ClientAddressLookup {
   private static final List<String> MICROPROFILE_KEYS =
       List.of(
@@ -43,9 +46,15 @@ final class ClientAddressLookup {
 
   private ClientAddressLookup() {}
 
-  /** Placeholders for the address settings that exist. */
+  /**
+   * Returns a placeholder such as {@code ${feign.client.config.orders.url}} for each address
+   * setting of the client that exists.
+   *
+   * @param client the annotation on the client's interface
+   */
   static List<StringValue> addresses(AnnotationUse client, SpringConfiguration settings) {
     List<StringValue> placeholders = new ArrayList<>();
+    // The frameworks keep the client's name in different attributes; the most specific one wins.
     for (StringValue name : client.first("configKey", "contextId", "name", "value", "id")) {
       for (String keyTemplate : KEYS_BY_ANNOTATION.getOrDefault(client.name(), List.of())) {
         String key = keyTemplate.replace("%s", settings.replaced(name.text()).strip());

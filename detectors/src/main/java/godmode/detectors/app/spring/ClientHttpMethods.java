@@ -39,7 +39,8 @@ final class ClientHttpMethods {
   static boolean onlyRead(Collection<JavaSource> sources) {
     boolean hasRequests = false;
     for (JavaSource source : sources) {
-      if (source.annotations().stream().anyMatch(use -> CLIENT_ANNOTATIONS.contains(use.name()))) {
+      if (source.annotations().stream()
+          .anyMatch(annotation -> CLIENT_ANNOTATIONS.contains(annotation.name()))) {
         List<String> mappings =
             source.annotations().stream()
                 .map(AnnotationUse::name)
@@ -51,6 +52,7 @@ final class ClientHttpMethods {
         hasRequests |= !mappings.isEmpty();
       }
       for (Invocation call : source.invocations()) {
+        // receiver() is the name of the type on which the chain of calls begins.
         boolean isHttpClient =
             TEMPLATE_TYPES.contains(call.receiver())
                 || FLUENT_CLIENT_TYPES.contains(call.receiver());

@@ -43,9 +43,11 @@ public final class ConfigServerDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
+    // A profile is the configuration of one application in one environment.
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
       EvidenceSink.Scoped profileSink = profile.sink(id(), sink);
       connectServerToRepository(profile, profileSink);
+      // A config server does not fetch its own settings from a config server.
       if (!isClientDisabled(profile) && !profile.module().dependsOn(SERVER_DEPENDENCY)) {
         connectClient(profile, catalog, profileSink);
       }
@@ -58,7 +60,10 @@ public final class ConfigServerDetector implements Detector {
     }
   }
 
-  /** Only the application's own files can turn the config client off. */
+  /**
+   * Whether the application's own files turn the config client off. A value from the config
+   * server's files cannot, because the client would first have to fetch it.
+   */
   private static boolean isClientDisabled(ApplicationProfile profile) {
     return profile
         .configuration()
@@ -76,6 +81,8 @@ public final class ConfigServerDetector implements Detector {
             .text("spring.cloud.config.discovery.enabled")
             .filter("true"::equals)
             .isPresent();
+    // With discovery, the client finds the server by its name in the registry, and ignores
+    // addresses.
     if (usesDiscovery) {
       profile
           .setting("spring.cloud.config.discovery.service-id")
@@ -87,6 +94,7 @@ public final class ConfigServerDetector implements Detector {
     boolean hasImport = false;
     for (ConfigNode location : profile.list("spring.config.import")) {
       Matcher matcher = IMPORT.matcher(location.written().strip());
+      // An import without an address leaves it to the setting below.
       if (matcher.matches() && !matcher.group(1).isBlank()) {
         connect(profile, catalog, sink, matcher.group(1), location.place());
         hasImport = true;
@@ -99,7 +107,9 @@ public final class ConfigServerDetector implements Detector {
     }
     boolean hasAddress =
         hasImport || !profile.configuration().list("spring.cloud.config.uri").isEmpty();
-    // The client library then uses its default address, or gets one from the deployment.
+    // The client library then uses its default address, or gets one from the deployment. A profile
+    // with
+    // a base holds only what differs from the default configuration, which already reports this.
     if (!hasAddress && profile.base().isEmpty()) {
       profile.module().dependencies().stream()
           .filter(dependency -> CLIENT_DEPENDENCY.matcher(dependency.coordinate()).matches())
@@ -127,6 +137,12 @@ public final class ConfigServerDetector implements Detector {
         sink, catalog, CONFIG_SERVER, ConnectionString.ofHosts(address), ConnectionKind.CONFIG, at);
   }
 
+  /**
+   * Connects an application to another source of settings, such as Consul.
+   *
+   * @param dependency matches the client library, without which the key has no effect
+   * @param key the setting that holds the address
+   */
   private static void connectOtherSource(
       ApplicationProfile profile,
       TechnologyLookup catalog,
@@ -153,8 +169,9 @@ public final class ConfigServerDetector implements Detector {
   private static void connectServerToRepository(
       ApplicationProfile profile, EvidenceSink.Scoped sink) {
     List<String> activeProfiles = profile.configuration().profiles();
+    // With the profile "native", the server serves files of its own, unless "git" is active too.
     if (activeProfiles.contains("native") && !activeProfiles.contains("git")) {
-      return; // it serves files of its own, whatever else is configured
+      return;
     }
     profile
         .setting("spring.cloud.config.server.git.uri")

@@ -22,7 +22,9 @@ public final class ConfiguredAddresses {
   private static final Pattern URL =
       Pattern.compile("(?:https?|lb)://([\\w.-]+)(:\\d+)?((?:[/?{].*)?)");
 
+  /** The configuration of each application in each of its deployed environments, by module id. */
   private final Map<String, List<ApplicationProfile>> profilesByModule;
+
   private final ModuleAndServiceHosts hosts;
 
   /**
@@ -38,6 +40,8 @@ public final class ConfiguredAddresses {
     this.hosts = ModuleAndServiceHosts.of(repository, profiles);
     this.profilesByModule =
         profiles.stream()
+            // A configuration with a base only comes from a Spring profile that no deployment
+            // activates.
             .filter(profile -> profile.base().isEmpty())
             .collect(Collectors.groupingBy(profile -> profile.module().id()));
   }
@@ -66,12 +70,13 @@ public final class ConfiguredAddresses {
     return addresses;
   }
 
-  private Optional<Address> address(Matcher url, ApplicationProfile profile) {
-    String host = url.group(1);
-    Optional<String> path = Optional.of(url.group(3));
+  private Optional<Address> address(Matcher urlMatch, ApplicationProfile profile) {
+    String host = urlMatch.group(1);
+    Optional<String> path = Optional.of(urlMatch.group(3));
+    // A local address means whichever module or container listens on that port.
     if (ConnectionString.isLoopback(host)) {
       return hosts
-          .onLocalPort(host + Objects.requireNonNullElse(url.group(2), ""), profile)
+          .onLocalPort(host + Objects.requireNonNullElse(urlMatch.group(2), ""), profile)
           .map(target -> new Address(target, path));
     }
     // A name such as orders.shop.svc.cluster.local is a Kubernetes Service.

@@ -68,7 +68,7 @@ record ConnectionString(
 
   /** A single host without a port or database. */
   static ConnectionString ofHost(String host) {
-    return new ConnectionString(List.of(host), true, "", List.of());
+    return new ConnectionString(List.of(host), /* complete= */ true, /* database= */ "", List.of());
   }
 
   /** Parses a URL or connection string. A file URL has no hosts. */
@@ -79,7 +79,7 @@ record ConnectionString(
     }
     Matcher url = URL.matcher(text.strip());
     if (!url.matches()) {
-      return new ConnectionString(List.of(), true, "", List.of());
+      return new ConnectionString(List.of(), /* complete= */ true, /* database= */ "", List.of());
     }
     String path = url.group(2) == null ? "" : url.group(2);
     Matcher databaseParameter = DATABASE_NAME.matcher(url.group(3) == null ? "" : url.group(3));
@@ -95,24 +95,25 @@ record ConnectionString(
 
   /** Parses comma-separated hosts with optional ports. */
   static ConnectionString ofHosts(String text) {
-    return of(text, "");
+    return of(text, /* database= */ "");
   }
 
-  private static ConnectionString of(String authority, String database) {
+  private static ConnectionString of(String hostList, String database) {
     List<String> hosts = new ArrayList<>();
     List<Integer> localPorts = new ArrayList<>();
     boolean complete = true;
-    for (String part : authority.split(",", -1)) {
-      String host = host(part.strip());
+    for (String hostEntry : hostList.split(",", -1)) {
+      String host = host(hostEntry.strip());
       if (host.isEmpty() || !HAS_LETTER_OR_DIGIT.matcher(host).find()) {
         continue;
       }
-      if (isLiteral(host) && !EXAMPLE.matcher(part.strip()).matches()) {
+      // A placeholder or a documentation example names no real host, so the list is incomplete.
+      if (isLiteral(host) && !EXAMPLE.matcher(hostEntry.strip()).matches()) {
         if (!hosts.contains(host)) {
           hosts.add(host);
         }
         if (isLoopback(host)) {
-          port(part.strip()).ifPresent(localPorts::add);
+          port(hostEntry.strip()).ifPresent(localPorts::add);
         }
       } else {
         complete = false;
@@ -121,8 +122,8 @@ record ConnectionString(
     return new ConnectionString(hosts, complete, isLiteral(database) ? database : "", localPorts);
   }
 
-  private static Optional<Integer> port(String part) {
-    Matcher matcher = PORT.matcher(part);
+  private static Optional<Integer> port(String hostEntry) {
+    Matcher matcher = PORT.matcher(hostEntry);
     return matcher.find() ? Optional.of(Integer.valueOf(matcher.group(1))) : Optional.empty();
   }
 
@@ -135,9 +136,9 @@ record ConnectionString(
         : this;
   }
 
-  private static String host(String part) {
-    int schemeEnd = part.indexOf("://");
-    String rest = schemeEnd < 0 ? part : part.substring(schemeEnd + "://".length());
+  private static String host(String hostEntry) {
+    int schemeEnd = hostEntry.indexOf("://");
+    String rest = schemeEnd < 0 ? hostEntry : hostEntry.substring(schemeEnd + "://".length());
     rest = rest.substring(rest.lastIndexOf('@') + 1);
     // An IPv6 address is written in brackets: [::1]:6379.
     if (rest.startsWith("[")) {

@@ -34,6 +34,7 @@ public final class DataSourcesDetector implements Detector {
   /**
    * A Spring key whose value lists the hosts of a store.
    *
+   * @param technology the catalog id of the store's product
    * @param databases the keys that hold the name of the database
    * @param dependency matches the client libraries that read the key
    */
@@ -81,6 +82,12 @@ public final class DataSourcesDetector implements Detector {
           ComponentType.SEARCH,
           ComponentType.OBJECT_STORE);
 
+  /**
+   * Creates an entry of {@link #HOST_KEYS}.
+   *
+   * @param dependency a regular expression for a part of the client library's name
+   * @param databases the keys that hold the name of the database
+   */
   private static HostKey key(
       String key, String technology, String dependency, String... databases) {
     return new HostKey(
@@ -97,13 +104,14 @@ public final class DataSourcesDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
+    // A profile is the configuration of one application in one environment.
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
       EvidenceSink.Scoped profileSink = profile.sink(id(), sink);
       for (Property property : profile.settings()) {
         reportConnectionString(profile, property, catalog, profileSink);
       }
-      for (HostKey key : HOST_KEYS) {
-        reportHosts(profile, key, catalog, profileSink);
+      for (HostKey hostKey : HOST_KEYS) {
+        reportHosts(profile, hostKey, catalog, profileSink);
       }
     }
   }
@@ -170,34 +178,36 @@ public final class DataSourcesDetector implements Detector {
 
   private static void reportHosts(
       ApplicationProfile profile,
-      HostKey key,
+      HostKey hostKey,
       TechnologyLookup catalog,
       EvidenceSink.Scoped profileSink) {
-    List<ConfigNode> hosts = new ArrayList<>(profile.list(key.key()));
-    hosts.removeIf(host -> !profile.uses(host.place(), key.dependency()));
+    List<ConfigNode> hosts = new ArrayList<>(profile.list(hostKey.key()));
+    // A common setting from a config server counts only for applications that have the client
+    // library.
+    hosts.removeIf(host -> !profile.uses(host.place(), hostKey.dependency()));
     if (hosts.isEmpty()) {
       return;
     }
     ObservedValue<?>[] databaseProperty = new ObservedValue<?>[0];
-    for (String databaseKey : key.databases()) {
+    for (String databaseKey : hostKey.databases()) {
       Optional<ConfigNode> databaseName =
           profile.configuration().get(databaseKey).filter(ConfigNode::isScalar);
       if (databaseName.isPresent()) {
         databaseProperty = database(databaseName.get().written(), databaseName.get().place());
       }
     }
-    Optional<Technology> store = catalog.byId(key.technology());
+    Optional<Technology> store = catalog.byId(hostKey.technology());
     for (ConfigNode host : hosts) {
       profile.connectTo(
           profileSink,
           catalog,
-          key.technology(),
-          profile.hosts(key.key(), host.written()),
+          hostKey.technology(),
+          profile.hosts(hostKey.key(), host.written()),
           ConnectionKind.DATA,
           host.place(),
           store.isEmpty()
               ? databaseProperty
-              : withFailover(databaseProperty, store.get(), key.key(), host, profile));
+              : withFailover(databaseProperty, store.get(), hostKey.key(), host, profile));
     }
   }
 

@@ -63,6 +63,7 @@ public final class DiscoveryDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
+    // A profile is the configuration of one application in one environment.
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
       EvidenceSink.Scoped profileSink = profile.sink(id(), sink);
       connectToEureka(profile, catalog, profileSink);
@@ -77,8 +78,8 @@ public final class DiscoveryDetector implements Detector {
       Registry registry,
       TechnologyLookup catalog,
       EvidenceSink.Scoped sink) {
-    Optional<Dependency> client = profile.module().dependency(registry.dependency());
-    if (client.isEmpty() || isOff(profile, registry.enabledKey())) {
+    Optional<Dependency> clientLibrary = profile.module().dependency(registry.dependency());
+    if (clientLibrary.isEmpty() || isOff(profile, registry.enabledKey())) {
       return;
     }
     Optional<Property> address = profile.setting(registry.keys());
@@ -93,6 +94,8 @@ public final class DiscoveryDetector implements Detector {
                 property.value().place()));
     boolean hasAddress =
         registry.keys().stream().anyMatch(key -> profile.configuration().get(key).isPresent());
+    // A profile with a base holds only what differs from the default configuration, which already
+    // reports this connection.
     if (!hasAddress && profile.base().isEmpty()) {
       // The address is the default, or comes from the deployment.
       sink.inferred(
@@ -102,7 +105,7 @@ public final class DiscoveryDetector implements Detector {
               ConnectionKind.DISCOVERY,
               registry.technology(),
               List.of()),
-          client.get().at());
+          clientLibrary.get().at());
     }
   }
 
@@ -114,6 +117,7 @@ public final class DiscoveryDetector implements Detector {
             && isOff(profile, "eureka.client.fetch-registry"))) {
       return;
     }
+    // Eureka lists the addresses of its registries by zone, as in "service-url.defaultZone".
     List<Property> zones = profile.below("eureka.client.service-url.");
     boolean isServer = profile.module().dependsOn(EUREKA_SERVER);
     for (Property zone : zones) {
@@ -130,7 +134,10 @@ public final class DiscoveryDetector implements Detector {
       }
     }
     boolean hasAddress = !profile.configuration().below("eureka.client.service-url.").isEmpty();
-    // The client library then uses its default address, or gets one from the deployment.
+    // The client library then uses its default address, or gets one from the deployment; a registry
+    // itself needs none. A profile with a base holds only what differs from the default
+    // configuration,
+    // which already reports this.
     if (!hasAddress && !isServer && profile.base().isEmpty()) {
       profile
           .module()

@@ -54,11 +54,12 @@ public final class ErasedDataDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
+    // A profile is the configuration of one application in one environment.
     List<ApplicationProfile> profiles = ApplicationProfiles.of(repository);
     Set<String> erasingModules = new HashSet<>();
     profiles.stream()
-        .filter(it -> erasure(it, repository).isPresent())
-        .forEach(it -> erasingModules.add(it.module().id()));
+        .filter(profile -> erasure(profile, repository).isPresent())
+        .forEach(profile -> erasingModules.add(profile.module().id()));
     for (ApplicationProfile profile : profiles) {
       // A configuration that the application is not started with erases nothing.
       if (ActiveProfile.isPassedOver(profile, repository)
@@ -66,7 +67,9 @@ public final class ErasedDataDetector implements Detector {
         continue;
       }
       Module module = profile.module();
-      // An environment that keeps the data must say so, to override the default configuration.
+      // If some configuration of the module erases its data, one that keeps it must say so, to
+      // override
+      // the default configuration.
       ActiveProfile.of(profile, profiles, repository)
           .flatMap(active -> erasure(active, repository))
           .or(
@@ -83,6 +86,7 @@ public final class ErasedDataDetector implements Detector {
     }
   }
 
+  /** Returns how the application loses its data at each start; empty if it is not known to. */
   private static Optional<ObservedValue<DataAtStart>> erasure(
       ApplicationProfile profile, ParsedRepository repository) {
     Module module = profile.module();
@@ -91,15 +95,18 @@ public final class ErasedDataDetector implements Detector {
       return Optional.empty();
     }
     Optional<ConfigNode> url = first(profile, URLS);
+    // The driver of a database server suggests that the address comes from outside the repository.
     if (url.isEmpty()
         && !hasAddress(profile)
         && module.dependsOn(EMBEDDED)
         && !module.dependsOn(OTHER_DATABASE)) {
       // Without an address, Spring Boot starts the embedded database that it finds.
-      return module.dependency(EMBEDDED).map(it -> inferredValue(DataAtStart.IN_MEMORY, it.at()));
+      return module
+          .dependency(EMBEDDED)
+          .map(dependency -> inferredValue(DataAtStart.IN_MEMORY, dependency.at()));
     }
-    return url.filter(it -> IN_MEMORY_URL.matcher(it.text().orElse("")).matches())
-        .map(it -> inferredValue(DataAtStart.IN_MEMORY, it.place()))
+    return url.filter(urlValue -> IN_MEMORY_URL.matcher(urlValue.text().orElse("")).matches())
+        .map(urlValue -> inferredValue(DataAtStart.IN_MEMORY, urlValue.place()))
         .or(
             () ->
                 first(profile, SCHEMA_ACTION_KEYS)
@@ -110,9 +117,10 @@ public final class ErasedDataDetector implements Detector {
                     .map(action -> inferredValue(DataAtStart.TABLES_DROPPED, action.place())));
   }
 
+  /** Whether any setting, under whichever key, holds the URL of a relational database. */
   static boolean hasAddress(ApplicationProfile profile) {
     return profile.configuration().settings().stream()
-        .anyMatch(it -> it.value().written().matches("(jdbc|r2dbc):.*"));
+        .anyMatch(property -> property.value().written().matches("(jdbc|r2dbc):.*"));
   }
 
   static Optional<ConfigNode> first(ApplicationProfile profile, List<String> keys) {

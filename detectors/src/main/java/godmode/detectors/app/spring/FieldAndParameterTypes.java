@@ -50,8 +50,12 @@ final class FieldAndParameterTypes {
   }
 
   /**
-   * Whether a module or its libraries have a variable of a client interface or a related one.
-   * Kotlin declarations are not read, so Kotlin clients always count as used.
+   * Whether a module or its libraries have a variable of a client interface or of one of its
+   * supertypes. Kotlin declarations are not read, so no type is found for a Kotlin client, and it
+   * always counts as used.
+   *
+   * @param client the annotation that declares the client, such as {@code FeignClient}
+   * @param source the file that contains the annotation
    */
   boolean hold(AnnotationUse client, JavaSource source, Module module) {
     Set<String> clientTypeNames = new HashSet<>();
