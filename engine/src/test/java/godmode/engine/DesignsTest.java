@@ -244,7 +244,7 @@ class DesignsTest {
     }
     Topology topology =
         new Topology(
-            new ArchitectureStyle("microservices", "of the test"),
+            new ArchitectureStyle(ArchitectureStyle.Kind.MICROSERVICES, "of the test"),
             Arrays.asList(components),
             List.of(),
             List.of(),

@@ -12,6 +12,7 @@ import godmode.core.design.DeclaredValues;
 import godmode.core.design.DeclaredValues.Declared;
 import godmode.core.design.Design;
 import godmode.core.design.DesignBuilder;
+import godmode.core.evidence.ArchitectureStyle;
 import godmode.core.evidence.Component;
 import godmode.core.evidence.Connection;
 import godmode.core.evidence.Environment;
@@ -190,7 +191,7 @@ class OneConsistencyModelTest {
 
   private static Topology nothing() {
     return new Topology(
-        new godmode.core.evidence.ArchitectureStyle("unknown", "no file"),
+        new ArchitectureStyle(ArchitectureStyle.Kind.UNKNOWN, "no file"),
         List.of(),
         List.of(),
         List.of(),

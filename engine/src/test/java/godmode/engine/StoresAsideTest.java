@@ -75,7 +75,7 @@ class StoresAsideTest {
         new Design(
             "shop",
             Environment.DEFAULT,
-            new ArchitectureStyle("event-driven", "a service and a broker"),
+            new ArchitectureStyle(ArchitectureStyle.Kind.EVENT_DRIVEN, "a service and a broker"),
             stores,
             services,
             List.of(),

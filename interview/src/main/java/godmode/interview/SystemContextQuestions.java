@@ -28,7 +28,8 @@ final class SystemContextQuestions {
                 context
                     .field(TOPOLOGY, "regions", "Where does " + system + " run?")
                     .of(AnswerChoices.TOPOLOGY)
-                    .propose(topology(context)),
+                    .propose(
+                        new Proposal("single-region", "the repository names no second region")),
                 context
                     .field(AVAILABILITY, "availability", "What is its availability target?")
                     .like("99.9%"),
@@ -47,13 +48,5 @@ final class SystemContextQuestions {
             List.of(),
             List.of(),
             fields));
-  }
-
-  private static Proposal topology(QuestionContext context) {
-    boolean hasSeveralRegions =
-        context.context().designs().get(0).classification().kind().equals("geo-distributed");
-    return hasSeveralRegions
-        ? new Proposal("multi-region", "the repository deploys to several regions")
-        : new Proposal("single-region", "the repository names no second region");
   }
 }

@@ -158,7 +158,8 @@ final class ExampleDesign {
     return new Design(
         system,
         Environment.named(text(root, "environment", "default")),
-        new ArchitectureStyle(kind, "the example says so"),
+        new ArchitectureStyle(
+            ArchitectureStyle.Kind.valueOf(constant(kind)), "the example says so"),
         clusters,
         services,
         channels,

@@ -147,7 +147,7 @@ final class Designs {
     return new Design(
         "shop",
         Environment.DEFAULT,
-        new ArchitectureStyle("microservices", "test"),
+        new ArchitectureStyle(ArchitectureStyle.Kind.MICROSERVICES, "test"),
         clusters,
         services,
         channels,

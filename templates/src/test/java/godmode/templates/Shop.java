@@ -125,7 +125,7 @@ public record Shop(String system, String store) {
 
   private Topology topology() {
     return new Topology(
-        new ArchitectureStyle("event-driven", "1 service and a Kafka broker"),
+        new ArchitectureStyle(ArchitectureStyle.Kind.EVENT_DRIVEN, "1 service and a Kafka broker"),
         List.of(
             component("gateway", ComponentType.GATEWAY, "nginx", 1, 3, List.of()),
             component(
@@ -199,7 +199,7 @@ public record Shop(String system, String store) {
     return new Design(
         system,
         ENV,
-        new ArchitectureStyle("event-driven", "1 service and a Kafka broker"),
+        new ArchitectureStyle(ArchitectureStyle.Kind.EVENT_DRIVEN, "1 service and a Kafka broker"),
         List.of(
             cluster(
                 "kafka", ComponentType.BROKER, List.of("k1", "k2", "k3", "k4"), "events", kafka),

@@ -35,7 +35,7 @@ public final class Town {
       town.connection("service-" + i, "service-" + (i % services + 1), ConnectionKind.CALL);
     }
     return new Topology(
-        new ArchitectureStyle("microservices", services + " services"),
+        new ArchitectureStyle(ArchitectureStyle.Kind.MICROSERVICES, services + " services"),
         town.components,
         town.connections,
         List.of(),

@@ -1,16 +1,31 @@
 package godmode.core.evidence;
 
+import godmode.core.vocabulary.EnumSpelling;
+
 /**
  * The architectural style of the whole system.
  *
- * @param kind {@code not-distributed}, {@code event-driven}, {@code distributed-monolith}, {@code
- *     geo-distributed}, {@code microservices}, {@code replicated-store}, {@code several-systems} or
- *     {@code unknown}
  * @param because one clause with this system's numbers
  */
-public record ArchitectureStyle(String kind, String because) {
+public record ArchitectureStyle(Kind kind, String because) {
+  /** The styles that a review tells apart. */
+  public enum Kind {
+    UNKNOWN,
+    NOT_DISTRIBUTED,
+    REPLICATED_STORE,
+    SEVERAL_SYSTEMS,
+    DISTRIBUTED_MONOLITH,
+    EVENT_DRIVEN,
+    MICROSERVICES;
+
+    @Override
+    public String toString() {
+      return EnumSpelling.of(this);
+    }
+  }
+
   /** Whether the questions of distribution apply at all. */
   public boolean isDistributed() {
-    return !kind.equals("not-distributed") && !kind.equals("unknown");
+    return kind != Kind.NOT_DISTRIBUTED && kind != Kind.UNKNOWN;
   }
 }

@@ -72,35 +72,38 @@ final class ArchitectureStyleClassifier {
 
   private ArchitectureStyle classify() {
     if (serviceIds.isEmpty() && stores.isEmpty()) {
-      return new ArchitectureStyle("unknown", "no service and no store was found");
+      return new ArchitectureStyle(
+          ArchitectureStyle.Kind.UNKNOWN, "no service and no store was found");
     }
     // One application with one unreplicated store has no peers that could disagree.
     if (serviceIds.size() <= 1
         && stores.size() <= 1
         && stores.stream().allMatch(ArchitectureStyleClassifier::hasSingleMember)) {
       return new ArchitectureStyle(
-          "not-distributed", describeCounts() + "; " + whatWouldDistributeIt());
+          ArchitectureStyle.Kind.NOT_DISTRIBUTED,
+          describeCounts() + "; " + whatWouldDistributeIt());
     }
     // Without services, only a store with several members can be distributed.
     if (serviceIds.isEmpty()) {
       return replicatedStoreStyle()
-          .orElseGet(() -> new ArchitectureStyle("unknown", describeCounts()));
+          .orElseGet(() -> new ArchitectureStyle(ArchitectureStyle.Kind.UNKNOWN, describeCounts()));
     }
     if (systems.size() > 1) {
       return new ArchitectureStyle(
-          "several-systems",
+          ArchitectureStyle.Kind.SEVERAL_SYSTEMS,
           count(systems, "system") + " that share nothing; review each by its folder");
     }
     Optional<String> sharedDatabaseReason =
         // It takes two services to share a database or to exchange events.
         serviceIds.size() < 2 ? Optional.empty() : describeSharedDatabase();
     if (sharedDatabaseReason.isPresent()) {
-      return new ArchitectureStyle("distributed-monolith", sharedDatabaseReason.get());
+      return new ArchitectureStyle(
+          ArchitectureStyle.Kind.DISTRIBUTED_MONOLITH, sharedDatabaseReason.get());
     }
     if (serviceIds.size() >= 2 && describeBrokerUse().isPresent()) {
-      return new ArchitectureStyle("event-driven", describeBrokerUse().get());
+      return new ArchitectureStyle(ArchitectureStyle.Kind.EVENT_DRIVEN, describeBrokerUse().get());
     }
-    return new ArchitectureStyle("microservices", describeCounts());
+    return new ArchitectureStyle(ArchitectureStyle.Kind.MICROSERVICES, describeCounts());
   }
 
   /** What would make it distributed. */
@@ -122,7 +125,7 @@ final class ArchitectureStyleClassifier {
         ? Optional.empty()
         : Optional.of(
             new ArchitectureStyle(
-                "replicated-store",
+                ArchitectureStyle.Kind.REPLICATED_STORE,
                 count(ids, "store") + (ids.size() == 1 ? " has" : " have") + " several members"));
   }
 

@@ -148,7 +148,7 @@ public record Topology(
   public Topology rearranged(List<Component> newComponents, List<Connection> newConnections) {
     return new Topology(
         // The folders of independent systems are not known here, so that classification is kept.
-        classification.kind().equals("several-systems")
+        classification.kind() == ArchitectureStyle.Kind.SEVERAL_SYSTEMS
             ? classification
             : ArchitectureStyleClassifier.classify(newComponents, newConnections, List.of()),
         newComponents.stream().sorted(Comparator.comparing(Component::id)).toList(),

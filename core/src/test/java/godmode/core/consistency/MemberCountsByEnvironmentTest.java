@@ -46,7 +46,7 @@ class MemberCountsByEnvironmentTest {
     return new Design(
         "shop",
         new Environment(environment),
-        new ArchitectureStyle("unknown", "one store"),
+        new ArchitectureStyle(ArchitectureStyle.Kind.UNKNOWN, "one store"),
         List.of(db),
         List.of(),
         List.of(),

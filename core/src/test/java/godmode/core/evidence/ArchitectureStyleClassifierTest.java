@@ -46,7 +46,8 @@ class ArchitectureStyleClassifierTest {
     files.compose("logs/compose.yml").deploys("search");
     files.compose("load/compose.yml").deploys("load");
 
-    assertThat(files.topology().classification().kind()).isEqualTo("microservices");
+    assertThat(files.topology().classification().kind())
+        .isEqualTo(ArchitectureStyle.Kind.MICROSERVICES);
   }
 
   @Test

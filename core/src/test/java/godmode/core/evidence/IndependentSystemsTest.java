@@ -29,7 +29,8 @@ class IndependentSystemsTest {
             "app1 -> db data postgresql [default]",
             "app2 -> sample2-db data postgresql [default]",
             "app3 -> sample3-db data postgresql [default]");
-    assertThat(files.topology().classification().kind()).isEqualTo("several-systems");
+    assertThat(files.topology().classification().kind())
+        .isEqualTo(ArchitectureStyle.Kind.SEVERAL_SYSTEMS);
   }
 
   @Test

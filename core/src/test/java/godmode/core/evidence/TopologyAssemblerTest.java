@@ -88,7 +88,7 @@ class TopologyAssemblerTest {
     assertThat(topology.classification())
         .isEqualTo(
             new ArchitectureStyle(
-                "event-driven",
+                ArchitectureStyle.Kind.EVENT_DRIVEN,
                 "2 of 2 services (billing, order) publish to or consume from kafka"));
     assertThat(topology.environments()).containsExactly(DEFAULT);
   }
@@ -175,7 +175,9 @@ class TopologyAssemblerTest {
         .containsExactly("docker-compose.yml:1 not YAML: remove the tab");
     assertThat(topology.isEmpty()).isTrue();
     assertThat(topology.classification())
-        .isEqualTo(new ArchitectureStyle("unknown", "no service and no store was found"));
+        .isEqualTo(
+            new ArchitectureStyle(
+                ArchitectureStyle.Kind.UNKNOWN, "no service and no store was found"));
   }
 
   @Test

@@ -55,7 +55,7 @@ final class Deployments {
     return new Design(
         "system",
         Environment.DEFAULT,
-        new ArchitectureStyle("unknown", ""),
+        new ArchitectureStyle(ArchitectureStyle.Kind.UNKNOWN, ""),
         ids.stream().filter(Deployments::isStore).map(Deployments::store).toList(),
         ids.stream()
             .filter(it -> !isStore(it))

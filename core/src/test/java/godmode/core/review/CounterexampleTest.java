@@ -74,7 +74,7 @@ class CounterexampleTest {
         new Design(
             "shop",
             Environment.DEFAULT,
-            new ArchitectureStyle("microservices", "test"),
+            new ArchitectureStyle(ArchitectureStyle.Kind.MICROSERVICES, "test"),
             List.of(),
             List.of(
                 new Service(

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FindingMergerTest {
-  private static final ArchitectureStyle SHAPE = new ArchitectureStyle("microservices", "");
+  private static final ArchitectureStyle SHAPE =
+      new ArchitectureStyle(ArchitectureStyle.Kind.MICROSERVICES, "");
   private static final FactOrigin DOCUMENTED =
       new FactOrigin.VendorDefault("etcd", "https://etcd.io", true);
 

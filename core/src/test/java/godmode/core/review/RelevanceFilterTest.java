@@ -29,7 +29,7 @@ class RelevanceFilterTest {
     return new Design(
         "shop",
         environment,
-        new ArchitectureStyle("microservices", ""),
+        new ArchitectureStyle(ArchitectureStyle.Kind.MICROSERVICES, ""),
         List.of(),
         List.of(WEB),
         List.of(),

@@ -22,7 +22,8 @@ class ReviewCoverageTest {
   private static final FactOrigin READ =
       new FactOrigin.Detected(
           new SourceLocation("compose.yaml", 3, 3), "compose", InferenceLevel.STATED);
-  private static final ArchitectureStyle KIND = new ArchitectureStyle("unknown", "one store");
+  private static final ArchitectureStyle KIND =
+      new ArchitectureStyle(ArchitectureStyle.Kind.UNKNOWN, "one store");
 
   @Test
   void an_unknown_product_is_the_only_gap_if_members_and_storage_are_known() {

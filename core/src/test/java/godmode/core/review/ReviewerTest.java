@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class ReviewerTest {
   private static final Topology NOTHING =
       new Topology(
-          new ArchitectureStyle("microservices", "three services"),
+          new ArchitectureStyle(ArchitectureStyle.Kind.MICROSERVICES, "three services"),
           List.of(),
           List.of(),
           List.of(),

@@ -254,7 +254,7 @@ public final class PlannedSystem {
         ? assembled
         : new Topology(
             new ArchitectureStyle(
-                "microservices",
+                ArchitectureStyle.Kind.MICROSERVICES,
                 "the design plans several members of " + String.join(", ", replicated)),
             assembled.components(),
             assembled.connections(),

@@ -144,7 +144,7 @@ final class Repositories {
     Topology topology = session.analysis().topology();
     return new DetectResponse(
         session.system(),
-        topology.classification().kind(),
+        topology.classification().kind().toString(),
         topology.classification().because(),
         topology.environments().stream().map(Environment::name).toList(),
         topology.components().stream()

@@ -64,7 +64,7 @@ final class Stores {
     return new Design(
         "system",
         Environment.DEFAULT,
-        new ArchitectureStyle("unknown", ""),
+        new ArchitectureStyle(ArchitectureStyle.Kind.UNKNOWN, ""),
         clusters,
         services,
         List.of(),

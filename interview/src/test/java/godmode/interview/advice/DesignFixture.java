@@ -241,7 +241,7 @@ public final class DesignFixture {
   public Review review() {
     Topology topology =
         new Topology(
-            new ArchitectureStyle("event-driven", "two services and a broker"),
+            new ArchitectureStyle(ArchitectureStyle.Kind.EVENT_DRIVEN, "two services and a broker"),
             List.of(),
             List.of(),
             List.of(),

@@ -172,7 +172,7 @@ class HazardExamplesTest {
         new Design(
             "example",
             Environment.DEFAULT,
-            new ArchitectureStyle("microservices", "an example"),
+            new ArchitectureStyle(ArchitectureStyle.Kind.MICROSERVICES, "an example"),
             List.of(store, component("twin", technology, variants.get(0).bad())),
             List.of(),
             List.of(),

@@ -16,7 +16,9 @@ public record SystemContext(String name, String text) {
   static List<SystemContext> of(Review review) {
     ArchitectureStyle style = review.topology().classification();
     String stylePrefix =
-        style.kind().equals("unknown") ? "" : style.kind().replace('-', ' ') + ": ";
+        style.kind() == ArchitectureStyle.Kind.UNKNOWN
+            ? ""
+            : style.kind().toString().replace('-', ' ') + ": ";
     return Stream.of(
             new SystemContext("Purpose", review.declared().text("system.purpose").orElse("")),
             new SystemContext("Structure", stylePrefix + style.because()),

@@ -147,7 +147,7 @@ public record HtmlPageModel(
     diagram.further().forEach(it -> cards.put(it.key(), it));
     return new HtmlPageModel(
         review.system(),
-        topology.classification().kind(),
+        topology.classification().kind().toString(),
         topology.classification().because(),
         SummaryLines.showsVerdict(review, request) ? review.verdictWords() : "",
         mood(review.verdict()),

@@ -88,7 +88,7 @@ public final class CalmReport implements ReportWriter {
             json.text("unique-id", systemId);
             json.text("node-type", "system");
             json.text("name", system);
-            json.text("description", topology.classification().kind());
+            json.text("description", topology.classification().kind().toString());
           });
       for (Component component : components) {
         json.item(() -> node(component));

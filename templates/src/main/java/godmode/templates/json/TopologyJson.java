@@ -36,7 +36,7 @@ public final class TopologyJson {
     json.object(
         "classification",
         () -> {
-          json.text("kind", topology.classification().kind());
+          json.text("kind", topology.classification().kind().toString());
           json.text("because", topology.classification().because());
         });
     json.environments(topology.environments());
