@@ -157,7 +157,7 @@ public final class SettingsFileAddressDetector implements Detector {
                 build -> build.tool() == BuildTool.MAVEN || build.tool() == BuildTool.GRADLE);
   }
 
-  /** Reads the connection and its setting. */
+  /** A connection, with the setting that holds its address. */
   private record Found(ConnectionSeen claim, RawSetting setting) {
     /** The key without general last words: {@code Urls.Orders} of {@code Urls.Orders.Host}. */
     String path() {

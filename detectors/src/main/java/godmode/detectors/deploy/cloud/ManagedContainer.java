@@ -36,8 +36,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * One container of a managed service, in the fields that {@code catalog/managed} gives it on every
- * platform.
+ * One container of a managed service such as ECS or Cloud Run, in the fields that {@code
+ * catalog/managed} gives it on every platform. A value can be partly unknown: its partial text has
+ * {@code Value.GAP} for those parts. A "place" is a source location.
  *
  * @param fields the evaluated fields, such as {@code image} and {@code variables}
  * @param unit the name of the service
@@ -59,13 +60,15 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
   }
 
   DeployedUnit.Image image() {
-    return new DeployedUnit.Image(field("image").partialText(), place(field("image")), false);
+    return new DeployedUnit.Image(
+        field("image").partialText(), place(field("image")), /* isBuilt= */ false);
   }
 
   private List<ConfigNode> commandWords() {
     return Stream.of(field("entry_point"), field("arguments"))
+        // A list that is unknown counts as one unknown word.
         .flatMap(list -> list.isKnown() ? list.items().stream() : Stream.of(list))
-        .map(word -> ConfigNode.scalar(place(word), word.partialText(), true))
+        .map(word -> ConfigNode.scalar(place(word), word.partialText(), /* quoted= */ true))
         .toList();
   }
 
@@ -99,6 +102,7 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
   DeployedUnit.Variables variables() {
     Map<String, String> values = new TreeMap<>();
     environment().forEach(variable -> values.put(variable.key(), variable.value()));
+    // The variables are complete only if the name of each one is known.
     return new DeployedUnit.Variables(
         values, blocks("variables").allMatch(it -> it.get("name", it.span()).text().isPresent()));
   }
@@ -107,6 +111,7 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
   List<RawSetting> settings() {
     List<RawSetting> settings = new ArrayList<>(RawSettingParser.ofArguments(commandWords()));
     settings.addAll(RawSettingParser.withEmbedded(environment()));
+    // Both markers tell later rules that a setting which was not found may still be set.
     if (!variables().isComplete()) {
       settings.add(RawSetting.unseen("some of its variables", image().at()));
     }
@@ -132,7 +137,8 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
 
   Probes probes() {
     return Probes.of(
-        YamlValueConverter.node(withLocationsInFiles(field("probes"))), Optional.empty());
+        YamlValueConverter.node(withLocationsInFiles(field("probes"))),
+        /* holdsBackTraffic= */ Optional.empty());
   }
 
   /**
@@ -143,31 +149,41 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
   List<Mount> mounts(Value volumes) {
     // Unknown mounts may cover any path.
     if (!field("mounts").isKnown()) {
-      return List.of(new Mount("/", "", Mount.Kind.UNREADABLE, Optional.empty(), service));
+      return List.of(
+          new Mount(
+              "/",
+              /* source= */ "",
+              Mount.Kind.UNREADABLE,
+              /* storage= */ Optional.empty(),
+              service));
     }
     return field("mounts").items().stream().map(mount -> mount(mount, volumes)).toList();
   }
 
   private Mount mount(Value mount, Value volumes) {
     Value path = mount.get("path", mount.span());
-    String source = mount.get("volume", mount.span()).text().orElse("");
+    String volumeName = mount.get("volume", mount.span()).text().orElse("");
     // Removes trailing slashes, but keeps the root "/".
     String folder = path.text().orElse("/").replaceFirst("(?<=.)/+$", "");
     Optional<String> storage =
         volumes.items().stream()
-            .filter(volume -> volume.get("name", volume.span()).text().equals(Optional.of(source)))
+            .filter(
+                volume -> volume.get("name", volume.span()).text().equals(Optional.of(volumeName)))
             .flatMap(volume -> volume.get("storage", volume.span()).text().stream())
+            // At an unknown path, the mount counts as unreadable, whatever its volume is.
             .filter(word -> path.isKnown())
             .findFirst();
     Optional<StorageKindResolver.Volume> volume =
         storage
             .flatMap(Attributes.STORAGE::constant)
             .map(kind -> new StorageKindResolver.Volume(folder, kind, place(path)));
+    // POD storage is a scratch folder that ends with the instance. A storage word that is no kind
+    // of storage is "read-only", which holds configuration.
     Mount.Kind kind =
         volume
             .map(it -> it.kind() == Storage.POD ? Mount.Kind.SHARED_FOLDER : Mount.Kind.VOLUME)
             .orElse(storage.isPresent() ? Mount.Kind.CONFIGURATION : Mount.Kind.UNREADABLE);
-    return new Mount(folder, source, kind, volume, place(path));
+    return new Mount(folder, volumeName, kind, volume, place(path));
   }
 
   ContainerProduct product(TechnologyLookup catalog) {
@@ -180,7 +196,7 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
                 image().at(),
                 command.words(),
                 command.at(),
-                !field("entry_point").items().isEmpty(),
+                /* hasEntryPoint= */ !field("entry_point").items().isEmpty(),
                 environment(),
                 /* sharedVariables= */ Set.of(),
                 ports(),
@@ -191,10 +207,15 @@ record ManagedContainer(Value fields, String unit, SourceLocation service) {
     return ServerExecutables.isSentinel(command.words())
             || (product.isRedis()
                 && ProductFromNames.imageName(image().reference()).contains("sentinel"))
-        ? ContainerProduct.inferred(ComponentType.COORDINATION, Optional.empty(), image().at())
+        ? ContainerProduct.inferred(
+            ComponentType.COORDINATION, /* technology= */ Optional.empty(), image().at())
         : product;
   }
 
+  /**
+   * Moves the parts of a value that come from the catalog to the location of the service, so that
+   * reports cite only the reviewed files.
+   */
   private Value withLocationsInFiles(Value value) {
     return value.relocated(span -> ManagedServiceCatalog.contains(span.start()), Span.at(service));
   }

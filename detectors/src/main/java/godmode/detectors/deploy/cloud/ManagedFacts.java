@@ -18,7 +18,9 @@ final class ManagedFacts {
   /** A larger number is not accepted as a count or as seconds. */
   private static final int COUNT_MAX = 100_000;
 
+  /** The name of the component that the facts are about. */
   private final String component;
+
   private final EvidenceSink.Scoped sink;
 
   /** One unknown argument makes many facts unknown, and is reported for the first of them. */
@@ -34,12 +36,15 @@ final class ManagedFacts {
     resource
         .readAll("facts")
         .forEach(fact -> facts.state(attribute(fact.getKey()), fact.getValue()));
+    // Voters are members that run apart from the data nodes, such as the dedicated masters of
+    // OpenSearch.
     resource
         .readAll("voter_facts")
         .forEach(fact -> facts.state(attribute(fact.getKey()).ofVoters(), fact.getValue()));
     resource.unmodelled().forEach(facts::state);
   }
 
+  /** Reports that an argument which the catalog does not model makes some facts unknown. */
   private void state(ManagedResource.Unmodelled unmodelled) {
     for (String fact : unmodelled.facts()) {
       ObservedValue<String> cause =
@@ -61,6 +66,7 @@ final class ManagedFacts {
     if (typedValue.isPresent()) {
       ObservedValue<T> observed = reading.as(attribute, typedValue.get());
       sink.stated(new Claim.AttributeSeen(component, observed), reading.at());
+      // A null value means that the description states nothing here.
     } else if (!value.isNull() && !attribute.equals(Attributes.VERSION)) {
       // An unknown version is not reported as unread.
       String why = value.kind() == Value.Kind.UNKNOWN ? value.reason() : "an argument is invalid";

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Converts the count, placement and updates that the catalog computes for a managed service. */
+/**
+ * Converts the count, placement and updates that the catalog computes for a managed service. A
+ * reading is the result of one expression of the catalog, with the place that it rests on.
+ */
 final class ManagedOrchestration {
   private ManagedOrchestration() {}
 
@@ -25,8 +28,9 @@ final class ManagedOrchestration {
     Map<String, Reading> readings = new HashMap<>();
     service.readAll("orchestration").forEach(it -> readings.put(it.getKey(), it.getValue()));
     List<ObservedValue<?>> constraints =
+        // The placement consists of the spread over nodes and zones, and the number of zones.
         Stream.<Attribute<?>>of(Attributes.NODE_SPREAD, Attributes.ZONE_SPREAD, Attributes.ZONES)
-            .<ObservedValue<?>>flatMap(spread -> fact(spread, readings).stream())
+            .<ObservedValue<?>>flatMap(attribute -> fact(attribute, readings).stream())
             .toList();
     // Services scale freely, but a store whose count is open has unknown outcomes.
     InstanceCount fallbackCount =
@@ -37,12 +41,14 @@ final class ManagedOrchestration {
     return new Orchestration(
         Orchestrator.CONTAINER_SERVICE,
         fact(Attributes.MEMBERS, readings)
+            // A count of 0 does not tell how many instances run in operation.
             .filter(count -> count.value() > 0)
             .map(InstanceCount::of)
             .orElse(fallbackCount),
         new Placement(() -> constraints, Optional.empty(), /* mayMove= */ true),
         new UpdatePolicy(
             fact(Attributes.UPDATE_ORDER, readings),
+            // The identity mappings only widen the wildcard types.
             fact(Attributes.STOPPED_PER_UPDATE, readings).map(it -> it),
             fact(Attributes.SHUTDOWN_GRACE, readings).map(it -> it)),
         mainContainer.probes(),

@@ -21,7 +21,11 @@ import java.util.regex.Pattern;
 final class ManagedPrecautions {
   private final ManagedResource store;
   private final ResourceGraph graph;
+
+  /** The catalog's block about the backups of this type of store; empty if it has none. */
   private final Optional<Body> backup;
+
+  /** Whether the store is declared in a CloudFormation template, and not in Terraform. */
   private final boolean isInTemplate;
 
   ManagedPrecautions(ManagedResource store, ResourceGraph graph) {
@@ -60,12 +64,16 @@ final class ManagedPrecautions {
     if (mode == Mode.UNKNOWN) {
       return Precaution.Backup.of(mode, mechanism, reading.value().reason(), reading.at());
     }
+    // The catalog names the argument that decides the mode under "setting", and gives its value
+    // under "value".
     Value value = read(block, "value").value();
     String because = because(spelled(text(block, "setting")), value, mode, mechanism);
     SourceLocation location = isWritten(value) ? value.span().start() : reading.at();
+    // OFF means switched off, and UNUSED not set up. Neither has a schedule or a retention.
     if (mode == Mode.OFF || mode == Mode.UNUSED) {
       return Precaution.Backup.of(mode, mechanism, because, location);
     }
+    // "outlives" tells whether the backups remain when the store is deleted.
     Separation separation =
         read(block, "outlives")
             .value()
@@ -83,7 +91,7 @@ final class ManagedPrecautions {
         mechanism,
         text(block, "schedule"),
         retention,
-        mechanism,
+        /* location= */ mechanism,
         separation,
         because,
         location);
@@ -98,11 +106,18 @@ final class ManagedPrecautions {
     return mechanism + (value.text().isPresent() ? " keeps them by default" : " keeps them");
   }
 
+  /**
+   * Whether a value is known and comes from the reviewed files, and not from a default in the
+   * catalog.
+   */
   private static boolean isWritten(Value value) {
     return value.text().isPresent() && !ManagedServiceCatalog.contains(value.span().start());
   }
 
-  /** A block without {@code advised} has no advice. Only a top-level argument can be edited. */
+  /**
+   * A block with neither an {@code advised} value for its setting nor an {@code action} has no
+   * advice. Only a top-level argument can be edited.
+   */
   private Optional<Precaution.Advice> advice(Purpose purpose, Body block) {
     String setting = text(block, "setting");
     String advised = text(block, "advised");
@@ -134,6 +149,10 @@ final class ManagedPrecautions {
                 .filter(it -> isEditable)));
   }
 
+  /**
+   * The general protection from deletion that CloudFormation or Terraform offers, for a store
+   * without one of its own.
+   */
   private Precaution.Advice protectionByTool() {
     String action =
         isInTemplate
@@ -161,6 +180,6 @@ final class ManagedPrecautions {
     return block
         .attribute(attribute)
         .map(it -> new CatalogExpressionScope(store, graph).read(it))
-        .orElseGet(() -> new Reading(Value.nothing(Span.at(location)), location, ""));
+        .orElseGet(() -> new Reading(Value.nothing(Span.at(location)), location, /* key= */ ""));
   }
 }

@@ -17,7 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A resource together with what the catalog says about its type. */
+/**
+ * A cloud resource together with what the catalog says about its type. The catalog has
+ * descriptions, which are blocks of expressions that are evaluated against the resource's
+ * arguments. An alias is a description that maps a CloudFormation type or a public module to a
+ * Terraform type.
+ */
 final class ManagedResource {
   /**
    * The result of an expression of the catalog.
@@ -51,9 +56,20 @@ final class ManagedResource {
   final Map<String, CatalogExpressionScope.Resolved> resolved = new HashMap<>();
 
   private final ResourceGraph graph;
+
+  /** The catalog's expressions for the arguments that the resource does not set, by name. */
   private final Map<String, Expression> defaults = new HashMap<>();
+
+  /**
+   * For a module call, what the module gives its resource in place of each input, by the input's
+   * name.
+   */
   private final Map<String, Expression> passedByModule = new HashMap<>();
+
+  /** The type under which the catalog describes it, after any alias has been resolved. */
   private String type;
+
+  /** The description that applies; empty until one is chosen, or if none does. */
   private Optional<Description> description = Optional.empty();
 
   ManagedResource(Resource resource, ResourceGraph graph) {
@@ -96,6 +112,7 @@ final class ManagedResource {
   }
 
   private boolean applies(Description candidate) {
+    // A description without a "when" condition applies, and so does one whose condition is unknown.
     return read(candidate, "when").value().flag().orElse(true);
   }
 
@@ -149,6 +166,7 @@ final class ManagedResource {
 
   /** Evaluates an attribute of its description; the null value if the description has none. */
   Reading read(String attribute) {
+    // The stand-in has an empty body, so its role does not matter.
     return read(description.orElse(new Description(Role.ALIAS, Body.EMPTY)), attribute);
   }
 
@@ -156,7 +174,8 @@ final class ManagedResource {
     return source
         .attribute(attribute)
         .map(this::evaluate)
-        .orElseGet(() -> new Reading(Value.nothing(Span.at(resource.at())), resource.at(), ""));
+        .orElseGet(
+            () -> new Reading(Value.nothing(Span.at(resource.at())), resource.at(), /* key= */ ""));
   }
 
   /** The attributes of a block of its description, by name. */

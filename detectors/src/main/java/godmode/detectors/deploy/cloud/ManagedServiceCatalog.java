@@ -55,8 +55,14 @@ final class ManagedServiceCatalog {
   }
 
   private final Map<String, List<Description>> descriptionsByType = new HashMap<>();
+
+  /** The blocks that say what each resource type does for the traffic of a deployment. */
   private final Map<String, Body> wiringByType = new HashMap<>();
+
+  /** The blocks that name the timeouts and capacities of each resource type. */
   private final Map<String, Body> limitsByType = new HashMap<>();
+
+  /** The named expressions that all descriptions can use. */
   private final Map<String, Expression> locals = new HashMap<>();
 
   /** The catalog, parsed when it is first asked for. */

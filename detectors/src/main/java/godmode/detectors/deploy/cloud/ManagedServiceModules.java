@@ -17,7 +17,10 @@ import java.util.TreeMap;
 final class ManagedServiceModules {
   private ManagedServiceModules() {}
 
-  /** Several functions that share one module stay separate components. */
+  /**
+   * Reports each service and its module as one component. Several functions that share one module
+   * stay separate components.
+   */
   static void state(
       ResourceGraph graph,
       ComponentNames names,
@@ -44,6 +47,7 @@ final class ManagedServiceModules {
 
   private static Optional<String> byImage(ManagedResource service, ParsedRepository repository) {
     String imageName =
+        // The last segment of the image reference, without its tag or digest.
         RepositoryPath.name(service.read("image").value().partialText()).split("[:@]", -1)[0];
     // A name with an unknown part does not match, and identifies no module.
     return imageName.matches("[a-z0-9][\\w.-]*")
@@ -62,6 +66,7 @@ final class ManagedServiceModules {
         // A built archive such as orders/target/app.jar stands for the module above its output
         // folder.
         .flatMap(path -> RepositoryPath.resolve(base, path.replaceFirst("/(target|build)/.*", "")))
+        // A module is identified by "path:" and its folder.
         .map(folder -> "path:" + (folder.isEmpty() ? "." : folder));
   }
 }

@@ -11,16 +11,17 @@ import java.util.Map;
 /** The server settings of a managed store: parameter groups, flags and properties. */
 final class ManagedSettings {
   private final List<RawSetting> settings = new ArrayList<>();
-  private final SourceLocation resource;
+  private final SourceLocation resourceLocation;
 
-  private ManagedSettings(SourceLocation resource) {
-    this.resource = resource;
+  private ManagedSettings(SourceLocation resourceLocation) {
+    this.resourceLocation = resourceLocation;
   }
 
   /** The written settings, then the provider's defaults unless unknown settings may change them. */
   static List<RawSetting> of(ManagedResource store) {
     ManagedSettings collector = new ManagedSettings(store.resource.at());
     collector.add(store.read("settings").value());
+    // An "unseen" setting is a marker for settings that could not be read.
     if (collector.settings.stream().noneMatch(RawSetting::isUnseen)) {
       collector.add(store.read("default_settings").value());
     }
@@ -28,8 +29,8 @@ final class ManagedSettings {
   }
 
   /** The settings in a value, the strongest first. */
-  static List<RawSetting> in(Value value, SourceLocation resource) {
-    ManagedSettings collector = new ManagedSettings(resource);
+  static List<RawSetting> in(Value value, SourceLocation resourceLocation) {
+    ManagedSettings collector = new ManagedSettings(resourceLocation);
     collector.add(value);
     return collector.settings;
   }
@@ -42,13 +43,15 @@ final class ManagedSettings {
     if (value.isList()) {
       value.items().forEach(this::add);
     } else if (name != null && entryValue != null) {
+      // A name that is no known text is handled below, as a line that may set any key.
       name.text().ifPresentOrElse(key -> add(key, entryValue), () -> add(name));
     } else if (value.isMap()) {
       entries.forEach(this::add);
     } else {
       // A line that starts with an unknown part may set any key.
       if (value.partialText().lines().anyMatch(line -> line.strip().startsWith(Value.GAP))) {
-        settings.add(RawSetting.unread("its settings are unknown: " + value.reason(), resource));
+        settings.add(
+            RawSetting.unread("its settings are unknown: " + value.reason(), resourceLocation));
       }
       settings.addAll(RawSettingParser.ofFile(".properties", value.partialText(), place(value)));
     }
@@ -60,7 +63,10 @@ final class ManagedSettings {
     }
   }
 
+  /** Where a value is written; for a default from the catalog, where the resource is declared. */
   private SourceLocation place(Value value) {
-    return ManagedServiceCatalog.contains(value.span().start()) ? resource : value.span().start();
+    return ManagedServiceCatalog.contains(value.span().start())
+        ? resourceLocation
+        : value.span().start();
   }
 }

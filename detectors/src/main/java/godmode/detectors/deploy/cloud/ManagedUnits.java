@@ -30,13 +30,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Converts the services of ECS, Cloud Run and the like to deployed units. */
+/**
+ * Converts the services of ECS, Cloud Run and the like to deployed units, the platform-neutral form
+ * of a workload. An instance covers one stack, which is a Terraform root module or a CloudFormation
+ * template.
+ */
 public final class ManagedUnits implements Network {
   private final Stack stack;
   private final TechnologyLookup catalog;
   private final List<DeployedUnit> units = new ArrayList<>();
   private final Map<String, DeployedUnit> unitsByHost = new HashMap<>();
   private final Map<String, DeployedUnit> unitsByName = new HashMap<>();
+
+  /** The resources of the stack; empty until they are evaluated, or if the stack is too large. */
   private Optional<ResourceGraph> graph = Optional.empty();
 
   private ManagedUnits(Stack stack, TechnologyLookup catalog) {
@@ -47,7 +53,7 @@ public final class ManagedUnits implements Network {
   /** One group for each stack that runs containers. */
   public static Stream<UnitGroup> groups(ParsedRepository repository, TechnologyLookup catalog) {
     return all(repository, catalog).stream()
-        .map(it -> new UnitGroup("cloud", List.copyOf(it.units), List.of(), it));
+        .map(it -> new UnitGroup("cloud", List.copyOf(it.units), /* operated= */ List.of(), it));
   }
 
   /**
@@ -84,6 +90,7 @@ public final class ManagedUnits implements Network {
                 description.attribute("of").orElse(null) instanceof Expression.Literal type
                     ? services.of(type.value().partialText()).stream()
                     : Stream.of(description))
+        // The attribute "runs" lists the containers of a service.
         .anyMatch(it -> it.attribute("runs").isPresent());
   }
 
@@ -112,10 +119,11 @@ public final class ManagedUnits implements Network {
     List<ManagedContainer> containers =
         // A service whose containers are not known gets one unknown container.
         (containerFields.items().isEmpty()
-                ? List.of(Value.unknown(Span.at(at), ""))
+                ? List.of(Value.unknown(Span.at(at), /* reason= */ ""))
                 : containerFields.items())
             .stream().map(fields -> new ManagedContainer(fields, name, at)).toList();
-    // Beside an application, a product such as nginx or Redis only serves it.
+    // The main container is an essential one, preferably named like the service. Beside an
+    // application, a known product such as nginx or Redis only serves it.
     ManagedContainer mainContainer =
         Collections.min(
             containers,
@@ -127,7 +135,7 @@ public final class ManagedUnits implements Network {
     List<DeployedUnit> sidecars =
         containers.stream()
             .filter(it -> !it.equals(mainContainer))
-            .map(it -> unit(service, it, orchestration, List.of()))
+            .map(it -> unit(service, it, orchestration, /* sidecars= */ List.of()))
             .toList();
     return unit(service, mainContainer, orchestration, sidecars);
   }
@@ -143,6 +151,7 @@ public final class ManagedUnits implements Network {
         container.unit(),
         service.read("hosts").value().items().stream()
             .flatMap(host -> host.text().stream())
+            // The unit's own name is no alias.
             .filter(host -> !host.equals(container.unit()))
             .distinct()
             .map(host -> new DeployedUnit.Alias(host, at))
@@ -188,6 +197,8 @@ public final class ManagedUnits implements Network {
   @Override
   public Discovery discovery(DeployedUnit unit) {
     Discovery generalDiscovery = Network.super.discovery(unit);
+    // The image itself must name a store, of which several instances run. Nothing may be able to
+    // join them unnoticed: no sidecar, no unread setting, and no mount other than a data volume.
     boolean areIndependent =
         generalDiscovery.joined().isEmpty()
             && unit.count().filter(count -> count.value() > 1).isPresent()

@@ -27,6 +27,11 @@ import java.util.regex.Pattern;
  * Finds the stores that a service reaches by a name instead of a reference: through a data source,
  * the name of a secret, or an output of another root module. It follows "leads", which are values
  * that may refer to a store. A "gap" is the part of a text that is unknown.
+ *
+ * <p>The catalog describes each resource with these attributes: {@code uses} holds the references
+ * of a service, {@code finds} the names by which it looks for resources, and {@code may_use} and
+ * {@code may_find} do the same for dependencies that are only possible. A carrier, such as a
+ * secret, passes on the references in {@code carries}.
  */
 final class NamedStores {
 
@@ -48,16 +53,25 @@ final class NamedStores {
    */
   record Found(ManagedResource resource, String name, boolean isOnlyPossible) {}
 
-  /** A value, whose references are addresses of that root module. */
+  /**
+   * A value, whose references are addresses of that root module.
+   *
+   * @param isOnlyPossible whether a store behind it is only a possible dependency
+   */
   private record Lead(Root root, Value value, boolean isOnlyPossible) {
     Lead(Root root, Value value) {
-      this(root, value, false);
+      this(root, value, /* isOnlyPossible= */ false);
     }
   }
 
+  /** All root modules of the repository. */
   private final List<Stack> stacks;
+
   private final IdentityHashMap<Stack, ResourceGraph> graphs;
+
+  /** Caches the evaluated form of each stack; empty if it is too large. */
   private final IdentityHashMap<Stack, Optional<Root>> roots = new IdentityHashMap<>();
+
   private final IdentityHashMap<ManagedResource, String> comparableNames = new IdentityHashMap<>();
 
   /** Takes the graphs that exist, and builds the others when a name may lead there. */
@@ -66,8 +80,12 @@ final class NamedStores {
     this.graphs = graphs;
   }
 
-  /** Those that no reference within its own root module leads to. */
+  /**
+   * The stores that a service uses, except those that a reference within its own root module leads
+   * to.
+   */
   List<Found> usedBy(ManagedResource service, Root ownRoot) {
+    // Only Terraform or Terragrunt source has such lookups; templates and plans are left out.
     if (ownRoot.stack().state().kind() != StateHandling.Kind.CONFIGURATION) {
       return List.of();
     }
@@ -77,9 +95,11 @@ final class NamedStores {
     Deque<Lead> certainLeads = new ArrayDeque<>(List.of(new Lead(ownRoot, uses)));
     certainLeads.addAll(leadsByName(service.read("finds").value(), ownRoot));
     Deque<Lead> possibleLeads = new ArrayDeque<>();
-    possibleLeads.add(new Lead(ownRoot, service.read("may_use").value(), true));
+    possibleLeads.add(
+        new Lead(ownRoot, service.read("may_use").value(), /* isOnlyPossible= */ true));
     leadsByName(service.read("may_find").value(), ownRoot)
-        .forEach(it -> possibleLeads.add(new Lead(it.root(), it.value(), true)));
+        .forEach(
+            it -> possibleLeads.add(new Lead(it.root(), it.value(), /* isOnlyPossible= */ true)));
     List<Found> stores = new ArrayList<>();
     while (!certainLeads.isEmpty() || !possibleLeads.isEmpty()) {
       // Certain leads come first, so that a store which both kinds reach counts as certain.
@@ -152,6 +172,8 @@ final class NamedStores {
   private List<Lead> outputs(Value value, Root fromRoot) {
     List<Lead> leads = new ArrayList<>();
     for (String reference : value.references()) {
+      // Such a reference has the form OWNER.outputs.NAME, where the owner is a remote state or a
+      // Terragrunt unit.
       int outputMarker = reference.lastIndexOf(StateHandling.Shared.OUTPUT);
       if (outputMarker > 0) {
         String output = reference.substring(outputMarker + StateHandling.Shared.OUTPUT.length());
@@ -181,9 +203,11 @@ final class NamedStores {
                     .or(
                         () ->
                             root.graph()
+                                // The wrapper is the address of the module call that stands for the
+                                // unit's remote source.
                                 .at(root.stack().state().wrapper())
                                 .map(ManagedResource::handle))
-                    .map(value -> new Lead(root, value, true)));
+                    .map(value -> new Lead(root, value, /* isOnlyPossible= */ true)));
   }
 
   /** A root module whose backend has that state comes before one whose backend names none. */
@@ -194,6 +218,8 @@ final class NamedStores {
       StateHandling.Shared shared = stack.state().shared();
       Value value = shared.outputs().get(output);
       boolean isNamed = stateName.filter(shared.names()::contains).isPresent();
+      // Another root module must have the output, and its state must have this name, unless one of
+      // the two names is unknown.
       if (value != null
           && !stack.path().equals(fromRoot.stack().path())
           && (isNamed || stateName.isEmpty() || shared.names().isEmpty())) {
@@ -205,7 +231,10 @@ final class NamedStores {
     return nearest(withNamedState.isEmpty() ? withUnknownState : withNamedState, fromRoot.stack());
   }
 
-  /** The root modules that can run with this one. */
+  /**
+   * The root modules that can run with this one: those of its environment, and those that name no
+   * environment (DEFAULT), unless that is the same module with its default values.
+   */
   private List<Stack> stacksRunningWith(Stack ownStack) {
     return stacks.stream()
         .filter(

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The zones of machines, from lists that hold zones or subnets. */
+/**
+ * The zones of the machines of a shared part of the infrastructure, such as a NAT gateway or a node
+ * pool, from lists that hold zones or subnets.
+ */
 final class PartZones {
   /** Names of zones, and the addresses of subnets whose zones are not written. */
   private final Set<String> places = new TreeSet<>();
@@ -23,6 +26,7 @@ final class PartZones {
 
   PartZones(List<Value> lists, ResourceGraph graph) {
     for (Value list : lists) {
+      // A list that is unknown has no items.
       isComplete &= !list.items().isEmpty();
       list.items().forEach(item -> add(item, lists.size() == 1 && list.items().size() == 1, graph));
     }
@@ -38,6 +42,7 @@ final class PartZones {
             : item.text().filter(it -> !it.startsWith("subnet-"));
     areAllZonesNamed &= zone.isPresent();
     // A single item is one place, even if it is unknown.
+    // An unknown item that refers to exactly one subnet is one place as well.
     isComplete &= isOnlyItem || item.isKnown() || subnets.size() == 1;
     places.add(
         zone.orElse(subnets.isEmpty() ? item.partialText() : subnets.get(0).resource.address()));
@@ -51,6 +56,7 @@ final class PartZones {
         .or(() -> subnet.argument("availability_zone_id").text());
   }
 
+  /** Whether all machines are known to be in one zone. */
   boolean isOne() {
     return isComplete && places.size() == 1;
   }
@@ -63,6 +69,7 @@ final class PartZones {
     members.ifPresent(count -> facts.add(ObservedValue.inferred(Attributes.MEMBERS, count, at)));
     // There cannot be more occupied zones than members.
     int zoneCount = Math.min(members.orElse(Integer.MAX_VALUE), places.size());
+    // A single member is in one zone, even if the zones are unknown.
     if (members.equals(Optional.of(1))) {
       facts.add(ObservedValue.inferred(Attributes.ZONES, 1, at));
     } else if (isComplete) {

@@ -45,6 +45,7 @@ final class PlannedResources {
               .orElse(address);
       Optional<DataHolder> successor =
           after.at(address).flatMap(it -> DataHolder.of(it, after.budget));
+      // A data holder is a resource of a type that can store data. A replica has none of its own.
       DataHolder.of(deleted, before.budget).filter(DataHolder::holdsData).stream()
           .flatMap(holder -> resources(plan, holder, successor, deletion.causes()).stream())
           .forEach(resource -> out.stated(new Claim.ResourceSeen(owner, resource), resource.at()));
@@ -66,9 +67,9 @@ final class PlannedResources {
       Stack plan, DataHolder deleted, Optional<DataHolder> successor, List<String> causes) {
     String address = deleted.resource.address();
     ResourceId id = new ResourceId(deleted.type, plan.path(), address);
-    Deletion deletion = new DataHolderDeletion(deleted).of(Optional.empty());
+    Deletion deletion = new DataHolderDeletion(deleted).of(/* applier= */ Optional.empty());
     List<String> steps = new DataHolderFields(deleted).replacementSteps();
-    FieldRule rule = FieldRule.of(FieldRule.Behavior.REPLACE, "", steps);
+    FieldRule rule = FieldRule.of(FieldRule.Behavior.REPLACE, /* because= */ "", steps);
     List<Field> oldFields = new ArrayList<>();
     List<Field> newFields = new ArrayList<>();
     List<Resource> resources = new ArrayList<>();
@@ -76,11 +77,14 @@ final class PlannedResources {
       for (String cause : causes) {
         FieldValue oldValue = valueOf(deleted, cause);
         FieldValue newValue = valueOf(replacement, cause);
-        // The plan has decided that the values differ, also where it does not show them.
+        // The plan has decided that the values differ, also where it does not show them. They are
+        // printed only if the old one is known, the new one is neither secret nor unknown, and
+        // their normal forms differ.
         boolean isShown =
             oldValue.isKnown()
                 && !newValue.shown().isEmpty()
                 && !newValue.compared().equals(oldValue.compared());
+        // An argument that the replacement does not set is cited at the resource itself.
         var location =
             replacement.written(cause).stream()
                 .findFirst()
@@ -92,7 +96,8 @@ final class PlannedResources {
         newFields.add(
             new Field(cause, isShown ? newValue : FieldValue.hidden("new"), rule, location));
       }
-      // A resource that is tainted, or named with -replace, has no argument as its cause.
+      // A resource that is tainted, or named with -replace, has no argument as its cause. Its
+      // successor gets another id, so that the comparison still shows the deletion.
       ResourceId newId = causes.isEmpty() ? new ResourceId("new", plan.path(), address) : id;
       String label = causes.isEmpty() ? "its replacement" : address;
       resources.add(

@@ -48,8 +48,10 @@ final class ReleasedClients {
             .isPresent()) {
           clients.addAll(workloads(objects));
         }
+        // Absent charts are released, but their templates are not in the repository.
         for (ExternalChart chart : objects.absent()) {
-          // Only the release's own chart counts, as opposed to one of its dependencies.
+          // Only the release's own chart counts, as opposed to one of its dependencies, which can
+          // have an alias as its key or come with rendered objects.
           if (isSameRelease(chart.at(), chart.release(), releaseLocation, name)
               && chart.key().equals(chart.name())
               && objects.objects().isEmpty()) {
@@ -96,7 +98,11 @@ final class ReleasedClients {
         .anyMatch(it -> it.isUnresolved() || it.written().contains(Value.GAP));
   }
 
-  /** A chart that is not in the repository and that the catalog lacks counts as one service. */
+  /**
+   * The name of the component that a chart outside the repository installs. A chart that the
+   * catalog lacks counts as one service, and one that is known to deploy no server, such as an
+   * operator's, has none.
+   */
   private static Optional<String> application(
       ExternalChart chart, TechnologyLookup catalog, EvidenceSink.Scoped out) {
     Optional<String> serverName = ChartServer.of(chart, catalog).map(it -> it.names().get(0));
@@ -109,7 +115,7 @@ final class ReleasedClients {
         new Claim.ComponentSeen(
             name,
             Optional.of(ComponentType.SERVICE),
-            Optional.empty(),
+            /* technology= */ Optional.empty(),
             ExistenceEvidenceKind.DEPLOYED),
         chart.at());
     return Optional.of(name);

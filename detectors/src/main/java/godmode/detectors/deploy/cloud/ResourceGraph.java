@@ -28,7 +28,10 @@ final class ResourceGraph {
   private static final long STEPS_PER_RESOURCE = 5_000;
 
   final ManagedServiceCatalog catalog;
+
+  /** Limits the steps of evaluation, so that a huge stack cannot stall the review. */
   final EvaluationBudget budget;
+
   private final Map<String, ManagedResource> byAddress = new LinkedHashMap<>();
   private final Map<String, List<ManagedResource>> byType = new HashMap<>();
 
@@ -75,8 +78,11 @@ final class ResourceGraph {
   /**
    * The one resource of a type that a value refers to or names. The result is Terraform's null if
    * the value names none, or one of the provider's own, such as {@code default.postgres16}.
+   *
+   * @param at the place that the result cites if no resource is found
    */
   Value linked(Value value, String type, Span at) {
+    // The pattern matches the empty text too.
     if (value.isNull() || value.partialText().matches("|default\\..*")) {
       return Value.nothing(at);
     }
@@ -107,10 +113,17 @@ final class ResourceGraph {
         : Value.unknown(at, "the number of its " + type + " resources is unknown");
   }
 
+  /**
+   * The addresses that a value refers to, or else its text, which may be the name of a resource.
+   */
   private Collection<String> targets(Value value) {
     return value.references().isEmpty() ? value.text().stream().toList() : value.references();
   }
 
+  /**
+   * The resources of a type whose argument has the wanted key; {@code keysOf} gives the keys of an
+   * argument's value.
+   */
   private List<ManagedResource> withArgument(
       String type, String argument, Function<Value, Collection<String>> keysOf, String wantedKey) {
     Map<String, List<ManagedResource>> index = indexes.get(List.of(type, argument));
@@ -140,6 +153,7 @@ final class ResourceGraph {
     while (!queue.isEmpty()) {
       ManagedResource resource = queue.remove();
       if (visited.add(resource) && !resource.isComponent()) {
+        // The catalog's attribute "carries" holds the values that a carrier passes on.
         queue.addAll(referencedBy(resource.read("carries").value()));
       }
     }

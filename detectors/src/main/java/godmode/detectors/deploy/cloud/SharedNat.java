@@ -18,6 +18,11 @@ import java.util.Set;
  * that the loss of its zone cuts them all off.
  */
 final class SharedNat {
+
+  /**
+   * The name of the catalog's block that marks a resource as a NAT, and the base of its name in
+   * reports.
+   */
   private static final String NAT = "nat";
 
   /**
@@ -29,6 +34,10 @@ final class SharedNat {
    */
   private record Way(String links, String subnets, String destination) {}
 
+  /**
+   * The default routes, which only private subnets send through a NAT, and the routes for
+   * particular addresses, which workloads with a public address take too.
+   */
   private static final List<Way> WAYS =
       List.of(
           new Way("leaves", "private_subnets", "the internet"),
@@ -57,12 +66,15 @@ final class SharedNat {
       }
     }
     for (WiredResource resource : wiring.all()) {
+      // A NAT that exists only under an unknown condition is not reported.
       Optional<WiredResource> nat =
           resource
               .block(NAT)
               .filter(
                   it -> it.managed().resource.isCertain() && !reportedNats.contains(it.managed()));
       Set<ManagedResource> subnets = subnetsByNat.getOrDefault(resource.managed(), Set.of());
+      // The catalog sets "is_shared" for a network module that makes its own subnets and gives them
+      // one NAT.
       if (nat.isPresent() && nat.get().value("is_shared").flag().orElse(false)) {
         // The subnets of a module are its outputs.
         state(wiring, way, nat.get(), Set.of(resource.managed()), resource.at());
@@ -86,6 +98,7 @@ final class SharedNat {
   /** What tells a computed zone from others. Blocks that read the same variable may share one. */
   private static Optional<String> computedZone(ManagedResource subnet) {
     String address = subnet.resource.address();
+    // The reason of an unknown value starts with the name of the variable that it comes from.
     return Optional.of(subnet.argument("availability_zone"))
         .filter(it -> !it.isKnown())
         .map(
@@ -97,6 +110,10 @@ final class SharedNat {
                     : address);
   }
 
+  /**
+   * Reports the NAT as a shared part of the infrastructure, and the dependency of each service in
+   * the subnets on it.
+   */
   private static void state(
       CloudWiring wiring,
       Way way,
@@ -108,7 +125,7 @@ final class SharedNat {
         Attributes.ORCHESTRATOR.parse(nat.value("orchestrator").partialText()).orElseThrow();
     List<ObservedValue<?>> facts =
         new PartZones(List.of(nat.value("zones")), wiring.graph)
-            .facts(Optional.of(1), orchestrator, at);
+            .facts(/* members= */ Optional.of(1), orchestrator, at);
     wiring.state(
         new Wiring.Part(
             name,

@@ -22,7 +22,8 @@ final class StoreAccess {
   /**
    * Reports the possible clients.
    *
-   * @param machines the groups of machines that get requests, with the names of their parts
+   * @param machines the groups of machines that get requests, each with the name under which
+   *     reports show it
    */
   static void state(CloudWiring wiring, Map<List<ManagedResource>, String> machines) {
     Map<ManagedResource, String> namesByClient = new LinkedHashMap<>();
@@ -33,9 +34,11 @@ final class StoreAccess {
     }
     machines.forEach(
         (members, partName) -> {
+          // The first machine stands for its group.
           ManagedResource machine = members.get(0);
           namesByClient.put(machine, partName);
           for (ManagedResource store :
+              // The catalog's "machine_settings" is the start-up data, such as user_data.
               wiring.graph.componentsBehind(machine.argument("machine_settings"))) {
             if (store.is(ManagedServiceCatalog.Role.STORE)) {
               usedStores.add(store);
@@ -45,7 +48,8 @@ final class StoreAccess {
         });
     List<ManagedResource> unusedStores =
         wiring.graph.all(ManagedServiceCatalog.Role.STORE).stream()
-            .filter(it -> !usedStores.contains(it) && !groups(wiring, it).isEmpty())
+            // Only a store that has a security group and no known client is worth this guess.
+            .filter(it -> !usedStores.contains(it) && !securityGroups(wiring, it).isEmpty())
             .toList();
     if (!unusedStores.isEmpty()) {
       addAdmittedClients(wiring, namesByClient, unusedStores);
@@ -60,10 +64,11 @@ final class StoreAccess {
       CloudWiring wiring,
       Map<ManagedResource, String> namesByClient,
       List<ManagedResource> stores) {
+    // A link "admits" leads from a security group to the groups whose rules let it in.
     TrafficLinks admits = new TrafficLinks(wiring.all(), "admits", wiring.graph);
     Map<ManagedResource, List<ManagedResource>> clientsByGroup = new LinkedHashMap<>();
     for (ManagedResource client : namesByClient.keySet()) {
-      groups(wiring, client)
+      securityGroups(wiring, client)
           .forEach(
               it -> clientsByGroup.computeIfAbsent(it, unused -> new ArrayList<>()).add(client));
     }
@@ -73,7 +78,7 @@ final class StoreAccess {
               admits.follow(List.of(group), it -> !it.equals(group));
           for (ManagedResource store : stores) {
             if (groupClients.size() == 1
-                && !Collections.disjoint(admittingGroups, groups(wiring, store))) {
+                && !Collections.disjoint(admittingGroups, securityGroups(wiring, store))) {
               String client = namesByClient.getOrDefault(groupClients.get(0), "");
               need(wiring, client, store, "the security group of the store lets it in", store);
             }
@@ -81,10 +86,12 @@ final class StoreAccess {
         });
   }
 
-  private static List<ManagedResource> groups(CloudWiring wiring, ManagedResource resource) {
+  private static List<ManagedResource> securityGroups(
+      CloudWiring wiring, ManagedResource resource) {
     return wiring.graph.referencedBy(resource.argument(SECURITY_GROUPS));
   }
 
+  /** Reports that a client may need a store; the report points to the resource {@code cited}. */
   private static void need(
       CloudWiring wiring,
       String client,

@@ -23,7 +23,7 @@ final class TerraformSecretConsumers {
   /** The contents of the Kubernetes Secrets that Terraform creates, by name. */
   private final Map<String, Value> secrets = new HashMap<>();
 
-  /** What the ExternalSecrets of the current unit fetch, by the name of their Secret. */
+  /** What the ExternalSecrets among the manifests being read fetch, by the name of their Secret. */
   private final Map<String, Value> externalSecrets = new HashMap<>();
 
   private final ManagedConnections connections;
@@ -39,6 +39,8 @@ final class TerraformSecretConsumers {
       ParsedRepository repository) {
     TerraformSecretConsumers consumers = new TerraformSecretConsumers(connections);
     for (ManagedResource resource : graph.all()) {
+      // The catalog gives the name of a Secret under "kubernetes_secret", and its contents under
+      // "carries".
       resource
           .read("kubernetes_secret")
           .value()
@@ -54,6 +56,7 @@ final class TerraformSecretConsumers {
       return;
     }
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
+      // Manifests that name no environment (DEFAULT) can run with any stack.
       if (List.of(stack.environment(), Environment.DEFAULT).contains(objects.environment())) {
         consumers.externalSecrets.clear();
         objects.objects().stream()

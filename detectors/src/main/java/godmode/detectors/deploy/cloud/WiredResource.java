@@ -7,12 +7,19 @@ import godmode.formats.hcl.Value;
 import java.util.List;
 import java.util.Optional;
 
-/** A resource with the {@code wiring} block of the catalog that applies to it. */
+/**
+ * A resource with the {@code wiring} block of the catalog that applies to it. That block says what
+ * the resource does for the traffic of a deployment, as a load balancer or a route does.
+ *
+ * @param description the body of that block, or of a block within it
+ * @param graph the resources of its stack, against which expressions are evaluated
+ */
 record WiredResource(ManagedResource managed, Body description, ResourceGraph graph) {
   /** Empty if the catalog has no block for it, or the block's condition is not known to hold. */
   static Optional<WiredResource> of(ManagedResource managed, ResourceGraph graph) {
     return graph
         .catalog
+        // The type as written comes first, then the Terraform type for which it may be an alias.
         .wiring(managed.resource.type())
         .or(() -> graph.catalog.wiring(managed.type()))
         .map(body -> new WiredResource(managed, body, graph))
@@ -47,7 +54,10 @@ record WiredResource(ManagedResource managed, Body description, ResourceGraph gr
         .map(it -> new CatalogExpressionScope(managed, graph).read(it));
   }
 
-  /** The resources to which a field of an object refers; this one if the field is left out. */
+  /**
+   * The resources to which a field of a link such as {@code {from = a, to = b}} refers; this one if
+   * the field is left out.
+   */
   List<ManagedResource> ends(Value object, String field) {
     return object.isMap()
         ? graph.referencedBy(object.entries().getOrDefault(field, managed.handle()))
