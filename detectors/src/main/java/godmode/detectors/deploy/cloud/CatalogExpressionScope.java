@@ -51,15 +51,19 @@ final class CatalogExpressionScope implements Scope {
   private final ResourceGraph graph;
 
   /**
-   * The values in the repository that the evaluation has read so far; nested scopes share the list.
+   * The values in the repository that the evaluation has read so far, each with its place and the
+   * name of its argument; nested scopes share the list.
    */
   private final List<Reading> readings;
 
-  /** Whether names are the inputs of a module, before its {@code passes} block changes them. */
+  /**
+   * Whether names are the raw inputs of a module call. The catalog's {@code passes} block computes
+   * the resource's arguments from these inputs, and is evaluated with this flag set.
+   */
   private final boolean readsInputs;
 
   CatalogExpressionScope(ManagedResource resource, ResourceGraph graph) {
-    this(resource, graph, new ArrayList<>(), false);
+    this(resource, graph, new ArrayList<>(), /* readsInputs= */ false);
   }
 
   private CatalogExpressionScope(
@@ -82,7 +86,7 @@ final class CatalogExpressionScope implements Scope {
         .findFirst()
         .or(() -> readings.stream().findFirst())
         .map(reading -> new Reading(value, reading.at(), reading.key()))
-        .orElseGet(() -> new Reading(value, resource.resource.at(), ""));
+        .orElseGet(() -> new Reading(value, resource.resource.at(), /* key= */ ""));
   }
 
   private Value evaluate(Expression expression) {
@@ -92,10 +96,11 @@ final class CatalogExpressionScope implements Scope {
   /** Resolves only the first name of a path; {@link #field} follows the others. */
   @Override
   public Found resolve(List<String> path, Span at) {
-    return new Found(argument(path.get(0), at), 1);
+    return new Found(argument(path.get(0), at), /* names= */ 1);
   }
 
   private Value argument(String name, Span at) {
+    // The cache holds arguments, which may differ from the inputs of the same name.
     if (readsInputs) {
       return configuredOrDefault(name, at);
     }
@@ -122,7 +127,7 @@ final class CatalogExpressionScope implements Scope {
   private Value configured(String name, Span at) {
     Optional<Expression> passedExpression = readsInputs ? Optional.empty() : resource.passed(name);
     if (passedExpression.isPresent()) {
-      return new CatalogExpressionScope(resource, graph, readings, true)
+      return new CatalogExpressionScope(resource, graph, readings, /* readsInputs= */ true)
           .evaluate(passedExpression.get());
     }
     Value value =
@@ -158,7 +163,8 @@ final class CatalogExpressionScope implements Scope {
           .at(owner.references().iterator().next())
           .map(
               referenced ->
-                  new CatalogExpressionScope(referenced, graph, readings, false).argument(name, at))
+                  new CatalogExpressionScope(referenced, graph, readings, /* readsInputs= */ false)
+                      .argument(name, at))
           .orElse(owner);
     }
     return recordReading(name, owner.entries().getOrDefault(name, Value.nothing(at)));
@@ -172,11 +178,15 @@ final class CatalogExpressionScope implements Scope {
   public Optional<Value> call(String function, List<Value> arguments, Span at) {
     return Optional.ofNullable(
         switch (function) {
+          // The resource of the given type that a value refers to.
           case "linked" -> graph.linked(arguments.get(0), arguments.get(1).partialText(), at);
+          // The resources of the given type whose given argument refers to this one.
           case "children" ->
               graph.children(
                   resource, arguments.get(0).partialText(), arguments.get(1).partialText(), at);
+          // The number of zones of some subnets.
           case "zones" -> AvailabilityZoneCounter.of(arguments.get(0), graph, at);
+          // How many members are pinned to zones, and how they are spread.
           case "pinned" -> AvailabilityZoneCounter.pinned(arguments.get(0), at);
           case "known" -> Value.of(at, arguments.get(0).isKnown() && !arguments.get(0).isNull());
           case "or" ->
@@ -184,6 +194,7 @@ final class CatalogExpressionScope implements Scope {
                   .filter(argument -> !argument.isNull())
                   .findFirst()
                   .orElse(Value.nothing(at));
+          // Whether the resource has the argument, even as null.
           case "sets" ->
               Value.of(
                   at, resource.resource.attributes().containsKey(arguments.get(0).partialText()));
@@ -194,6 +205,7 @@ final class CatalogExpressionScope implements Scope {
         });
   }
 
+  /** The values of the arguments whose names match a regular expression. */
   private Value inputs(String namePattern, Span at) {
     Pattern pattern = Pattern.compile(namePattern);
     return Value.list(
@@ -212,6 +224,7 @@ final class CatalogExpressionScope implements Scope {
                 YamlValueConverter.decode(
                         Value.of(text.span(), text.partialText().replace(Value.GAP, PLACEHOLDER)))
                     .map(decoded -> withGaps(decoded, text.reason())))
+        // Any text is a valid YAML scalar, so only a list or a map shows that it was a document.
         .filter(decoded -> decoded.isList() || decoded.isMap())
         .orElse(text);
   }

@@ -36,6 +36,9 @@ import java.util.regex.Pattern;
 /**
  * Detects managed stores, the services that use them, and their connections, in Terraform,
  * CloudFormation and Kubernetes objects that order cloud resources.
+ *
+ * <p>A stack is one Terraform root, template or plan. The type of a module call that was not read
+ * is its source, and so contains a slash. Methods called {@code state} report evidence.
  */
 @AutoService(Detector.class)
 public final class CloudDetector implements Detector {
@@ -85,10 +88,13 @@ public final class CloudDetector implements Detector {
       sourcesOfManifestStacks.put(manifestStack, objects.source());
     }
     IdentityHashMap<Stack, ResourceGraph> graphs = ManagedUnits.graphs(repository, catalog);
+    // These are state backends that several roots name, and that therefore identify none of them.
     Set<String> sharedBackends = CloudResources.sharedBackends(stacks);
+    // This finds the stores that a service reaches by a name instead of a reference.
     NamedStores namedStores = new NamedStores(repository.of(Stack.class), graphs);
     for (Stack stack : stacks) {
       // A root or template without resources still matters, because a change may have removed them.
+      // The kind OTHER is for stacks that are neither, such as those made from manifests.
       if (!stack.resources().isEmpty() || stack.state().kind() != StateHandling.Kind.OTHER) {
         EvidenceSink.Scoped out =
             sink.of(id(), sourcesOfManifestStacks.getOrDefault(stack, stack.source()));
@@ -106,6 +112,7 @@ public final class CloudDetector implements Detector {
         }
       }
     }
+    // Disabled stores are only mentioned if the repository shows no store at all.
     if (stacks.stream().flatMap(it -> it.resources().stream()).noneMatch(CloudDetector::isStore)) {
       stacks.forEach(stack -> reportDisabledStores(stack, sink.of(id(), stack.source())));
     }
@@ -121,6 +128,7 @@ public final class CloudDetector implements Detector {
    * such as {@code terraform-aws-modules/rds/aws}.
    */
   static boolean isRemoteModule(String type) {
+    // A source that starts with a dot is a local folder, and a manifest's type is group/Kind.
     return type.contains("/")
         && !type.startsWith(".")
         && !CloudResourcesInManifests.isOwnType(type);
@@ -168,7 +176,7 @@ public final class CloudDetector implements Detector {
         out.stated(
             new Claim.CalledAlso(names.of(resource), names.label(resource)),
             resource.resource.at());
-        if (!resource.runsContainers()) { // ManagedUnits describes the others.
+        if (!resource.runsContainers()) { // ManagedUnits describes those that run containers.
           reportComponent(resource, technology, names, out);
         }
         List<RawSetting> settings = new ArrayList<>(connections.consumerSettings(resource));
@@ -178,6 +186,7 @@ public final class CloudDetector implements Detector {
                 ServerSettingsReader.described(product, settings, resource.resource.at())
                     .report(names.of(resource), out));
       }
+      // The catalog has no description of this type.
       if (graph.catalog.of(resource.resource.type()).isEmpty()) {
         reportUnsupported(resource.resource, out);
       }
@@ -203,6 +212,7 @@ public final class CloudDetector implements Detector {
     SourceLocation at = resource.resource.at();
     ComponentType defaultType =
         resource.is(Role.STORE) ? ComponentType.DATABASE : ComponentType.SERVICE;
+    // The catalog's description of the resource may name the component type.
     ComponentType type =
         resource
             .read("type")
@@ -217,6 +227,7 @@ public final class CloudDetector implements Detector {
             Optional.of(type),
             technology.map(Technology::id),
             ExistenceEvidenceKind.DEPLOYED);
+    // A resource is uncertain if an unknown count or condition decides whether it exists.
     if (resource.resource.isCertain()) {
       out.stated(componentClaim, at);
     } else {
@@ -234,6 +245,7 @@ public final class CloudDetector implements Detector {
   private static void reportUnsupported(Resource resource, EvidenceSink.Scoped out) {
     String type = resource.type();
     SourceLocation at = resource.at();
+    // Only a nested CloudFormation stack has this property.
     Value templateUrl = resource.attributes().get("template_url");
     if (templateUrl != null && STORE_MODULE.matcher(templateUrl.partialText()).find()) {
       String why = " may create a store, and its template is not in the repository";
@@ -247,6 +259,8 @@ public final class CloudDetector implements Detector {
                   + " may create a store and is not in the repository;"
                   + " run godmode download, or review the output of 'terraform show -json'"),
           at);
+      // A data source only reads a store that exists elsewhere. Every type that comes from a
+      // manifest is a store.
     } else if (type.length() < MAX_TYPE_LENGTH
         && !type.startsWith("data.")
         && (STORE_TYPE.matcher(type).matches() || CloudResourcesInManifests.isOwnType(type))) {

@@ -13,6 +13,10 @@ import java.util.Optional;
 /**
  * Follows listeners, API routes, DNS records and schedules to the services and machines behind
  * them.
+ *
+ * <p>An entry is a way in which users or a schedule start work. The catalog describes the entries
+ * of each resource type. Virtual machines are no components, so they are reported as a "part":
+ * infrastructure that requests pass.
  */
 final class CloudEntries {
 
@@ -20,7 +24,10 @@ final class CloudEntries {
   private static final String MACHINE = "machine";
 
   private final CloudWiring wiring;
+
+  /** Which resources pass traffic on to which, as a listener does to a target group. */
   private final TrafficLinks links;
+
   private final Map<List<ManagedResource>, String> partNamesByMachines = new LinkedHashMap<>();
 
   CloudEntries(CloudWiring wiring) {
@@ -41,7 +48,7 @@ final class CloudEntries {
       if (partNamesByMachines.keySet().stream().noneMatch(it -> it.contains(machine))) {
         String part = partNamesByMachines.computeIfAbsent(List.of(machine), this::reportPart);
         wiring.state(
-            new Wiring.Entry(part, Wiring.EntryKind.PUBLIC, "", List.of(part)),
+            new Wiring.Entry(part, Wiring.EntryKind.PUBLIC, /* handler= */ "", List.of(part)),
             machine.resource.at());
       }
     }
@@ -52,6 +59,7 @@ final class CloudEntries {
     SourceLocation at = resource.managed().resource.at();
     // The paths / and /* say nothing about the function, so its handler names it.
     Optional<String> name = text(entry, "name").filter(it -> !it.isBlank() && !it.matches("/\\*?"));
+    // Health checks, metrics and administration are nothing that users do.
     if (name.filter(FunctionNames::isOperational).isPresent()) {
       return;
     }
@@ -63,14 +71,19 @@ final class CloudEntries {
     Wiring.EntryKind kind = isSchedule ? Wiring.EntryKind.SCHEDULE : Wiring.EntryKind.PUBLIC;
     for (ManagedResource target : targets) {
       String handler = wiring.names.of(target);
+      // The catalog sets machines_only for DNS records, which count as entries only to machines. A
+      // schedule that makes backups or tidies up is no function for users.
       if (isService(target)
           && text(entry, "machines_only").isEmpty()
           && !(isSchedule && FunctionNames.isMaintenance(handler))) {
-        wiring.state(new Wiring.Entry(name.orElse(handler), kind, handler, List.of()), at);
+        wiring.state(
+            new Wiring.Entry(name.orElse(handler), kind, handler, /* through= */ List.of()), at);
       }
     }
     List<ManagedResource> machines = targets.stream().filter(it -> !isService(it)).toList();
-    // The machines behind a container service are only where its tasks run.
+    // The machines behind a container service are only where its tasks run, so all targets must be
+    // machines. The catalog sets services_only for SSH and remote desktop, which do not show that a
+    // machine serves users. The resource itself must certainly exist.
     if (!isSchedule
         && !text(entry, "services_only").equals(Optional.of("true"))
         && !machines.isEmpty()
@@ -78,7 +91,7 @@ final class CloudEntries {
         && resource.managed().resource.isCertain()
         && !isRepeated(resource)) {
       String part = partNamesByMachines.computeIfAbsent(machines, this::reportPart);
-      wiring.state(new Wiring.Entry(name.orElse(part), kind, "", List.of(part)), at);
+      wiring.state(new Wiring.Entry(name.orElse(part), kind, /* handler= */ "", List.of(part)), at);
     }
   }
 
@@ -87,6 +100,7 @@ final class CloudEntries {
    * record for each machine of a group only names its members, or shares the requests among them.
    */
   private static boolean isRepeated(WiredResource resource) {
+    // It has an index above 0, or it has the index 0 and a sibling with the index 1.
     return resource.managed().resource.address().matches(".*\\[[1-9]\\d*]")
         || resource
             .graph()
@@ -105,6 +119,7 @@ final class CloudEntries {
     SourceLocation at = resources.get(0).resource.at();
     Optional<Integer> members =
         PartZones.sum(machines.stream().map(it -> it.value("members")).toList())
+            // The sum is unknown if an unknown count or condition decides whether a machine exists.
             .filter(unused -> resources.stream().allMatch(it -> it.resource.isCertain()));
     PartZones zones =
         new PartZones(machines.stream().map(it -> it.value("zones")).toList(), wiring.graph);
@@ -115,7 +130,7 @@ final class CloudEntries {
             name,
             noun,
             zones.facts(members, Orchestrator.MACHINES, at),
-            "",
+            /* purpose= */ "",
             machines.get(0).value("fix").partialText()),
         at);
     return name;

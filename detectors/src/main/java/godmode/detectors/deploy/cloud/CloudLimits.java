@@ -17,12 +17,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reports the limits of load balancers, gateways, functions and managed stores. */
+/**
+ * Reports the limits of load balancers, gateways, functions and managed stores, such as timeouts
+ * and connection limits.
+ *
+ * <p>The catalog describes the limits of a resource type as "sections". Each names the {@code
+ * program} that enforces them, its {@code settings}, the resource that it is {@code of}, and where
+ * the traffic goes ({@code to}).
+ */
 final class CloudLimits {
   private static final String DETECTOR = "limits-cloud";
 
   private final CloudWiring wiring;
+
+  /** Which resources pass traffic on to which. */
   private final TrafficLinks links;
+
   private final Set<Limit> limits = new LinkedHashSet<>();
 
   CloudLimits(CloudWiring wiring) {
@@ -30,6 +40,10 @@ final class CloudLimits {
     this.links = new TrafficLinks(wiring.all(), "forwards", wiring.graph);
   }
 
+  /**
+   * The catalog's limits for the type as it is written, or else for the Terraform type that it
+   * stands for.
+   */
   private Optional<WiredResource> limitsDescription(ManagedResource resource) {
     return wiring
         .graph
@@ -94,8 +108,16 @@ final class CloudLimits {
         resource.ends(fields, "of").stream().findFirst().map(it -> it.resource.at()).orElse(at);
     // The route is cut before its first wildcard or parameter: "/api/*" becomes "/api".
     Section section =
-        new Section("", "", settings, defaults, Optional.empty(), defaultsAt)
-            .towards("", text(fields, "route").orElse("").replaceFirst("/?[*{$].*", ""));
+        new Section(
+                /* target= */ "",
+                /* route= */ "",
+                settings,
+                defaults,
+                /* version= */ Optional.empty(),
+                defaultsAt)
+            .towards(
+                /* newTarget= */ "",
+                text(fields, "route").orElse("").replaceFirst("/?[*{$].*", ""));
     for (ManagedResource service :
         links.follow(
             resource.ends(fields, "to"), it -> it.is(ManagedServiceCatalog.Role.SERVICE))) {
@@ -105,6 +127,7 @@ final class CloudLimits {
 
   /** Providers have defaults of their own, so only those count that the description gives. */
   private void addStoreLimits(ManagedResource store, Optional<WiredResource> description) {
+    // The catalog sets this where the real default is lower by an undocumented amount, as on RDS.
     boolean areUpperBounds =
         description.flatMap(it -> it.value("upper_bounds").flag()).orElse(false);
     String technology = store.read("technology").value().text().orElse("");
@@ -119,8 +142,15 @@ final class CloudLimits {
                       (name, value) -> value.text().ifPresent(text -> defaults.put(name, text))));
       Section section =
           new Section(
-              "", "", ManagedSettings.of(store), defaults, Optional.empty(), store.resource.at());
+              /* target= */ "",
+              /* route= */ "",
+              ManagedSettings.of(store),
+              defaults,
+              /* version= */ Optional.empty(),
+              store.resource.at());
       program.limits(wiring.names.of(store), section).stream()
+          // A default of the product itself does not hold at a provider, unless the description
+          // repeats it.
           .filter(
               limit ->
                   limit.value().origin() != Limit.Origin.DEFAULT

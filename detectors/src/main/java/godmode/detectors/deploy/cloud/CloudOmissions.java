@@ -33,6 +33,8 @@ final class CloudOmissions {
       if (isUnreadModule(resource, wiring.graph.catalog)) {
         state(Omission.Kind.MODULE, resource, wiring);
       } else if (wiring.block(managed, "cluster").isPresent()) {
+        // The catalog marks the resource as a Kubernetes cluster, whose workloads the stack does
+        // not show.
         state(Omission.Kind.CLUSTER, resource, wiring);
       }
     }
@@ -43,6 +45,11 @@ final class CloudOmissions {
         .forEach(it -> state(Omission.Kind.SWITCHED_OFF, it, wiring));
   }
 
+  /**
+   * Whether it calls a module from outside the repository that the catalog describes neither as a
+   * component nor as part of the network, and whose name does not mark it as supporting
+   * infrastructure.
+   */
   private static boolean isUnreadModule(Resource resource, ManagedServiceCatalog catalog) {
     String type = resource.type();
     return CloudDetector.isRemoteModule(type)

@@ -31,24 +31,43 @@ import java.util.stream.Stream;
  * Reports the resources of a Terraform root or a template that hold data, under the ids by which
  * the tool finds them in its state. Comparing these between two revisions shows what a change
  * replaces or deletes.
+ *
+ * <p>A holder is a resource that can hold data. A range is everything at or below an address. The
+ * presence {@code UNREADABLE} says that the files may still contain anything in a range, so that
+ * its absence is not taken for a deletion. Methods called {@code state} report evidence.
  */
 final class CloudResources {
+
+  /** The type in the id of a range that includes resources of every type. */
   private static final String ANY_TYPE = "";
+
   private static final String MODULE = "module";
 
   /** The name of the one module that a Terragrunt unit applies, wherever its source is. */
   private static final String WHOLE_UNIT = ".";
 
   private final Stack stack;
+
+  /**
+   * What the files say about the tool's state: the backend, and moved, removed and import blocks.
+   */
   private final StateHandling state;
+
+  /** Gives the earlier addresses of a resource, by the moved blocks. */
   private final StateAddresses addresses;
+
   private final EvidenceSink.Scoped out;
 
   /** The backend, if it is known, and the folder. The state stays while one of them does. */
   private final List<String> scopes;
 
+  /** The targets of import blocks, without instance keys. Such a resource starts with data. */
   private final Set<String> importedAddresses = new HashSet<>();
+
+  /** The targets of moved blocks, without instance keys. */
   private final Set<String> moveTargets = new HashSet<>();
+
+  /** The addresses of the modules and nested stacks whose contents were not read. */
   private final Set<String> unreadModules = new HashSet<>();
 
   /**
@@ -80,6 +99,7 @@ final class CloudResources {
       stack
           .state()
           .backend()
+          // A backend is shared if a stack in another folder has named it first.
           .filter(
               it ->
                   !firstFolderByBackend
@@ -91,6 +111,8 @@ final class CloudResources {
   }
 
   void state(ResourceGraph graph, ComponentNames names) {
+    // The stack itself has one id for each scope. The first is current, and the others are
+    // alternatives.
     List<ResourceId> rootIds = scopes.stream().map(it -> new ResourceId("stack", it, "")).toList();
     stateOfStack(
         Resource.of(rootIds.get(0), stack.path(), Presence.DECLARED, state.at())
@@ -98,17 +120,22 @@ final class CloudResources {
     for (ManagedResource managed : graph.all()) {
       Optional<DataHolder> holder = DataHolder.of(managed, graph.budget);
       holder
+          // A module may switch its store off. If that is unknown, the store is assumed to exist.
           .filter(it -> it.isCreated().orElse(true))
           .ifPresent(it -> stateHolder(it, names.of(managed), rootIds.get(0)));
       // The contents of an unread module or of a nested stack are unknown.
       if (isModule(managed.resource) || managed.resource.type().endsWith("::Stack")) {
         unreadModules.add(managed.resource.address());
+        // The catalog tells which type of store a published module hides; any other may hide any
+        // type.
         String hiddenType =
             holder.filter(DataHolder::isCataloguedModule).map(it -> it.type).orElse("");
         reportRange(
             Presence.UNREADABLE, hiddenType, managed.resource.address(), managed.resource.at());
       }
     }
+    // These blocks have a count of zero or an empty for_each, and their prevent_destroy still
+    // applies.
     for (var disabled : stack.disabled()) {
       protect(disabled);
       reportRange(Presence.SWITCHED_OFF, ANY_TYPE, disabled.address(), disabled.at());
@@ -121,6 +148,7 @@ final class CloudResources {
     state
         .undetermined()
         .forEach(it -> reportRange(Presence.UNREADABLE, ANY_TYPE, it.text(), it.at()));
+    // A removed block gives these up without destroying them.
     for (Address forgotten : state.forgotten()) {
       reportRange(Presence.RELEASED, ANY_TYPE, forgotten.text(), forgotten.at());
       markEnclosingModules(forgotten.text(), forgotten.at());
@@ -134,6 +162,7 @@ final class CloudResources {
     for (StateHandling.Move move : state.moves()) {
       markEnclosingModules(move.from(), move.at());
       // A resource that moves into an unread module cannot be followed there.
+      // A module that moves as a whole is still found under its new address.
       if (StateAddresses.prefixes(move.to()).stream().anyMatch(unreadModules::contains)
           && !StateAddresses.type(move.from()).equals(MODULE)) {
         reportRange(Presence.UNREADABLE, ANY_TYPE, move.from(), move.at());
@@ -145,6 +174,8 @@ final class CloudResources {
   private void markEnclosingModules(String address, SourceLocation at) {
     StateAddresses.prefixes(address).stream()
         .filter(it -> StateAddresses.type(it).equals(MODULE))
+        // Only the modules around the address count, not the module at it or an instance of that
+        // module.
         .filter(it -> !it.equals(address) && !address.startsWith(it + "["))
         .forEach(it -> reportRange(Presence.UNREADABLE, MODULE, it, at));
   }
@@ -167,15 +198,18 @@ final class CloudResources {
     }
     // A block with an unknown count stands for all its instances, whichever they turn out to be.
     boolean hasUnknownKeys = !declared.isCertain() && !holder.isInTemplate();
+    // The first id is the main one, so the id for all instances leads only if the keys are unknown.
     ids.addAll(hasUnknownKeys ? 0 : ids.size(), idsOfAllInstances);
     Resource resource =
         Resource.of(ids.get(0), label(holder), Presence.DECLARED, declared.at())
             .formerly(ids.stream().distinct().skip(1).toList())
             .prefilled(importedAddresses.contains(StateAddresses.withoutKeys(address)))
             .transferable();
+    // A holder that is no component, such as a disk, is its own owner.
     String owner = component.isEmpty() ? address : component;
     DataHolderFields fields = new DataHolderFields(holder);
     boolean holdsData = holder.holdsData();
+    // The edits are the changes that recommended fixes would make, which can put only data at risk.
     if (holdsData) {
       fields
           .possibleEdits(resource.id())
@@ -203,7 +237,12 @@ final class CloudResources {
     String because =
         "its instances get other addresses, and without moved blocks, those that exist are deleted";
     FieldRule rule =
-        new FieldRule(Behavior.UNKNOWN, Trigger.MODIFICATION, false, because, List.of());
+        new FieldRule(
+            Behavior.UNKNOWN,
+            Trigger.MODIFICATION,
+            /* isKeptWhenUnset= */ false,
+            because,
+            /* steps= */ List.of());
     return Optional.ofNullable(declared.lifecycle().get("repetition"))
         .filter(it -> !moveTargets.contains(StateAddresses.withoutKeys(declared.address())))
         .map(
@@ -223,6 +262,8 @@ final class CloudResources {
       return stateNames(address).get(0);
     }
     String store = holder.isCataloguedModule() ? holder.type : "store";
+    // The wrapper is the call that stands for the source of a Terragrunt unit, and that nobody
+    // wrote.
     return "the " + store + " of " + (address.equals(state.wrapper()) ? "this unit" : address);
   }
 
@@ -254,6 +295,7 @@ final class CloudResources {
 
   /** The address as the state has it, and then those that lead to it. */
   private List<String> stateNames(String address) {
+    // CloudFormation has no moved blocks, so a logical id is the only name.
     if (state.kind() == StateHandling.Kind.TEMPLATE) {
       return List.of(address);
     }
@@ -280,6 +322,7 @@ final class CloudResources {
 
   /** The type of a module that was not read is its source. */
   private static boolean isModule(godmode.formats.terraform.Resource declared) {
+    // A CloudFormation resource is never a module, whatever its logical id is.
     return !TemplateStack.isResourceType(declared.type())
         && StateAddresses.type(declared.address()).equals(MODULE);
   }

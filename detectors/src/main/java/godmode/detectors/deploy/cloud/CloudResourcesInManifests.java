@@ -70,7 +70,7 @@ final class CloudResourcesInManifests {
         .get("spec")
         .ifPresent(spec -> arguments.putAll(inSnakeCase(YamlValueConverter.value(spec)).entries()));
     String address = object.kind() + "." + object.name();
-    return new Resource(type(object), address, object.at(), arguments, Set.of());
+    return new Resource(type(object), address, object.at(), arguments, /* conditions= */ Set.of());
   }
 
   private static Value inSnakeCase(Value value) {

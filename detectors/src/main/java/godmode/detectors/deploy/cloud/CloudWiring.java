@@ -16,14 +16,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports the entries and shared parts of a stack, as the catalog's {@code wiring} describes them.
+ * Reports the entries and shared parts of a stack, as the catalog's {@code wiring} blocks describe
+ * them. An entry is a way in for users, such as a listener, and a shared part is infrastructure
+ * that is no component, such as a NAT gateway. Methods called {@code state} report evidence.
  */
 final class CloudWiring {
   final ResourceGraph graph;
   final ComponentNames names;
   final EvidenceSink.Scoped out;
 
+  /** The resources that the catalog has a wiring block for, each with that block. */
   private final Map<ManagedResource, WiredResource> descriptionsByResource = new LinkedHashMap<>();
+
+  /** The lower-case names of the components and parts so far. */
   private final Set<String> takenNames = new HashSet<>();
 
   private CloudWiring(ResourceGraph graph, ComponentNames names, EvidenceSink.Scoped out) {

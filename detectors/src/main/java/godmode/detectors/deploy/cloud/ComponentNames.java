@@ -21,8 +21,12 @@ import java.util.stream.Stream;
  * and otherwise after their addresses.
  */
 final class ComponentNames {
+
+  /** Resource labels that say nothing about a component. */
   private static final Set<String> GENERIC_LABELS =
       Set.of("this", "main", "default", "self", "example", "instance", "cluster");
+
+  /** The catalog ids of the products whose resources are buckets. */
   private static final Set<String> OBJECT_STORES = Set.of("s3", "cloud-storage");
 
   /**
@@ -39,7 +43,10 @@ final class ComponentNames {
   private static final Pattern WORD_BREAK =
       Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})|[^\\w-]+");
 
+  /** The name of each store and service in claims. */
   private final Map<ManagedResource, String> names = new HashMap<>();
+
+  /** The names that are assigned so far, in lower case. */
   private final Set<String> takenNames = new HashSet<>();
 
   ComponentNames(Stack stack, ResourceGraph graph) {
@@ -59,6 +66,7 @@ final class ComponentNames {
 
   /** The name under which a host such as {@code ledger.c1.eu-west-1.rds.amazonaws.com} finds it. */
   static Optional<String> endpoint(ManagedResource store) {
+    // The catalog gives the end of the provider's host names, such as rds.amazonaws.com.
     Optional<String> domain = store.read("domain").value().text();
     return domain.flatMap(
         domainSuffix -> writtenName(store).map(name -> "endpoint:" + name + "." + domainSuffix));
@@ -78,6 +86,7 @@ final class ComponentNames {
   }
 
   private String uniqueName(ManagedResource component) {
+    // The catalog gives a word for the kind of resource, which tells equal names apart.
     String noun = component.read("noun").value().text().orElse("service");
     // A bucket is often labelled like the service or the database that it belongs to.
     String label = label(component);
@@ -97,6 +106,8 @@ final class ComponentNames {
         .matcher(component.resource.writtenAddress())
         .results()
         .flatMap(step -> Stream.of(step.group(1), step.group(2)))
+        // A step without a key has a null group. The keyword "module" and the type name no
+        // instance.
         .filter(word -> word != null && !word.equals("module") && !word.equals(type))
         .map(word -> WORD_BREAK.matcher(word).replaceAll("-").toLowerCase(Locale.ROOT))
         // Index 0 comes from a count that only switches the resource on.

@@ -25,17 +25,24 @@ final class DataHolder {
   /** The description of each store that has none of its own. */
   private static final String OTHER_STORE = "other store";
 
+  /** The resource or module call in the files. */
   final Resource resource;
 
   /** The resource type; for a catalogued module, that of the store in it. */
   final String type;
 
+  /** The catalog's blocks about this type: what deleting or changing it does to its data. */
   final Body description;
+
+  /**
+   * The catalog's description of the published module that is called; empty for a plain resource.
+   */
   private final Optional<Body> module;
 
   /** The input of the module for each argument that it passes on. */
   private final Map<String, String> inputsByArgument = new HashMap<>();
 
+  /** Limits the work of evaluating expressions. */
   private final EvaluationBudget budget;
 
   private DataHolder(
@@ -49,6 +56,8 @@ final class DataHolder {
     this.description = description;
     this.module = module;
     this.budget = budget;
+    // "inputs" are passed on under the same name, and "renamed" gives the input for other
+    // arguments.
     for (Body moduleDescription : module.stream().toList()) {
       read(moduleDescription, "inputs")
           .items()
@@ -64,6 +73,7 @@ final class DataHolder {
     DataHolderCatalog catalog = DataHolderCatalog.shipped();
     Resource resource = managed.resource;
     Optional<Body> module = catalog.module(resource.type());
+    // The attribute "of" names the resource type of the store that the module creates.
     String type =
         module
             .flatMap(it -> it.attribute("of"))
@@ -83,6 +93,7 @@ final class DataHolder {
     return module.isPresent();
   }
 
+  /** Whether it is a resource of a CloudFormation template, as opposed to one of Terraform. */
   boolean isInTemplate() {
     return TemplateStack.isResourceType(type);
   }
@@ -91,15 +102,18 @@ final class DataHolder {
   Optional<Boolean> isCreated() {
     return module
         .flatMap(it -> it.attribute("when"))
-        .map(when -> evaluate(when, false).flag())
+        .map(when -> evaluate(when, /* readsArguments= */ false).flag())
         .orElse(Optional.of(true));
   }
 
-  /** A replica, a topic or Memcached has no data of its own. */
+  /**
+   * Whether it has data of its own, by the {@code when} conditions of its description. A replica, a
+   * topic or Memcached has none.
+   */
   boolean holdsData() {
     return description.attributes().stream()
         .filter(it -> it.name().equals("when"))
-        .allMatch(it -> evaluate(it.value(), true).flag().orElse(false));
+        .allMatch(it -> evaluate(it.value(), /* readsArguments= */ true).flag().orElse(false));
   }
 
   /** The name under which the user sets an argument; empty if its module does not pass it on. */
@@ -122,7 +136,14 @@ final class DataHolder {
         : entry(description, "unset", argument).filter(it -> it.text().isPresent());
   }
 
-  /** The label of a section is the path of the block whose arguments it describes. */
+  /**
+   * The value that a section of the catalog gives for an argument. The label of a section is the
+   * path of the block whose arguments it describes.
+   *
+   * @param owner the description that contains the section
+   * @param section the type of the section, such as {@code defaults}
+   * @param path the dotted path of the argument
+   */
   private Optional<Value> entry(Body owner, String section, String path) {
     int dot = path.lastIndexOf('.');
     List<String> labels = dot < 0 ? List.of() : List.of(path.substring(0, dot));
@@ -130,7 +151,7 @@ final class DataHolder {
         .filter(block -> block.labels().equals(labels))
         .flatMap(block -> block.body().attribute(path.substring(dot + 1)).stream())
         .findFirst()
-        .map(it -> evaluate(it, true));
+        .map(it -> evaluate(it, /* readsArguments= */ true));
   }
 
   /** The values that are written for an argument, one for each of the blocks on its path. */
@@ -142,7 +163,7 @@ final class DataHolder {
     String[] path =
         (isInTemplate() ? TemplateStack.inSnakeCase(name.get()) : name.get()).split("\\.", -1);
     List<Value> values = new ArrayList<>();
-    collect(resource.attributes().get(path[0]), path, 1, values);
+    collect(resource.attributes().get(path[0]), path, /* pathIndex= */ 1, values);
     return values;
   }
 
@@ -162,6 +183,7 @@ final class DataHolder {
 
   /** Modules pass an empty text or list for what their callers leave out. */
   private static boolean isUnset(Value value) {
+    // A reference to a resource is a map without entries too, and is set.
     return value.isNull()
         || value.text().filter(String::isEmpty).isPresent()
         || (value.isList() && value.items().isEmpty())
@@ -170,7 +192,10 @@ final class DataHolder {
 
   /** Evaluates an attribute of a block of the catalog; the null value if the block has none. */
   Value read(Body block, String attribute) {
-    return block.attribute(attribute).map(it -> evaluate(it, true)).orElseGet(this::nothing);
+    return block
+        .attribute(attribute)
+        .map(it -> evaluate(it, /* readsArguments= */ true))
+        .orElseGet(this::nothing);
   }
 
   /** An attribute of a block of the catalog as text; empty text if there is none. */
@@ -182,7 +207,12 @@ final class DataHolder {
     return Value.nothing(Span.at(resource.at()));
   }
 
-  /** A name is an argument of the store, or else an input of its module as it is written. */
+  /**
+   * Evaluates an expression of the catalog.
+   *
+   * @param readsArguments whether a name is an argument of the store, as opposed to an input of its
+   *     module as it is written
+   */
   private Value evaluate(Expression expression, boolean readsArguments) {
     Scope scope =
         new Scope() {

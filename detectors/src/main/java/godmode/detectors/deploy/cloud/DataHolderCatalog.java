@@ -14,12 +14,15 @@ import java.util.ServiceLoader;
  * the README of the former explains both.
  */
 final class DataHolderCatalog {
+
   /**
-   * An argument that can force a replacement.
+   * An argument that can force the replacement of its resource.
    *
    * @param argument its dotted path
-   * @param changes which changes do: a word such as {@code any}, or pairs {@code old>new}
-   * @param unset {@code kept}, {@code kept without block}, {@code =} and the default, or empty
+   * @param changes which changes force it: a word such as {@code any}, or pairs {@code old>new}
+   * @param unset what holds if it is not written: {@code kept} if the service chooses and keeps a
+   *     value, {@code kept without block} if it does so only while the enclosing block is left out,
+   *     {@code =} followed by the default, or empty if being unset is a value of its own
    */
   record Replacement(String argument, String changes, String unset) {}
 
@@ -35,8 +38,12 @@ final class DataHolderCatalog {
     }
   }
 
+  /** The blocks that describe what a deletion or change does to the data, by resource type. */
   private final Map<String, List<Body.Block>> blocksByType = new HashMap<>();
+
+  /** The descriptions of published modules that create a store, by the module's source. */
   private final Map<String, Body> modulesBySource = new HashMap<>();
+
   private final Map<String, List<Replacement>> replacementsByType = new HashMap<>();
 
   /** The catalog, parsed when it is first asked for. */
@@ -46,6 +53,7 @@ final class DataHolderCatalog {
 
   private void addDescriptions(String name, String text) {
     for (Body.Block block : ManagedServiceCatalog.parse(name, text).blocks()) {
+      // A block has one label for each resource type, or module source, that it describes.
       for (String type : block.labels()) {
         if (block.type().equals("module")) {
           modulesBySource.put(type, block.body());

@@ -13,8 +13,15 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What becomes of the data in a holder that Terraform or CloudFormation no longer needs. */
+/**
+ * What becomes of the data in a holder that Terraform or CloudFormation no longer needs. A fate is
+ * such an outcome with its cause.
+ *
+ * @param holder a resource that can hold data, with its description in the catalog
+ */
 record DataHolderDeletion(DataHolder holder) {
+
+  /** The blocks of a description that each say, under a condition, what a deletion does. */
   private static final Set<String> OUTCOME_BLOCKS = Set.of("refused", "kept", "deleted");
 
   private static final List<String> TERRAFORM_STEPS =
@@ -38,13 +45,18 @@ record DataHolderDeletion(DataHolder holder) {
     if (!holder.isInTemplate()) {
       boolean isForgotten = !lifecycle("destroy").flag().orElse(true);
       Fate fate =
-          isForgotten ? fate(Outcome.KEPT, "its lifecycle has destroy = false", true) : byService();
+          isForgotten
+              ? fate(Outcome.KEPT, "its lifecycle has destroy = false", /* isCertain= */ true)
+              : byService();
+      // Terraform treats a removal and a replacement alike. A veto is what this revision imposes on
+      // the old object.
       return new Deletion(fate, fate, applier).withVeto(preventedDestruction(holder.resource));
     }
     String defaultPolicy = holder.text(holder.description, "deletion_policy");
     return new Deletion(
             byPolicy("DeletionPolicy", lifecycle("deletion_policy"), defaultPolicy),
-            byPolicy("UpdateReplacePolicy", lifecycle("update_replace_policy"), ""),
+            byPolicy(
+                "UpdateReplacePolicy", lifecycle("update_replace_policy"), /* defaultPolicy= */ ""),
             applier)
         .withVeto(retention());
   }
@@ -54,12 +66,17 @@ record DataHolderDeletion(DataHolder holder) {
     String because = "its lifecycle has prevent_destroy";
     return Optional.ofNullable(resource.lifecycle().get("prevent_destroy"))
         .filter(it -> it.flag().orElse(false))
-        .map(it -> new Fate(Outcome.REFUSED, because, true, TERRAFORM_STEPS, List.of()));
+        .map(
+            it ->
+                new Fate(
+                    Outcome.REFUSED, because, /* isCertain= */ true, TERRAFORM_STEPS, List.of()));
   }
 
   /** CloudFormation reads {@code UpdateReplacePolicy} from the new template. */
   private Optional<Fate> retention() {
-    return Optional.of(byPolicy("UpdateReplacePolicy", lifecycle("update_replace_policy"), ""))
+    return Optional.of(
+            byPolicy(
+                "UpdateReplacePolicy", lifecycle("update_replace_policy"), /* defaultPolicy= */ ""))
         .filter(it -> it.outcome() == Outcome.KEPT);
   }
 
@@ -79,16 +96,22 @@ record DataHolderDeletion(DataHolder holder) {
   private Fate byPolicy(String policyName, Value written, String defaultPolicy) {
     String policy = written.text().orElse(defaultPolicy);
     if (!written.isKnown()) {
-      return fate(Outcome.UNKNOWN, "its " + policyName + " is unknown", false, written);
+      return fate(
+          Outcome.UNKNOWN, "its " + policyName + " is unknown", /* isCertain= */ false, written);
     } else if (policy.startsWith("Retain")) {
       // The prefix covers both Retain and RetainExceptOnCreate.
-      return fate(Outcome.KEPT, "its " + policyName + " retains the old one", true, written);
+      return fate(
+          Outcome.KEPT,
+          "its " + policyName + " retains the old one",
+          /* isCertain= */ true,
+          written);
     }
     Fate serviceFate = byService();
     // A protection of the service itself applies whatever the policy is.
     if (serviceFate.outcome() != Outcome.DELETED) {
       return serviceFate;
     }
+    // The policy Snapshot applies only to the types that the catalog marks as having snapshots.
     boolean takesSnapshot =
         policy.equals("Snapshot")
             && holder.read(holder.description, "has_snapshots").flag().orElse(false);
@@ -117,15 +140,21 @@ record DataHolderDeletion(DataHolder holder) {
               ? described.withSnapshot()
               : described;
         } else if (conditionHolds.isEmpty() && block.type().equals("kept")) {
-          return fate(Outcome.UNKNOWN, condition.reason(), false);
+          // If it is unknown whether the data is kept, no loss can be claimed.
+          return fate(Outcome.UNKNOWN, condition.reason(), /* isCertain= */ false);
         }
         // A protection that may be on leaves a deletion or a refusal, and both are findings.
         isCertain &= conditionHolds.isPresent() || block.type().equals("deleted");
       }
     }
-    return fate(Outcome.DELETED, "", isCertain);
+    return fate(Outcome.DELETED, /* because= */ "", isCertain);
   }
 
+  /**
+   * A fate, which is certain only if the resource is also known to exist.
+   *
+   * @param causes the values that decide it; those that the repository writes become its evidence
+   */
   private Fate fate(Outcome outcome, String because, boolean isCertain, Value... causes) {
     List<SourceLocation> evidence =
         List.of(causes).stream()

@@ -19,7 +19,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The arguments of a data holder that are not changed in place, each with its rule. */
+/**
+ * The arguments of a data holder that are not changed in place, each with its rule.
+ *
+ * <p>They come from a table of the arguments that force a replacement, and from the {@code change}
+ * blocks of the catalog. A field value has a text that is shown, a text that is compared between
+ * revisions, and a flag for whether it is known.
+ *
+ * @param holder a resource that can hold data, or the call of a published module (a "catalogued"
+ *     one) that creates it
+ */
 record DataHolderFields(DataHolder holder) {
 
   /**
@@ -29,6 +38,8 @@ record DataHolderFields(DataHolder holder) {
 
   List<Field> all() {
     List<Field> fields = new ArrayList<>();
+    // The catalog corrects the table here: these arguments are changed in place although it lists
+    // them.
     List<String> inPlaceArguments =
         holder.read(holder.description, "in_place").items().stream()
             .map(Value::partialText)
@@ -61,6 +72,7 @@ record DataHolderFields(DataHolder holder) {
   List<String> replacementSteps() {
     return List.of(
         "Leave this resource as it is, and add a second one with the new settings.",
+        // "takeover" is the step that brings the data into the second resource.
         holder.text(holder.description, "takeover"),
         "Switch the clients to the second resource, and remove the first one in a later change.");
   }
@@ -78,7 +90,10 @@ record DataHolderFields(DataHolder holder) {
     return edits;
   }
 
-  /** The table of a type lists every argument that is not changed in place. */
+  /**
+   * The field that an {@code edit} block would set; empty if its argument or value is unknown, or
+   * cannot take effect. The table of a type lists every argument that is not changed in place.
+   */
   private Optional<Field> edited(Body edit) {
     String argument = holder.text(edit, "argument");
     Value value = holder.read(edit, "value");
@@ -106,12 +121,15 @@ record DataHolderFields(DataHolder holder) {
    */
   private Field replacingField(String name, Replacement row, List<Value> written) {
     FieldValue value = ArgumentValues.of(holder.type, row.argument(), written);
+    // "kept" means that the service chooses a value for an unwritten argument, and keeps it.
     boolean keepsValueIfUnset = row.unset().equals("kept");
+    // "some" means that the files do not show which changes replace the resource.
     Behavior behavior = row.changes().equals("some") ? Behavior.MAY_REPLACE : Behavior.REPLACE;
     if (holder.isCataloguedModule() && holder.moduleDefault(row.argument()).isEmpty()) {
       keepsValueIfUnset =
           true; // The default of an input can differ between the versions of a module.
     } else if (row.unset().equals("kept without block") && lacksBlockOf(row.argument())) {
+      // The service chooses the value only while the whole enclosing block is left out.
       value = FieldValue.unknown("chosen by the service");
       behavior = Behavior.IN_PLACE;
     } else if (written.isEmpty()) {
@@ -131,7 +149,11 @@ record DataHolderFields(DataHolder holder) {
       }
     }
     if (written.isEmpty() && !holder.holdsData()) {
-      value = new FieldValue("", value.compared(), false); // A replica takes it from its source.
+      value =
+          new FieldValue(
+              /* shown= */ "",
+              value.compared(),
+              /* isKnown= */ false); // A replica takes it from its source.
     }
     keepsValueIfUnset &= !staysEmpty(row.argument());
     Trigger trigger =
@@ -147,7 +169,9 @@ record DataHolderFields(DataHolder holder) {
     if (row.changes().equals("presence") && !written.isEmpty()) {
       value = FieldValue.of(value.shown(), "set");
     }
-    FieldRule rule = new FieldRule(behavior, trigger, keepsValueIfUnset, "", replacementSteps());
+    FieldRule rule =
+        new FieldRule(behavior, trigger, keepsValueIfUnset, /* because= */ "", replacementSteps());
+    // The row lists the replacing changes as pairs old>new, which only a known value can match.
     if (row.changes().contains(">") && value.isKnown()) {
       rule = onlyFromListedValues(rule, row, value);
     }
@@ -158,12 +182,17 @@ record DataHolderFields(DataHolder holder) {
     return holder.written(argument.substring(0, argument.indexOf('.'))).isEmpty();
   }
 
-  /** If the service chooses no value for an argument, writing one is a change. */
+  /**
+   * Whether the argument stays empty if it is not written, so that writing it is a change. The
+   * catalog gives an empty default where the service chooses nothing. For a module, this needs its
+   * default for the input to be known.
+   */
   private boolean staysEmpty(String argument) {
     return (!holder.isCataloguedModule() || holder.moduleDefault(argument).isPresent())
         && holder.serviceDefault(argument).filter(it -> it.partialText().isEmpty()).isPresent();
   }
 
+  /** The default that the table gives after an equals sign. */
   private Optional<Value> providerDefault(Replacement row) {
     return Optional.of(row.unset())
         .filter(it -> it.startsWith("="))
@@ -194,10 +223,13 @@ record DataHolderFields(DataHolder holder) {
   private Field describedField(String name, String argument, Body block) {
     List<Value> written = holder.written(argument);
     FieldValue value = ArgumentValues.of(holder.type, argument, written);
+    // The block may restrict the comparison to a part of the value.
     Value comparedPart = holder.read(block, "compares");
     if (!written.isEmpty() && value.isKnown() && !comparedPart.isNull()) {
       value = new FieldValue(value.shown(), comparedPart.partialText(), comparedPart.isKnown());
     }
+    // The behavior in "does" applies only while the block's condition holds, and "on" is its
+    // trigger.
     Value condition = holder.read(block, "when");
     Behavior behavior =
         condition.isNull() || condition.flag().orElse(false)
@@ -209,7 +241,7 @@ record DataHolderFields(DataHolder holder) {
         new FieldRule(
             behavior,
             Trigger.valueOf(enumConstantName(block, "on")),
-            !staysEmpty(argument),
+            /* isKeptWhenUnset= */ !staysEmpty(argument),
             holder.text(block, "because"),
             steps.isEmpty() ? replacementSteps() : steps);
     return field(name, argument, value, rule, written);
@@ -232,7 +264,7 @@ record DataHolderFields(DataHolder holder) {
     return isIgnored(argument)
         ? new Field(
             name,
-            new FieldValue("", value.compared(), false),
+            new FieldValue(/* shown= */ "", value.compared(), /* isKnown= */ false),
             rule.withBehavior(Behavior.IN_PLACE),
             location)
         : new Field(name, value, rule, location);
@@ -243,6 +275,7 @@ record DataHolderFields(DataHolder holder) {
     return ignored.items().stream()
         // Removes indexes such as [0] or .0, which the catalog's paths do not have.
         .map(path -> path.partialText().replaceAll("\\[[^]]*+]|\\.\\d++", ""))
+        // The list ignores everything, the argument itself, or a block that contains it.
         .anyMatch(path -> path.matches("all|\\*") || (argument + ".").startsWith(path + "."));
   }
 

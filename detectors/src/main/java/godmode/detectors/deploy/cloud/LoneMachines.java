@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds the machines that run a product alone, whether or not an entry leads to them. */
+/**
+ * Finds the virtual machines that run a product alone, whether or not an entry, such as a load
+ * balancer or DNS record, leads to them.
+ */
 final class LoneMachines {
 
   /**
@@ -19,6 +22,10 @@ final class LoneMachines {
 
   private LoneMachines() {}
 
+  /**
+   * The machines that certainly exist, have no sibling to stand in for them, are marked by the
+   * catalog as serving, and consist of one instance.
+   */
   static List<ManagedResource> in(CloudWiring wiring) {
     List<WiredResource> machines =
         wiring.all().stream().flatMap(it -> it.block("machine").stream()).toList();
@@ -46,6 +53,8 @@ final class LoneMachines {
                         || it.managed().type().equals("aws_ecs_service"));
     return wiring.all().stream()
         .flatMap(it -> it.block("machine").stream())
+        // In a stack with a container platform, a machine that can be one of its hosts is taken for
+        // one.
         .filter(it -> !(hasContainers && it.value("may_host_containers").flag().orElse(false)))
         .filter(it -> !isTool(it))
         .toList();

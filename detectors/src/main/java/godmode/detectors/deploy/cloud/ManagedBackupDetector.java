@@ -44,6 +44,8 @@ public final class ManagedBackupDetector implements Detector {
             .anyMatch(
                 description ->
                     description.role() == ManagedServiceCatalog.Role.STORE
+                        // An alias is a module, CloudFormation type or Kubernetes kind that stands
+                        // for a Terraform type.
                         || description.role() == ManagedServiceCatalog.Role.ALIAS);
   }
 
@@ -54,6 +56,7 @@ public final class ManagedBackupDetector implements Detector {
     for (ManagedResource store : graph.all(ManagedServiceCatalog.Role.STORE)) {
       ManagedPrecautions storePrecautions = new ManagedPrecautions(store, graph);
       List<Precaution> precautions = new ArrayList<>(storePrecautions.all());
+      // AWS Backup plans select stores by their service, and may be declared in another stack.
       storePrecautions
           .awsService()
           .ifPresent(

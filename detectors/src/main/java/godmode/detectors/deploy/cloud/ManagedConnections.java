@@ -18,7 +18,12 @@ import java.util.Optional;
 
 /** Reports the connections within one stack. */
 final class ManagedConnections {
-  /** The settings that compare a queue with one of its consumers. */
+
+  /**
+   * The settings that compare a queue with one of its consumers.
+   *
+   * @param timeout how long the consumer may work on a message
+   */
   private record Consumer(double timeout, List<RawSetting> settings) {}
 
   private final ResourceGraph graph;
@@ -38,6 +43,10 @@ final class ManagedConnections {
     this.sink = sink;
   }
 
+  /**
+   * Reports what each service uses and what each resource subscribes to, as the catalog describes
+   * them.
+   */
   void state() {
     for (ManagedResource resource : graph.all()) {
       if (resource.is(Role.SERVICE)) {
@@ -58,6 +67,7 @@ final class ManagedConnections {
   /** Connects a service with a store that it finds by a name, which only suggests that store. */
   void uses(ManagedResource service, NamedStores.Found store) {
     ManagedResource target = store.resource();
+    // The lead to such a store is too weak for a connection that rules judge.
     if (store.isOnlyPossible()) {
       mayUse(names.of(service), store.name(), service.resource.at());
       return;
@@ -85,7 +95,13 @@ final class ManagedConnections {
 
   static Wiring.Need possibleNeed(String source, String store, String because) {
     return new Wiring.Need(
-        source, "", store, "", EdgeType.UNKNOWN, because, Wiring.Basis.CONNECTION);
+        source,
+        /* route= */ "",
+        store,
+        /* targetRoute= */ "",
+        EdgeType.UNKNOWN,
+        because,
+        Wiring.Basis.CONNECTION);
   }
 
   private ConnectionKind kindOfUse(ManagedResource target) {
