@@ -77,6 +77,10 @@ public final class OperatorDetector implements Detector {
     }
   }
 
+  /**
+   * The fields of the resource that list the hosts of its ZooKeeper, at the paths that {@code
+   * operators.yaml} gives for its kind.
+   */
   private static List<ConfigNode> coordinators(KubernetesObject object) {
     return OperatorProfile.of(object).stream()
         .flatMap(profile -> profile.texts("coordinator").stream())
@@ -96,6 +100,7 @@ public final class OperatorDetector implements Detector {
    */
   private static Optional<CustomResourceMatch> chooseMatch(
       KubernetesObject object, List<CustomResourceMatch> matches) {
+    // Two matches mean that the kind can run both products, and this flag chooses between them.
     boolean isGalera = object.root().text("spec.galera.enabled").filter("true"::equals).isPresent();
     return matches.stream()
         .filter(

@@ -17,6 +17,10 @@ import java.util.stream.Stream;
  * node sets and pools of which only some hold data or vote.
  */
 final class OperatorMemberCounter {
+
+  /**
+   * The kinds of resource whose members are spread over several groups that this class can add up.
+   */
   private static final Set<String> GROUPED_KINDS =
       Set.of(
           "ClickHouseInstallation",
@@ -40,6 +44,7 @@ final class OperatorMemberCounter {
   /** What OpenSearch calls a cluster manager was a master before. */
   private static final Set<String> MASTER_ROLES = Set.of("master", "cluster_manager");
 
+  /** The kinds whose groups have roles, so that only some of them hold data or vote. */
   private static final Set<String> KINDS_WITH_ROLES =
       Set.of("Elasticsearch", "OpenSearchCluster", "Kafka");
 
@@ -73,6 +78,7 @@ final class OperatorMemberCounter {
                   OperatorNodePools.in(spec, "datacenter.racks"),
                   "members",
                   NO_DEFAULT));
+      // ArangoDB has one server in this mode; its other modes are not counted.
       case "ArangoDeployment" ->
           spec.at("mode").filter(mode -> mode.written().equals("Single")).stream()
               .<ObservedValue<?>>map(
@@ -87,16 +93,21 @@ final class OperatorMemberCounter {
       case "CrdbCluster" ->
           OperatorNodePools.list(
               OperatorNodePools.sum(
-                  Attributes.MEMBERS, OperatorNodePools.in(spec, "regions"), "nodes", 0));
+                  Attributes.MEMBERS, OperatorNodePools.in(spec, "regions"), "nodes", NO_DEFAULT));
       case "PerconaPGCluster", "PostgresCluster" ->
           OperatorNodePools.list(
               OperatorNodePools.sum(
-                  Attributes.MEMBERS, OperatorNodePools.in(spec, "instances"), "replicas", 1));
+                  Attributes.MEMBERS,
+                  OperatorNodePools.in(spec, "instances"),
+                  "replicas",
+                  /* defaultSize= */ 1));
       case "ClickHouseInstallation" -> ShardedMemberCounter.clickHouse(spec);
+      // Keeper uses ClickHouse's layout, and has no shards or copies to report.
       case "ClickHouseKeeperInstallation" ->
           ShardedMemberCounter.clickHouse(spec).stream()
               .filter(fact -> fact.attribute().equals(Attributes.MEMBERS))
               .toList();
+      // Many operators have a kind called Cluster; this group is that of TiDB.
       case "Cluster" ->
           object.group().equals("core.pingcap.com")
               ? ShardedMemberCounter.tidbGroups(object, objects)
@@ -115,17 +126,23 @@ final class OperatorMemberCounter {
   /** Whether the pods of a group hold data; all do unless the group has roles. */
   static boolean holdsData(KubernetesObject resource, ConfigNode group) {
     return !KINDS_WITH_ROLES.contains(resource.kind())
+        // Elasticsearch has several roles for data, such as data and data_hot.
         || hasRole(group, role -> role.startsWith("data") || role.equals("broker"));
   }
 
   /** Whether the roles of a group let it vote. */
   static boolean votes(KubernetesObject resource, ConfigNode group) {
+    // A Kafka pool without roles is a broker, whereas a search node without roles has all of them.
     return resource.kind().equals("Kafka")
         ? group.at("roles").isPresent() && hasRole(group, "controller"::equals)
         : KINDS_WITH_ROLES.contains(resource.kind()) && hasRole(group, MASTER_ROLES::contains);
   }
 
-  /** The default size of the profile, unless the operator uses the written one. */
+  /**
+   * The operator's default size from {@code operators.yaml}; empty if the operator uses the written
+   * size, which is then counted elsewhere. Some operators take a written 0 as a request for the
+   * default.
+   */
   private static List<ObservedValue<?>> defaultSize(
       KubernetesObject object, Optional<ConfigNode> written) {
     return OperatorNodePools.list(
@@ -158,6 +175,7 @@ final class OperatorMemberCounter {
   }
 
   private static List<ObservedValue<?>> valkeyCluster(ConfigNode spec) {
+    // Each shard has a primary, and "replicas" counts the further members.
     int membersPerShard = 1 + spec.at("replicas").flatMap(OperatorNodePools::number).orElse(0);
     return OperatorNodePools.list(
         spec.at("shards")
@@ -186,7 +204,7 @@ final class OperatorMemberCounter {
     return observed;
   }
 
-  private static boolean hasRole(ConfigNode nodeSet, Predicate<String> role) {
+  private static boolean hasRole(ConfigNode nodeSet, Predicate<String> isWantedRole) {
     Optional<ConfigNode> config = nodeSet.at("config");
     // The key may be written with a dot, or as nested mappings.
     Optional<ConfigNode> roles =
@@ -197,12 +215,12 @@ final class OperatorMemberCounter {
     // Before node.roles, each role had a switch that is on by default.
     boolean isSwitchedOff =
         Stream.of("master", "data")
-            .filter(role)
+            .filter(isWantedRole)
             .flatMap(name -> OperatorPodGroup.select(nodeSet, "config.node." + name).stream())
             .anyMatch(flag -> flag.written().equals("false"));
     return roles.isEmpty()
         ? !isSwitchedOff
-        : roles.get().items().stream().flatMap(item -> item.text().stream()).anyMatch(role);
+        : roles.get().items().stream().flatMap(item -> item.text().stream()).anyMatch(isWantedRole);
   }
 
   private static List<ObservedValue<?>> strimzi(KubernetesObject kafka, KubernetesObjects objects) {
@@ -217,6 +235,7 @@ final class OperatorMemberCounter {
           OperatorNodePools.in(spec.get(), "roles").stream()
               .flatMap(role -> role.text().stream())
               .toList();
+      // A pool without roles counts as brokers.
       if (roles.isEmpty() || roles.contains("broker")) {
         brokers.add(spec.get());
       }
@@ -260,16 +279,18 @@ final class OperatorMemberCounter {
     return observed;
   }
 
+  /** Adds the arbiters, and the voters that they form together with the data members. */
   private static void addArbiters(
-      ConfigNode written, int dataMembers, List<ObservedValue<?>> facts) {
-    OperatorNodePools.number(written)
+      ConfigNode arbiterField, int dataMembers, List<ObservedValue<?>> facts) {
+    OperatorNodePools.number(arbiterField)
         .filter(arbiterCount -> arbiterCount > 0)
         .ifPresent(
             arbiterCount -> {
-              facts.add(ObservedValue.stated(Attributes.ARBITERS, arbiterCount, written.place()));
+              facts.add(
+                  ObservedValue.stated(Attributes.ARBITERS, arbiterCount, arbiterField.place()));
               facts.add(
                   ObservedValue.stated(
-                      Attributes.VOTERS, dataMembers + arbiterCount, written.place()));
+                      Attributes.VOTERS, dataMembers + arbiterCount, arbiterField.place()));
             });
   }
 
@@ -277,6 +298,7 @@ final class OperatorMemberCounter {
   private static List<ObservedValue<?>> percona(ConfigNode spec) {
     List<ConfigNode> replicaSets = OperatorNodePools.in(spec, "replsets");
     boolean isSharded = spec.text("sharding.enabled").filter("true"::equals).isPresent();
+    // An unmanaged cluster is a replica site whose replica set is run elsewhere.
     boolean hasExternalMembers =
         spec.text("unmanaged").filter("true"::equals).isPresent()
             || replicaSets.stream()

@@ -21,6 +21,7 @@ final class OperatorNodePools {
 
   /** Reads a number of nodes; empty if it is no number, or outside the plausible range. */
   static Optional<Integer> number(ConfigNode written) {
+    // A larger number is not plausible as a count of nodes.
     return written.number().filter(n -> n >= 0 && n <= 10_000).map(Long::intValue);
   }
 

@@ -20,10 +20,11 @@ import java.util.regex.Pattern;
  * condition is {@code path} (the field is set), {@code path=pattern} or {@code path=several}, and
  * may be negated with {@code !}. The value {@code $path} is that of a field.
  *
+ * @param resource the operator's custom resource
  * @param layers the group itself, then what it inherits from
  * @param part the component of the resource that it belongs to, such as {@code zookeeper}
  * @param name its own name; empty if it has none
- * @param parent equal for groups that are racks of one group
+ * @param parent the index of the group in its resource, which all racks of one group share
  * @param size the number of its pods; empty if unknown
  */
 record OperatorPodGroup(
@@ -41,7 +42,15 @@ record OperatorPodGroup(
   /** A group that stands for the whole specification of a resource. */
   static OperatorPodGroup whole(KubernetesObject resource) {
     ConfigNode spec = resource.root().at("spec").orElse(resource.root());
-    return new OperatorPodGroup(resource, List.of(spec), "", "", 0, Optional.empty(), true, false);
+    return new OperatorPodGroup(
+        resource,
+        List.of(spec),
+        /* part= */ "",
+        /* name= */ "",
+        /* parent= */ 0,
+        /* size= */ Optional.empty(),
+        /* holdsData= */ true,
+        /* votes= */ false);
   }
 
   /**
@@ -51,6 +60,7 @@ record OperatorPodGroup(
   static List<ConfigNode> select(ConfigNode root, String path) {
     int listMarker = path.indexOf("[]");
     if (listMarker < 0) {
+      // An empty path or a dot is the node itself.
       return path.isEmpty() || path.equals(".")
           ? List.of(root)
           : find(root, path).filter(value -> !value.isNull()).stream().toList();
@@ -122,7 +132,12 @@ record OperatorPodGroup(
         .replace("{group}", name);
   }
 
-  /** The text that a rule chooses, before it is read as a value; empty if none can be chosen. */
+  /**
+   * The text that a rule chooses, before it is read as a value; empty if none can be chosen.
+   *
+   * @param rule an entry of {@code operators.yaml}: the name of a fact, with its value or with a
+   *     mapping from conditions to values
+   */
   Optional<ObservedValue<String>> choose(ConfigNode.Entry rule) {
     if (rule.value().isScalar()) {
       return chosen(rule.key(), rule.value().written(), List.of());
@@ -147,7 +162,10 @@ record OperatorPodGroup(
 
   /**
    * The markers for the facts that a rule of the section {@code unmodelled} makes unknown, if its
-   * conditions hold.
+   * conditions hold. A marker names a field that can change the fact in a way that godmode does not
+   * compute.
+   *
+   * @param rule its key holds the conditions, and its value lists the names of the facts
    */
   List<ObservedValue<?>> unmodelled(ConfigNode.Entry rule) {
     List<String> conditions = conditions(rule.key());
@@ -171,6 +189,7 @@ record OperatorPodGroup(
   }
 
   private static List<String> conditions(String key) {
+    // The key "else" has no conditions, and so always holds.
     return key.equals("else") ? List.of() : List.of(key.split(" & ", -1));
   }
 
@@ -178,6 +197,7 @@ record OperatorPodGroup(
   private Optional<ObservedValue<String>> chosen(
       String fact, String value, List<String> conditions) {
     Attribute<String> attribute = Attribute.setting("operator", fact);
+    // The table writes "unknown" for a branch that gives no value.
     if (value.equals("unknown")) {
       return Optional.empty();
     }
@@ -190,7 +210,8 @@ record OperatorPodGroup(
     return Optional.of(
         conditions.stream()
             // The last condition that names a written field is the evidence. Without one, the value
-            // is the operator's default.
+            // is the operator's default. A negated condition may have no field, and the API version
+            // only selects among the operator's defaults.
             .filter(condition -> !condition.startsWith("!") && !condition.startsWith("/apiVersion"))
             .map(OperatorPodGroup::path)
             .reduce((first, last) -> last)
@@ -215,6 +236,7 @@ record OperatorPodGroup(
                     attribute, value, chosenText.at(), chosenText.directness(), chosenText.key()));
   }
 
+  /** The path in a condition, without the "!" before it and the "=pattern" after it. */
   private static String path(String condition) {
     int equalsIndex = condition.indexOf('=');
     return condition.substring(
@@ -229,6 +251,7 @@ record OperatorPodGroup(
 
   private boolean holds(String condition) {
     List<ConfigNode> values = all(path(condition));
+    // A missing field meets only negated conditions.
     if (values.isEmpty()) {
       return condition.startsWith("!");
     }
@@ -240,6 +263,7 @@ record OperatorPodGroup(
       // The leading "!" inverts the result.
       return condition.startsWith("!") != values.stream().anyMatch(OperatorPodGroup::isSet);
     }
+    // In a pattern, {zone} stands for a label of zones and {name} for the name of the resource.
     Pattern valuePattern =
         Pattern.compile(
             condition

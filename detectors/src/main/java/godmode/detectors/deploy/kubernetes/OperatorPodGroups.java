@@ -12,6 +12,10 @@ import java.util.stream.IntStream;
 /** Finds the groups of pods that hold the data of an operator's resource, or vote. */
 final class OperatorPodGroups {
   private final KubernetesObject resource;
+
+  /**
+   * The entry of {@code operators.yaml} for the resource's kind, which says where its groups are.
+   */
   private final OperatorProfile profile;
 
   /** The group that stands for the whole specification, from which all others inherit. */
@@ -56,6 +60,7 @@ final class OperatorPodGroups {
         ? OperatorNodePools.number(sizeField.get())
         : catalogEntry
             .membersStandard()
+            // The catalog's default may be a description instead of a number.
             .filter(text -> text.matches("\\d{1,4}"))
             .map(Integer::valueOf);
   }
@@ -73,8 +78,10 @@ final class OperatorPodGroups {
     if (!pools.isEmpty()) {
       return;
     }
-    // An operator creates a component with its defaults even if the resource leaves it out.
+    // An operator creates a component with its defaults even if the resource leaves it out. A path
+    // with [] runs over a list, and an empty list has no groups.
     boolean isOmitted = writtenGroups.isEmpty() && !path.contains("[]");
+    // The profile may name a field whose settings all groups inherit.
     List<ConfigNode> inherited = whole.first(profile.texts("inherits")).stream().toList();
     for (ConfigNode group :
         isOmitted ? List.of(ConfigNode.mapping(resource.at(), List.of())) : writtenGroups) {
@@ -90,13 +97,32 @@ final class OperatorPodGroups {
             .filter(arbiterSpec -> arbiterSpec.text("enabled").filter("true"::equals).isPresent())
             .findFirst();
     boolean holdsData = OperatorMemberCounter.holdsData(resource, group);
+    // Arbiters are added to a group whose members vote, so they show that it does.
     boolean votes = arbiters.isPresent() || OperatorMemberCounter.votes(resource, group);
     add(group, inherited, path, name, holdsData, votes);
-    arbiters.ifPresent(arbiterSpec -> add(arbiterSpec, List.of(), "arbiter", name, false, true));
+    arbiters.ifPresent(
+        arbiterSpec ->
+            add(
+                arbiterSpec,
+                /* inherited= */ List.of(),
+                /* path= */ "arbiter",
+                name,
+                /* holdsData= */ false,
+                /* votes= */ true));
   }
 
   private void addVoters(String path) {
-    whole.all(path).forEach(group -> add(group, List.of(), path, "", false, true));
+    whole
+        .all(path)
+        .forEach(
+            group ->
+                add(
+                    group,
+                    /* inherited= */ List.of(),
+                    path,
+                    /* name= */ "",
+                    /* holdsData= */ false,
+                    /* votes= */ true));
   }
 
   private void add(
@@ -109,6 +135,8 @@ final class OperatorPodGroups {
     List<ConfigNode> layers = new ArrayList<>(List.of(groupSpec));
     layers.addAll(inherited);
     layers.addAll(whole.layers());
+    // The part is what the operator's labels call the group: its path, unless the profile renames
+    // it.
     String part =
         profile
             .entry()
@@ -119,6 +147,7 @@ final class OperatorPodGroups {
     OperatorPodGroup group =
         new OperatorPodGroup(
             resource, layers, part, name, groups.size(), Optional.empty(), holdsData, votes);
+    // Some operators take a written size of 0 as a request for their default.
     Optional<ConfigNode> size = group.first(profile.texts("size")).filter(profile::usesSize);
     groups.add(
         group.withSize(

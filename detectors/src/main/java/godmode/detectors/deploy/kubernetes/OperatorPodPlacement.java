@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds where the pods of one group in an operator's resource may run, from what the resource says
  * and what the operator adds.
+ *
+ * @param profile the entry of {@code operators.yaml} for the resource's kind
  */
 record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
   /** What a group inherits one by one if it is a pod specification itself. */
@@ -34,6 +36,7 @@ record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
     List<ConfigNode.Entry> operatorLabels = profile.facts("labels");
     operatorLabels.forEach(
         label -> knownLabels.put(label.key(), group.expand(label.value().written())));
+    // A profile that lists labels has all those without a prefix. Otherwise any label is possible.
     return new PodLabels(
         knownLabels,
         operatorLabels.isEmpty() ? PodLabels.Others.NAMED_AFTER_OWNER : PodLabels.Others.PREFIXED,
@@ -54,7 +57,8 @@ record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
     keepStronger(Attributes.NODE_SPREAD, Attributes.NODE_SPREAD_SCOPE, facts, writtenFacts);
     keepStronger(Attributes.ZONE_SPREAD, Attributes.ZONE_SPREAD_SCOPE, facts, writtenFacts);
     facts.putAll(writtenFacts);
-    // Where the operator's own scheduling is known, it has no other constraint on zones.
+    // Where the operator's own scheduling is known, it has no other constraint on zones. It is
+    // known if the profile cites the operator's source code and gives a spread over nodes.
     if (!profile.texts("source").isEmpty() && facts.containsKey(Attributes.NODE_SPREAD)) {
       facts.putIfAbsent(
           Attributes.ZONE_SPREAD,
@@ -79,6 +83,9 @@ record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
       Map<Attribute<?>, ObservedValue<?>> writtenFacts) {
     SpreadConstraint operatorSpread = strength(ofOperator.get(spread));
     SpreadConstraint writtenSpread = strength(writtenFacts.get(spread));
+    // Nothing is stronger than one pod on each, and a written NONE adds nothing. The other
+    // constants grow in strength, except PINNED, which confines the pods and so holds against a
+    // weaker spread.
     if (operatorSpread == SpreadConstraint.ONE_EACH
         || writtenSpread == SpreadConstraint.NONE
         || (writtenSpread != SpreadConstraint.PINNED
@@ -101,11 +108,13 @@ record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
 
   private List<ObservedValue<?>> factsOfPodSpecs() {
     List<ConfigNode> specs = new ArrayList<>();
+    // These are fields of the group that the operator copies to a field of the pod specification.
     for (ConfigNode.Entry field : profile.facts("pod-fields")) {
       group
           .all(field.key())
           .forEach(value -> specs.add(PodPlacement.specWith(field.value().written(), value)));
     }
+    // These paths lead to pod specifications, and a dot means that the group itself is one.
     for (String path : profile.texts("pod")) {
       List<ConfigNode> podSpecs = group.all(path);
       if (path.equals(".")) {
@@ -131,6 +140,7 @@ record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
   }
 
   private List<ObservedValue<?>> read(List<ConfigNode> specs) {
+    // Some operators complete a spread constraint that has no selector.
     List<ConfigNode> completedSpecs =
         profile.has("adds-selector") ? specs.stream().map(this::withSelectors).toList() : specs;
     return PodPlacement.of(completedSpecs, labels(), group.resource().at()).observedValues();
@@ -165,7 +175,9 @@ record OperatorPodPlacement(OperatorPodGroup group, OperatorProfile profile) {
       String value = group.expand(label.value().written());
       matchLabels.add(
           new ConfigNode.Entry(
-              label.key(), constraint.place(), ConfigNode.scalar(constraint.place(), value, true)));
+              label.key(),
+              constraint.place(),
+              ConfigNode.scalar(constraint.place(), value, /* quoted= */ true)));
     }
     List<ConfigNode.Entry> entries = new ArrayList<>(constraint.entries());
     entries.addAll(

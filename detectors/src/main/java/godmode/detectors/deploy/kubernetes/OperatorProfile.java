@@ -54,7 +54,10 @@ record OperatorProfile(ConfigNode entry) {
     return !has("zero-is-default") || size.number().filter(n -> n == 0).isEmpty();
   }
 
-  /** A default that nobody checked in the operator's source is only inferred. */
+  /**
+   * The fact with the confidence that the profile supports. A default that nobody checked in the
+   * operator's source code, which the key {@code source} cites, is only inferred.
+   */
   <T> ObservedValue<T> graded(ObservedValue<T> fact) {
     return fact.directness() == InferenceLevel.DEFAULT && texts("source").isEmpty()
         ? ObservedValue.inferred(fact.attribute(), fact.value(), fact.at())
@@ -67,39 +70,42 @@ record OperatorProfile(ConfigNode entry) {
   }
 
   /** The names of the Services that the operator creates, each with what it leads to. */
-  Map<String, ClientFailover.Endpoint> services(String name) {
+  Map<String, ClientFailover.Endpoint> services(String resourceName) {
     Map<String, ClientFailover.Endpoint> services = new LinkedHashMap<>();
     texts("services.primary")
         .forEach(
             pattern ->
-                services.put(pattern.replace("{name}", name), ClientFailover.Endpoint.PRIMARY));
+                services.put(
+                    pattern.replace("{name}", resourceName), ClientFailover.Endpoint.PRIMARY));
     texts("services.any-member")
         .forEach(
             pattern ->
-                services.put(pattern.replace("{name}", name), ClientFailover.Endpoint.ANY_MEMBER));
+                services.put(
+                    pattern.replace("{name}", resourceName), ClientFailover.Endpoint.ANY_MEMBER));
     texts("services.other")
         .forEach(
             pattern ->
-                services.put(pattern.replace("{name}", name), ClientFailover.Endpoint.UNKNOWN));
+                services.put(
+                    pattern.replace("{name}", resourceName), ClientFailover.Endpoint.UNKNOWN));
     return services;
   }
 
   /** The address under a key of a Secret, if the operator creates that Secret for the resource. */
-  Optional<String> addressInSecret(String name, String secret, String key) {
+  Optional<String> addressInSecret(String resourceName, String secretName, String key) {
     boolean isCreatedByOperator =
         texts("secrets.names").stream()
-            .map(pattern -> pattern.replace("{name}", name))
+            .map(pattern -> pattern.replace("{name}", resourceName))
             .anyMatch(
                 pattern ->
                     // A final star stands for any text, such as the name of a user.
                     pattern.endsWith("*")
-                        ? secret.startsWith(pattern.substring(0, pattern.length() - 1))
-                        : secret.equals(pattern));
+                        ? secretName.startsWith(pattern.substring(0, pattern.length() - 1))
+                        : secretName.equals(pattern));
     return entry
         .get("secrets.addresses")
         .filter(unused -> isCreatedByOperator)
         .flatMap(addresses -> addresses.at(key))
-        .map(address -> address.written().replace("{name}", name));
+        .map(address -> address.written().replace("{name}", resourceName));
   }
 
   private static ConfigNode read() {

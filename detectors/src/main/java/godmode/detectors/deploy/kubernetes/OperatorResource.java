@@ -19,10 +19,12 @@ import java.util.Optional;
 
 /**
  * Reads the settings in one custom resource of an operator, and reports them as claims about the
- * cluster that the operator creates.
+ * cluster that the operator creates. A parameter {@code technology} is the catalog id of the
+ * product whose settings are read.
  *
  * @param name the name of the component
  * @param spec the specification; all paths begin below it
+ * @param out receives the claims
  */
 record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
   /** The same cluster, as another resource specifies a part of it. */
@@ -35,7 +37,11 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
     spec.get(path).ifPresent(value -> read(technology, RawSettingParser.ofTree(value)));
   }
 
-  /** Reads a field that holds the text of a configuration file. */
+  /**
+   * Reads a field that holds the text of a configuration file.
+   *
+   * @param fileName a name for that file, whose extension selects the syntax
+   */
   void text(String technology, String path, String fileName) {
     spec.get(path)
         .ifPresent(
@@ -71,7 +77,10 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
     for (ConfigNode line : items(path)) {
       line.text()
           .ifPresent(
-              text -> settings.addAll(RawSettingParser.ofFile("lines", text, line.textPlace())));
+              text ->
+                  settings.addAll(
+                      RawSettingParser.ofFile(
+                          /* a file name without an extension */ "lines", text, line.textPlace())));
     }
     read(technology, settings);
   }
@@ -103,6 +112,7 @@ record OperatorResource(String name, ConfigNode spec, EvidenceSink.Scoped out) {
   private void read(String technology, List<RawSetting> settings) {
     FactsFromSettings facts = ServerSettingsReader.of(technology, settings);
     facts.values().forEach(this::say);
+    // A gap is an attribute whose setting is written and could not be read.
     for (FactsFromSettings.Gap gap : facts.gaps()) {
       out.stated(new AttributeUnread(name, gap.attribute(), gap.why()), gap.at());
     }

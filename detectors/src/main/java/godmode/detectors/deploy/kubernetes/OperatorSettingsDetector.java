@@ -62,6 +62,7 @@ public final class OperatorSettingsDetector implements Detector {
       OperatorResource resource, KubernetesObject object, TechnologyLookup catalog) {
     for (CustomResourceMatch match : catalog.byResource(object.apiVersion(), object.kind())) {
       List<RawSetting> rawSettings = new ArrayList<>(fields(object, match));
+      // These are the operator's defaults. They come last, so that the written fields win.
       match
           .resource()
           .sets()
@@ -84,6 +85,7 @@ public final class OperatorSettingsDetector implements Detector {
         .map(DocumentedSetting::key)
         .filter(key -> key.matches("spec\\.[\\w.]+"))
         .forEach(key -> paths.put(key, key));
+    // A hazard may test a field of the resource that is not among the documented settings.
     match.technology().hazards().stream()
         .flatMap(hazard -> hazard.when().stream())
         .map(HazardCondition::subject)
@@ -97,7 +99,8 @@ public final class OperatorSettingsDetector implements Detector {
                 .get(path)
                 .ifPresent(value -> rawSettings.addAll(settings(name, value, match))));
     // The operator writes the configuration file, so a setting that is missing here need not have
-    // the product's default.
+    // the product's default. That does not apply if the resource holds the whole configuration, or
+    // if the product has no such file.
     if (!paths.containsKey("config") && !match.technology().spelling().files().isEmpty()) {
       rawSettings.add(RawSetting.unseen("its operator sets defaults of its own", object.at()));
     }
@@ -108,11 +111,13 @@ public final class OperatorSettingsDetector implements Detector {
   private static List<RawSetting> settings(
       String name, ConfigNode value, CustomResourceMatch match) {
     if (!name.equals("config")) {
+      // A nested value counts only for a setting that is itself a path in the resource.
       boolean isPlain = value.isScalar() || name.startsWith("spec.");
       // For a nested value only its presence counts.
       String text = value.isScalar() ? value.written() : "{}";
       return isPlain ? List.of(new RawSetting(name, text, value.place())) : List.of();
     }
+    // The name of the product's configuration file selects the syntax.
     String file = match.technology().spelling().files().stream().findFirst().orElse("server.conf");
     return value.isScalar()
         ? RawSettingParser.ofFile(file, value.written(), value.textPlace())
@@ -170,6 +175,7 @@ public final class OperatorSettingsDetector implements Detector {
               .forEach(replicaSet -> replicaSet.text("mongodb", "configuration", "mongod.yaml"));
       case "Tenant" -> resource.each("env").forEach(variable -> variable.variable("minio"));
       case "TidbCluster" -> {
+        // The field may hold TOML text or a mapping; each call reads one form.
         resource.text("tidb", "pd.config", "pd.toml");
         resource.settings("tidb", "pd.config");
       }

@@ -22,6 +22,7 @@ final class OperatorStoreNames {
 
   /** For a name by which another object refers to the resource. */
   static String of(String name, Technology technology, ObjectReferenceResolver references) {
+    // Only a store is renamed, and only if an application has its name.
     boolean isNameTaken =
         technology.type().keepsState()
             && references.workload(name).filter(it -> !it.keepsState()).isPresent();

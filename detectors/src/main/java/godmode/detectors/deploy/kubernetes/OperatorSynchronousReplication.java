@@ -31,6 +31,7 @@ final class OperatorSynchronousReplication {
             .text("postgresql.synchronous.dataDurability")
             .filter("preferred"::equals)
             .isEmpty();
+    // Only a strict number guarantees that so many replicas have each write.
     resource
         .number("postgresql.synchronous.number")
         .filter(copies -> copies > 0 && isStrict)

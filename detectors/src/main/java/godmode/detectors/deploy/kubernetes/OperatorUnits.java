@@ -29,10 +29,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Converts the resources of operators to units. Their workloads are not in the repository. */
+/**
+ * Converts the resources of operators to deployed units: descriptions of something that runs, with
+ * all its instances. Their workloads are not in the repository.
+ */
 final class OperatorUnits {
 
-  /** The attributes that describe placement, also for voters and in their unmodeled form. */
+  /**
+   * The attributes that describe placement, also for voters and in their unmodeled form, which
+   * names a setting that makes the attribute unknown.
+   */
   private static final Set<Attribute<?>> PLACEMENT_ATTRIBUTES =
       Stream.concat(
               GroupPlacement.ATTRIBUTES.stream(),
@@ -83,6 +89,8 @@ final class OperatorUnits {
     for (OperatorProfile profile : OperatorProfile.of(object).stream().toList()) {
       new OperatorClusterFacts(object, profile, references)
           .facts(OperatorPodGroups.of(object, resource, profile, objects))
+          // "graded" lowers a default that was not checked in the operator's source to an
+          // inference.
           .forEach(fact -> facts.putIfAbsent(fact.attribute(), profile.graded(fact)));
     }
     // A fact that has a field of its own is removed, so that only the other facts remain.
@@ -102,12 +110,13 @@ final class OperatorUnits {
             /* mayMove= */ false);
     UpdatePolicy update =
         new UpdatePolicy(
-            Optional.empty(),
+            /* order= */ Optional.empty(),
             takeFact.apply(Attributes.STOPPED_PER_UPDATE),
             takeFact.apply(Attributes.SHUTDOWN_GRACE));
     List<ObservedValue<?>> groupFacts = OperatorMemberCounter.of(object, objects);
     return new Orchestration(
         Orchestrator.KUBERNETES,
+        // Counts over several groups win over the one field that the catalog names.
         groupFacts.isEmpty() ? count(object, resource) : count(groupFacts),
         placement,
         update,
@@ -115,6 +124,10 @@ final class OperatorUnits {
         List.copyOf(facts.values()));
   }
 
+  /**
+   * The count from the facts of a resource's groups. Facts other than the members, such as voters
+   * and shards, are its details.
+   */
   private static InstanceCount count(List<ObservedValue<?>> groupFacts) {
     List<ObservedValue<Integer>> members = new ArrayList<>();
     List<ObservedValue<?>> details = new ArrayList<>();
@@ -127,7 +140,7 @@ final class OperatorUnits {
         details.add(fact);
       }
     }
-    return new InstanceCount(members, Optional.empty(), details);
+    return new InstanceCount(members, /* obstacle= */ Optional.empty(), details);
   }
 
   /** The count of a resource that has one field for it. */
@@ -145,6 +158,7 @@ final class OperatorUnits {
     if (sizeField.isEmpty()) {
       return resource
           .membersStandard()
+          // This is the operator's default, which the catalog may also give as a description.
           .filter(number -> number.matches("\\d{1,4}"))
           .map(
               number ->

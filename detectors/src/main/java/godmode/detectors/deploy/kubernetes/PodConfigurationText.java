@@ -64,8 +64,10 @@ record PodConfigurationText(List<Text> texts, List<String> hosts, boolean isComp
       }
     }
     collected.add(new Text(words.toString(), container.place()));
+    // If the shell chooses a file at run time, the text that is read is not known.
     boolean isComplete = !CHOSEN_FILE.matcher(words).find();
     for (ConfigNode variable : items(container, "env")) {
+      // A variable that takes its value from a reference is still set, to an unknown value.
       String value = variable.text("value").orElse("?");
       collected.add(new Text(variable.text("name").orElse("") + "=" + value, variable.place()));
       isComplete &=

@@ -10,6 +10,7 @@ import java.util.Optional;
  * The namespace and labels of some pods, as far as they are known.
  *
  * @param known a value of {@link #UNKNOWN_VALUE} stands for a label that the pods may have
+ * @param others which further labels they may have
  * @param namespace empty if it is chosen at installation
  * @param owner the name of their workload, or of the resource for which an operator creates them
  */
@@ -54,8 +55,12 @@ record PodLabels(Map<String, String> known, Others others, String namespace, Str
     }
   }
 
+  /**
+   * The labels of the pods of a chart that is not rendered, which its own selectors are assumed to
+   * match.
+   */
   static PodLabels ofChart() {
-    return new PodLabels(Map.of(), Others.SELECTED, "", "");
+    return new PodLabels(Map.of(), Others.SELECTED, /* namespace= */ "", /* owner= */ "");
   }
 
   Match selectedBy(ConfigNode selector) {
@@ -72,6 +77,7 @@ record PodLabels(Map<String, String> known, Others others, String namespace, Str
     if (others == Others.SELECTED || (others == Others.NAMED_AFTER_OWNER && namesOwner)) {
       return Match.YES;
     }
+    // All requirements must hold, so the least certain match decides.
     return requirements.stream().map(this::meets).min(Comparator.naturalOrder()).orElse(Match.YES);
   }
 
@@ -89,6 +95,7 @@ record PodLabels(Map<String, String> known, Others others, String namespace, Str
     if (requirement.holds(known)) {
       return Match.YES;
     }
+    // An unresolved placeholder may still turn out to be equal.
     boolean hasPlaceholder =
         known.getOrDefault(key, "").contains("${")
             || requirement.values().stream().anyMatch(value -> value.contains("${"));
@@ -114,6 +121,7 @@ record PodLabels(Map<String, String> known, Others others, String namespace, Str
     }
     // Of the labels of a namespace, only the one with its name is known.
     String name = namespace.isEmpty() ? UNKNOWN_VALUE : namespace;
+    // NAMED_AFTER_OWNER makes all other labels unknown, and the unknown owner matches no selector.
     PodLabels namespaceLabels =
         new PodLabels(
             Map.of("kubernetes.io/metadata.name", name),

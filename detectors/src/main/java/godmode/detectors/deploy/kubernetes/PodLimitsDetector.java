@@ -33,7 +33,9 @@ public final class PodLimitsDetector implements Detector {
   /** Matches {@code 10}, {@code 10s} or {@code 2m}; group 1 is the amount, and group 2 the unit. */
   private static final Pattern TIME = Pattern.compile("(\\d{1,6})([sm]?)");
 
+  /** Matches a plain number of replicas. */
   private static final Pattern COUNT = Pattern.compile("\\d{1,6}");
+
   private static final String GRACE_PERIOD = "terminationGracePeriodSeconds";
 
   @Override
@@ -129,7 +131,12 @@ public final class PodLimitsDetector implements Detector {
         : Limit.Value.UNKNOWN;
   }
 
-  /** No fix changes these limits, so their text is left out. */
+  /**
+   * A limit of the platform. No fix changes these limits, so their text is left out.
+   *
+   * @param product what imposes the limit, as reports name it
+   * @param setting the name of the field that holds it
+   */
   private static Limit limit(
       Workload workload,
       String product,
@@ -145,6 +152,6 @@ public final class PodLimitsDetector implements Detector {
         Limit.Scope.PROCESS,
         kind,
         value,
-        new Limit.Setting(setting, "", unit, at));
+        new Limit.Setting(setting, /* text= */ "", unit, at));
   }
 }

@@ -23,8 +23,10 @@ final class PodMounts {
     Optional<Volume> volume = volume(mount, references);
     Mount.Kind kind;
     if (mount.isUnreadable()) {
+      // A mount is undefined if no volume has its name, and otherwise only of unknown source.
       kind = mount.isUndefinedIn(workload) ? Mount.Kind.UNDEFINED : Mount.Kind.UNREADABLE;
     } else if (volume.isEmpty()) {
+      // A readable mount without storage comes from a ConfigMap, a Secret or the like.
       kind = Mount.Kind.CONFIGURATION;
     } else {
       // A volume that lives as long as the pod, such as emptyDir, is only a folder that its
@@ -38,6 +40,7 @@ final class PodMounts {
   }
 
   private static Optional<Volume> volume(VolumeMount mount, ObjectReferenceResolver references) {
+    // A volume claim template of a StatefulSet gives each pod a claim of its own.
     if (mount.template().isPresent()) {
       return Optional.of(claimed(mount, mount.template().get(), references));
     }
@@ -66,6 +69,10 @@ final class PodMounts {
     return Optional.empty();
   }
 
+  /**
+   * The storage of a volume source. CLAIM stands for a driver whose storage is unknown, and all
+   * remaining sources are network storage.
+   */
   private static Storage kind(String source) {
     return switch (source) {
       case "hostPath", "local" -> Storage.NODE;
