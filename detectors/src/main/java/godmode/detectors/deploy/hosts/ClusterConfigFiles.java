@@ -19,11 +19,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The configuration files of one cluster. Their paths differ in one folder, which is named like a
- * host.
+ * The configuration files of one cluster whose servers are installed directly on hosts. Their paths
+ * differ in one folder or number, which stands for the host.
  *
- * @param folder the path of the files, with {@code *} for what differs
- * @param environment the environment that a folder in the path names; empty if none does
+ * @param technology the product that the servers run
+ * @param folder the pattern of the files' whole paths, with an asterisk for what differs
+ * @param environment the name of the environment that a folder in the path names, or else that of
+ *     the default one
+ * @param files the files, usually one for each server
  */
 record ClusterConfigFiles(
     Technology technology, String folder, String environment, List<ServerConfigFile> files) {
@@ -53,10 +56,12 @@ record ClusterConfigFiles(
       if (isInstalled(file, repository)) {
         ServerConfigFile.of(file, names)
             // If containers run the product, the file is taken to be theirs.
-            .filter(server -> containerized.names(server.technology().id()).isEmpty())
+            .filter(configFile -> containerized.names(configFile.technology().id()).isEmpty())
             .ifPresent(allFiles::add);
       }
     }
+    // A joining setting, such as Redis's "replicaof", connects a server to others and so shows a
+    // cluster.
     List<ServerConfigFile> joiningFiles =
         allFiles.stream().filter(file -> file.joining().isPresent()).toList();
     return grouped(joiningFiles).stream().map(group -> group.withFirst(allFiles)).toList();
@@ -70,6 +75,8 @@ record ClusterConfigFiles(
     List<ServerConfigFile> clusterFiles = new ArrayList<>(files);
     allFiles.stream()
         .filter(file -> file.joining().isEmpty() && file.technology().equals(technology))
+        // The file must lie beside those of this cluster, which it does if they share a path
+        // pattern.
         .filter(file -> !Collections.disjoint(patterns(file), patterns(files.get(0))))
         .filter(file -> FIRST_SERVER_FOLDER.matcher(file.file().path()).find())
         .findFirst()
@@ -77,7 +84,10 @@ record ClusterConfigFiles(
     return new ClusterConfigFiles(technology, folder, environment, clusterFiles);
   }
 
-  /** Whether each file is that of one numbered host, and not of a role that several may have. */
+  /**
+   * Whether each file is that of one numbered host, and not of a role that several may have. The
+   * paths then differ only in their numbers.
+   */
   boolean isOfHosts() {
     return files.size() > 1
         && files.stream().map(file -> file.file().path().replaceAll("\\d+", "")).distinct().count()
@@ -121,9 +131,11 @@ record ClusterConfigFiles(
     return groups.entrySet().stream()
         .map(
             group -> {
-              String folder = group.getKey().substring(0, group.getKey().lastIndexOf(' '));
+              // The key is the path pattern, a space, and the technology.
+              String pathPattern = group.getKey().substring(0, group.getKey().lastIndexOf(' '));
               Technology technology = group.getValue().get(0).technology();
-              return new ClusterConfigFiles(technology, folder, world(folder), group.getValue());
+              return new ClusterConfigFiles(
+                  technology, pathPattern, world(pathPattern), group.getValue());
             })
         .toList();
   }
@@ -140,6 +152,7 @@ record ClusterConfigFiles(
     if (!name.equals(file.file().name())) {
       patterns.add(folder.isEmpty() ? name : folder + "/" + name);
     }
+    // The last segment is the file's name, so it is skipped.
     for (int i = segments.length - 2; i >= 0; i--) {
       // Files in the folders of different environments belong to different clusters.
       if (!ENVIRONMENT_NAMES.contains(segments[i].toLowerCase(Locale.ROOT))) {
@@ -161,7 +174,11 @@ record ClusterConfigFiles(
     return Environment.DEFAULT.name();
   }
 
-  /** A name that distinguishes it from other clusters of its technology. */
+  /**
+   * Returns a name that distinguishes it from other clusters of its technology: the technology,
+   * followed by the first folder in the path that is neither the wildcard nor the technology
+   * itself.
+   */
   String name() {
     for (String segment : folder(folder).split("/", -1)) {
       if (!segment.isEmpty() && !segment.equals("*") && !segment.equals(technology.id())) {

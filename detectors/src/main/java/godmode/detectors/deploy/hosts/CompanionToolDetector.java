@@ -60,6 +60,7 @@ public final class CompanionToolDetector implements Detector {
             .toList();
     List<SourceFile> configurations =
         repository.snapshot().files().stream()
+            // ANY_FILE matches the name of a configuration file of any known tool.
             .filter(file -> isNamed(file, CompanionTool.ANY_FILE) && !TestFolders.isIn(file.path()))
             .toList();
     for (CompanionTool tool : CompanionTool.ALL) {
@@ -79,16 +80,18 @@ public final class CompanionToolDetector implements Detector {
   private static List<SourceLocation> places(
       CompanionTool tool, List<DeployedProgram> programs, List<SourceFile> configurations) {
     List<SourceFile> files =
-        configurations.stream().filter(it -> isNamed(it, tool.file())).toList();
+        configurations.stream().filter(file -> isNamed(file, tool.file())).toList();
     return files.isEmpty()
-        ? programs.stream().filter(it -> runs(it, tool)).map(DeployedProgram::at).toList()
+        ? programs.stream().filter(program -> runs(program, tool)).map(DeployedProgram::at).toList()
         : files.stream().flatMap(file -> place(tool, file).stream()).toList();
   }
 
-  private static boolean isNamed(SourceFile file, Pattern name) {
-    return name.matcher(ServerConfigFileNames.plain(file.name())).matches();
+  private static boolean isNamed(SourceFile file, Pattern namePattern) {
+    // plain() drops the ending of a template, such as ".j2".
+    return namePattern.matcher(ServerConfigFileNames.plain(file.name())).matches();
   }
 
+  /** Returns the first line of the file that shows the tool and is no comment. */
   private static Optional<SourceLocation> place(CompanionTool tool, SourceFile file) {
     List<String> lines = file.text().orElse("").lines().toList();
     for (int i = 0; i < lines.size(); i++) {
@@ -100,6 +103,10 @@ public final class CompanionToolDetector implements Detector {
     return Optional.empty();
   }
 
+  /**
+   * Whether a container runs the tool, judging by the name of its image or of a program that its
+   * command starts.
+   */
   private static boolean runs(DeployedProgram program, CompanionTool tool) {
     return Stream.concat(
             Stream.of(ProductFromNames.imageName(program.image())),
@@ -116,16 +123,23 @@ public final class CompanionToolDetector implements Detector {
       EvidenceSink sink) {
     Set<String> visitedFiles = new HashSet<>();
     Set<DeployedProgram> assignedServers = new HashSet<>();
-    for (SourceLocation at : places.stream().filter(it -> visitedFiles.add(it.file())).toList()) {
-      int maxNearness = servers.stream().mapToInt(it -> nearness(it.at(), at)).max().orElseThrow();
+    // Only the first place in each file counts.
+    for (SourceLocation at :
+        places.stream().filter(place -> visitedFiles.add(place.file())).toList()) {
+      int maxNearness =
+          servers.stream().mapToInt(server -> nearness(server.at(), at)).max().orElseThrow();
       Map<List<?>, List<DeployedProgram>> membersByStore = new LinkedHashMap<>();
       for (DeployedProgram server : servers) {
+        // Each server is assigned once, and its facts are reported then. Only servers whose
+        // failover the tool decides are joined into a cluster.
         if (nearness(server.at(), at) == maxNearness
             && assignedServers.add(server)
-            && decidesFailover(server, tool, at, sink)) {
+            && reportFactsAndDecidesFailover(server, tool, at, sink)) {
+          // Servers are members of one store if they are deployed together and their names differ
+          // only in a number or role.
           String stem = MEMBER_PART.matcher(server.name()).replaceAll("");
           membersByStore
-              .computeIfAbsent(List.of(server.sources(), stem), key -> new ArrayList<>())
+              .computeIfAbsent(List.of(server.sources(), stem), unused -> new ArrayList<>())
               .add(server);
         }
       }
@@ -147,7 +161,7 @@ public final class CompanionToolDetector implements Detector {
   }
 
   /** States what the tool adds to the server's facts, and returns whether it decides failover. */
-  private boolean decidesFailover(
+  private boolean reportFactsAndDecidesFailover(
       DeployedProgram server, CompanionTool tool, SourceLocation at, EvidenceSink sink) {
     Technology technology = server.technology().orElseThrow();
     List<RawSetting> settings = new ArrayList<>(server.settings().get());
@@ -159,16 +173,21 @@ public final class CompanionToolDetector implements Detector {
             .filter(
                 fact ->
                     factsWithoutTool.stream()
-                        .noneMatch(it -> it.attribute().equals(fact.attribute())))
+                        .noneMatch(earlierFact -> earlierFact.attribute().equals(fact.attribute())))
             .toList();
     for (Evidence.Source source : server.sources()) {
       addedFacts.forEach(fact -> sink.of(id(), source).attribute(server.name(), fact));
     }
+    // This attribute says that failover depends on a setting whose effect is not computed, here the
+    // tool.
     return addedFacts.stream()
-        .anyMatch(it -> it.attribute().equals(Attributes.FAILOVER.unmodelled()));
+        .anyMatch(addedFact -> addedFact.attribute().equals(Attributes.FAILOVER.unmodelled()));
   }
 
-  /** A failover manager sets up replication itself, so no setting need join its servers. */
+  /**
+   * Reports the servers as one cluster, if there are several. A failover manager sets up
+   * replication itself, so no setting need join its servers.
+   */
   private void join(List<DeployedProgram> members, SourceLocation at, EvidenceSink sink) {
     List<String> names = members.stream().map(DeployedProgram::name).distinct().toList();
     DeployedProgram first = members.get(0);

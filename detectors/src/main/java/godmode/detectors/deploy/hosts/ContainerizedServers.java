@@ -20,12 +20,17 @@ final class ContainerizedServers {
 
   static ContainerizedServers of(ParsedRepository repository, TechnologyLookup catalog) {
     ContainerizedServers servers = new ContainerizedServers();
+    // A unit is one deployed Compose service or workload.
     for (UnitGroup group : UnitGroups.of(repository, catalog)) {
       group
           .units()
-          .forEach(unit -> unit.technology().ifPresent(it -> servers.add(it, unit.name())));
+          .forEach(
+              unit ->
+                  unit.technology().ifPresent(technology -> servers.add(technology, unit.name())));
     }
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
+      // "Absent" charts are released with these objects, but their templates are not in the
+      // repository.
       objects
           .absent()
           .forEach(
@@ -34,6 +39,7 @@ final class ContainerizedServers {
                       .ifPresent(
                           server -> servers.add(server.technology(), server.names().get(0))));
       for (KubernetesObject object : objects.objects()) {
+        // A custom resource stands for the servers that its operator creates.
         catalog
             .byResource(object.apiVersion(), object.kind())
             .forEach(match -> servers.add(match.technology(), object.name()));

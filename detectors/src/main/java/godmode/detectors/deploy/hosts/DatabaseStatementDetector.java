@@ -47,12 +47,17 @@ public final class DatabaseStatementDetector implements Detector {
     ContainerizedServers servers = ContainerizedServers.of(repository, catalog);
     for (Technology technology : catalog.all()) {
       Set<String> deployedNames = servers.names(technology.id());
-      Set<String> names =
+      Set<String> storeNames =
           deployedNames.isEmpty() && technology.id().equals(CASSANDRA)
               ? shownByKeyspace(repository, servers, sink)
               : deployedNames;
+      // An extraction pattern has the file endings to search ("in"), words of which the file must
+      // contain one ("with"), a regular expression ("value"), and the settings that a match gives
+      // ("says").
       for (FactExtractionPattern extraction :
-          names.isEmpty() ? List.<FactExtractionPattern>of() : technology.spelling().patterns()) {
+          storeNames.isEmpty()
+              ? List.<FactExtractionPattern>of()
+              : technology.spelling().patterns()) {
         for (SourceFile file : repository.files().ending(extraction.in())) {
           for (ObservedValue<String> setting : extractSettings(technology, extraction, file)) {
             // Each statement is a unit of its own, so that different values do not count as a
@@ -62,14 +67,17 @@ public final class DatabaseStatementDetector implements Detector {
                 sink.of(
                     id(),
                     new Evidence.Source(unit, SourceFileKind.APPLICATION, Environment.DEFAULT));
-            names.forEach(name -> out.stated(new AttributeSeen(name, setting), setting.at()));
+            storeNames.forEach(name -> out.stated(new AttributeSeen(name, setting), setting.at()));
           }
         }
       }
     }
   }
 
-  /** A script that creates a keyspace shows a store, even if nothing here deploys one. */
+  /**
+   * Reports a Cassandra store if a script creates a keyspace, even though nothing here deploys one,
+   * and returns its name; empty without such a script.
+   */
   private Set<String> shownByKeyspace(
       ParsedRepository repository, ContainerizedServers servers, EvidenceSink sink) {
     Optional<SourceFile> script =
@@ -109,8 +117,16 @@ public final class DatabaseStatementDetector implements Detector {
     }
     List<ObservedValue<String>> settings = new ArrayList<>();
     Matcher matcher = FactExtractionPattern.pattern(extraction.value()).matcher(text);
-    for (int line = 1, from = 0; matcher.find(); from = matcher.start(1)) {
-      line += (int) text.substring(from, matcher.start(1)).chars().filter(c -> c == '\n').count();
+    // A statement is located at its first group. Lines are counted from the previous match on.
+    for (int line = 1, previousMatchStart = 0;
+        matcher.find();
+        previousMatchStart = matcher.start(1)) {
+      line +=
+          (int)
+              text.substring(previousMatchStart, matcher.start(1))
+                  .chars()
+                  .filter(c -> c == '\n')
+                  .count();
       SourceLocation at = new SourceLocation(file.path(), line, 1);
       List<String> groups =
           IntStream.rangeClosed(1, matcher.groupCount())

@@ -11,12 +11,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * A program that may be a companion tool or its server: a container, or a server on hosts.
+ * A program that may be a store's server, or a companion tool that runs beside one, such as a
+ * failover manager. It is a container, or a server that is installed on hosts.
  *
  * @param name the name of the component that it belongs to
- * @param image empty for a server on hosts
+ * @param image the container image; empty for a server on hosts
  * @param words entry point and arguments
- * @param sources the units and environments for which facts about it are stated
+ * @param technology the product of which it is the server; empty for any other program
+ * @param settings supplies its settings, which are read only if needed
+ * @param sources the groups of files, with their environments, for which facts about it are stated
+ * @param at where it is defined
  */
 record DeployedProgram(
     String name,
@@ -26,7 +30,11 @@ record DeployedProgram(
     Supplier<List<RawSetting>> settings,
     List<Evidence.Source> sources,
     SourceLocation at) {
-  /** The containers of a unit. Only the main one can be the server, and not in a job. */
+
+  /**
+   * Returns the containers of a Compose service or workload. Only the main one can be the server,
+   * and not in a job.
+   */
   static Stream<DeployedProgram> of(DeployedUnit unit) {
     return Stream.concat(
         Stream.of(container(unit, unit.technology().filter(product -> !unit.isJob()))),

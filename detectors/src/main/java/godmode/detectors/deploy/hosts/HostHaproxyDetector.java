@@ -51,14 +51,16 @@ public final class HostHaproxyDetector implements Detector {
       return;
     }
     for (SourceFile file : files) {
+      // world() is the environment that a folder in the path names, or else the default one.
       Environment environment = Environment.named(ClusterConfigFiles.world(file.path()));
-      EvidenceSink.Scoped out =
+      EvidenceSink.Scoped scopedSink =
           sink.of(id(), new Evidence.Source(file.path(), SourceFileKind.CLUSTER, environment));
       HaproxyConfiguration.read(file).stream()
+          // A backend that is meant for reads may rightly balance over all servers.
           .filter(section -> section.servers().size() > 1 && !section.isForReads())
           .filter(section -> SINGLE_PRIMARY_PORTS.contains(section.ports()))
           .findFirst()
-          .ifPresent(section -> report(section, out));
+          .ifPresent(section -> report(section, scopedSink));
     }
   }
 
@@ -67,6 +69,7 @@ public final class HostHaproxyDetector implements Detector {
     out.stated(
         new ComponentSeen(HAPROXY, type, Optional.of(HAPROXY), ExistenceEvidenceKind.DEPLOYED),
         section.at());
+    // The health check either asks whether a server is the primary, or only whether it responds.
     WriteRouting routing = section.asksForRole() ? WriteRouting.ROLE : WriteRouting.LIVENESS;
     ObservedValue<WriteRouting> observed =
         ObservedValue.stated(Attributes.WRITES_ROUTED_BY, routing, section.at());

@@ -41,9 +41,11 @@ public final class HostInstalledServerDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     List<ClusterConfigFiles> groups = groups(repository, catalog);
-    RoleHosts roles = new RoleHosts(groups.isEmpty() ? List.of() : repository.snapshot().files());
+    // Without clusters, no inventory is needed, so no files are read.
+    RoleHosts hostsOfRoles =
+        new RoleHosts(groups.isEmpty() ? List.of() : repository.snapshot().files());
     for (ClusterConfigFiles group : groups) {
-      reportCluster(group, name(group, groups), roles, sink);
+      reportCluster(group, name(group, groups), hostsOfRoles, sink);
     }
   }
 
@@ -58,8 +60,8 @@ public final class HostInstalledServerDetector implements Detector {
         programs.add(
             new DeployedProgram(
                 name,
-                "",
-                List.of(),
+                /* image= */ "",
+                /* words= */ List.of(),
                 Optional.of(group.technology()),
                 file::settings,
                 List.of(source(group, path)),
@@ -75,6 +77,10 @@ public final class HostInstalledServerDetector implements Detector {
         ClusterConfigFiles.class, () -> ClusterConfigFiles.of(repository, catalog));
   }
 
+  /**
+   * Names a cluster after its product, unless several clusters run that product. Sentinels belong
+   * to the Redis that they watch, so they are no cluster of their own.
+   */
   private static String name(ClusterConfigFiles group, List<ClusterConfigFiles> groups) {
     long sameProductCount =
         groups.stream()
@@ -85,13 +91,14 @@ public final class HostInstalledServerDetector implements Detector {
   }
 
   private void reportCluster(
-      ClusterConfigFiles group, String name, RoleHosts roles, EvidenceSink sink) {
+      ClusterConfigFiles group, String name, RoleHosts hostsOfRoles, EvidenceSink sink) {
     Technology technology = group.technology();
     EvidenceSink.Scoped out = sink.of(id(), source(group, group.folder()));
     for (ServerConfigFile file : group.files()) {
+      // joining() is the place of the setting that connects the server to others.
       SourceLocation at = file.joining().orElse(SourceLocation.startOf(file.file().path()));
       FactsFromSettings facts = ServerSettingsReader.of(technology, file.settings(), at);
-      Optional<Integer> serverCount = servers(group, facts);
+      Optional<Integer> serverCount = serverCount(group, facts);
       // A registry with several voting servers, such as Consul, is a coordinator.
       boolean formsQuorum = technology.type() == ComponentType.DISCOVERY && serverCount.isPresent();
       ComponentType type = formsQuorum ? ComponentType.COORDINATION : technology.type();
@@ -109,13 +116,15 @@ public final class HostInstalledServerDetector implements Detector {
           count ->
               out.inferred(
                   new AttributeSeen(name, ObservedValue.byDefault(countAttribute, count, at)), at));
+      // Files that differ only in the number of their host are taken to form one cluster.
       if (group.isOfHosts()) {
         out.inferred(
             new AttributeSeen(name, ObservedValue.byDefault(Attributes.JOINED, true, at)), at);
       }
+      // If the files do not give the number of servers, the hosts of their Ansible role do.
       if (serverCount.isEmpty()) {
         file.role()
-            .map(roles::of)
+            .map(hostsOfRoles::of)
             .orElse(List.of())
             .forEach(
                 inventoryHosts ->
@@ -157,21 +166,27 @@ public final class HostInstalledServerDetector implements Detector {
   }
 
   /**
-   * The number of servers, which is the number of files. A single file stands for all the servers
-   * that it lists; a bare count may only be the expected minimum.
+   * Returns the number of servers, which is the number of files. A single file stands for all the
+   * peers that it lists, if the members of its product form a quorum.
    */
-  private static Optional<Integer> servers(ClusterConfigFiles group, FactsFromSettings facts) {
+  private static Optional<Integer> serverCount(ClusterConfigFiles group, FactsFromSettings facts) {
     if (group.files().size() > 1) {
       return Optional.of(group.files().size());
     }
     return facts.values().stream()
         .filter(observed -> observed.attribute().equals(Attributes.PEERS))
         .map(observed -> (Integer) observed.value())
-        .filter(peers -> peers > 1 && group.technology().quorum("members").isPresent())
-        .filter(peers -> !facts.peers().isEmpty() || group.files().get(0).hosts() == peers)
+        .filter(peerCount -> peerCount > 1 && group.technology().quorum("members").isPresent())
+        // A bare count may only be the expected minimum, so the file must also name the hosts.
+        .filter(peerCount -> !facts.peers().isEmpty() || group.files().get(0).hosts() == peerCount)
         .findFirst();
   }
 
+  /**
+   * Returns where evidence comes from.
+   *
+   * @param unit the file, or the pattern of files, whose statements cannot contradict each other
+   */
   private static Evidence.Source source(ClusterConfigFiles group, String unit) {
     return new Evidence.Source(
         unit, SourceFileKind.CLUSTER, Environment.named(group.environment()));

@@ -12,7 +12,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The configuration of one server. */
+/**
+ * The configuration of one server.
+ *
+ * @param technology the product that the file configures
+ * @param settings the keys and values in the file
+ */
 record ServerConfigFile(SourceFile file, Technology technology, List<RawSetting> settings) {
 
   /** A larger file is not taken for the configuration of a server. */
@@ -41,6 +46,7 @@ record ServerConfigFile(SourceFile file, Technology technology, List<RawSetting>
     if (candidateProducts.isEmpty()) {
       return Optional.empty();
     }
+    // plain() drops the ending of a template, such as ".j2".
     String name = ServerConfigFileNames.plain(file.name());
     List<RawSetting> settings =
         RawSettingParser.ofFile(name, file.text().orElse(""), SourceLocation.startOf(file.path()));
@@ -48,7 +54,9 @@ record ServerConfigFile(SourceFile file, Technology technology, List<RawSetting>
         candidateProducts.stream()
             .map(technology -> new ServerConfigFile(file, technology, settings))
             .toList();
-    // A product whose joining setting is in the file wins over one that only has this file name.
+    // A product whose joining setting (one that only a cluster member has, such as "replicaof") is
+    // in
+    // the file wins over one that only has this file name.
     return Stream.concat(
             candidates.stream().filter(server -> server.joining().isPresent()),
             candidates.stream()
@@ -65,6 +73,7 @@ record ServerConfigFile(SourceFile file, Technology technology, List<RawSetting>
   int hosts() {
     return settings.stream()
         .filter(this::joins)
+        // An expression, such as a template variable, is counted as one host.
         .mapToInt(setting -> setting.isExpression() ? 1 : MemberHosts.in(setting.value()).size())
         .sum();
   }
@@ -82,13 +91,17 @@ record ServerConfigFile(SourceFile file, Technology technology, List<RawSetting>
     return settings.stream().anyMatch(setting -> setting.key().equals("sentinel"));
   }
 
+  /**
+   * Whether a setting is one that only a cluster member has. The catalog lists their keys, in which
+   * a trailing asterisk matches any text.
+   */
   private boolean joins(RawSetting setting) {
     return !setting.value().isBlank()
         && technology.spelling().joins().stream()
             .anyMatch(
-                key ->
-                    key.endsWith("*")
-                        ? setting.key().startsWith(key.substring(0, key.length() - 1))
-                        : setting.key().equals(key));
+                keyPattern ->
+                    keyPattern.endsWith("*")
+                        ? setting.key().startsWith(keyPattern.substring(0, keyPattern.length() - 1))
+                        : setting.key().equals(keyPattern));
   }
 }

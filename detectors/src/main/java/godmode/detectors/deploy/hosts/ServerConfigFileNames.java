@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
  * etc/default/etcd}).
  */
 final class ServerConfigFileNames {
+
+  /** Matches the ending of a template, as in {@code redis.conf.j2}. */
   private static final Pattern TEMPLATE = Pattern.compile("\\.(j2|jinja2?|tmpl|tpl|template|erb)$");
+
   private static final Set<String> EXTENSIONS =
       Set.of(
           "conf",
@@ -35,6 +38,7 @@ final class ServerConfigFileNames {
    * The paths that the files of one product can have.
    *
    * @param words every matching path contains one of them; they are faster to search for
+   * @param path matches a whole path in lower case, without the ending of a template
    */
   private record Names(Technology technology, List<String> words, Pattern path) {
     boolean matches(String plainPath) {
@@ -93,6 +97,8 @@ final class ServerConfigFileNames {
   /** Returns the products that the file may configure, judging only by its path. */
   List<Technology> of(String path) {
     String plainPath = plain(path);
+    // This is a quick test before the patterns. The variable files of system services, in default/
+    // and sysconfig/, have no extension.
     return EXTENSIONS.contains(plainPath.substring(plainPath.lastIndexOf('.') + 1))
             || plainPath.contains("default/")
             || plainPath.contains("sysconfig/")

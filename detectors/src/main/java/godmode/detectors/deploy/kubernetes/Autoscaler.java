@@ -7,7 +7,11 @@ import godmode.formats.yaml.ConfigNode;
 import java.util.List;
 import java.util.Optional;
 
-/** A HorizontalPodAutoscaler, or a ScaledObject of KEDA. */
+/**
+ * A HorizontalPodAutoscaler, or a ScaledObject of KEDA.
+ *
+ * @param object its manifest
+ */
 record Autoscaler(KubernetesObject object) {
   static final List<String> KINDS = List.of("HorizontalPodAutoscaler", "ScaledObject");
 
@@ -61,7 +65,7 @@ record Autoscaler(KubernetesObject object) {
         object
             .root()
             .get(isKeda ? "spec.minReplicaCount" : "spec.minReplicas")
-            .filter(it -> !it.isNull());
+            .filter(value -> !value.isNull());
     if (minimum.isEmpty()) {
       return Optional.of(
           ObservedValue.byDefault(Attributes.FEWEST_MEMBERS, isKeda ? 0 : 1, object.at()));

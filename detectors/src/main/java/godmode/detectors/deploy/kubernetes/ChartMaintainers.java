@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds who maintains the template of a chart. */
+/** Tells whether a Helm template is maintained in this repository or by a third party. */
 final class ChartMaintainers {
 
   /** Matches a template of a subchart, such as {@code shop/charts/redis/templates/service.yaml}. */
@@ -18,12 +18,12 @@ final class ChartMaintainers {
   private ChartMaintainers() {}
 
   /** Whether the template belongs to a chart that comes from elsewhere, packed or unpacked. */
-  static boolean isOfOthers(String template, RepositorySnapshot snapshot) {
+  static boolean isOfOthers(String templatePath, RepositorySnapshot snapshot) {
     // A packed chart is always a downloaded dependency.
-    if (template.contains(".tgz/")) {
+    if (templatePath.contains(".tgz/")) {
       return true;
     }
-    Matcher subchart = SUBCHART.matcher(template);
+    Matcher subchart = SUBCHART.matcher(templatePath);
     return subchart.matches()
         && snapshot
             .file(subchart.group("parent") + "Chart.yaml")
@@ -35,11 +35,13 @@ final class ChartMaintainers {
    * Whether the chart lists this dependency with a remote repository. A {@code file://} dependency
    * is the repository's own.
    */
-  private static boolean isFetched(String name, SourceFile chart) {
-    return YamlReader.read(chart).roots().stream()
+  private static boolean isFetched(String dependencyName, SourceFile chartYaml) {
+    return YamlReader.read(chartYaml).roots().stream()
         .flatMap(root -> root.at("dependencies").stream())
         .flatMap(dependencies -> dependencies.items().stream())
-        .filter(dependency -> textUnlessLocal(dependency, "name").filter(name::equals).isPresent())
+        .filter(
+            dependency ->
+                textUnlessLocal(dependency, "name").filter(dependencyName::equals).isPresent())
         .anyMatch(
             dependency ->
                 textUnlessLocal(dependency, "repository")

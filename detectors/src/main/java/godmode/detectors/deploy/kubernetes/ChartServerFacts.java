@@ -29,12 +29,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Derives the facts of one chart server. Configured values are attributed to their location, and
- * defaults to the chart.
+ * Derives the facts of one server that a public Helm chart deploys. Values that the repository
+ * writes are attributed to their location, and defaults to the chart.
  */
 final class ChartServerFacts {
+
+  /** The name of the component that the facts are about. */
   private final String component;
+
+  /** Receives the facts that follow from values that the repository writes. */
   private final EvidenceSink.Scoped configuredSink;
+
+  /** Receives the facts that follow from the chart's defaults. */
   private final EvidenceSink.Scoped defaultsSink;
 
   ChartServerFacts(
@@ -44,6 +50,7 @@ final class ChartServerFacts {
     this.defaultsSink = defaultsSink;
   }
 
+  /** Reports the numbers of members, arbiters, voters and Sentinels. */
   void members(ChartServer server) {
     ResolvedChartValue<Integer> members = server.members();
     if (members.value().isPresent() && members.value().get() == 0) {
@@ -51,18 +58,20 @@ final class ChartServerFacts {
     }
     report(Attributes.MEMBERS, members);
     if (members.value().isEmpty()) {
+      // gap() is the reason why the number cannot be determined.
       String why = members.gap().orElse("chart " + server.chart().name() + " is set up in parts");
       configuredSink.stated(
           new AttributeUnread(component, Attributes.MEMBERS, why), server.chart().at());
     }
     ResolvedChartValue<Integer> arbiters = server.arbiters();
+    // Arbiters vote together with the members, so both make up the voters.
     if (arbiters.value().isPresent() && members.value().isPresent()) {
       int voters = members.value().get() + arbiters.value().get();
       report(Attributes.ARBITERS, arbiters);
       report(
           Attributes.VOTERS,
           new ResolvedChartValue<>(
-              Optional.of(voters), members.at(), members.isWritten(), Optional.empty()));
+              Optional.of(voters), members.at(), members.isWritten(), /* gap= */ Optional.empty()));
     } else {
       report(Attributes.VOTERS, server.voters());
     }
@@ -97,7 +106,7 @@ final class ChartServerFacts {
     // A chart joins the members that it deploys, unless the catalog describes when it does.
     if (server.members().value().orElse(0) > 1
         && !server.facts().containsKey(Attributes.JOINED.name())) {
-      report(ObservedValue.byDefault(Attributes.JOINED, true, at), false);
+      report(ObservedValue.byDefault(Attributes.JOINED, true, at), /* isWritten= */ false);
     }
     ChartPodGroup members = server.memberGroup();
 
@@ -111,6 +120,7 @@ final class ChartServerFacts {
     reportParsed(
         Attributes.SHUTDOWN_GRACE,
         members.written("terminationGracePeriodSeconds").map(seconds -> seconds + "s"));
+    // This fact is present if the settings turn off writing to disk.
     Optional<ObservedValue<Storage>> inMemory =
         StorageKindResolver.switchedOff(
             server.technology(),
@@ -136,6 +146,12 @@ final class ChartServerFacts {
     report(fact, fact.directness() == InferenceLevel.STATED);
   }
 
+  /**
+   * Returns the storage, the placement and the disruption budget of one group of pods.
+   *
+   * @param size the number of its pods
+   * @param defaultClassStorage the kind of storage that a claim without a storage class gets
+   */
   private static List<ObservedValue<?>> groupFacts(
       ChartPodGroup group,
       ResolvedChartValue<Integer> size,
@@ -144,6 +160,7 @@ final class ChartServerFacts {
     List<ObservedValue<?>> facts = new ArrayList<>();
     ResolvedChartValue<Boolean> persistent = group.persistent();
     ResolvedChartValue<String> storageClass = group.storageClass();
+    // Without persistence, the data is deleted with the pod.
     ResolvedChartValue<Storage> storage =
         persistent.value().orElse(false) && storageClass.value().isPresent()
             ? storageClass.map(name -> StorageClasses.storage(name, references))
@@ -157,7 +174,8 @@ final class ChartServerFacts {
                 spread(value, spread.at())
                     .forEach(fact -> facts.add(spread.isWritten() ? fact : fact.asDefault())));
     ResolvedChartValue<ChartDisruptionBudget> budget = group.budget();
-    // Choosing neither a size nor a budget means that no replicated store was planned.
+    // If the repository writes neither a size nor a budget, no replicated store was planned, and no
+    // budget is reported. A limit needs both values, because it can be a percentage of the size.
     if ((size.isWritten() || budget.isWritten())
         && budget.value().isPresent()
         && size.value().isPresent()) {
@@ -177,6 +195,8 @@ final class ChartServerFacts {
   private static List<ObservedValue<?>> spread(ChartAntiAffinity spread, SourceLocation decidedAt) {
     ConfigNode value = spread.written();
     SourceLocation at = value.place();
+    // The chart's value is either a preset such as "soft" or "hard", which has a strength, or else
+    // a plain text or pod syntax.
     if (spread.strength().isPresent()) {
       return List.of(
           ObservedValue.stated(Attributes.NODE_SPREAD, spread.strength().get(), decidedAt));
@@ -202,11 +222,12 @@ final class ChartServerFacts {
           configuredFacts.values().stream()
               .map(ObservedValue::attribute)
               .collect(Collectors.toSet());
+      // A setting that is written but unreadable (a gap) also overrides the chart's default.
       configuredFacts.gaps().forEach(gap -> configuredAttributes.add(gap.attribute()));
       for (ObservedValue<?> observed :
           ServerSettingsReader.of(server.technology(), defaults, at).values()) {
         if (!configuredAttributes.contains(observed.attribute())) {
-          report(observed.asDefault(), false);
+          report(observed.asDefault(), /* isWritten= */ false);
         }
       }
     }

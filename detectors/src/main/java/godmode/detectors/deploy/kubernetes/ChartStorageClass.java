@@ -8,7 +8,9 @@ import java.util.Optional;
 /**
  * The storage class that a third-party chart installs.
  *
- * @param described the entry for the chart in {@code storage-classes.yaml}
+ * @param described the entry for the chart in the bundled {@code storage-classes.yaml}, which gives
+ *     the paths of the chart's values for the name, the default flag and the number of replicas
+ * @param chart the release of the chart, with the values that the repository gives it
  */
 record ChartStorageClass(ConfigNode described, ExternalChart chart) {
   /** Whether all of the chart's values are in the repository. */
@@ -17,7 +19,7 @@ record ChartStorageClass(ConfigNode described, ExternalChart chart) {
   }
 
   boolean hasName(String name) {
-    return value("name").filter(it -> it.written().equals(name)).isPresent();
+    return value("name").filter(className -> className.written().equals(name)).isPresent();
   }
 
   /**
@@ -26,7 +28,7 @@ record ChartStorageClass(ConfigNode described, ExternalChart chart) {
    */
   boolean isDefault() {
     return value("is-default")
-        .filter(it -> it.written().equals("true") || StorageClasses.marksDefault(it))
+        .filter(flag -> flag.written().equals("true") || StorageClasses.marksDefault(flag))
         .isPresent();
   }
 
@@ -36,9 +38,11 @@ record ChartStorageClass(ConfigNode described, ExternalChart chart) {
     if (replicas.filter(ConfigNode::isUnresolved).isPresent()) {
       return Storage.CLAIM;
     }
+    // The entry says "place: node" for a provisioner of local volumes. A single replica is on one
+    // node too.
     boolean isOnOneNode =
         described.text("place").equals(Optional.of("node"))
-            || replicas.filter(it -> it.written().equals("1")).isPresent();
+            || replicas.filter(replicaCount -> replicaCount.written().equals("1")).isPresent();
     return isOnOneNode ? Storage.NODE : Storage.NETWORK;
   }
 

@@ -24,8 +24,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reports the limits of ingress controllers, load balancers and meshes as layers of their backends,
- * and those of the stores that operators and charts deploy.
+ * Reports the limits (timeouts, pool sizes, retries) of ingress controllers, load balancers and
+ * meshes, and those of the stores that operators and charts deploy. Each program in front of a
+ * workload is a layer of that workload, which is the owner of its limits.
  */
 @AutoService(Detector.class)
 public final class ClusterLimitsDetector implements Detector {
@@ -51,17 +52,22 @@ public final class ClusterLimitsDetector implements Detector {
         if (object.kind().equals("Service")) {
           limits.addAll(ofService(object, references));
         }
+        // The catalog lists which programs with limits an object of this kind stands for.
         for (LimitedProgram program :
             LimitCatalog.shownBy(LimitCatalog.Sign.KIND, object.group() + "/" + object.kind())) {
           limits.addAll(ofObject(object, program, references, catalog));
         }
       }
-      mesh.ifPresent(it -> limits.addAll(it.limits(objects, references)));
+      mesh.ifPresent(istio -> limits.addAll(istio.limits(objects, references)));
+      // "Absent" charts are released with these objects, but their templates are not in the
+      // repository.
       objects
           .absent()
           .forEach(
-              chart -> ChartServer.of(chart, catalog).ifPresent(it -> limits.addAll(ofChart(it))));
-      limits.forEach(it -> LimitedProgram.report(it, sink.of(id(), objects.source())));
+              chart ->
+                  ChartServer.of(chart, catalog)
+                      .ifPresent(server -> limits.addAll(ofChart(server))));
+      limits.forEach(limit -> LimitedProgram.report(limit, sink.of(id(), objects.source())));
     }
   }
 
@@ -72,6 +78,7 @@ public final class ClusterLimitsDetector implements Detector {
       // Of several releases, it is unknown which one serves this Ingress.
       List<ConfigNode> controllerServices = settings.chartValues(controller, "controller.service");
       for (PublishedRoute route : PublishedRoute.in(ingress)) {
+        // The controller's own Service is of type LoadBalancer by default, which adds a layer.
         if (controllerServices.size() == 1) {
           ConfigNode service = controllerServices.get(0);
           String type = service.text("type").orElse(LOAD_BALANCER);
@@ -83,11 +90,11 @@ public final class ClusterLimitsDetector implements Detector {
         Section section =
             Section.of(
                     settings.of(ingress, route.backend(), controller),
-                    Optional.empty(),
+                    /* version= */ Optional.empty(),
                     ingress.at())
-                .towards("", route.prefix());
+                .towards(/* newTarget= */ "", route.prefix());
         workload(route.backend(), references)
-            .ifPresent(it -> limits.addAll(controller.limits(it, section)));
+            .ifPresent(owner -> limits.addAll(controller.limits(owner, section)));
       }
     }
     return limits;
@@ -124,12 +131,12 @@ public final class ClusterLimitsDetector implements Detector {
 
   /** The limits of the load balancer that a cloud creates for a Service. */
   private static List<Limit> ofBalancer(
-      String owner, String type, ConfigNode spec, Optional<ConfigNode> annotations) {
+      String owner, String serviceType, ConfigNode spec, Optional<ConfigNode> annotations) {
     List<RawSetting> settings = new ArrayList<>(IngressSettings.entries(spec));
     annotations.map(IngressSettings::entries).ifPresent(settings::addAll);
-    Section section = Section.of(settings, Optional.empty(), spec.place());
-    return LimitCatalog.shownBy(LimitCatalog.Sign.SERVICE_TYPE, type).stream()
-        .flatMap(it -> it.limits(owner, section).stream())
+    Section section = Section.of(settings, /* version= */ Optional.empty(), spec.place());
+    return LimitCatalog.shownBy(LimitCatalog.Sign.SERVICE_TYPE, serviceType).stream()
+        .flatMap(program -> program.limits(owner, section).stream())
         .toList();
   }
 
@@ -142,25 +149,32 @@ public final class ClusterLimitsDetector implements Detector {
       LimitedProgram program,
       ObjectReferenceResolver references,
       TechnologyLookup catalog) {
+    // The catalog's hints for this kind are paths into the object: "each" leads to each of its
+    // routes, and "backend" and "route" lead on from there.
     String hintPrefix = "objects." + object.kind() + ".";
     List<Limit> limits = new ArrayList<>();
-    for (ConfigNode part :
+    for (ConfigNode routeNode :
         program
             .hint(hintPrefix + "each")
             .map(object.root()::below)
             .orElse(List.of(object.root()))) {
       List<RawSetting> settings = new ArrayList<>(IngressSettings.annotations(object));
-      settings.addAll(RawSettingParser.ofTree(part));
+      settings.addAll(RawSettingParser.ofTree(routeNode));
+      // The product's defaults do not apply if its operator has its own, so they are marked as
+      // unread.
       if (program.hint(hintPrefix + "own-defaults").isPresent()) {
         settings.add(RawSetting.unread("its operator sets defaults of its own", object.at()));
       }
-      String route = texts(part, program.hints(hintPrefix + "route")).findFirst().orElse("");
-      Section section = Section.of(settings, Optional.empty(), part.place()).towards("", route);
+      String route = texts(routeNode, program.hints(hintPrefix + "route")).findFirst().orElse("");
+      Section section =
+          Section.of(settings, /* version= */ Optional.empty(), routeNode.place())
+              .towards(/* newTarget= */ "", route);
       List<String> backends = program.hints(hintPrefix + "backend");
       Stream<String> owners =
           backends.isEmpty()
               ? Stream.of(OperatorStoreNames.of(object, references, catalog))
-              : texts(part, backends).flatMap(it -> workload(it, references).stream());
+              : texts(routeNode, backends)
+                  .flatMap(backendHost -> workload(backendHost, references).stream());
       owners.forEach(owner -> limits.addAll(program.limits(owner, section)));
     }
     return limits;
@@ -175,19 +189,20 @@ public final class ClusterLimitsDetector implements Detector {
     Section section =
         Section.of(
             RawSettingParser.withEmbedded(server.settings()),
-            Optional.empty(),
+            /* version= */ Optional.empty(),
             server.chart().at());
     return programs.stream()
-        .flatMap(it -> it.limits(server.names().get(0), section).stream())
+        .flatMap(program -> program.limits(server.names().get(0), section).stream())
         .toList();
   }
 
-  private static Stream<String> texts(ConfigNode part, List<String> paths) {
+  private static Stream<String> texts(ConfigNode node, List<String> paths) {
     return paths.stream()
-        .flatMap(path -> part.below(path).stream())
-        .flatMap(it -> it.text().stream());
+        .flatMap(path -> node.below(path).stream())
+        .flatMap(value -> value.text().stream());
   }
 
+  /** Returns the name of the workload that a host name leads to. */
   private static Optional<String> workload(String host, ObjectReferenceResolver references) {
     return references.target(references.name(host)).map(Workload::name);
   }

@@ -21,7 +21,9 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Describes the containers of pods to {@link ProductResolver}. */
+/**
+ * Determines which product a container of a pod runs, by describing it to {@link ProductResolver}.
+ */
 final class ContainerProducts {
   /** The variable that makes one image a router, a configuration server or a shard. */
   private static final String ROLE = "MONGODB_SHARDING_MODE";
@@ -32,6 +34,7 @@ final class ContainerProducts {
       KubernetesObject object, ConfigNode container, TechnologyLookup catalog) {
     ContainerProductHints hints = hintsOf(object, container);
     ContainerProduct product = ProductResolver.of(hints, catalog);
+    // A Redis Sentinel is reported as a coordinator without a product of its own.
     if (isSentinel(container, hints, product)) {
       return ContainerProduct.inferred(
           ComponentType.COORDINATION, Optional.empty(), hints.imageAt());
@@ -43,6 +46,7 @@ final class ContainerProducts {
             && ProductFromNames.isToolbox(object.name())
             && hints.hasEntryPoint()
             && container.at("ports").isEmpty();
+    // TOOL is the catalog entry for a command-line client.
     return catalog
         .byId(RoleFromCommand.TOOL)
         .filter(tool -> isToolbox)
@@ -97,15 +101,16 @@ final class ContainerProducts {
         object.name(),
         container.text("image").orElse(""),
         imageAt,
+        // The image starts the router "mongos" if this variable says so, whatever its command is.
         has(variables, ROLE, "mongos") ? List.of("mongos") : words(container),
         imageAt,
-        !OperatorNodePools.in(container, "command").isEmpty(),
+        /* hasEntryPoint= */ !OperatorNodePools.in(container, "command").isEmpty(),
         variables,
-        Set.of(),
+        /* sharedVariables= */ Set.of(),
         ports(container),
         OperatorNodePools.in(container, "volumeMounts").stream()
             .flatMap(mount -> mount.text("mountPath").stream())
             .toList(),
-        false);
+        /* isOwnCode= */ false);
   }
 }

@@ -16,16 +16,19 @@ final class DataGridResources {
    */
   static void infinispan(OperatorResource resource, ObjectReferenceResolver references) {
 
-    List<RawSetting> caches = new ArrayList<>();
+    List<RawSetting> cacheSettings = new ArrayList<>();
     for (KubernetesObject cache : references.all("Cache")) {
       cache
           .root()
           .at("spec")
           .filter(spec -> spec.text("clusterName").filter(resource.name()::equals).isPresent())
           .flatMap(spec -> spec.at("template"))
-          .ifPresent(template -> caches.addAll(cache(template)));
+          .ifPresent(template -> cacheSettings.addAll(cache(template)));
     }
-    resource.below("infinispan", "infinispan.cacheContainer.caches", caches);
+    resource.below(
+        /* technology= */ "infinispan",
+        /* keyPrefix= */ "infinispan.cacheContainer.caches",
+        cacheSettings);
   }
 
   /**
@@ -54,8 +57,8 @@ final class DataGridResources {
         .ifPresent(
             file ->
                 resource.below(
-                    "hazelcast",
-                    "hazelcast",
+                    /* technology= */ "hazelcast",
+                    /* keyPrefix= */ "hazelcast",
                     RawSettingParser.ofFile("hazelcast.yaml", file.written(), file.textPlace())));
   }
 }

@@ -32,6 +32,8 @@ public final class DisruptionBudgetDetector implements Detector {
       if (budgets.isEmpty()) {
         continue;
       }
+      // A unit is what is deployed together, such as one folder or chart. allBudgets also has those
+      // of other units.
       DisruptionBudgetIndex allBudgets = new DisruptionBudgetIndex(budgets);
       DisruptionBudgetIndex unitBudgets =
           new DisruptionBudgetIndex(
@@ -41,6 +43,8 @@ public final class DisruptionBudgetDetector implements Detector {
       for (KubernetesObject object : objects.objects()) {
         references
             .workload(object)
+            // A drain does not wait for jobs' budgets in this check, and it never evicts the pods
+            // of a DaemonSet.
             .filter(workload -> !workload.isJob() && !object.kind().equals("DaemonSet"))
             .ifPresent(
                 workload -> reportBudgets(workload, allBudgets, unitBudgets, references, out));
@@ -55,7 +59,7 @@ public final class DisruptionBudgetDetector implements Detector {
       ObjectReferenceResolver references,
       EvidenceSink.Scoped out) {
     List<KubernetesObject> selectingBudgets = allBudgets.selecting(workload);
-    // Only within one folder or chart: others may be alternatives.
+    // Overlaps count only within one unit, because budgets elsewhere may be alternatives.
     List<KubernetesObject> selectingInUnit = unitBudgets.selecting(workload);
     if (selectingInUnit.size() > 1) {
       KubernetesObject second = selectingInUnit.get(1);
@@ -67,6 +71,7 @@ public final class DisruptionBudgetDetector implements Detector {
     // one.
     if (selectingBudgets.isEmpty()) {
       references.all("PodDisruptionBudget").stream()
+          // The added dashes make "orders" match "orders" and "orders-pdb", but not "ordersync".
           .filter(budget -> (budget.name() + "-").startsWith(workload.name() + "-"))
           .filter(budget -> DisruptionBudget.mayShareNamespace(budget, workload.object()))
           .filter(

@@ -13,7 +13,14 @@ import java.util.stream.Stream;
 /** Finds the PodDisruptionBudgets of a workload without testing every budget against it. */
 final class DisruptionBudgetIndex {
   private final List<KubernetesObject> budgets;
+
+  /**
+   * The indexes in {@link #budgets}, by a label (key and value) that the budget's selector
+   * requires.
+   */
   private final Map<Map.Entry<String, String>, List<Integer>> positionsByLabel = new HashMap<>();
+
+  /** The indexes of the budgets without {@code matchLabels}, which may select any workload. */
   private final List<Integer> positionsWithoutLabels = new ArrayList<>();
 
   /** Each budget is filed under the one of its labels that has the fewest budgets so far. */
@@ -47,6 +54,8 @@ final class DisruptionBudgetIndex {
   static boolean selects(KubernetesObject budget, Workload workload) {
     Optional<ConfigNode> selector = budget.root().get("spec.selector");
     return DisruptionBudget.mayShareNamespace(budget, workload.object())
-        && selector.filter(it -> LabelSelector.picks(it, workload.labels())).isPresent();
+        && selector
+            .filter(labelSelector -> LabelSelector.picks(labelSelector, workload.labels()))
+            .isPresent();
   }
 }

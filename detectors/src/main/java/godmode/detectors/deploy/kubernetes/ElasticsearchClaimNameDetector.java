@@ -33,7 +33,7 @@ public final class ElasticsearchClaimNameDetector implements Detector {
       EvidenceSink.Scoped out = sink.of(id(), objects.source());
       for (KubernetesObject object : objects.objects()) {
         if (object.group().equals("elasticsearch.k8s.elastic.co")) {
-          nodeSets(object)
+          misnamedClaimFacts(object)
               .forEach(fact -> out.stated(new AttributeSeen(object.name(), fact), fact.at()));
         }
       }
@@ -45,7 +45,7 @@ public final class ElasticsearchClaimNameDetector implements Detector {
    * claim of one name. Given another, it creates none of its own, and the data stays in the
    * container.
    */
-  private static List<ObservedValue<?>> nodeSets(KubernetesObject elasticsearch) {
+  private static List<ObservedValue<?>> misnamedClaimFacts(KubernetesObject elasticsearch) {
     List<ObservedValue<?>> observed = new ArrayList<>();
     for (ConfigNode nodeSet :
         elasticsearch.root().get("spec.nodeSets").map(ConfigNode::items).orElse(List.of())) {
@@ -54,6 +54,8 @@ public final class ElasticsearchClaimNameDetector implements Detector {
               .flatMap(claim -> claim.get("metadata.name").stream())
               .toList();
       Optional<ConfigNode> firstClaim = claims.stream().findFirst();
+      // The claim's name must be readable, and matters only if the node set does not arrange the
+      // data volume itself.
       if (firstClaim.flatMap(ConfigNode::text).isPresent()
           && !placesDataItself(nodeSet)
           && claims.stream().noneMatch(claim -> claim.written().equals(DATA_CLAIM_NAME))) {
@@ -72,7 +74,9 @@ public final class ElasticsearchClaimNameDetector implements Detector {
   private static boolean placesDataItself(ConfigNode nodeSet) {
     Optional<ConfigNode> config = nodeSet.at("config");
     // The setting can be one key with a dot, or nested.
-    return config.flatMap(it -> it.at("path.data").or(() -> it.get("path.data"))).isPresent()
+    return config
+            .flatMap(settings -> settings.at("path.data").or(() -> settings.get("path.data")))
+            .isPresent()
         || items(nodeSet, "podTemplate.spec.volumes")
             .anyMatch(volume -> volume.text("name").filter(DATA_CLAIM_NAME::equals).isPresent())
         || items(nodeSet, "podTemplate.spec.containers")

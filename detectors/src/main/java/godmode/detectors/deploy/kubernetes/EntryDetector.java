@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reports routes, open ports, tunnels and schedules as the entries of a cluster. */
+/**
+ * Reports routes, open ports, tunnels and schedules as the entries of a cluster. An entry is a way
+ * in which users or other systems start work.
+ */
 @AutoService(Detector.class)
 public final class EntryDetector implements Detector {
 
@@ -45,7 +48,7 @@ public final class EntryDetector implements Detector {
         // A VirtualService without a gateway routes only inside the mesh.
         if (!routes.isEmpty()
             && (!object.kind().equals("VirtualService") || ServiceDetector.hasGateway(object))) {
-          publish(object, routes, objects, repository, references, catalog, out);
+          reportRoutes(object, routes, objects, repository, references, catalog, out);
         } else if (object.kind().equals("Service")) {
           reportPublishedPort(object, references, out);
         } else if (object.kind().equals("CronJob")) {
@@ -53,7 +56,7 @@ public final class EntryDetector implements Detector {
         }
       }
       for (RouteInValues valuesRoute : RouteInValues.in(objects, references, catalog)) {
-        publish(
+        reportRoutes(
             valuesRoute.object(),
             valuesRoute.routes(),
             objects,
@@ -63,6 +66,8 @@ public final class EntryDetector implements Detector {
             out);
       }
       for (Tunnel tunnel : Tunnel.of(objects, references)) {
+        // A Cloudflare Tunnel that is no workload of the cluster is reported as a piece of shared
+        // infrastructure, called a part.
         tunnel.part().ifPresent(part -> out.inferred(new Claim.WiringSeen(part), tunnel.at()));
         tunnel.routes().stream()
             // A tunnel to an ingress controller is reported with the routes of that controller.
@@ -72,7 +77,15 @@ public final class EntryDetector implements Detector {
                         .technology(references.name(route.backend()), catalog)
                         .filter(IngressControllers::isController)
                         .isEmpty())
-            .forEach(it -> state(it, List.of(tunnel.name()), List.of(), references, catalog, out));
+            .forEach(
+                route ->
+                    reportEntry(
+                        route,
+                        List.of(tunnel.name()),
+                        /* gatekeepers= */ List.of(),
+                        references,
+                        catalog,
+                        out));
       }
     }
   }
@@ -83,17 +96,21 @@ public final class EntryDetector implements Detector {
     List<PublishedRoute> allRoutes = new ArrayList<>(routes);
     for (ConfigNode snippet :
         ingress.root().get("metadata.annotations").stream()
-            .flatMap(it -> it.entries().stream())
-            .filter(it -> it.key().startsWith("nginx.") && it.key().endsWith("-snippet"))
+            .flatMap(annotations -> annotations.entries().stream())
+            .filter(
+                annotation ->
+                    annotation.key().startsWith("nginx.") && annotation.key().endsWith("-snippet"))
             .map(ConfigNode.Entry::value)
             .toList()) {
       for (String host :
           SNIPPET_TARGET
               .matcher(snippet.written())
               .results()
-              .map(it -> it.group(1))
+              .map(match -> match.group(1))
               .distinct()
               .toList()) {
+        // The snippet's own location is not parsed, so the new route gets the host and path of the
+        // first one.
         routes.stream()
             .limit(1)
             .forEach(
@@ -111,18 +128,19 @@ public final class EntryDetector implements Detector {
     if (service.root().text("spec.type").orElse("").matches("LoadBalancer|NodePort")) {
       int portNumber =
           service.root().below("spec.ports").stream()
-              .flatMap(it -> it.at("port").flatMap(ConfigNode::number).stream())
+              .flatMap(port -> port.at("port").flatMap(ConfigNode::number).stream())
               .findFirst()
               .orElse(0L)
               .intValue();
       references
           .behind(service)
-          .map(it -> new PublishedPort(it.name(), portNumber))
-          .ifPresent(it -> out.stated(new Claim.WiringSeen(it), service.at()));
+          .map(workload -> new PublishedPort(workload.name(), portNumber))
+          .ifPresent(
+              publishedPort -> out.stated(new Claim.WiringSeen(publishedPort), service.at()));
     }
   }
 
-  private static void publish(
+  private static void reportRoutes(
       KubernetesObject object,
       List<PublishedRoute> routes,
       KubernetesObjects objects,
@@ -130,20 +148,21 @@ public final class EntryDetector implements Detector {
       ObjectReferenceResolver references,
       TechnologyLookup catalog,
       EvidenceSink.Scoped out) {
-    List<String> proxy =
+    List<String> controllerNames =
         new IngressControllers(objects, repository, catalog, out).serving(object).stream().toList();
     for (PublishedRoute route : routes) {
+      // A request passes a tunnel first if one carries this host to the ingress controller.
       Stream<String> tunnel =
           Tunnel.in(objects.environment(), repository, catalog).stream()
               .filter(
                   candidate ->
-                      proxy.stream()
+                      controllerNames.stream()
                           .anyMatch(name -> candidate.carries(route.host(), name, references)))
               .map(Tunnel::name)
               .limit(1);
-      state(
+      reportEntry(
           route,
-          Stream.concat(tunnel, proxy.stream()).toList(),
+          Stream.concat(tunnel, controllerNames.stream()).toList(),
           Gatekeepers.of(object, route, references),
           references,
           catalog,
@@ -151,7 +170,14 @@ public final class EntryDetector implements Detector {
     }
   }
 
-  private static void state(
+  /**
+   * Reports a route as an entry of the workload or product behind it.
+   *
+   * @param through the tunnel and the controller that a request passes first, the outermost first
+   * @param gatekeepers the workloads that must admit each request, such as an authentication
+   *     service
+   */
+  private static void reportEntry(
       PublishedRoute route,
       List<String> through,
       List<String> gatekeepers,
@@ -175,7 +201,11 @@ public final class EntryDetector implements Detector {
                     Wiring.EntryKind.PUBLIC,
                     handler,
                     through,
-                    gatekeepers.stream().filter(it -> !it.equals(handler)).toList()))
+                    gatekeepers.stream()
+                        .filter(gatekeeper -> !gatekeeper.equals(handler))
+                        .toList()))
+        // Health checks, metrics, documentation and administration are no functions for users
+        // either.
         .filter(entry -> !FunctionNames.isOperational(entry.function()))
         .ifPresent(entry -> out.stated(new Claim.WiringSeen(entry), route.at()));
   }
@@ -195,8 +225,12 @@ public final class EntryDetector implements Detector {
             + String.join(" ", job.words());
     if (!isSuspended
         && !FunctionNames.isMaintenance(words)
-        && job.technology().filter(it -> FunctionNames.isInfrastructure(it.type())).isEmpty()) {
-      Wiring entry = new Wiring.Entry(job.name(), Wiring.EntryKind.SCHEDULE, job.name(), List.of());
+        && job.technology()
+            .filter(technology -> FunctionNames.isInfrastructure(technology.type()))
+            .isEmpty()) {
+      Wiring entry =
+          new Wiring.Entry(
+              job.name(), Wiring.EntryKind.SCHEDULE, job.name(), /* through= */ List.of());
       out.stated(new Claim.WiringSeen(entry), job.object().at());
     }
   }

@@ -20,7 +20,7 @@ final class Gatekeepers {
       KubernetesObject object, PublishedRoute route, ObjectReferenceResolver references) {
     Stream<String> traefikAuthUrls =
         Stream.concat(ofRule(object, route, references), ofAnnotation(object, references))
-            .flatMap(it -> addresses(it, references, MAX_CHAIN_DEPTH));
+            .flatMap(middleware -> addresses(middleware, references, MAX_CHAIN_DEPTH));
     return Stream.concat(
             annotation(object, "nginx.ingress.kubernetes.io/auth-url").stream(), traefikAuthUrls)
         .flatMap(url -> AddressParser.in(url).stream().limit(1))
@@ -30,14 +30,18 @@ final class Gatekeepers {
         .toList();
   }
 
+  /**
+   * Returns the middlewares of the IngressRoute rule that the route comes from. That rule is
+   * recognized by the place of its Service's name.
+   */
   private static Stream<KubernetesObject> ofRule(
       KubernetesObject object, PublishedRoute route, ObjectReferenceResolver references) {
     return items(object.root(), "spec.routes")
         .filter(
             rule ->
                 items(rule, "services")
-                    .flatMap(it -> it.at("name").stream())
-                    .anyMatch(it -> it.place().equals(route.at())))
+                    .flatMap(service -> service.at("name").stream())
+                    .anyMatch(serviceName -> serviceName.place().equals(route.at())))
         .flatMap(rule -> middlewares(rule, "middlewares", references));
   }
 
@@ -45,12 +49,13 @@ final class Gatekeepers {
   private static Stream<KubernetesObject> ofAnnotation(
       KubernetesObject ingress, ObjectReferenceResolver references) {
     return annotation(ingress, "traefik.ingress.kubernetes.io/router.middlewares").stream()
-        .flatMap(it -> Stream.of(it.split(",", -1)))
-        .map(it -> it.strip().replace("@kubernetescrd", ""))
+        .flatMap(middlewareList -> Stream.of(middlewareList.split(",", -1)))
+        .map(reference -> reference.strip().replace("@kubernetescrd", ""))
         .flatMap(
             name ->
                 references.everywhere("Middleware").stream()
-                    .filter(it -> name.equals(it.namespace() + "-" + it.name()))
+                    .filter(
+                        middleware -> name.equals(middleware.namespace() + "-" + middleware.name()))
                     .limit(1));
   }
 
@@ -67,25 +72,26 @@ final class Gatekeepers {
                     .stream());
   }
 
+  /** Returns the authentication URLs of a middleware and of those that it chains. */
   private static Stream<String> addresses(
-      KubernetesObject middleware, ObjectReferenceResolver references, int depth) {
-    return depth == 0
+      KubernetesObject middleware, ObjectReferenceResolver references, int remainingDepth) {
+    return remainingDepth == 0
         ? Stream.empty()
         : Stream.concat(
             middleware.root().text("spec.forwardAuth.address").stream(),
             middlewares(middleware.root(), "spec.chain.middlewares", references)
-                .flatMap(it -> addresses(it, references, depth - 1)));
+                .flatMap(chained -> addresses(chained, references, remainingDepth - 1)));
   }
 
   private static Optional<String> annotation(KubernetesObject object, String key) {
     return object
         .root()
         .get("metadata.annotations")
-        .flatMap(it -> it.at(key))
+        .flatMap(annotations -> annotations.at(key))
         .flatMap(ConfigNode::text);
   }
 
   private static Stream<ConfigNode> items(ConfigNode owner, String path) {
-    return owner.get(path).stream().flatMap(it -> it.items().stream());
+    return owner.get(path).stream().flatMap(list -> list.items().stream());
   }
 }
