@@ -46,8 +46,10 @@ final class ServiceSettings {
     for (ComposeMount mount : springConfigMounts(service, files)) {
       settings.addAll(settingsInFile(mount, service, snapshot));
     }
+    // These are configs whose content is written inline in the Compose file.
     for (MountedFiles.Written file : files.written()) {
       String name = fileName(file.target());
+      // A job that runs to completion is no server, so its files hold no server settings.
       if (isConfiguration(name) && !service.isJob()) {
         ConfigNode text = file.text();
         settings.addAll(RepeatedSettings.ofFile(name, text.written(), text.textPlace()));
@@ -132,7 +134,10 @@ final class ServiceSettings {
     return scripts;
   }
 
-  /** The marker for a file of settings that the container loads and the repository lacks. */
+  /**
+   * Returns a marker if the container loads a file of settings that the repository lacks, so that
+   * no defaults are assumed. The scripts are those of {@link #scripts}, with the command first.
+   */
   static List<RawSetting> unread(
       ComposeService service,
       MountedFiles files,
@@ -160,12 +165,15 @@ final class ServiceSettings {
     RawSetting command = scripts.get(0);
     String executedText =
         scripts.stream()
+            // Only the command and the mounted scripts that it names are executed.
             .filter(script -> script.equals(command) || command.value().contains(script.key()))
             .map(RawSetting::value)
             .collect(Collectors.joining("\n"));
+    // The mounted files are in the repository, so their names must not count as missing.
     for (ComposeMount mount : settingsMounts) {
-      executedText = executedText.replace(fileName(mount.target()), ""); // these are read
+      executedText = executedText.replace(fileName(mount.target()), "");
     }
+    // A job that runs to completion is no server, so it has no settings that could be missing.
     return service.isJob() ? List.of() : MissingConfigFiles.namedIn(executedText, command.at());
   }
 
@@ -185,6 +193,7 @@ final class ServiceSettings {
       ComposeService service, Optional<Dockerfile> dockerfile) {
     return ContainerCommand.effective(
         dockerfile
+            // An entrypoint in the Compose file replaces that of the image.
             .filter(unused -> service.entrypoint().isEmpty())
             .flatMap(Dockerfile::entrypoint)
             .map(it -> ContainerCommand.ofEntrypoint(it.written()))
@@ -242,6 +251,7 @@ final class ServiceSettings {
       ComposeMount mount, ComposeService service, RepositorySnapshot snapshot) {
     Optional<SourceFile> file = source(mount, snapshot);
     String name = fileName(mount.target());
+    // A job that runs to completion is no server, so its files hold no server settings.
     boolean isServerConfiguration = isConfiguration(name) && !service.isJob();
     return file.filter(
             mountedFile -> isServerConfiguration && mountedFile.size() <= MAX_FILE_CHARACTERS)

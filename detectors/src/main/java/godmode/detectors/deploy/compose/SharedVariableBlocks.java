@@ -23,7 +23,10 @@ import java.util.Set;
 final class SharedVariableBlocks {
   private final AnalyzedComposeProject project;
   private final SettingMentionSearch mentions;
+
+  /** Tells which folders hold source code. */
   private final SourceLanguage languages;
+
   private final Modules modules;
 
   /** The programs that are given a variable, by the place of its value. */
@@ -57,7 +60,8 @@ final class SharedVariableBlocks {
    */
   boolean isOnlyVisible(Container container, AddressedHost target) {
     RawSetting setting = target.setting();
-    // A variable that is named after the container, or given to only one program, is meant for it.
+    // A known product, such as a database, has no code here to check. A variable that is named
+    // after the container, or given to only one program, is meant for it.
     if (project.identity(container).isKnown()
         || container.isPrefixOf(setting.key())
         || programsByValueLocation.getOrDefault(setting.at(), Set.of()).size() < 2) {
@@ -80,6 +84,8 @@ final class SharedVariableBlocks {
   /** Whether the code of a container ignores the address of another application. */
   boolean isIgnored(Container container, AddressedHost target, List<AddressedHost> allTargets) {
     RawSetting setting = target.setting();
+    // Only a variable of the container can be looked for in its code, and only one that addresses
+    // another application of this project is judged: known products and external hosts are not.
     if (!container.service().environment().containsKey(setting.key())
         || target.destination().product().filter(product -> !product.isKnown()).isEmpty()) {
       return false;
@@ -101,6 +107,10 @@ final class SharedVariableBlocks {
     return container.service().build().flatMap(modules::builtInto);
   }
 
+  /**
+   * The folder with all code of a container, where the empty text is the repository's root. That is
+   * its module, or the whole build context if the module uses libraries of the repository.
+   */
   private Optional<String> sourceFolder(Container container) {
     return module(container)
         .filter(module -> modules.librariesOf(module).isEmpty())

@@ -36,6 +36,7 @@ public final class SplitClusterDetector implements Detector {
     List<UnitGroup> projects = ComposeUnits.groups(repository, catalog).toList();
     for (UnitGroup project : projects) {
       for (DeployedUnit unit : project.units()) {
+        // The loop runs at most once.
         for (Membership cluster :
             clusterInOtherProject(unit, project, projects).stream().toList()) {
           ClusterSeen claim = new ClusterSeen(cluster.technology(), cluster.names());
@@ -48,6 +49,8 @@ public final class SplitClusterDetector implements Detector {
   private static Optional<Membership> clusterInOtherProject(
       DeployedUnit unit, UnitGroup project, List<UnitGroup> allProjects) {
     String technology =
+        // The empty text stands for a unit that runs no product which forms clusters, such as a
+        // store or a discovery service.
         unit.technology().filter(Membership::isClustered).map(Technology::id).orElse("");
     if (technology.isEmpty()) {
       return Optional.empty();
@@ -58,12 +61,14 @@ public final class SplitClusterDetector implements Detector {
           allProjects.stream()
               .filter(other -> hosts.stream().anyMatch(host -> other.named(host).isPresent()))
               .toList();
+      // The peers must be unambiguous: exactly one project has them, and it is not the unit's own.
       if (projectsWithPeers.size() == 1
           && hosts.stream().allMatch(host -> project.named(host).isEmpty())) {
         Map<String, DeployedUnit> members = new LinkedHashMap<>(Map.of(unit.name(), unit));
         peers(setting, technology, projectsWithPeers.get(0))
             .filter(member -> member.product().runs(technology))
             .forEach(member -> members.putIfAbsent(member.name(), member));
+        // The unit itself is always a member, so at least one peer must run the same product.
         if (members.size() > 1) {
           return Optional.of(
               new Membership(technology, List.copyOf(members.values()), setting.at()));

@@ -53,8 +53,10 @@ final class SwarmPlacement {
   Placement of(Container container) {
     return new Placement(
         () -> Stream.concat(nodeFacts(container).stream(), zoneFacts(container).stream()).toList(),
-        Optional.empty(),
-        hasSeveralNodes
+        /* budget= */ Optional.empty(),
+        // The instances may move to another node if there is one, the service does not run on every
+        // node anyway, and no constraint narrows the choice beyond the worker role.
+        /* mayMove= */ hasSeveralNodes
             && !container.service().isGlobal()
             && constraints(container).allMatch(it -> text(it).equals("node.role==worker")));
   }
@@ -62,6 +64,7 @@ final class SwarmPlacement {
   /** Swarm prefers nodes with few tasks; only pins and a limit for each node guarantee anything. */
   private List<ObservedValue<?>> nodeFacts(Container container) {
     Optional<Technology> technology = project.technology(container);
+    // All services that run the same product are taken to be the members of one cluster.
     List<Container> peers =
         technology.isEmpty()
             ? List.of(container)
@@ -94,6 +97,8 @@ final class SwarmPlacement {
           ObservedValue.byDefault(
               Attributes.NODE_SPREAD, SpreadConstraint.PREFERRED, container.at()));
     }
+    // Losing the crowded node would take the majority, so its members are reported as pinned
+    // together.
     pin(container)
         .filter(
             pin ->
@@ -136,6 +141,10 @@ final class SwarmPlacement {
         && project.containers().stream().flatMap(it -> node(it).stream()).distinct().count() > 1;
   }
 
+  /**
+   * Whether the members of a product vote by majority, which is when the catalog says what an even
+   * number of them does.
+   */
   private static boolean usesMajority(Technology technology) {
     return technology
         .quorum("members")

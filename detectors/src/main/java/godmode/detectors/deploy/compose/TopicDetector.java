@@ -58,6 +58,14 @@ public final class TopicDetector implements Detector {
     }
   }
 
+  /**
+   * A topic that is created.
+   *
+   * @param broker the name of its broker's container, or {@code tech:} and a product if that is not
+   *     known
+   * @param properties its number of partitions and its replication factor, where they are given
+   * @param at where it is created
+   */
   private record Topic(
       String broker, String name, List<ObservedValue<?>> properties, SourceLocation at) {}
 
@@ -83,7 +91,8 @@ public final class TopicDetector implements Detector {
           .ifPresent(
               command ->
                   addCreatedTopics(
-                      ConfigNode.scalar(command.place(), container.commandText(), true),
+                      ConfigNode.scalar(
+                          command.place(), container.commandText(), /* quoted= */ true),
                       project,
                       topics));
     }

@@ -78,8 +78,11 @@ public final class TraefikEntryDetector implements Detector {
                     function,
                     Wiring.EntryKind.PUBLIC,
                     container.name(),
+                    // The request passes the proxy first, if it is clear which one.
                     proxies.size() == 1 ? proxies : List.of(),
                     gatekeepers(container, project));
+            // Routes for health checks, metrics, documentation or administrators are no user
+            // functions.
             if (!FunctionNames.isOperational(function)) {
               project
                   .evidenceSinks(id(), sink, container)
@@ -115,6 +118,7 @@ public final class TraefikEntryDetector implements Detector {
             .flatMap(it -> AddressParser.in(it.getValue().written()).stream().limit(1))
             .flatMap(it -> project.named(it.host()).stream())
             .map(Container::name)
+            // A container that checks its own requests does not depend on another one.
             .filter(it -> !it.equals(container.name()))
             .distinct()
             .toList();
@@ -127,7 +131,7 @@ public final class TraefikEntryDetector implements Detector {
             .toList();
     Section section = Section.of(settings, Optional.empty(), container.service().tree().place());
     return LimitCatalog.named("traefik-labels")
-        .limits(proxy, section.towards(container.name(), ""));
+        .limits(proxy, section.towards(container.name(), /* newRoute= */ ""));
   }
 
   private static List<PublishedRoute> routes(Container container) {

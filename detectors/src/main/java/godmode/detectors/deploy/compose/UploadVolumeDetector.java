@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
 @AutoService(Detector.class)
 public final class UploadVolumeDetector implements Detector {
 
+  /** No tool makes the backup that is missing. */
+  private static final String NO_TOOL = "";
+
   /** Matches a word for uploads in the name of a volume, as in {@code media_data}. */
   private static final Pattern UPLOADS =
       Pattern.compile("(?i)(?<![a-z])(media|uploads?|attachments?)(?![a-z])");
@@ -45,7 +48,8 @@ public final class UploadVolumeDetector implements Detector {
       Set<String> visitedVolumes = new HashSet<>();
       for (DeployedUnit unit : project.group().servers()) {
         for (Mount mount : unit.mounts()) {
-          // Known products have their own rules for their data.
+          // Known products have their own rules for their data. A volume that several services
+          // mount is reported once, and none is reported that a container or a script may back up.
           if (unit.technology().isEmpty()
               && holdsFiles(mount, unit, project, repository)
               && visitedVolumes.add(mount.source())
@@ -60,7 +64,7 @@ public final class UploadVolumeDetector implements Detector {
             Claim claim =
                 new Claim.PrecautionSeen(
                     unit.name(),
-                    Precaution.Backup.of(Precaution.Mode.UNUSED, "", because, mount.at()));
+                    Precaution.Backup.of(Precaution.Mode.UNUSED, NO_TOOL, because, mount.at()));
             unit.sources().forEach(source -> sink.of(id(), source).inferred(claim, mount.at()));
           }
         }
@@ -77,6 +81,8 @@ public final class UploadVolumeDetector implements Detector {
     if (mount.kind() != Mount.Kind.BIND) {
       return mount.kind() == Mount.Kind.VOLUME && UPLOADS.matcher(mount.source()).find();
     }
+    // A job does not receive uploads, and an absolute path on the host lies outside the project,
+    // where nothing is known about it.
     return FILES_FOLDER.matcher(mount.path()).matches()
         && !unit.isJob()
         && !mount.source().startsWith("/")

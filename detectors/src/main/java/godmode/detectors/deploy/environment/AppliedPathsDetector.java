@@ -77,6 +77,7 @@ public final class AppliedPathsDetector implements Detector {
 
   private void report(String writtenPath, String tool, SourceLocation at, EvidenceSink sink) {
     String path = writtenPath.replaceFirst("^\\.?/", "").replaceFirst("/$", "");
+    // The statement holds for the whole repository, and so is tied to no particular environment.
     sink.of(id(), new Evidence.Source(at.file(), SourceFileKind.APPLICATION, Environment.DEFAULT))
         .stated(new Claim.Applied(path, tool, Optional.empty()), at);
   }

@@ -40,6 +40,7 @@ public final class DevelopmentOnlyChartValues {
   /** The switch around a place of a template, if it is one for development. */
   public static Optional<NonProductionPurpose> around(
       SourceLocation place, RepositorySnapshot snapshot) {
+    // Helm keeps its templates in this folder.
     if (!place.file().contains("/templates/")) {
       return Optional.empty();
     }
@@ -47,17 +48,23 @@ public final class DevelopmentOnlyChartValues {
     // The condition of each enclosing block; empty for an else branch and for blocks other than if.
     Deque<String> openConditions = new ArrayDeque<>();
     int line = 1;
-    int countedUpTo = 0;
+    int lineCountedUpTo = 0;
     Matcher action = ACTION.matcher(text);
     for (int next = text.indexOf("{{");
         next >= 0 && action.find(next);
         next = text.indexOf("{{", action.end())) {
       line +=
-          (int) text.substring(countedUpTo, action.start()).chars().filter(c -> c == '\n').count();
-      countedUpTo = action.start();
+          (int)
+              text.substring(lineCountedUpTo, action.start())
+                  .chars()
+                  .filter(c -> c == '\n')
+                  .count();
+      lineCountedUpTo = action.start();
       if (line > place.line()) {
         break;
       }
+      // An else replaces the condition of its block, any other action but end opens a block, and
+      // end closes one.
       if (!action.group(1).equals("end")
           && !openConditions.isEmpty()
           && action.group(1).equals("else")) {

@@ -18,8 +18,9 @@ import godmode.formats.terraform.Stack;
 import java.util.List;
 
 /**
- * States the names that environments and components have if their inputs are not followed. Earlier
- * releases printed these, so pipelines, baselines and acceptances may use them.
+ * States the names that environments and components have if their inputs, such as release names,
+ * GitOps objects and Terraform variable files, are not followed. Earlier releases of godmode
+ * printed these names, so pipelines, baselines and acceptances may use them.
  */
 @AutoService(Detector.class)
 public final class FormerNamesDetector implements Detector {
@@ -46,6 +47,8 @@ public final class FormerNamesDetector implements Detector {
     List<SourceFile> variableFiles = repository.files().ending("tfvars");
     for (Stack stack : repository.of(Stack.class)) {
       Environment environmentOfPath = EnvironmentFromStackPath.environment(stack.path());
+      // The name that the path suggests is a former name if it differs from the current one, unless
+      // earlier releases found the current one too. A stack without resources has no line to cite.
       if (!stack.resources().isEmpty()
           && !environmentOfPath.equals(stack.environment())
           && variableFiles.stream().noneMatch(file -> namesEnvironment(file, stack))) {
@@ -55,8 +58,12 @@ public final class FormerNamesDetector implements Detector {
     }
   }
 
-  /** A chart that an Application or a HelmRelease names has always had the name of its release. */
+  /**
+   * Whether earlier releases of godmode already used the release name of this chart, as they did
+   * for one that an Argo CD Application or a Flux HelmRelease names.
+   */
   private static boolean wasAlwaysFollowed(KubernetesObjects objects) {
+    // The requests are the GitOps objects that make a controller apply the chart.
     return objects.destination().requests().stream()
         // A request that an ApplicationSet generates does not count.
         .filter(request -> request.set().isEmpty())
@@ -72,7 +79,11 @@ public final class FormerNamesDetector implements Detector {
     return objects.release().filter(it -> it.at().file().equals(request.at().file())).isPresent();
   }
 
-  /** Variable files inside a root have always named its environments. */
+  /**
+   * Whether a variable file inside the folder of a Terraform root module names the stack's
+   * environment, by its path or as in {@code prod.tfvars}. Earlier releases of godmode read those
+   * too.
+   */
   private static boolean namesEnvironment(SourceFile file, Stack stack) {
     String root = stack.path().isEmpty() || stack.path().equals(".") ? "" : stack.path() + "/";
     return file.path().startsWith(root)
@@ -90,11 +101,14 @@ public final class FormerNamesDetector implements Detector {
             .or(() -> release.folder().map(it -> RepositoryPath.name(it.replaceFirst("/+$", ""))))
             .orElse("");
     String prefix = release.release();
+    // If the release is named like its chart, the names have not changed.
     if (chart.isEmpty() || prefix.isEmpty() || prefix.equals(chart)) {
       return;
     }
     for (KubernetesObject object : objects.objects()) {
       String name = object.name();
+      // Only workloads and operator resources become components, and only a name that starts with
+      // the release depends on it.
       if (object.mayRun() && (name + "-").startsWith(prefix + "-")) {
         String suffix = name.substring(prefix.length());
         // Helm's usual full name repeats the name of the chart only if the release lacks it.

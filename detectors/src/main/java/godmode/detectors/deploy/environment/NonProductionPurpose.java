@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * @param environment the environment that its deployments belong to
  * @param at the location of the statement
+ * @param sign what shows the purpose, such as the path, a comment or a README
  */
 public record NonProductionPurpose(Environment environment, SourceLocation at, PurposeSign sign) {
 

@@ -39,6 +39,7 @@ final class PurposeFromFileComment {
         comment.append(EMPHASIS.matcher(lineText.replaceFirst("^#+\\s*", "")).replaceAll(""));
         comment.append(' ');
       } else if (!lineText.isEmpty() && !lineText.equals("---")) {
+        // The header ends with the first line of content; "---" only starts the YAML document.
         break;
       } else {
         // An empty line ends a sentence.

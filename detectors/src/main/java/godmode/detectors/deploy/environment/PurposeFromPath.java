@@ -64,6 +64,7 @@ final class PurposeFromPath {
       return Optional.empty();
     }
     String[] segments = file.toLowerCase(Locale.ROOT).split("/", -1);
+    // This gives the variable part of a Compose file name, such as "dev" for compose.dev.yaml.
     Optional<Environment> ofFileName =
         ComposeFileNames.environment(segments[segments.length - 1])
             .flatMap(PurposeFromPath::ofWords);

@@ -69,16 +69,28 @@ final class PurposeFromReadme {
   /** The location of a title that calls the whole repository an example. */
   private final Optional<SourceLocation> exampleTitle;
 
-  /** The purpose that a document states for the setup in its folder. */
+  /**
+   * The purpose that a document states for the setup in its folder.
+   *
+   * @param folder the folder of the document; empty for the root of the repository
+   * @param at the start of the document
+   */
   private record Stated(String folder, PurposePhrases.Purpose purpose, SourceLocation at) {
     boolean isAbout(String file) {
       String fileFolder = file.substring(0, Math.max(0, file.lastIndexOf('/')));
+      // A statement about everything, such as "This repository is for testing", also covers
+      // subfolders.
       return fileFolder.equals(folder)
           || (purpose.isAll() && (folder.isEmpty() || fileFolder.startsWith(folder + "/")));
     }
   }
 
-  /** A line of a document, with what the headings above it say. */
+  /**
+   * A line of a document, with what the headings above it say.
+   *
+   * @param folder the folder of the document; empty for the root of the repository
+   * @param isForDevelopers whether the document, the headings or the line are about development
+   */
   private record Line(String folder, String text, boolean isForDevelopers) {}
 
   private PurposeFromReadme(
@@ -102,6 +114,7 @@ final class PurposeFromReadme {
       if (DOCUMENT_NAME.matcher(file.name()).matches()) {
         PurposeFromReadme document = file.parse(PurposeFromReadme.class, text -> read(file, text));
         lines.addAll(document.fileMentions);
+        // Only the title of the README at the root describes the whole repository.
         isDistribution |=
             file.folder().isEmpty()
                 && DISTRIBUTION_WORD.matcher(title(file.text().orElse(""))).find();
@@ -132,6 +145,7 @@ final class PurposeFromReadme {
             .findFirst()
             .map(purpose -> List.of(new Stated(file.folder(), purpose, documentStart)))
             .orElse(List.of());
+    // Only the title of the README at the root describes the whole repository.
     boolean isExample = file.folder().isEmpty() && EXAMPLE_WORD.matcher(title(text)).find();
     return new PurposeFromReadme(
         lines, statedPurposes, isExample ? Optional.of(documentStart) : Optional.empty());
@@ -151,7 +165,7 @@ final class PurposeFromReadme {
         .or(
             () ->
                 !folder.isEmpty() && EXAMPLE_FILES_PHRASE.matcher(sentence).find()
-                    ? Optional.of(new PurposePhrases.Purpose(Environment.DEMO, true))
+                    ? Optional.of(new PurposePhrases.Purpose(Environment.DEMO, /* isAll= */ true))
                     : Optional.empty());
   }
 
@@ -218,12 +232,14 @@ final class PurposeFromReadme {
 
   private static boolean isAbout(Line line, String file) {
     String folder = line.folder();
+    // A document only speaks about files in or below its own folder.
     if (!folder.isEmpty() && !(file.startsWith(folder) && file.startsWith("/", folder.length()))) {
       return false;
     }
     String path = folder.isEmpty() ? file : file.substring(folder.length() + 1);
 
-    // The path must stand alone, so that compose.yaml is not found in docker-compose.yaml.
+    // The path must stand alone, so that compose.yaml is not found in docker-compose.yaml. A plain
+    // "docker compose up" mentions the default Compose file without naming it.
     return (line.text().contains(path)
             && Pattern.compile("(^|[\\s`\"'(./])" + Pattern.quote(path) + "($|[\\s`\"'),.:])")
                 .matcher(line.text())

@@ -104,6 +104,7 @@ final class PurposePhrases {
   /**
    * The purpose that a sentence states for a whole setup, not for a part or feature.
    *
+   * @param environment the kind of use: development, test or demo
    * @param isAll whether it refers to the whole repository
    */
   record Purpose(Environment environment, boolean isAll) {}

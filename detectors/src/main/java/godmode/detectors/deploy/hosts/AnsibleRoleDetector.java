@@ -80,7 +80,9 @@ public final class AnsibleRoleDetector implements Detector {
   /**
    * A server that a role installs.
    *
+   * @param role the name of the role
    * @param unit the folder of the role, or the file that uses a role from Galaxy
+   * @param at the line that shows the product, such as the name of a package
    */
   private record Server(String role, String unit, Technology technology, SourceLocation at) {}
 
@@ -93,6 +95,7 @@ public final class AnsibleRoleDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     List<SourceFile> files =
         repository.files().ending("yml", "yaml").stream()
+            // Files in folders for tests, vendored code or Molecule scenarios deploy nothing.
             .filter(file -> DeployablePathFilter.isDeployed(file) && RoleHosts.isUsed(file))
             .toList();
     List<Role> roles = Role.in(files);
@@ -171,6 +174,8 @@ public final class AnsibleRoleDetector implements Detector {
                 add.accept(
                     image, catalog.byImage(image.written()).filter(AnsibleRoleDetector::isStore)));
     role.includedRoles().stream()
+        // An included role of this repository is read on its own; one from Galaxy is known only by
+        // its name.
         .filter(included -> !localRoles.contains(included.written().replaceFirst(".*/", "")))
         .forEach(included -> add.accept(included, byRoleName(included.written(), catalog)));
     // A server that comes as an archive shows only in the name of a role with a service.
@@ -218,15 +223,16 @@ public final class AnsibleRoleDetector implements Detector {
     // Several stores of one product are told apart by the names of their roles.
     String baseName =
         isOnlyOfProduct ? product : role.contains(product) ? role : role + "-" + product;
+    // A role that no play applies is reported once, with an empty group.
     for (String group : groups.isEmpty() ? List.of("") : groups) {
       // A host pattern such as db:&eu cannot be part of a name.
       boolean isNamedAfterGroup = groups.size() > 1 && group.matches("[\\w.-]+");
       String name = isNamedAfterGroup ? group + "-" + baseName : baseName;
-      boolean isPart = PARTIAL_GROUP.matcher(group + " " + role).find();
-      List<Inventory.Hosts> inventoryHosts = isPart ? List.of() : hosts.inGroup(group);
+      boolean isPartOfCluster = PARTIAL_GROUP.matcher(group + " " + role).find();
+      List<Inventory.Hosts> inventoryHosts = isPartOfCluster ? List.of() : hosts.inGroup(group);
       if (inventoryHosts.isEmpty()) {
         String why =
-            isPart
+            isPartOfCluster
                 ? "its hosts may be only a part of a cluster"
                 : "no inventory lists the hosts of its role";
         reportStore(server, name, group, sink)
@@ -247,6 +253,8 @@ public final class AnsibleRoleDetector implements Detector {
   private EvidenceSink.Scoped reportStore(
       Server server, String name, String place, EvidenceSink sink) {
     Environment environment =
+        // world() finds a folder that names an environment, so each word of the place is made a
+        // folder.
         Environment.named(ClusterConfigFiles.world(place.replaceAll("[._-]", "/")));
     EvidenceSink.Scoped storeSink =
         sink.of(id(), new Evidence.Source(server.unit(), SourceFileKind.CLUSTER, environment));
@@ -263,6 +271,7 @@ public final class AnsibleRoleDetector implements Detector {
         name, ObservedValue.stated(Attributes.ORCHESTRATOR, Orchestrator.MACHINES, at));
     String source = "Ansible role " + server.role();
     storeSink.attribute(name, ObservedValue.stated(Attributes.UNREAD_CONFIGURATION, source, at));
+    // This marker keeps the product's defaults from being assumed for its settings.
     storeSink.attribute(
         name,
         ObservedValue.stated(
@@ -282,6 +291,8 @@ public final class AnsibleRoleDetector implements Detector {
     if (hosts.count() > 1) {
       String why = "its role does not show whether the hosts form a cluster";
       storeSink.stated(new AttributeUnread(name, Attributes.JOINED, why), at);
+      // The role may change each of these with settings that are not read, so they are marked as
+      // unknown.
       for (Attribute<?> attribute :
           List.of(
               Attributes.FAILOVER,

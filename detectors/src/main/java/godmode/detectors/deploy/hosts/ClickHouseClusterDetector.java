@@ -63,8 +63,13 @@ public final class ClickHouseClusterDetector implements Detector {
 
   private void read(
       XmlElement root, SourceFile file, ContainerizedServers deployed, EvidenceSink sink) {
+    // Without a ClickHouse container anywhere in the repository, the servers are taken to run on
+    // plain machines.
     boolean isOnHosts = deployed.names(CLICKHOUSE).isEmpty();
     Environment environment = Environment.named(ClusterConfigFiles.world(file.path()));
+    // On machines, all files of an environment describe one deployment, so they share the
+    // detector's ID as their source. Otherwise the file only adds to the containers, in every
+    // environment that has them.
     EvidenceSink.Scoped fileSink =
         sink.of(
             id(),
@@ -73,6 +78,7 @@ public final class ClickHouseClusterDetector implements Detector {
                 : new Evidence.Source(
                     file.path(), SourceFileKind.APPLICATION, Environment.DEFAULT));
     List<String> voters = hosts(descendantsNamed(root, "raft_configuration"), "hostname");
+    // A single Keeper is no cluster.
     if (voters.size() > 1) {
       reportCluster(
           "clickhouse-keeper",
@@ -86,6 +92,7 @@ public final class ClickHouseClusterDetector implements Detector {
     descendantsNamed(root, "remote_servers").stream()
         .flatMap(servers -> servers.children().stream())
         .max(Comparator.comparingInt(cluster -> hosts(List.of(cluster), "host").size()))
+        // A single server is no cluster.
         .filter(cluster -> hosts(List.of(cluster), "host").size() > 1)
         .ifPresent(
             cluster -> {
@@ -126,6 +133,7 @@ public final class ClickHouseClusterDetector implements Detector {
       SourceLocation at,
       EvidenceSink.Scoped fileSink) {
     if (!isOnHosts) {
+      // The hosts are containers that are known already, so they only need to be joined.
       fileSink.stated(new ClusterSeen(technology, hosts), at);
       return hosts.get(0);
     }
