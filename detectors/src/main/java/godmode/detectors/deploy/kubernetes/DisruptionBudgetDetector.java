@@ -43,8 +43,8 @@ public final class DisruptionBudgetDetector implements Detector {
       for (KubernetesObject object : objects.objects()) {
         references
             .workload(object)
-            // A drain does not wait for jobs' budgets in this check, and it never evicts the pods
-            // of a DaemonSet.
+            // Budgets keep long-running pods available. A job runs to completion, and a drain does
+            // not evict the pods of a DaemonSet.
             .filter(workload -> !workload.isJob() && !object.kind().equals("DaemonSet"))
             .ifPresent(
                 workload -> reportBudgets(workload, allBudgets, unitBudgets, references, out));

@@ -5,8 +5,8 @@ final class ShardedResources {
   private ShardedResources() {}
 
   /**
-   * FoundationDB's operator never puts two coordinators in one fault domain, which is a node by
-   * default.
+   * Reports how FoundationDB's members are spread. Its operator never puts two coordinators in one
+   * fault domain, which is a node by default.
    */
   static void foundationDb(OperatorResource resource) {
     resource
@@ -17,6 +17,8 @@ final class ShardedResources {
                 key.text()
                     .map(
                         topologyKey ->
+                            // This key turns the separation off, for which the shared code expects
+                            // the word "none".
                             topologyKey.equals("foundationdb.org/none") ? "none" : topologyKey)
                     .flatMap(topologyKey -> PodPlacement.keptApartBy(topologyKey, key.place())))
         .ifPresent(resource::say);

@@ -55,7 +55,8 @@ final class SharedConfigMapVariables {
   }
 
   /**
-   * Whether a workload shares a variable with other programs, and nothing shows that it reads it.
+   * Whether a workload merely gets a variable that it shares with other programs, and nothing shows
+   * that it reads it.
    */
   boolean isOnlyVisible(
       RawSetting variable, Workload workload, ObjectReferenceResolver references) {
@@ -64,7 +65,7 @@ final class SharedConfigMapVariables {
       return false;
     }
     Optional<Module> module = applications.module(workload);
-    if (module.filter(it -> isReadByLibrary(variable.key(), it)).isPresent()) {
+    if (module.filter(ownModule -> isReadByLibrary(variable.key(), ownModule)).isPresent()) {
       return false;
     }
     // Finds ORDERS_URL also as orders.url or ordersUrl.
@@ -77,14 +78,23 @@ final class SharedConfigMapVariables {
         .noneMatch(file -> anySpelling.matcher(file.text().orElse("")).find());
   }
 
-  /** Whether the code of a workload ignores the address of another application. */
+  /**
+   * Whether the code of a workload ignores the address of another application.
+   *
+   * @param variable the variable that holds the address
+   * @param target the name that the address leads to
+   * @param allVariables all variables of the workload
+   */
   boolean isIgnored(
       RawSetting variable, String target, Workload workload, List<RawSetting> allVariables) {
     boolean isOfApplication =
         ModuleAndServiceNames.of(repository, modules).owner(target).isPresent();
+    // Only a module or service of the repository is checked, and only a variable whose name is
+    // distinctive enough to search for.
     if (!isOfApplication || !VARIABLE.matcher(variable.key()).matches()) {
       return false;
     }
+    // If the code reads other addresses by their names, the absence of this name is meaningful.
     List<String> otherAddressKeys =
         allVariables.stream()
             .map(RawSetting::key)
@@ -105,7 +115,8 @@ final class SharedConfigMapVariables {
     List<Technology> technologies =
         catalog.byEnvironmentVariable(variable).stream()
             .map(FingerprintMatch::technology)
-            .filter(it -> it.type() != ComponentType.SERVICE)
+            // Only infrastructure, such as a store or broker, has a client library to look for.
+            .filter(technology -> technology.type() != ComponentType.SERVICE)
             .toList();
     boolean isOfFramework =
         variable.matches("(SPRING|QUARKUS|MICRONAUT|EUREKA|MANAGEMENT|OTEL)_.*");
@@ -113,7 +124,7 @@ final class SharedConfigMapVariables {
     return isOfFramework
         && (technologies.isEmpty()
             || technologies.stream()
-                .flatMap(it -> it.fingerprints().dependencies().values().stream())
+                .flatMap(technology -> technology.fingerprints().dependencies().values().stream())
                 .flatMap(List::stream)
                 .anyMatch(
                     library ->
@@ -122,7 +133,10 @@ final class SharedConfigMapVariables {
                             Pattern.compile(Pattern.quote(library).replace("*", "\\E.*\\Q")))));
   }
 
-  /** Whether it is in a ConfigMap that a workload with another image is given, too. */
+  /**
+   * Whether the variable is in a ConfigMap that another application is given, too. Known products,
+   * copies of the same image, and jobs do not count as other applications.
+   */
   private static boolean isShared(
       RawSetting variable, Workload workload, ObjectReferenceResolver references) {
     return workload.importedConfigMaps().stream()

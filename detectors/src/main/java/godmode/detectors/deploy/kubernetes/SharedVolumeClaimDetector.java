@@ -48,6 +48,8 @@ public final class SharedVolumeClaimDetector implements Detector {
       for (KubernetesObject object : objects.objects()) {
         references
             .workload(object)
+            // A job is not updated in place, and the pods of a DaemonSet run on different nodes by
+            // design.
             .filter(workload -> !workload.isJob() && !object.kind().equals("DaemonSet"))
             .ifPresent(workload -> reportSharedClaim(workload, references, objectsSink));
       }
@@ -60,6 +62,7 @@ public final class SharedVolumeClaimDetector implements Detector {
         VolumeMount.of(workload).stream().filter(VolumeMount::mayHoldData).toList();
     Optional<ConfigNode> claim =
         mounts.stream()
+            // A mount is shared if all pods write into the same folder of its volume.
             .filter(VolumeMount::isShared)
             .flatMap(mount -> mount.source("persistentVolumeClaim").stream())
             .filter(source -> source.text("readOnly").filter("true"::equals).isEmpty())
@@ -73,10 +76,12 @@ public final class SharedVolumeClaimDetector implements Detector {
         workload,
         ObservedValue.stated(Attributes.SHARED_CLAIM, claim.get().written(), claim.get().place()),
         objectsSink);
+    // The access mode limits nothing if all pods run on one node.
     if (!staysOnOneNode(workload.object())) {
       access(claim.get().written(), references)
           .ifPresent(observed -> report(workload, observed, objectsSink));
     }
+    // Only a rolling update may start the new pod beside the old one.
     if (PodUpdates.rolls(workload.object())) {
       report(workload, PodUpdates.order(workload.object()), objectsSink);
     }
@@ -96,8 +101,9 @@ public final class SharedVolumeClaimDetector implements Detector {
   }
 
   /**
-   * A volume on the disk of a node takes all its pods to that node. Nothing attaches a share to a
-   * node, so nothing enforces its access mode.
+   * Whether the claim's access mode has no effect. A volume on the disk of a node takes all its
+   * pods to that node, and a network file share is not attached to a node, so nothing enforces the
+   * mode.
    */
   private static boolean isNeverAttached(
       KubernetesObject claim, ObjectReferenceResolver references) {
@@ -107,6 +113,10 @@ public final class SharedVolumeClaimDetector implements Detector {
         || mayBindUnattached(claim, references);
   }
 
+  /**
+   * Whether the claim may bind to a PersistentVolume that is not attached: to the one that it
+   * names, or else to any of its storage class.
+   */
   private static boolean mayBindUnattached(
       KubernetesObject claim, ObjectReferenceResolver references) {
     Optional<String> volumeName = claim.root().text("spec.volumeName");

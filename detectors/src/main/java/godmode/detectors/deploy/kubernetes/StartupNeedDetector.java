@@ -102,6 +102,8 @@ public final class StartupNeedDetector implements Detector {
         .results()
         .map(match -> references.name(Objects.requireNonNullElse(match.group(1), match.group(2))))
         .distinct()
+        // A host counts if the manifests define it, unless it is the workload itself, as when
+        // members wait for their peers.
         .filter(name -> references.knows(name) && !references.isBehind(workload, name))
         .forEach(
             name -> {
@@ -111,14 +113,14 @@ public final class StartupNeedDetector implements Detector {
               // Nobody waits for a database that they do not use afterwards.
               if (references
                   .technology(name, catalog)
-                  .filter(it -> it.type() == ComponentType.DATABASE)
+                  .filter(technology -> technology.type() == ComponentType.DATABASE)
                   .isPresent()) {
                 Wiring use =
                     new Wiring.Need(
                         workload.name(),
-                        "",
+                        /* route= */ "",
                         target,
-                        "",
+                        /* targetRoute= */ "",
                         EdgeType.UNKNOWN,
                         because,
                         Wiring.Basis.CONNECTION);
@@ -131,11 +133,14 @@ public final class StartupNeedDetector implements Detector {
     return new Claim.WiringSeen(Wiring.Need.of(workload.name(), target, EdgeType.STARTUP, because));
   }
 
-  /** The default is {@code Fail} in v1, and was {@code Ignore} before. */
+  /**
+   * Whether pods are rejected while the webhook is down. The default policy is {@code Fail} in v1,
+   * and was {@code Ignore} before.
+   */
   private static boolean failsClosed(KubernetesObject configuration, ConfigNode webhook) {
     return webhook
         .at("failurePolicy")
-        .map(it -> it.written().equals("Fail"))
+        .map(policy -> policy.written().equals("Fail"))
         .orElse(configuration.apiVersion().endsWith("/v1"));
   }
 
@@ -145,6 +150,7 @@ public final class StartupNeedDetector implements Detector {
         && OperatorNodePools.in(webhook, "rules").stream()
             .anyMatch(
                 rule ->
+                    // The empty API group is the core group, to which pods belong.
                     ruleIncludes(rule, "apiGroups", "")
                         && ruleIncludes(rule, "resources", "pods")
                         && ruleIncludes(rule, "operations", "CREATE"));
@@ -153,7 +159,7 @@ public final class StartupNeedDetector implements Detector {
   private static boolean ruleIncludes(ConfigNode rule, String field, String wanted) {
     return OperatorNodePools.in(rule, field).stream()
         .map(ConfigNode::written)
-        .anyMatch(it -> it.equals(wanted) || it.equals("*"));
+        .anyMatch(value -> value.equals(wanted) || value.equals("*"));
   }
 
   private static boolean selects(
@@ -161,11 +167,16 @@ public final class StartupNeedDetector implements Detector {
     String namespace = workload.object().namespace();
     // Kubernetes adds this label to every namespace.
     Map<String, String> labels = new HashMap<>(Map.of("kubernetes.io/metadata.name", namespace));
-    references.find("Namespace", namespace).ifPresent(it -> labels.putAll(it.labels()));
-    return webhook.at("namespaceSelector").map(it -> LabelSelector.picks(it, labels)).orElse(true)
+    references
+        .find("Namespace", namespace)
+        .ifPresent(namespaceObject -> labels.putAll(namespaceObject.labels()));
+    return webhook
+            .at("namespaceSelector")
+            .map(selector -> LabelSelector.picks(selector, labels))
+            .orElse(true)
         && webhook
             .at("objectSelector")
-            .map(it -> LabelSelector.picks(it, workload.labels()))
+            .map(selector -> LabelSelector.picks(selector, workload.labels()))
             .orElse(true);
   }
 }

@@ -63,12 +63,16 @@ public final class StartupOrderDetector implements Detector {
         serverWorkload
             .filter(workload -> object.kind().equals("StatefulSet"))
             .ifPresent(workload -> reportStart(workload, references, objectsSink));
+        // Unready addresses matter only if a probe can keep a pod unready while it waits for its
+        // peers.
         serverWorkload
             .filter(workload -> hasProbe(workload) && !isReadyOnceStarted(workload, references))
             .flatMap(workload -> publishesUnreadyAddresses(workload, references))
             .ifPresent(
                 observed ->
                     objectsSink.stated(new AttributeSeen(object.name(), observed), observed.at()));
+        // A workload that is no known product is an application, which may embed a clustering
+        // library.
         serverWorkload
             .filter(workload -> hasProbe(workload) && workload.technology().isEmpty())
             .flatMap(workload -> embeddedClusterDependency(workload, references))
@@ -79,11 +83,14 @@ public final class StartupOrderDetector implements Detector {
     }
   }
 
-  /** Non-voting nodes wait for the voters, but nothing waits for them. */
+  /**
+   * Whether the workload runs only non-voting nodes of a search engine such as Elasticsearch. They
+   * wait for the voters, but nothing waits for them.
+   */
   private static boolean onlyJoins(Workload workload, ObjectReferenceResolver references) {
     return workload
         .technology()
-        .filter(it -> it.stateful() && it.type() == ComponentType.SEARCH)
+        .filter(product -> product.stateful() && product.type() == ComponentType.SEARCH)
         .map(
             technology ->
                 new ClusterRoles.Server(
@@ -96,7 +103,10 @@ public final class StartupOrderDetector implements Detector {
         .isPresent();
   }
 
-  /** A store with only a startup probe stays ready once it passes; few such probes need others. */
+  /**
+   * Whether it is a store with only a startup probe, which stays ready once that passes. Few such
+   * probes need other members, so only one that is known to need a majority is excepted.
+   */
   private static boolean isReadyOnceStarted(Workload workload, ObjectReferenceResolver references) {
     return workload.keepsState()
         && workload.container().at("readinessProbe").filter(ConfigNode::isMapping).isEmpty()
@@ -210,7 +220,9 @@ public final class StartupOrderDetector implements Detector {
         .or(
             () ->
                 oldAnnotation.map(
-                    it -> ObservedValue.stated(Attributes.UNREADY_ADDRESSES, false, it.place())))
+                    annotation ->
+                        ObservedValue.stated(
+                            Attributes.UNREADY_ADDRESSES, false, annotation.place())))
         .or(
             () ->
                 headlessServices.stream()
@@ -221,11 +233,13 @@ public final class StartupOrderDetector implements Detector {
                                 Attributes.UNREADY_ADDRESSES, false, service.at())));
   }
 
+  /** Whether the product's members vote, so that they must find each other. */
   private static boolean usesMajority(Workload workload) {
     return workload
         .technology()
         .filter(technology -> technology.type().keepsState())
         .flatMap(technology -> technology.quorum("members"))
+        // NOT_APPLICABLE marks a product whose members do not vote.
         .filter(quorum -> quorum.even() != EvenVoterCountEffect.NOT_APPLICABLE)
         .isPresent();
   }

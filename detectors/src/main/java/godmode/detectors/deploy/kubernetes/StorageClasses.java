@@ -68,15 +68,19 @@ final class StorageClasses {
         .or(
             () ->
                 ofCharts(references)
-                    .filter(it -> it.hasName(name))
+                    .filter(chartClass -> chartClass.hasName(name))
                     .map(ChartStorageClass::storage)
+                    // Storage is ordered from the least durable, so the worst case counts.
                     .min(Comparator.naturalOrder()))
         .orElseGet(() -> ofName(name));
   }
 
   /**
-   * What the claims of a workload, an operator's resource or a chart get from the default class. It
-   * stays unknown if their settings may choose a class, or the files have no single default.
+   * Returns what the claims of a workload, an operator's resource or a chart get from the default
+   * class. It stays unknown if their settings may choose a class, or the files have no single
+   * default.
+   *
+   * @param settings the specification or chart values that define the claims
    */
   static Storage byDefault(List<ConfigNode> settings, ObjectReferenceResolver references) {
     List<Storage> defaults =
@@ -91,7 +95,7 @@ final class StorageClasses {
             .toList();
     boolean usesOnlyDefault =
         defaults.size() == 1
-            && settings.stream().noneMatch(it -> it.isUnresolved() || choosesVolume(it));
+            && settings.stream().noneMatch(node -> node.isUnresolved() || choosesVolume(node));
     return usesOnlyDefault ? defaults.get(0) : Storage.CLAIM;
   }
 
@@ -126,6 +130,10 @@ final class StorageClasses {
                     && entry.value().written().equals("true"));
   }
 
+  /**
+   * Returns the classes that installed third-party charts create, as far as their values are
+   * readable.
+   */
   private static Stream<ChartStorageClass> ofCharts(ObjectReferenceResolver references) {
     return TABLE.get("charts").orElseThrow().entries().stream()
         .flatMap(
@@ -149,6 +157,10 @@ final class StorageClasses {
         .orElse(Storage.CLAIM);
   }
 
+  /**
+   * Guesses the storage from the name of a class. A word for local disks wins over one for a file
+   * share.
+   */
   private static Storage ofName(String name) {
     return isShare(name) && !isLocal(name) ? Storage.NETWORK : NAMES.find(name);
   }

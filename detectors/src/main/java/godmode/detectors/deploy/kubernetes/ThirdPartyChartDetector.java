@@ -39,11 +39,15 @@ public final class ThirdPartyChartDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
+    // A unit is a set of objects that are deployed together. Its "absent" charts are released with
+    // it, but their templates are not in the repository.
     List<KubernetesObjects> allUnits = repository.of(KubernetesObjects.class);
     List<ExternalChart> unknownCharts = new ArrayList<>();
     for (KubernetesObjects objects : allUnits) {
       int firstNewIndex = unknownCharts.size();
       for (ExternalChart chart : objects.absent()) {
+        // A chart that the repository publishes is analyzed from its own templates, unless the
+        // catalog describes it.
         if (ChartServer.of(chart, catalog).isPresent() || !isOwn(chart, repository)) {
           reportChart(
               chart,
@@ -56,7 +60,9 @@ public final class ThirdPartyChartDetector implements Detector {
         }
       }
       for (ExternalChart chart : unknownCharts.subList(firstNewIndex, unknownCharts.size())) {
-        // An add-on of the cluster is no part of the system, and an assumed chart may not exist.
+        // An add-on of the cluster is no part of the system. A chart is only assumed if nothing but
+        // a
+        // values file suggests it, so it may not exist.
         if (!UnknownCharts.isAddOn(chart) && !chart.isAssumed()) {
           sink.of(id(), objects.source())
               .stated(new Claim.Omitted(Omission.Kind.CHART, chart.name()), chart.at());
@@ -64,11 +70,15 @@ public final class ThirdPartyChartDetector implements Detector {
       }
     }
     for (ReadProblem problem : UnknownCharts.problems(unknownCharts)) {
+      // These problems concern the whole repository, so any unit can be their source.
       sink.of(id(), allUnits.get(0).source()).stated(new Unreadable(problem.what()), problem.at());
     }
   }
 
-  /** Whether a script or a document installs a chart that this repository publishes. */
+  /**
+   * Whether a script or a document installs a chart that this repository publishes. A dependency in
+   * a {@code Chart.yaml} is no such installation.
+   */
   private static boolean isOwn(ExternalChart chart, ParsedRepository repository) {
     String chartPath = chart.name() + "/" + CHART_FILE;
     String pathSuffix = "/" + chartPath;
@@ -77,6 +87,12 @@ public final class ThirdPartyChartDetector implements Detector {
             .anyMatch(file -> file.path().endsWith(pathSuffix) || file.path().equals(chartPath));
   }
 
+  /**
+   * Reports the servers of a chart and of its subcharts.
+   *
+   * @param hasUniqueKey whether no other unit installs a chart under the same name or alias
+   * @param unknownCharts receives the chart if the catalog does not describe it
+   */
   private void reportChart(
       ExternalChart chart,
       boolean hasUniqueKey,
@@ -101,24 +117,29 @@ public final class ThirdPartyChartDetector implements Detector {
       mainServer
           .coordinator(catalog)
           .ifPresent(
-              part -> {
+              coordinator -> {
                 reportServer(
-                    part.partName(),
-                    part,
+                    coordinator.partName(),
+                    coordinator,
                     nonProductionPurpose,
                     references,
                     unitSink,
                     defaultsSink);
-                reportCoordination(name, part.partName(), part, unitSink);
+                reportCoordination(name, coordinator.partName(), coordinator, unitSink);
               });
-      for (ExternalChart part : mainServer.parts()) {
-        reportChart(part, false, repository, catalog, sink, objects, unknownCharts);
-        ChartServer.of(part, catalog)
-            .ifPresent(it -> reportCoordination(name, it.names().get(0), it, unitSink));
+      for (ExternalChart subchart : mainServer.parts()) {
+        reportChart(
+            subchart, /* hasUniqueKey= */ false, repository, catalog, sink, objects, unknownCharts);
+        ChartServer.of(subchart, catalog)
+            .ifPresent(
+                subchartServer ->
+                    reportCoordination(
+                        name, subchartServer.names().get(0), subchartServer, unitSink));
       }
     } else if (!chart.isAssumed()
         && !isLibrary(chart.name())
         && !ChartServer.isWithoutServers(chart, catalog)) {
+      // A chart is worth reporting as unknown only if it certainly exists and may deploy servers.
       unknownCharts.add(chart);
     }
   }
@@ -131,7 +152,10 @@ public final class ThirdPartyChartDetector implements Detector {
         || name.matches(".*-?lib(rary)?");
   }
 
-  /** Whether no other chart of the repository has one under the same key. */
+  /**
+   * Whether only one chart or file of the repository installs a chart under this key, which is its
+   * alias or else its name.
+   */
   private static boolean hasOneOwner(ExternalChart chart, List<KubernetesObjects> allUnits) {
     Set<String> owners = new TreeSet<>();
     for (KubernetesObjects objects : allUnits) {
@@ -162,7 +186,8 @@ public final class ThirdPartyChartDetector implements Detector {
             Optional.of(server.technology().id()),
             ExistenceEvidenceKind.DEPLOYED),
         server.chart().at());
-    nonProductionPurpose.ifPresent(it -> unitSink.inferred(it.about(Optional.of(name)), it.at()));
+    nonProductionPurpose.ifPresent(
+        purpose -> unitSink.inferred(purpose.about(Optional.of(name)), purpose.at()));
     facts.members(server);
     facts.platform(server, references);
     facts.settings(server);
@@ -183,6 +208,7 @@ public final class ThirdPartyChartDetector implements Detector {
     }
   }
 
+  /** Connects a server to a bundled one, if that is a coordinator such as ZooKeeper. */
   private static void reportCoordination(
       String name, String partName, ChartServer part, EvidenceSink.Scoped unitSink) {
     if (part.technology().type() == ComponentType.COORDINATION) {

@@ -54,6 +54,7 @@ public final class TopicResourceDetector implements Detector {
               new Claim.ResourceSeen("topic " + object.name(), resource(object)), object.at());
         }
         if (object.group().equals("jetstream.nats.io") && object.kind().equals("Stream")) {
+          // "tech:nats" stands for whichever component runs NATS.
           reportTopic(object, "tech:nats", unitSink);
         }
       }
@@ -72,8 +73,10 @@ public final class TopicResourceDetector implements Detector {
                 "Create a second topic with fewer partitions, and switch the producers to it.",
                 "Switch the consumers once they have read the old topic to its end."));
     List<Field> partitions =
-        topic.root().get("spec.partitions").filter(it -> it.number().isPresent()).stream()
-            .map(it -> new Field("partitions", FieldValue.of(it.written()), rule, it.place()))
+        topic.root().get("spec.partitions").filter(count -> count.number().isPresent()).stream()
+            .map(
+                count ->
+                    new Field("partitions", FieldValue.of(count.written()), rule, count.place()))
             .toList();
     return Resource.of(
             new ResourceId(topic.kind(), topic.namespace(), topic.name()),

@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 /**
  * A Cloudflare Tunnel whose rules are in the repository.
  *
- * @param part empty if it is a workload, and so a component
+ * @param routes the hosts and paths that it publishes, each with its Service
+ * @param part its description as shared infrastructure, if a third-party chart installs it; empty
+ *     if it is a workload of the repository, which is reported as a component anyway
  */
 record Tunnel(
     String name, List<PublishedRoute> routes, Optional<Wiring.Part> part, SourceLocation at) {
@@ -48,10 +50,10 @@ record Tunnel(
                                     objects,
                                     ObjectReferenceResolver.around(objects, repository, catalog))
                                 .stream()
-                                .map(it -> new Placed(objects.environment(), it)))
+                                .map(tunnel -> new Placed(objects.environment(), tunnel)))
                     .toList())
         .stream()
-        .filter(it -> it.environment().equals(environment))
+        .filter(placed -> placed.environment().equals(environment))
         .map(Placed::tunnel)
         .toList();
   }
@@ -59,21 +61,23 @@ record Tunnel(
   static List<Tunnel> of(KubernetesObjects objects, ObjectReferenceResolver references) {
     return Stream.concat(
             references.servers().stream()
-                .filter(it -> it.image().contains("cloudflare/cloudflared"))
-                .map(it -> ofWorkload(it, references)),
+                .filter(workload -> workload.image().contains("cloudflare/cloudflared"))
+                .map(workload -> ofWorkload(workload, references)),
+            // "Absent" charts are released with these objects, but their templates are not in the
+            // repository.
             objects.absent().stream()
-                .filter(it -> it.name().equals("cloudflare-tunnel"))
+                .filter(chart -> chart.name().equals("cloudflare-tunnel"))
                 .map(Tunnel::ofChart))
-        .filter(it -> !it.routes().isEmpty())
+        .filter(tunnel -> !tunnel.routes().isEmpty())
         .toList();
   }
 
   private static Tunnel ofWorkload(Workload workload, ObjectReferenceResolver references) {
     List<PublishedRoute> routes =
         MainContainerSettings.mountedFiles(workload, references).readable().stream()
-            .filter(it -> it.name().matches(".*\\.ya?ml"))
-            .flatMap(it -> YamlReader.read(it.at(), it.text().get()).roots().stream())
-            .flatMap(it -> routes(it.at("ingress")).stream())
+            .filter(file -> file.name().matches(".*\\.ya?ml"))
+            .flatMap(file -> YamlReader.read(file.at(), file.text().get()).roots().stream())
+            .flatMap(document -> routes(document.at("ingress")).stream())
             .toList();
     return new Tunnel(workload.name(), routes, Optional.empty(), workload.object().at());
   }
@@ -97,7 +101,7 @@ record Tunnel(
     for (ConfigNode rule : rules.map(ConfigNode::items).orElse(List.of())) {
       Matcher url = URL.matcher(rule.text("service").orElse(""));
       if (url.matches()) {
-        String path = rule.text("path").filter(it -> it.startsWith("/")).orElse("/");
+        String path = rule.text("path").filter(pathRule -> pathRule.startsWith("/")).orElse("/");
         routes.add(
             new PublishedRoute(rule.text("hostname").orElse(""), path, url.group(1), rule.place()));
       }
@@ -116,7 +120,7 @@ record Tunnel(
                     || (route.host().startsWith("*.") && host.endsWith(route.host().substring(1))))
         .findFirst()
         // Of web.shop.svc, only the name of the Service counts.
-        .map(it -> it.backend().replaceFirst("\\..*", ""))
+        .map(route -> route.backend().replaceFirst("\\..*", ""))
         .map(service -> references.target(service).map(Workload::name).orElse(service))
         // The charts of ingress-nginx and Kong add these suffixes to the names of their Services.
         .filter(

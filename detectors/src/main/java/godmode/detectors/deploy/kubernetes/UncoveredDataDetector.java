@@ -13,7 +13,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Lists what seems to hold data in a cluster and is no store of the review. */
+/**
+ * Reports what seems to hold data in a cluster but is not analyzed as a store: resources of
+ * unsupported operators, and user files on temporary volumes.
+ */
 @AutoService(Detector.class)
 public final class UncoveredDataDetector implements Detector {
   /** Words for stores in the kind or the API group of a resource. */
@@ -72,7 +75,9 @@ public final class UncoveredDataDetector implements Detector {
 
   private static boolean isUnknownStore(KubernetesObject object, TechnologyLookup catalog) {
     Optional<ConfigNode> spec = object.root().at("spec");
-    // Built-in groups, such as "apps" and "networking.k8s.io", belong to no operator.
+    // Built-in groups, such as "apps" and "networking.k8s.io", belong to no operator. Resources
+    // without
+    // a spec or of an accessory kind deploy no store, and those in the catalog are analyzed.
     if (!object.group().contains(".")
         || object.group().endsWith(".k8s.io")
         || spec.isEmpty()
@@ -81,12 +86,13 @@ public final class UncoveredDataDetector implements Detector {
       return false;
     }
     String kindAndGroup = (object.kind() + " " + object.group()).toLowerCase(Locale.ROOT);
+    // It seems to be a store if it runs the image of one, or is named like one and has a size.
     return spec.get()
             .text("image")
             .flatMap(catalog::byImage)
             .filter(product -> product.type().keepsState())
             .isPresent()
-        || (STORE_WORD.matcher(kindAndGroup).find() && hasSize(spec.get(), 0));
+        || (STORE_WORD.matcher(kindAndGroup).find() && hasSize(spec.get(), /* depth= */ 0));
   }
 
   private static boolean hasSize(ConfigNode node, int depth) {
@@ -100,6 +106,7 @@ public final class UncoveredDataDetector implements Detector {
   }
 
   private static void reportVolatileFiles(Workload workload, EvidenceSink.Scoped unitSink) {
+    // A job's files need not last, and the storage of a known store is analyzed elsewhere.
     if (workload.isJob() || workload.keepsState()) {
       return;
     }

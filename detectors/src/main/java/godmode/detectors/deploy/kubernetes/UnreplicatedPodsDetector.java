@@ -49,10 +49,16 @@ public final class UnreplicatedPodsDetector implements Detector {
     }
   }
 
+  /**
+   * Whether nothing can set up replication: the image runs a standalone server, and there is no
+   * configuration file, sidecar, init container or word about replication in the container's
+   * specification.
+   */
   private static boolean cannotReplicate(Workload workload) {
     Optional<ConfigNode> spec = PodSpecs.of(workload.object());
-    // A ConfigMap or a Secret may set up replication. Scripts in docker-entrypoint-initdb.d usually
-    // just create the schema.
+    // A mount that is not durable may be a ConfigMap or a Secret that sets up replication. Scripts
+    // in
+    // docker-entrypoint-initdb.d usually just create the schema.
     boolean mayHaveConfigFiles =
         VolumeMount.of(workload).stream()
             .anyMatch(mount -> !mount.isDurable() && !mount.path().contains("initdb"));

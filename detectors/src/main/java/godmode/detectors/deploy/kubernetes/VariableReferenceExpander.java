@@ -23,13 +23,13 @@ final class VariableReferenceExpander {
   private VariableReferenceExpander() {}
 
   /** Returns the text with the known values in place of their references; other references stay. */
-  static String expand(String text, Function<String, Optional<String>> values) {
+  static String expand(String text, Function<String, Optional<String>> valueOfName) {
     StringBuilder expanded = new StringBuilder();
     Matcher reference = REFERENCE.matcher(text);
     while (reference.find()) {
       String value =
           reference.group(1).isEmpty()
-              ? values
+              ? valueOfName
                   .apply(reference.group(2))
                   .filter(replacement -> expanded.length() + replacement.length() <= MAX_LENGTH)
                   .orElse(reference.group())

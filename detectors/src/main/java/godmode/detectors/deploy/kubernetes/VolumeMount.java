@@ -13,9 +13,10 @@ import java.util.stream.Stream;
 /**
  * A volume mounted into a container.
  *
- * @param written the mount
- * @param volume its volume in the pod specification
- * @param template the volume claim template that gives each pod its own claim
+ * @param written the entry of the container's {@code volumeMounts}
+ * @param volume the volume with the same name in the pod specification, if there is one
+ * @param template the volume claim template with the same name, which gives each pod its own claim;
+ *     empty if there is none
  */
 record VolumeMount(ConfigNode written, Optional<ConfigNode> volume, Optional<ConfigNode> template) {
   /** The mounts of the container that a workload is for. */
@@ -54,6 +55,7 @@ record VolumeMount(ConfigNode written, Optional<ConfigNode> volume, Optional<Con
   /** Whether all pods write into the same folder of the volume. */
   boolean isShared() {
     return !ofTemplate()
+        // subPathExpr usually gives each pod a folder of its own, named by a variable.
         && written.at("subPathExpr").isEmpty()
         && written.text("readOnly").filter("true"::equals).isEmpty();
   }
@@ -65,6 +67,7 @@ record VolumeMount(ConfigNode written, Optional<ConfigNode> volume, Optional<Con
         .flatMap(claim -> claim.text("claimName"));
   }
 
+  /** Whether any program may keep data at this path. */
   boolean mayHoldData() {
     return Mount.mayHoldData(path());
   }

@@ -52,6 +52,7 @@ record Workload(
                     !Sidecars.isSidecar(candidate.text("name").orElse(""), image(candidate)))
             .toList();
     List<ConfigNode> candidates = nonSidecars.isEmpty() ? containers : nonSidecars;
+    // A container that is named like the workload is its main one; otherwise the first is.
     return candidates.stream()
         .filter(candidate -> candidate.text("name").filter(object.name()::equals).isPresent())
         .findFirst()
@@ -119,7 +120,9 @@ record Workload(
    * StatefulSet.
    */
   Optional<VolumeMount> dataMount() {
-    // A volume that several pods share, or that a web server serves, is not the data of a member.
+    // A volume that several pods or workloads share, or that a web server serves, is not the data
+    // of
+    // one member. An emptyDir is never shared, because each pod has its own.
     boolean hasOnePod = replicas().filter(count -> count.value() > 1).isEmpty();
     List<VolumeMount> mounts =
         VolumeMount.of(this).stream()
@@ -136,6 +139,8 @@ record Workload(
         .findFirst()
         .or(
             () ->
+                // Without a claim, only a folder that is named for data counts: on the node, or in
+                // the emptyDir of a StatefulSet.
                 mounts.stream()
                     .filter(
                         mount ->
@@ -156,6 +161,7 @@ record Workload(
         ? Optional.of(ObservedValue.byDefault(Attributes.MEMBERS, 1, object.at()))
         : replicasField
             .flatMap(OperatorNodePools::number)
+            // A workload that is scaled to zero does not show its size when it runs.
             .filter(count -> count > 0)
             .map(
                 count ->

@@ -47,8 +47,9 @@ final class WorkloadSpringConfigurations {
   }
 
   /**
-   * The settings of a workload and of its application. It is unknown what whole ConfigMaps and
-   * Secrets override, so only variables count for an application that imports one.
+   * Returns the variables of a workload, followed by the settings of its application. It is unknown
+   * what whole ConfigMaps and Secrets ({@code envFrom}) override, so only variables count for an
+   * application that imports one.
    */
   List<RawSetting> settings(Workload workload, List<RawSetting> variables) {
     List<RawSetting> settings = new ArrayList<>(variables);
@@ -71,6 +72,7 @@ final class WorkloadSpringConfigurations {
     boolean mayBeOverridden =
         references.settings(workload).stream()
             .anyMatch(setting -> setting.key().toLowerCase(Locale.ROOT).contains("port"));
+    // A ConfigMap or Secret that is imported as a whole may set the port, too.
     boolean usesOwnPort = workload.container().at("envFrom").isEmpty() && !mayBeOverridden;
     return module(workload)
         .filter(module -> usesOwnPort && module.dependsOn(WEB_LIBRARY))

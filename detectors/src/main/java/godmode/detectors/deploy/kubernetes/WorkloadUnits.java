@@ -26,9 +26,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Converts workloads to deployed units. */
+/**
+ * Converts Kubernetes workloads to deployed units, the platform-neutral description of something
+ * that runs.
+ */
 public final class WorkloadUnits {
+
+  /** The files and the environment that the workloads come from. */
   private final Evidence.Source source;
+
   private final ObjectReferenceResolver references;
   private final TechnologyLookup catalog;
   private final DisruptionBudgetIndex budgets;
@@ -86,6 +92,8 @@ public final class WorkloadUnits {
     List<ProvidedFile> files = MainContainerSettings.mountedFiles(workload, references).readable();
     return new DeployedUnit(
         workload.name(),
+        // The name under which it is deployed can differ from the written one, and is then an
+        // alias.
         object.deployedName().equals(workload.name())
             ? List.of()
             : List.of(new DeployedUnit.Alias(object.deployedName(), object.at())),
@@ -96,18 +104,21 @@ public final class WorkloadUnits {
         /* isCertain= */ true,
         workload.product(),
         workload.isJob(),
-        new DeployedUnit.Image(workload.image(), place(container.at("image"), object), false),
+        new DeployedUnit.Image(
+            workload.image(), place(container.at("image"), object), /* isBuilt= */ false),
         command,
         variables(container),
         references.settings(workload),
         scripts(container, command, files),
         () -> files,
         VolumeMount.of(workload).stream()
-            .map(it -> PodMounts.of(it, workload, references).withNodeFolder(nodeFolder(it)))
+            .map(
+                mount ->
+                    PodMounts.of(mount, workload, references).withNodeFolder(nodeFolder(mount)))
             .toList(),
-        workload.dataMount().map(it -> PodMounts.of(it, workload, references)),
+        workload.dataMount().map(mount -> PodMounts.of(mount, workload, references)),
         new DeployedUnit.ClientPorts(servedPorts(workload), /* areUsed= */ false),
-        isStatefulSet(workload),
+        /* hasStableHostname= */ isStatefulSet(workload),
         PodSpecs.of(object).flatMap(pod -> pod.at("hostname")),
         initContainers(object),
         container
@@ -120,12 +131,15 @@ public final class WorkloadUnits {
   private List<DeployedUnit> sidecars(Workload workload, Orchestration orchestration) {
     return PodSpecs.containers(workload.object()).stream()
         .filter(container -> !container.equals(workload.container()))
-        .map(container -> unit(workload.in(container, catalog), orchestration, List.of()))
+        .map(
+            container ->
+                unit(workload.in(container, catalog), orchestration, /* sidecars= */ List.of()))
         .toList();
   }
 
   /**
-   * Folders of the system hold no data, and a read-only mount or one for each pod is not shared.
+   * Returns the folder of the node that the pods share through a {@code hostPath}. Folders of the
+   * system hold no data, and a read-only mount or one for each pod is not shared.
    */
   private static Optional<ConfigNode> nodeFolder(VolumeMount mount) {
     return mount
@@ -139,7 +153,11 @@ public final class WorkloadUnits {
   private static List<String> initContainers(KubernetesObject object) {
     return PodSpecs.of(object).stream()
         .flatMap(pod -> OperatorNodePools.in(pod, "initContainers").stream())
-        .map(it -> Stream.concat(it.at("image").stream(), ContainerCommand.ofPod(it).stream()))
+        .map(
+            initContainer ->
+                Stream.concat(
+                    initContainer.at("image").stream(),
+                    ContainerCommand.ofPod(initContainer).stream()))
         .map(words -> String.join(" ", words.map(ConfigNode::written).toList()))
         .toList();
   }
@@ -153,15 +171,15 @@ public final class WorkloadUnits {
       importedSource
           .text("configMapRef.name")
           .flatMap(name -> references.find("ConfigMap", name))
-          .flatMap(map -> map.root().at("data"))
+          .flatMap(configMap -> configMap.root().at("data"))
           .map(ConfigNode::entries)
           .orElse(List.of())
-          .forEach(it -> values.put(prefix + it.key(), it.value().text().orElse("$")));
+          .forEach(entry -> values.put(prefix + entry.key(), entry.value().text().orElse("$")));
     }
     for (ConfigNode variable : OperatorNodePools.in(container, "env")) {
       variable.text("name").ifPresent(name -> values.put(name, variable.text("value").orElse("$")));
     }
-    return new DeployedUnit.Variables(values, container.at("envFrom").isEmpty());
+    return new DeployedUnit.Variables(values, /* isComplete= */ container.at("envFrom").isEmpty());
   }
 
   private static List<RawSetting> scripts(

@@ -19,14 +19,20 @@ final class Workloads {
   private Workloads(ParsedRepository repository, TechnologyLookup catalog) {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       List<Workload> workloads =
-          objects.objects().stream().flatMap(it -> Workload.resolve(it, catalog).stream()).toList();
+          objects.objects().stream()
+              .flatMap(object -> Workload.resolve(object, catalog).stream())
+              .toList();
       Set<String> claimsWithSeveralWriters = sharedClaims(workloads);
       workloads.forEach(
-          it -> byObject.put(it.object(), it.withSharedClaims(claimsWithSeveralWriters)));
+          workload ->
+              byObject.put(workload.object(), workload.withSharedClaims(claimsWithSeveralWriters)));
     }
   }
 
-  /** Jobs do not count: a backup mounts the volume of a store. */
+  /**
+   * Returns the names of the claims in which several workloads keep data. Jobs do not count,
+   * because a backup mounts the volume of a store.
+   */
   private static Set<String> sharedClaims(List<Workload> workloads) {
     Map<String, Set<String>> writersByClaim = new HashMap<>();
     for (Workload workload : workloads) {

@@ -18,9 +18,11 @@ import java.util.stream.Stream;
  * Something that applies objects to a cluster, such as a Flux Kustomization or a Helm release, and
  * may be applied by another in turn. A {@link Fate} says what becomes of the data of an object.
  *
- * @param object what configures it; a Helm release has a stand-in
+ * @param tool the program that does it, such as Flux, Argo CD or Helm
+ * @param object the Kubernetes object that configures it; a Helm release has a stand-in
  * @param parent the applier that applies this one
- * @param outside if it has no parent: what presumably deletes it when it leaves the files
+ * @param outside if it has no parent: what presumably deletes it when it leaves the files; empty if
+ *     nothing does
  */
 record Applier(
     Tool tool,
@@ -40,7 +42,7 @@ record Applier(
     static final Remover TERRAFORM = new Remover("Terraform uninstalls", "Terraform uninstalls");
   }
 
-  private static final Fate KEPT = Fate.of(Outcome.KEPT, "");
+  private static final Fate KEPT = Fate.of(Outcome.KEPT, /* because= */ "");
 
   ResourceId id() {
     return Declared.id(object);
@@ -75,37 +77,63 @@ record Applier(
     Fate onRemoval =
         onRemovalOf(applied, Declared.label(applied), withProtectionStep(applied, ifDeleted));
     Fate onReplacement =
-        after("the applier is set to recreate what it cannot update", true, object.at(), ifDeleted);
+        after(
+            "the applier is set to recreate what it cannot update",
+            /* isCertain= */ true,
+            object.at(),
+            ifDeleted);
     return new Deletion(onRemoval, onReplacement, owners, Optional.empty());
   }
 
+  /**
+   * Returns the fate of the data when this applier leaves the files. Its parent decides that, or
+   * else the tool outside the cluster.
+   */
   private Fate onOwnRemoval(Fate ifDeleted, Function<Remover, String> wording) {
     String removedObjects = Declared.label(object) + " with everything in it";
     return parent
-        .map(it -> it.onRemovalOf(object, removedObjects, ifDeleted))
+        .map(parentApplier -> parentApplier.onRemovalOf(object, removedObjects, ifDeleted))
         .or(
             () ->
                 outside
                     .map(wording)
                     .map(
                         actor ->
-                            after(actor + " " + removedObjects, false, object.at(), ifDeleted)))
+                            after(
+                                actor + " " + removedObjects,
+                                /* isCertain= */ false,
+                                object.at(),
+                                ifDeleted)))
         .orElse(KEPT);
   }
 
-  /** Only Helmfile keeps a release in its files in order to uninstall it. */
+  /**
+   * Returns the fate of the data when the files keep this applier but switch it off. Only Helmfile
+   * does that, in order to uninstall a release; otherwise it counts as a removal.
+   */
   private Fate onSwitchOff(Fate ifDeleted) {
     String cause = "Helmfile uninstalls " + Declared.label(object) + " with everything in it";
     return tool == Tool.HELM
-        ? after(cause, true, object.at(), ifDeleted)
+        ? after(cause, /* isCertain= */ true, object.at(), ifDeleted)
         : onOwnRemoval(ifDeleted, Remover::inChange);
   }
 
+  /**
+   * Returns the fate of the data when an object that this applies leaves the files.
+   *
+   * @param removedObjects what is removed, as words for the message
+   */
   private Fate onRemovalOf(KubernetesObject applied, String removedObjects, Fate ifDeleted) {
     Optional<String> pruningClause = tool.prunes(object, applied);
     if (pruningClause.isPresent()) {
-      return after(pruningClause.get() + " " + removedObjects, true, object.at(), ifDeleted);
+      return after(
+          pruningClause.get() + " " + removedObjects,
+          /* isCertain= */ true,
+          object.at(),
+          ifDeleted);
     }
+    // The tool does not prune automatically, but a person may make it. That matters only if a
+    // deletion would lose the data.
     return tool.mayPrune(object, applied) && ifDeleted.outcome() != Outcome.KEPT
         ? Fate.of(Outcome.UNKNOWN, "that depends on whether somebody syncs with pruning")
         : KEPT;

@@ -15,7 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** States the appliers themselves, so that a comparison sees which of them remain. */
+/**
+ * Describes the appliers, such as Flux Kustomizations, Argo CD Applications and Helm releases, as
+ * resources, so that a comparison of two revisions sees which of them remain. A unit is a set of
+ * objects that are deployed together, such as one folder or chart.
+ */
 final class ApplierResources {
   private final Appliers appliers;
 
@@ -38,6 +42,7 @@ final class ApplierResources {
    * @param isWhole false if it has a chart whose objects are unknown
    */
   void add(KubernetesObjects objects, boolean isWhole) {
+    // A request is an object that makes a controller apply this unit.
     for (Request request : objects.destination().requests()) {
       readableAppliers.add(Declared.id(request.object()).inUnknownScope());
     }
@@ -46,6 +51,7 @@ final class ApplierResources {
         releases.put(objects, applier);
         readableAppliers.add(applier.id().inUnknownScope());
       }
+      // The unit then consists only of charts whose objects are unknown.
       if (!isWhole && objects.objects().isEmpty()) {
         partlyUnreadAppliers.add(applier.id());
       }
@@ -55,14 +61,17 @@ final class ApplierResources {
   /** The appliers that a unit declares or is released by, each under its own name. */
   Map<String, List<Resource>> of(KubernetesObjects unit) {
     List<KubernetesObject> objects = new ArrayList<>();
-    unit.objects().stream().filter(it -> Appliers.toolOf(it).isPresent()).forEach(objects::add);
+    unit.objects().stream()
+        .filter(candidate -> Appliers.toolOf(candidate).isPresent())
+        .forEach(objects::add);
+    // These are the Argo CD Applications that the unit's ApplicationSets generate.
     objects.addAll(unit.destination().generated());
-    Optional.ofNullable(releases.get(unit)).ifPresent(it -> objects.add(it.object()));
+    Optional.ofNullable(releases.get(unit)).ifPresent(release -> objects.add(release.object()));
     Map<String, List<Resource>> resourcesByApplier = new LinkedHashMap<>();
     for (KubernetesObject object : objects) {
       Resource declared = new Declared(object, unit).resource();
       List<Resource> resources =
-          resourcesByApplier.computeIfAbsent(object.toString(), it -> new ArrayList<>());
+          resourcesByApplier.computeIfAbsent(object.toString(), unused -> new ArrayList<>());
       resources.add(declared);
       presenceOfContents(object, unit)
           .ifPresent(
@@ -80,19 +89,24 @@ final class ApplierResources {
   private Optional<Presence> presenceOfContents(
       KubernetesObject applier, KubernetesObjects objects) {
     if (applier.kind().equals("ApplicationSet")) {
+      // The set is understood only if the name of every Application that it generates is known.
       boolean isExpanded =
           objects.destination().generated().stream()
-              .noneMatch(it -> it.name().isEmpty() || CanonicalValues.isExpression(it.name()));
+              .noneMatch(
+                  application ->
+                      application.name().isEmpty()
+                          || CanonicalValues.isExpression(application.name()));
       return isExpanded ? Optional.empty() : Optional.of(Presence.UNREADABLE);
     }
     if (Appliers.toolOf(applier).equals(Optional.of(Tool.FLUX))
+        // RELEASED means that objects are given up without being deleted.
         && !Tool.isOn(applier, "spec.prune")) {
       return Optional.of(Presence.RELEASED);
     }
     ResourceId id = Declared.id(applier);
     return Optional.of(Presence.UNREADABLE)
         .filter(
-            it ->
+            unused ->
                 !readableAppliers.contains(id.inUnknownScope())
                     || partlyUnreadAppliers.contains(id));
   }
