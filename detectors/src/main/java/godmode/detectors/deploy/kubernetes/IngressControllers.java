@@ -27,13 +27,21 @@ final class IngressControllers {
    *
    * @param id of its technology and its chart
    * @param usualClass the class that it serves unless configured otherwise
-   * @param classValue the value of its chart that names the class
-   * @param defaultValue the value of its chart that makes this the default class
+   * @param classValue the path of the chart value that names the class
+   * @param defaultValue the path of the chart value that makes this the default class; empty if
+   *     there is none
    * @param isDefault whether it serves an Ingress without a class unless configured otherwise
    */
   private record Product(
       String id, String usualClass, String classValue, String defaultValue, boolean isDefault) {}
 
+  /**
+   * One installation of a product.
+   *
+   * @param name the name of its component
+   * @param ingressClass the class that it serves
+   * @param isDefault whether it serves an Ingress without a class
+   */
   private record Controller(String name, Product product, String ingressClass, boolean isDefault) {}
 
   private static final List<Product> PRODUCTS =
@@ -43,10 +51,19 @@ final class IngressControllers {
               "nginx",
               "controller.ingressClassResource.name",
               "controller.ingressClassResource.default",
-              false),
+              /* isDefault= */ false),
           new Product(
-              "traefik", "traefik", "ingressClass.name", "ingressClass.isDefaultClass", true),
-          new Product("kong", "kong", "ingressController.ingressClass", "", false));
+              "traefik",
+              "traefik",
+              "ingressClass.name",
+              "ingressClass.isDefaultClass",
+              /* isDefault= */ true),
+          new Product(
+              "kong",
+              "kong",
+              "ingressController.ingressClass",
+              /* defaultValue= */ "",
+              /* isDefault= */ false));
 
   /** Finds an option such as {@code --ingress-class=nginx}; group 1 is the class. */
   private static final Pattern CLASS_OPTION =
@@ -75,8 +92,9 @@ final class IngressControllers {
   }
 
   /**
-   * Returns the name of the proxy that serves a route; empty if several may. A proxy that is no
-   * component is reported as a part.
+   * Returns the name of the proxy that serves a route; empty if several may. A proxy that no file
+   * deploys as a component, because a controller creates it, is reported as a shared part of the
+   * infrastructure.
    */
   Optional<String> serving(KubernetesObject route) {
     return only(
@@ -142,15 +160,16 @@ final class IngressControllers {
         .map(
             workload -> {
               Matcher option = CLASS_OPTION.matcher(String.join(" ", workload.words()));
-              boolean isNamed = option.find();
+              boolean hasClassOption = option.find();
               return new Controller(
                   workload.name(),
                   product,
-                  isNamed ? option.group(1) : product.usualClass(),
-                  product.isDefault() && !isNamed);
+                  hasClassOption ? option.group(1) : product.usualClass(),
+                  product.isDefault() && !hasClassOption);
             });
   }
 
+  /** The installations of a product by a Helm chart that is not in the repository. */
   private Stream<Controller> releases(Product product) {
     return repository
         .shared(ExternalChartIndex.class, ExternalChartIndex::new)
@@ -175,6 +194,10 @@ final class IngressControllers {
                                     .orElse(product.isDefault()))));
   }
 
+  /**
+   * The Gateway objects that a route lists at a path; {@code name} reads the name from an item of
+   * that list.
+   */
   private Stream<KubernetesObject> gateways(
       KubernetesObject route, String path, Function<ConfigNode, Optional<String>> name) {
     return OperatorNodePools.in(route.root(), path).stream()
@@ -188,6 +211,7 @@ final class IngressControllers {
     return references.workloads().stream()
         .filter(
             workload ->
+                // A Gateway without a selector does not show which pods serve it.
                 !selector.isEmpty()
                     && workload.labels().entrySet().containsAll(selector.entrySet()))
         .map(Workload::name);
@@ -205,7 +229,7 @@ final class IngressControllers {
 
   /** Envoy Gateway runs one proxy for each Gateway, unless an EnvoyProxy asks for more. */
   private String envoy(KubernetesObject gateway, KubernetesObject gatewayClass) {
-    List<Optional<KubernetesObject>> parameters =
+    List<Optional<KubernetesObject>> envoyProxies =
         Stream.of(
                 gateway.root().text("spec.infrastructure.parametersRef.name"),
                 gatewayClass.root().text("spec.parametersRef.name"))
@@ -213,10 +237,12 @@ final class IngressControllers {
             .map(it -> references.find("EnvoyProxy", it))
             .toList();
     List<ConfigNode> settings =
-        parameters.stream()
+        envoyProxies.stream()
             .flatMap(Optional::stream)
             .flatMap(it -> it.root().get("spec.provider.kubernetes").stream())
             .toList();
+    // The first of these fields decides the number of proxies. Those that hold no number make it
+    // unknown.
     Optional<ConfigNode> replicaSetting =
         settings.stream()
             .flatMap(
@@ -232,7 +258,7 @@ final class IngressControllers {
     String name = gateway.name().contains("gateway") ? gateway.name() : gateway.name() + "-gateway";
     // The default holds only if every EnvoyProxy that is referred to was found.
     Optional<Integer> defaultReplicas =
-        Optional.of(1).filter(unused -> parameters.stream().allMatch(Optional::isPresent));
+        Optional.of(1).filter(unused -> envoyProxies.stream().allMatch(Optional::isPresent));
     Wiring part =
         PodPart.of(
             name,

@@ -28,7 +28,11 @@ final class IngressSettings {
     this.references = references;
   }
 
-  /** The controllers that its class names, or else the prefixes of its annotations. */
+  /**
+   * The catalog's descriptions of the ingress controllers that its class names, or else the
+   * prefixes of its annotations. A limited program is one whose timeouts and capacities the catalog
+   * describes.
+   */
   static List<LimitedProgram> controllers(KubernetesObject ingress) {
     List<RawSetting> annotations = annotations(ingress);
     Optional<String> ingressClass =
@@ -41,7 +45,8 @@ final class IngressSettings {
                         .filter(it -> it.key().equals("kubernetes.io/ingress.class"))
                         .map(RawSetting::value)
                         .findFirst());
-    // The controller of F5 has the class nginx too.
+    // The controller of F5 has the class nginx too, so its prefix nginx.org is tried before the
+    // class.
     List<String> annotationPrefixes =
         // The prefix of an annotation is the part before its slash, such as nginx.org.
         annotations.stream().map(it -> it.key().replaceFirst("/.*", "")).toList();
@@ -69,27 +74,30 @@ final class IngressSettings {
               settings.addAll(annotations(service));
               settings.addAll(backendConfig(service));
             });
+    // A chart value holds either a list of command-line options or a map of settings.
     for (ConfigNode values : chartValues(controller, "controller.values")) {
       settings.addAll(
           values.isSequence() ? RawSettingParser.ofArguments(values.items()) : entries(values));
     }
-    for (String name : controller.hints("controller.config-maps")) {
+    for (String nameSuffix : controller.hints("controller.config-maps")) {
       references.everywhere("ConfigMap").stream()
-          .filter(it -> it.name().endsWith(name))
+          .filter(it -> it.name().endsWith(nameSuffix))
           .flatMap(it -> it.root().at("data").stream())
           .forEach(data -> settings.addAll(entries(data)));
     }
     // The members of a group share one load balancer, and any of them may set its attributes.
-    for (String key : controller.hints("controller.group")) {
+    for (String groupAnnotation : controller.hints("controller.group")) {
       for (RawSetting annotation : annotations(ingress)) {
-        if (annotation.key().equals(key)) {
+        if (annotation.key().equals(groupAnnotation)) {
           references.everywhere("Ingress").stream()
               .map(IngressSettings::annotations)
               .filter(
                   otherAnnotations ->
                       otherAnnotations.stream()
                           .anyMatch(
-                              it -> it.key().equals(key) && it.value().equals(annotation.value())))
+                              it ->
+                                  it.key().equals(groupAnnotation)
+                                      && it.value().equals(annotation.value())))
               .forEach(settings::addAll);
         }
       }

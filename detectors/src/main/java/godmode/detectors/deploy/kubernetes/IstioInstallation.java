@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * The one installation of Istio that a repository shows, whose default retries hold for all pods
  * with a sidecar.
  *
+ * @param version the version of Istio; empty if it is unknown
  * @param attempts the configured number of retries, which replaces the default of its version
  */
 record IstioInstallation(
@@ -50,15 +51,18 @@ record IstioInstallation(
   List<Limit> limits(KubernetesObjects objects, ObjectReferenceResolver references) {
     Section section =
         new Section(
-            "",
-            "",
-            List.of(),
-            attempts.map(it -> Map.of("retries.attempts", it.written())).orElse(Map.of()),
+            /* target= */ "",
+            /* route= */ "",
+            /* settings= */ List.of(),
+            /* defaults= */ attempts
+                .map(it -> Map.of("retries.attempts", it.written()))
+                .orElse(Map.of()),
             version,
             attempts.map(ConfigNode::place).orElse(at));
     return objects.objects().stream()
         .filter(it -> hasSidecar(it, references))
         .flatMap(it -> references.workload(it).stream())
+        // Stores and jobs are not the applications whose calls these retries are about.
         .filter(it -> !it.isStateful() && !it.isJob())
         .flatMap(it -> LimitCatalog.named("istio-mesh").limits(it.name(), section).stream())
         .toList();

@@ -49,6 +49,7 @@ public final class LabelSelector {
             labels ->
                 labels.forEach(
                     (key, value) -> requirements.add(new Requirement(key, "In", List.of(value)))));
+    // OperatorNodePools.in returns the items of the list at a path.
     for (ConfigNode expression : OperatorNodePools.in(selector, "matchExpressions")) {
       requirements.add(
           new Requirement(

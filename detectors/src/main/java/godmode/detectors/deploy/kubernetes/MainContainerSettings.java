@@ -36,6 +36,7 @@ final class MainContainerSettings {
     List<RawSetting> environment = environment(workload, references);
     List<RawSetting> settings =
         new ArrayList<>(
+            // An option can refer to a variable, as in --host=$(DB_HOST).
             arguments(workload).stream()
                 .map(
                     option ->
@@ -81,7 +82,11 @@ final class MainContainerSettings {
     return variables;
   }
 
-  /** Variables that are set to something that the repository does not hold. */
+  /**
+   * Variables that are set to something that the repository does not hold.
+   *
+   * @param readVariables the variables whose values were found
+   */
   private static List<RawSetting> placeholders(Workload workload, List<RawSetting> readVariables) {
     Set<String> readNames = readVariables.stream().map(RawSetting::key).collect(Collectors.toSet());
     List<RawSetting> unknownVariables = new ArrayList<>();
@@ -100,6 +105,9 @@ final class MainContainerSettings {
     return unknownVariables;
   }
 
+  /**
+   * The storage class of a volume claim, if its name suggests a network file system such as NFS.
+   */
   private static Optional<ConfigNode> networkStorage(Workload workload) {
     return workload.object().root().get("spec.volumeClaimTemplates").stream()
         .flatMap(claims -> claims.items().stream())
@@ -205,15 +213,22 @@ final class MainContainerSettings {
             });
   }
 
+  /** The address in a Secret that no file holds, because a database operator creates it. */
   private static Optional<ConfigNode> fromOperator(
       ConfigNode variable, ObjectReferenceResolver references) {
     String key = variable.text("valueFrom.secretKeyRef.key").orElse("");
     return variable
         .text("valueFrom.secretKeyRef.name")
         .flatMap(secret -> references.addressInOperatedSecret(secret, key))
-        .map(address -> ConfigNode.scalar(variable.place(), address, true));
+        .map(address -> ConfigNode.scalar(variable.place(), address, /* quoted= */ true));
   }
 
+  /**
+   * The value that a variable takes from a ConfigMap or a Secret.
+   *
+   * @param field the key under {@code valueFrom}, such as {@code secretKeyRef}
+   * @param kind the kind of object that it refers to
+   */
   private static Optional<ConfigNode> referencedValue(
       ConfigNode variable, String field, String kind, ObjectReferenceResolver references) {
     Optional<ConfigNode> reference = variable.get("valueFrom." + field);
@@ -268,6 +283,7 @@ final class MainContainerSettings {
   /**
    * What a container gets from ConfigMaps and Secrets as files.
    *
+   * @param readable the files whose text is in the repository
    * @param missing a marker for each ConfigMap that is not in the repository
    */
   record MountedTexts(List<ProvidedFile> readable, List<RawSetting> missing) {}
@@ -352,6 +368,10 @@ final class MainContainerSettings {
             object -> files(object, volumeSource.orElseThrow(), mounts, mountedTexts.readable()));
   }
 
+  /**
+   * Adds the entries of a ConfigMap or Secret as files; {@code reference} is the part of the volume
+   * that names the object.
+   */
   private static void files(
       KubernetesObject object,
       ConfigNode reference,

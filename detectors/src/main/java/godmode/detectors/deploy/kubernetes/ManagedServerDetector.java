@@ -33,6 +33,7 @@ public final class ManagedServerDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       EvidenceSink.Scoped unitSink = sink.of(id(), objects.source());
+      // "Absent" charts are those that are installed from outside the repository.
       objects.absent().forEach(chart -> reportChart(chart, catalog, unitSink));
       for (KubernetesObject object : objects.objects()) {
         Optional<Server> server =
@@ -54,6 +55,8 @@ public final class ManagedServerDetector implements Detector {
             chartServer -> {
               ChartImage.of(chartServer, catalog)
                   .ifPresent(it -> state(chartServer.names().get(0), it, unitSink));
+              // A chart's parts are the subcharts that it switches on, such as ZooKeeper beside
+              // Kafka.
               chartServer.parts().forEach(part -> reportChart(part, catalog, unitSink));
             });
   }
@@ -66,6 +69,8 @@ public final class ManagedServerDetector implements Detector {
       KubernetesObject object, Technology product, KubernetesObjects neighbors) {
     String kind = object.group() + "/" + object.kind();
     ServerFacts facts = new ServerFacts(product);
+    // The product's upgrade guide says where the resource of each operator has its image and
+    // version.
     UpgradeGuide.Operator operator = facts.guide().operators().get(kind);
     if (operator == null) {
       return Optional.empty();
@@ -79,8 +84,9 @@ public final class ManagedServerDetector implements Detector {
     version.ifPresent(it -> facts.version(it.written(), location));
     facts.put(Server.OPERATOR, FieldValue.of(kind), object.at());
     // The operator decides on the data folder, so the resource does not show it.
-    facts.put(Server.FOLDER, FieldValue.unknown(""), object.at());
+    facts.put(Server.FOLDER, FieldValue.unknown(/* expression= */ ""), object.at());
+    // Another object of the unit may be of a kind that converts the data during an upgrade.
     facts.migrator(neighbors.objects().stream().map(KubernetesObject::kind), object.at());
-    return Optional.of(facts.with(List.of(), location));
+    return Optional.of(facts.with(/* settings= */ List.of(), location));
   }
 }

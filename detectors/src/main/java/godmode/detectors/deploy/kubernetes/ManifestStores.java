@@ -10,7 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells where the workloads and the operators' resources of one unit keep their data. */
+/**
+ * Tells where the workloads and the operators' resources of one unit (a chart, a kustomization or a
+ * folder of manifests) keep their data. The profile of an operator is its entry in {@code
+ * operators.yaml}, which gives the paths of fields in its resources, and rules that choose a value.
+ */
 public final class ManifestStores {
   private final KubernetesObjects objects;
   private final TechnologyLookup catalog;
@@ -26,7 +30,9 @@ public final class ManifestStores {
   /**
    * A mount to which a container may write data that cannot be made again.
    *
+   * @param path the path inside the container
    * @param written the entry of {@code volumeMounts}
+   * @param volume the pod's volume of that name
    * @param template the claim template, which wins over a volume of the same name
    */
   public record DataMount(
@@ -47,10 +53,11 @@ public final class ManifestStores {
       String name, List<ClaimGroup> groups, Optional<Boolean> deletesClaims, boolean isPrefilled) {}
 
   /**
-   * The claims of a group of pods.
+   * The volume claims of a group of pods.
    *
-   * @param name empty if the resource is one group
-   * @param size set if the operator refuses to make it smaller
+   * @param name the name of the group, such as a node pool; empty if the resource is one group
+   * @param storageClass the field that names their storage class; empty if it is not set
+   * @param size the field with their size; present only if the operator refuses to make it smaller
    * @param isClassFixed whether the operator refuses another storage class
    */
   public record ClaimGroup(
@@ -135,6 +142,10 @@ public final class ManifestStores {
     return choose(group, profile, "group", "storage").filter("claim"::equals).isEmpty();
   }
 
+  /**
+   * The value that a rule in a section of the operator's profile chooses for a group; empty if
+   * there is no such rule, or no case of it applies.
+   */
   private static Optional<String> choose(
       OperatorPodGroup group, OperatorProfile profile, String section, String rule) {
     return profile

@@ -34,6 +34,7 @@ public final class MissingPodDnsDetector implements Detector {
       for (KubernetesObject object : objects.objects()) {
         references
             .workload(object)
+            // A job has no lasting members that address each other.
             .filter(store -> !store.isJob() && store.keepsState())
             .flatMap(store -> nonHeadlessService(store, references))
             .ifPresent(
@@ -57,10 +58,12 @@ public final class MissingPodDnsDetector implements Detector {
             .toList();
     return services.stream()
         .findFirst()
-        // A headless Service has clusterIP: None, so one without the field is not headless.
+        // A headless Service has clusterIP: None, so one without the field is not headless. If the
+        // files define the Service several times, none of the definitions may have the field.
         .filter(
             first ->
                 services.stream().allMatch(service -> text(service, "spec.clusterIP").isEmpty()))
+        // Only a store whose configuration uses such a name is affected.
         .filter(
             first ->
                 PodConfigurationText.of(store, references).texts().stream()

@@ -31,11 +31,13 @@ public final class MissingPriorityClassDetector implements Detector {
           objects.objects().stream()
               .flatMap(object -> references.workload(object).stream())
               .toList();
+      // Only a workload that is no store counts as one that may displace a store.
       Optional<Workload> prioritized =
           workloads.stream()
               .filter(workload -> hasPriority(workload) && !workload.keepsState())
               .findFirst();
       for (Workload store : workloads) {
+        // A job runs to completion, so it is no lasting store.
         if (prioritized.isPresent()
             && !store.isJob()
             && store.keepsState()

@@ -47,14 +47,14 @@ public final class MistargetedAutoscalerDetector implements Detector {
       Autoscaler scaler, ObjectReferenceResolver references, EvidenceSink.Scoped unitSink) {
     Optional<ConfigNode> targetNode = scaler.targetName();
     String target = targetNode.flatMap(ConfigNode::text).orElse("");
-    List<KubernetesObject> targets = references.everywhere(scaler.targetKind());
+    List<KubernetesObject> objectsOfTargetKind = references.everywhere(scaler.targetKind());
     // A target with a placeholder is unknown, and one that exists is correct.
     if (target.length() < MIN_NAME_LENGTH
         || target.contains("$")
-        || targets.stream().anyMatch(object -> object.hasName(target))) {
+        || objectsOfTargetKind.stream().anyMatch(object -> object.hasName(target))) {
       return;
     }
-    nearest(target, targets)
+    nearest(target, objectsOfTargetKind)
         .ifPresent(
             similarName ->
                 unitSink.stated(

@@ -15,7 +15,12 @@ import java.util.Optional;
 /** Detects manifests for development, tests or demos. */
 @AutoService(Detector.class)
 public final class NonProductionManifestDetector implements Detector {
-  /** An object and its stated purpose. */
+
+  /**
+   * An object and its stated purpose.
+   *
+   * @param setup what shows that it is for development, tests or a demo; empty if nothing does
+   */
   private record ObjectPurpose(KubernetesObject object, Optional<NonProductionPurpose> setup) {}
 
   @Override
@@ -28,7 +33,7 @@ public final class NonProductionManifestDetector implements Detector {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       List<ObjectPurpose> purposes =
           objects.objects().stream()
-              .map(object -> new ObjectPurpose(object, setup(object, repository)))
+              .map(object -> new ObjectPurpose(object, purposeOf(object, repository)))
               .toList();
       EvidenceSink.Scoped unitSink = sink.of(id(), objects.source());
       // If all objects have the same purpose, one claim about the whole unit is enough.
@@ -46,6 +51,7 @@ public final class NonProductionManifestDetector implements Detector {
             .ifPresent(
                 setup ->
                     unitSink.inferred(
+                        // The claim names a component, or none if it is about the whole unit.
                         setup.about(
                             appliesToWholeUnit
                                 ? Optional.empty()
@@ -60,7 +66,11 @@ public final class NonProductionManifestDetector implements Detector {
     }
   }
 
-  private static Optional<NonProductionPurpose> setup(
+  /**
+   * What the path or the documentation of its file, or the values of its chart, say about the
+   * purpose of an object.
+   */
+  private static Optional<NonProductionPurpose> purposeOf(
       KubernetesObject object, ParsedRepository repository) {
     return NonProductionPurpose.of(object.at().file(), repository)
         .or(() -> DevelopmentOnlyChartValues.around(object.at(), repository.snapshot()));

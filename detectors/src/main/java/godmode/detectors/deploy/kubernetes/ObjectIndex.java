@@ -27,15 +27,22 @@ final class ObjectIndex {
   private final Map<Map.Entry<String, String>, List<ServiceSelector>> servicesByLabel =
       new HashMap<>();
 
+  /** For each Service that an operator creates, by its name, the resource for which it does so. */
   private final Map<String, KubernetesObject> byOperatedService = new HashMap<>();
+
+  /** The resources whose operators create Secrets with their addresses. */
   private final List<KubernetesObject> withSecrets = new ArrayList<>();
+
+  /** The workloads that take all entries of a ConfigMap as variables, by its name. */
   private final Map<String, List<Workload>> byImportedConfigMap = new HashMap<>();
+
   private final Set<String> namespaces = new TreeSet<>();
 
   ObjectIndex(List<KubernetesObject> objects, Workloads workloads) {
     this.objects = List.copyOf(objects);
     for (KubernetesObject object : objects) {
       add(object.name(), object);
+      // An overlay can add a prefix or a suffix to the name, and files refer to either form.
       if (!object.deployedName().equals(object.name())) {
         add(object.deployedName(), object);
       }
@@ -43,11 +50,14 @@ final class ObjectIndex {
       workloads.get(object).ifPresent(this::add);
       if (object.kind().equals("Service")) {
         ServiceSelector service = ServiceSelector.of(object);
+        // Fixed labels are those in the pod template, unlike a label that marks the primary at run
+        // time.
         service.fixedLabels().entrySet().stream()
             .min(Map.Entry.comparingByKey())
             .ifPresent(label -> entriesFor(servicesByLabel, label).add(service));
       }
       namespaces.add(object.namespace());
+      // The catalog's profile of an operator lists the names of the Secrets that it creates.
       if (OperatorProfile.of(object)
           .filter(it -> !it.texts("secrets.names").isEmpty())
           .isPresent()) {

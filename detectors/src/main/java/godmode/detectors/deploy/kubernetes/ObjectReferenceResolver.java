@@ -37,11 +37,13 @@ final class ObjectReferenceResolver {
   private static final int UNIT_SCOPE = 0;
   private static final int ENVIRONMENT_SCOPE = 1;
 
+  /** The namespace in which names are resolved; empty if the unit names none. */
   private final String namespace;
 
   /** The objects of the unit, of its environment and of the default environment, in this order. */
   private final List<ObjectIndex> scopes;
 
+  /** Finds the releases of charts from outside the repository that deploy something of a name. */
   private final Function<String, List<ExternalChart>> chartsNamed;
 
   private final Workloads workloads;
@@ -125,6 +127,10 @@ final class ObjectReferenceResolver {
     return objects;
   }
 
+  /**
+   * Whether an object belongs to this unit, and so is deployed with it whatever namespace it
+   * states.
+   */
   private boolean isOwn(KubernetesObject object) {
     return scopes.get(UNIT_SCOPE).named(object.name()).contains(object);
   }
@@ -143,6 +149,7 @@ final class ObjectReferenceResolver {
     int namespaceIndex =
         labels.contains("svc") ? labels.indexOf("svc") - 1 : labels.indexOf(name(host)) + 1;
     return namespaceIndex > 0 && namespaceIndex < labels.size()
+        // A namespace with other characters is an unresolved placeholder.
         ? Optional.of(labels.get(namespaceIndex)).filter(it -> it.matches("[\\w-]+"))
         : Optional.empty();
   }
@@ -201,6 +208,7 @@ final class ObjectReferenceResolver {
 
   /** Whether a Service sends requests to the pods of a workload. */
   boolean isServed(Workload workload) {
+    // Other environments can hold variants of the same workload, with other labels.
     List<Workload> namesakes =
         scopes.stream()
             .flatMap(index -> index.named(workload.name()).stream())
@@ -208,6 +216,7 @@ final class ObjectReferenceResolver {
             .toList();
     return namesakes.stream()
         .flatMap(scopes.get(ENVIRONMENT_SCOPE)::picking)
+        // A Service without ports only gives DNS names to the pods.
         .filter(service -> service.object().root().get("spec.ports").isPresent())
         .anyMatch(
             service ->
@@ -322,6 +331,8 @@ final class ObjectReferenceResolver {
     if (resource.isPresent()) {
       return OperatorProfile.of(resource.get())
           .map(profile -> profile.services(resource.get().name()).get(name))
+          // The operator's profile says for each of its Services whether it leads to the primary or
+          // to any member.
           .orElse(ClientFailover.Endpoint.UNKNOWN);
     }
     // The host has a pod before the Service's name, or an ordinal after it, as in db-0.db.

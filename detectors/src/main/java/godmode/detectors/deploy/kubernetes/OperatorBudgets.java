@@ -24,13 +24,20 @@ final class OperatorBudgets {
   /**
    * A budget, which is equal for all groups that it covers.
    *
+   * @param attribute whether the limit is {@code maxUnavailable} or {@code minAvailable}
    * @param limit a number, a percentage, or one of {@code all}, {@code half} and {@code majority}
    * @param covers tells apart the budgets that an operator creates for different groups
    */
   private record Budget(Attribute<Integer> attribute, ObservedValue<String> limit, String covers) {}
 
+  /**
+   * The operator's entry in {@code operators.yaml}, with the paths of its fields and its defaults.
+   */
   private final OperatorProfile profile;
+
   private final ObjectReferenceResolver references;
+
+  /** All groups of pods of the resource, such as node pools. */
   private final List<OperatorPodGroup> groups;
 
   /** The budget of the group at the same index; empty if it is unknown. */
@@ -60,6 +67,7 @@ final class OperatorBudgets {
   }
 
   private Optional<ObservedValue<?>> limit(List<OperatorPodGroup> selected) {
+    // Each number of pods is empty if the size of a group is unknown.
     Map<Budget, Optional<Integer>> coveredPodsByBudget = new LinkedHashMap<>();
     Map<Budget, Optional<Integer>> selectedPodsByBudget = new LinkedHashMap<>();
     for (int i = 0; i < groups.size(); i++) {
@@ -90,6 +98,7 @@ final class OperatorBudgets {
           sum(
               evicted,
               allowed.map(
+                  // A budget cannot evict more of the selected pods than there are.
                   allowedCount -> Math.min(allowedCount, entry.getValue().orElse(allowedCount))));
     }
     return evicted.map(amount -> fact(Attributes.MAX_UNAVAILABLE, amount, first));
@@ -122,6 +131,8 @@ final class OperatorBudgets {
   }
 
   private Optional<Budget> budgetOf(OperatorPodGroup group) {
+    // The profile names the field with the budget, and under "budget-if" the conditions for it to
+    // count, such as pdb.enabled.
     Optional<Budget> budgetInResource =
         group
             .first(profile.texts("budget"))
@@ -155,7 +166,8 @@ final class OperatorBudgets {
             .filter(unused -> DisruptionBudget.mayShareNamespace(budget, resource))
             .map(labels::selectedBy)
             .orElse(Match.NO);
-    // If only the name connects them, the budget may be that of a workload with the same name.
+    // If the labels of the pods are only assumed from the name of the resource, the budget may be
+    // that of a workload with the same name.
     boolean isAmbiguous =
         labels.others() == PodLabels.Others.NAMED_AFTER_OWNER
             && references.workload(resource.name()).isPresent();
@@ -163,6 +175,8 @@ final class OperatorBudgets {
   }
 
   private Optional<Budget> defaultBudget(OperatorPodGroup group) {
+    // With "one-budget", the operator's budget covers all groups of one part of the resource, such
+    // as zookeeper. Otherwise, only the racks of one parent group share a budget.
     String covers = profile.has("one-budget") ? group.part() : String.valueOf(group.parent());
     for (ConfigNode.Entry rule : profile.facts("default-budget")) {
       Optional<ObservedValue<String>> limit = group.choose(rule);
@@ -201,6 +215,6 @@ final class OperatorBudgets {
             it ->
                 ObservedValue.stated(
                     Attribute.setting("operator", field), it.written(), it.place()))
-        .map(limit -> new Budget(attribute, limit, ""));
+        .map(limit -> new Budget(attribute, limit, /* covers= */ ""));
   }
 }

@@ -19,6 +19,11 @@ import java.util.function.Predicate;
 /**
  * Storage, placement, budgets and failover of the cluster that an operator runs. What a resource
  * leaves out has the operator's default, as {@link OperatorProfile} describes it.
+ *
+ * @param object the custom resource that describes the cluster
+ * @param profile the operator's rules for the whole {@code cluster}, for each {@code group} of
+ *     pods, and for fields that are {@code unmodelled} and make a fact unknown
+ * @param references finds the other objects of the repository, such as storage classes
  */
 record OperatorClusterFacts(
     KubernetesObject object, OperatorProfile profile, ObjectReferenceResolver references) {
@@ -45,6 +50,7 @@ record OperatorClusterFacts(
       if (members.stream().noneMatch(OperatorPodGroup::votes)) {
         facts.add(
             ObservedValue.stated(
+                // The first layer of a group is its own definition, before what it inherits.
                 Attributes.DEDICATED_VOTERS, true, voters.get(0).layers().get(0).place()));
       }
       combined(groups, OperatorPodGroup::votes, budgets)
@@ -76,6 +82,7 @@ record OperatorClusterFacts(
     List<ObservedValue<?>> facts = new ArrayList<>();
     Set<Attribute<?>> attributes = new LinkedHashSet<>();
     groups.forEach(group -> attributes.addAll(group.facts().keySet()));
+    // The size of the cluster is a sum, not the least value of its groups.
     attributes.remove(Attributes.MEMBERS);
     // Each independent group has data of its own, so the worst one decides, not their sum.
     boolean combinesPlacement =
@@ -123,6 +130,7 @@ record OperatorClusterFacts(
    */
   private Optional<ObservedValue<?>> racksInOwnZones(List<OperatorPodGroup> members) {
     List<String> racks = profile.texts("racks");
+    // Racks of one datacenter have the same parent, and 0 is that of the first one.
     boolean isOneDatacenter =
         // The path "." means that the resource itself is the one datacenter.
         racks.contains(".") || members.stream().allMatch(group -> group.parent() == 0);
@@ -137,6 +145,10 @@ record OperatorClusterFacts(
         .map(zone -> ObservedValue.stated(Attributes.ZONE_AWARE, true, zone.at()));
   }
 
+  /**
+   * Refines the storage {@code CLAIM}, which only says that there is a volume claim, by the group's
+   * storage class or else the default one. Other facts are returned unchanged.
+   */
   private ObservedValue<?> withStorageClass(ObservedValue<?> fact, OperatorPodGroup group) {
     return group
         .first(profile.texts("storage-class"))
