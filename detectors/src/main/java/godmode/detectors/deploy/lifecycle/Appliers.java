@@ -19,23 +19,32 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Finds the applier of each unit, which is a set of manifests, a chart or an overlay. A request is
- * an object of Flux or Argo CD that asks for a unit to be applied. A unit that may be given to
- * {@code kubectl} has no applier.
+ * Finds the applier of each unit: the tool, such as Flux, Argo CD or Helm, that applies its objects
+ * to a cluster and may delete them again. A unit is a set of manifests, a chart or an overlay, and
+ * is held as {@link KubernetesObjects}. A request is an object of Flux or Argo CD that asks for a
+ * unit to be applied. A unit that may be given to {@code kubectl} has no applier.
  */
 final class Appliers {
+
+  /** The kind of the placeholder object that stands for a Helm release. */
   static final String RELEASE = "Helm release";
 
   private final FileIndex files;
 
-  /** Each applier in its effective namespace. Overlays can share an object of their base. */
+  /**
+   * The declarations of each applier, by the YAML node of its object. Overlays can share an object
+   * of their base, and each puts it in its own namespace.
+   */
   private final IdentityHashMap<ConfigNode, List<Declared>> declarationsByRoot =
       new IdentityHashMap<>();
 
   private final IdentityHashMap<KubernetesObjects, Optional<Applier>> appliersByUnit =
       new IdentityHashMap<>();
 
-  /** The kinds of appliers of which some are applied by another. */
+  /**
+   * The kinds of the objects in units that Flux or Argo CD applies. An applier of such a kind is
+   * known to be applied by another somewhere.
+   */
   private final Set<String> nestedKinds = new HashSet<>();
 
   Appliers(List<KubernetesObjects> units, FileIndex files) {
@@ -70,7 +79,8 @@ final class Appliers {
   Optional<Applier> of(KubernetesObjects objects) {
     Optional<Applier> applier = appliersByUnit.get(objects);
     if (applier == null) {
-      appliersByUnit.put(objects, Optional.empty()); // Flux and Argo CD often apply themselves.
+      // The empty entry ends the recursion, because Flux and Argo CD often apply themselves.
+      appliersByUnit.put(objects, Optional.empty());
       applier = find(objects);
       appliersByUnit.put(objects, applier);
     }
@@ -92,6 +102,8 @@ final class Appliers {
     KubernetesObject declaredRequest = request.declaration().object();
     KubernetesObjects declaringUnit = request.declaration().objects();
     Environment environment = declaringUnit.environment();
+    // The parent applies the unit that declares the request; an applier that applies itself has
+    // none.
     Optional<Applier> parent =
         of(declaringUnit).filter(it -> !it.id().equals(Declared.id(declaredRequest)));
     Applier requestApplier =
@@ -102,6 +114,8 @@ final class Appliers {
             parent,
             presumedApplier(declaredRequest));
     if (requestApplier.tool() == Tool.APPLICATION_SET) {
+      // An ApplicationSet gives its Applications a finalizer that deletes their resources, unless
+      // it is told to preserve them. They then behave like plain Applications.
       boolean preservesResources =
           Tool.isOn(declaredRequest, "spec.syncPolicy.preserveResourcesOnDeletion");
       Tool generated = preservesResources ? Tool.ARGO_CD : Tool.GENERATED;
@@ -109,6 +123,7 @@ final class Appliers {
           new Applier(
               generated, object, environment, Optional.of(requestApplier), Optional.empty()));
     }
+    // A Helm controller does not apply objects itself, but installs a release that does.
     return Optional.of(
         requestApplier.tool() == Tool.HELM_CONTROLLER
             ? release(objects, Optional.of(requestApplier))
@@ -127,6 +142,8 @@ final class Appliers {
     List<DeclaredRequest> requests = new ArrayList<>();
     for (Request request : objects.destination().requests()) {
       declarationsByRoot
+          // A generated request is not in the files, so it is looked up through its ApplicationSet,
+          // which is its set().
           .getOrDefault(request.set().orElse(request.object()).root(), List.of())
           .forEach(
               declaration ->
@@ -143,8 +160,9 @@ final class Appliers {
   }
 
   /**
-   * The repository may not show how Flux or Argo CD is set up. Where it shows that for other
-   * objects of the kind, this one is either the root or not deployed at all.
+   * Returns what presumably deletes an applier that nothing in the files applies. The repository
+   * may not show how Flux or Argo CD is set up, so an unknown tool is presumed. Where it shows that
+   * for other objects of the kind, this one is either the root or not deployed at all.
    */
   private Optional<Applier.Remover> presumedApplier(KubernetesObject object) {
     // The bootstrap of Flux creates the root Kustomization "flux-system".
@@ -154,7 +172,10 @@ final class Appliers {
     return Optional.of(Applier.Remover.UNKNOWN_TOOL);
   }
 
-  /** Kustomize only renders a chart. */
+  /**
+   * Whether a unit is a chart that Helm installs. One that a kustomization names is not, because
+   * Kustomize only renders it.
+   */
   private boolean isInstalledByHelm(KubernetesObjects objects) {
     return objects
         .release()
@@ -166,7 +187,12 @@ final class Appliers {
     return objects.unit().equals(".") ? "Chart.yaml" : objects.unit() + "/Chart.yaml";
   }
 
-  /** Helmfile and scripts leave a release alone that they no longer name. Terraform does not. */
+  /**
+   * Returns the Helm release of a unit as an applier. If the release leaves the files, Terraform
+   * uninstalls it, whereas Helmfile and scripts leave it alone.
+   *
+   * @param controller the Helm controller's object that installs it, if any
+   */
   private static Applier release(KubernetesObjects objects, Optional<Applier> controller) {
     SourceLocation releaseLocation =
         objects
@@ -206,6 +232,12 @@ final class Appliers {
   /** An object that the files imply, with no more than its name. */
   static KubernetesObject standIn(String kind, String namespace, String name, SourceLocation at) {
     return new KubernetesObject(
-        "", kind, name, name, namespace, new TreeMap<>(), ConfigTreeCopier.empty(at));
+        /* apiVersion= */ "",
+        kind,
+        name,
+        name,
+        namespace,
+        new TreeMap<>(),
+        ConfigTreeCopier.empty(at));
   }
 }

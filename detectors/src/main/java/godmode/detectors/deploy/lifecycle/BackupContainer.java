@@ -117,8 +117,9 @@ final class BackupContainer {
   }
 
   /**
-   * One for each kind of store that it backs up. A Job that runs once migrates data, and a server
-   * runs these programs to set up a replica.
+   * Returns one instance for each kind of store that a container backs up. A Job that runs once
+   * does not count, because it migrates data, and neither does a server that runs these programs
+   * once, to set up a replica.
    *
    * @param parentUnit the unit, if the container is one of its sidecars; else the container itself
    */
@@ -128,6 +129,8 @@ final class BackupContainer {
         Stream.of(
                 Stream.of(String.join(" ", container.command().words())),
                 container.scripts().stream().map(RawSetting::value),
+                // A job often dumps in an init container and uploads in its main one. The init
+                // containers of a server only prepare it.
                 container.initContainers().stream().filter(it -> parentUnit.isJob()))
             .flatMap(it -> it)
             .collect(Collectors.joining("\n", "", "\n"));
@@ -153,6 +156,7 @@ final class BackupContainer {
     Optional<KubernetesObject> cronJob =
         manifests.of(parentUnit).filter(it -> it.kind().equals("CronJob"));
     List<Mount> mounts = manifests.shared(parentUnit, container.mounts());
+    // Without any schedule, such a program sets up a replica.
     if (cronJob.isEmpty()
         && SEEDS_REPLICA.matcher(script).find()
         && !SCHEDULER.matcher(script).find()) {
@@ -164,12 +168,16 @@ final class BackupContainer {
         .map(it -> new BackupContainer(container, parentUnit, it, script, cronJob, mounts))
         .filter(
             candidate ->
+                // A container that repeats counts, except in a one-off Job, where only a dedicated
+                // backup image does. One that does not repeat may still be started by hand or from
+                // outside, unless it is a one-off Job or a store itself.
                 candidate.repeats()
                     ? !isOneOff || hasImage(container, candidate.kind)
                     : !isOneOff && !parentUnit.product().isStateful())
         .toList();
   }
 
+  /** Whether only its name suggests a backup, and no known program or image. */
   boolean isOnlyNamed() {
     return kind.equals(ONLY_NAMED);
   }
@@ -178,6 +186,10 @@ final class BackupContainer {
     return kind.images().matcher(container.image().repository()).matches();
   }
 
+  /**
+   * Whether it runs on a schedule or in a loop. The dedicated backup images have a schedule of
+   * their own.
+   */
   private boolean repeats() {
     return cronJob.isPresent()
         || hasImage(container, kind)
@@ -212,6 +224,7 @@ final class BackupContainer {
   }
 
   private static boolean isIn(Mount inner, Mount outer) {
+    // An anonymous volume has no source, and so is shared with nothing.
     return !outer.source().isEmpty()
         && (inner.source() + "/").startsWith(outer.source().replaceFirst("/$", "") + "/");
   }
@@ -228,6 +241,7 @@ final class BackupContainer {
             : isSidecar()
                 ? "a sidecar of " + parentUnit.name()
                 : "the service " + parentUnit.name();
+    // The lookup skips false values, so a flag that is found is true.
     Optional<ConfigNode> suspended =
         cronJob
             .flatMap(it -> BackupTable.at(it.root(), "spec.suspend"))
@@ -291,6 +305,8 @@ final class BackupContainer {
       return durable.stream().filter(it -> it.path().equals("/archive")).findFirst();
     }
     return durable.stream()
+        // A folder of the host is only the destination if its path says so, since it may also hold
+        // scripts or settings.
         .filter(it -> it.kind() == Mount.Kind.VOLUME || BACKUP_FOLDER.matcher(it.path()).find())
         // A mount that does not hold the data itself is preferred.
         .min(Comparator.comparing(mount -> dataMounts.stream().anyMatch(it -> isIn(it, mount))));
@@ -300,6 +316,8 @@ final class BackupContainer {
     if (dataMounts.stream().anyMatch(it -> it.source().equals(destination.source()))) {
       return Separation.SAME_VOLUME;
     }
+    // Only under Compose are the store and its backup certain to be on one host. Storage.NODE is a
+    // disk of that machine.
     boolean isLocal =
         parentUnit.runsOn(Orchestrator.COMPOSE)
             && destination.storage().filter(it -> it.kind() == Storage.NODE).isPresent()
@@ -307,6 +325,10 @@ final class BackupContainer {
     return isLocal ? Separation.SAME_HOST : Separation.UNKNOWN;
   }
 
+  /**
+   * The value of the first environment variable with such a name, unless it has an unresolved
+   * reference.
+   */
   private Optional<String> variable(Pattern name) {
     return container.variables().values().entrySet().stream()
         .filter(it -> name.matcher(it.getKey()).matches() && !it.getValue().contains("$"))

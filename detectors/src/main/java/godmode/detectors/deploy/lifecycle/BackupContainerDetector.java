@@ -30,7 +30,15 @@ import java.util.stream.Collectors;
  */
 @AutoService(Detector.class)
 public final class BackupContainerDetector implements Detector {
-  /** A store, or an application with files, under the name of its component. */
+
+  /**
+   * A store, or an application with files, under the name of its component.
+   *
+   * @param technology the catalog ID of its product; empty for an application
+   * @param namespace its Kubernetes namespace; empty if it has none
+   * @param sources the sets of files that deploy it, each with its environment
+   * @param data the mounts that hold its data
+   */
   private record Target(
       String name,
       String technology,
@@ -101,6 +109,7 @@ public final class BackupContainerDetector implements Detector {
         .map(it -> Target.of(it, manifests))
         .forEach(allTargets::add);
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
+      // "Absent" charts are installed from a registry, so their servers appear in no manifest.
       objects.absent().stream()
           .flatMap(it -> ChartServer.of(it, catalog).stream())
           .map(
@@ -130,6 +139,9 @@ public final class BackupContainerDetector implements Detector {
         group.network().addressedBy(unit).stream()
             .map(AddressedHost::name)
             .collect(Collectors.toSet());
+    // A container that copies files identifies a store by mounting its volume. One that dumps does
+    // so by an address in its settings or script, or by being its sidecar. If its program is
+    // unknown, it may do either.
     List<Target> identifiedTargets =
         reachable.stream()
             .filter(
@@ -146,6 +158,8 @@ public final class BackupContainerDetector implements Detector {
         identifiedTargets.isEmpty() && !container.copiesFiles()
             ? reachable.stream().filter(it -> isBeside(unit, it)).toList()
             : identifiedTargets;
+    // A store that is not identified is still certain if it is the only candidate and the container
+    // addresses nothing else.
     boolean isCertain =
         !identifiedTargets.isEmpty()
             || (addressedHosts.isEmpty()

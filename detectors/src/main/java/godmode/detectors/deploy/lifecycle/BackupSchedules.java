@@ -21,14 +21,20 @@ final class BackupSchedules {
    *     {@code schedule} or {@code cluster}
    */
   private record Schedule(KubernetesObject object, KubernetesObjects objects, ConfigNode entry) {
+
+    /** The text of the resource's field that the table's entry gives under this key. */
     String text(String key) {
       return BackupTable.text(entry, key, object.root());
     }
 
+    /**
+     * The resource's field that the table's entry gives under this key, if it is set and not false.
+     */
     Optional<ConfigNode> value(String key) {
       return BackupTable.value(entry, key, object.root());
     }
 
+    /** Whether the table's entry for this kind has the key, regardless of the resource. */
     boolean has(String key) {
       return entry.at(key).isPresent();
     }
@@ -90,12 +96,16 @@ final class BackupSchedules {
           isInSameUnit
               || (subject.hasKnownNamespace()
                   && subject.namespace().equals(schedule.object().namespace()));
+      // A kind that reaches any namespace selects its volumes by labels that the files do not show.
       return Optional.of(isInNamespace && !schedule.has("anywhere") ? Mode.PERIODIC : Mode.UNKNOWN);
     }
+    // A kind has only one of the two fields, so this is the name that it gives.
     String target = schedule.text("cluster") + schedule.text("claim");
+    // An unknown target may be the subject only if the same files deploy both.
     if (target.isEmpty() || CanonicalValues.isExpression(target)) {
       return Optional.of(Mode.UNKNOWN).filter(it -> isInSameUnit);
     }
+    // The target must be a cluster resource of the same operator, which has the same API group.
     if (schedule.has("cluster")) {
       return Optional.of(Mode.PERIODIC)
           .filter(
@@ -108,7 +118,8 @@ final class BackupSchedules {
                                   && clusterObject.hasName(target))
                       .isPresent());
     }
-    // Charts and operators name their claims after themselves.
+    // If the claims of the subject are unknown, its name in the claim's name is a hint, because
+    // charts and operators name their claims after themselves.
     return subject.claims().isEmpty()
         ? Optional.of(Mode.UNKNOWN).filter(it -> target.contains(subject.name()))
         : Optional.of(Mode.PERIODIC).filter(it -> subject.claims().contains(target));
@@ -116,6 +127,7 @@ final class BackupSchedules {
 
   private static Backup backup(Schedule schedule, Mode mode) {
     String actor = Declared.label(schedule.object());
+    // The lookup skips false values, so a flag that is found is true.
     Optional<ConfigNode> suspended =
         schedule.value("suspended").filter(it -> it.flag().isPresent());
     if (suspended.isPresent()) {
@@ -129,6 +141,7 @@ final class BackupSchedules {
         schedule.text("schedule"),
         schedule.text("retention"),
         schedule.entry().text("location").orElse(""),
+        // The table names a location only for kinds that store their backups outside the cluster.
         schedule.has("location") ? Separation.SEPARATE : Separation.UNKNOWN,
         actor + " backs it up",
         schedule.object().at());

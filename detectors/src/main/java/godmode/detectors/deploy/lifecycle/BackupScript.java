@@ -66,6 +66,8 @@ record BackupScript(Pattern technologies, String copied, SourceLocation at) {
     return Stream.concat(
             repository.snapshot().files().stream()
                 .filter(BackupScript::isScript)
+                // A document may describe a backup wherever it lies, while a script in a folder for
+                // tests or vendored code does not count.
                 .filter(it -> it.name().endsWith(".md") || DeployablePathFilter.isDeployed(it)),
             repository.files().below(".github/workflows").stream())
         .flatMap(BackupScript::in)
@@ -93,6 +95,8 @@ record BackupScript(Pattern technologies, String copied, SourceLocation at) {
         text.lines().map(it -> it.strip().startsWith("#") ? "" : it + "\n").toList();
     List<BackupScript> scripts = new ArrayList<>();
     for (ConfigNode kind : BackupTable.section("containers").items()) {
+      // In the table, "of" matches the products that a kind dumps. Kinds without it copy files, and
+      // are handled below.
       Optional<String> technologies = kind.text("of");
       Optional<String> programs = kind.text("programs");
       if (technologies.isPresent() && programs.isPresent()) {
@@ -106,7 +110,7 @@ record BackupScript(Pattern technologies, String copied, SourceLocation at) {
                     scripts.add(
                         new BackupScript(
                             Pattern.compile(technologies.get()),
-                            "",
+                            /* copied= */ "",
                             new SourceLocation(file.path(), line + 1, 1))));
       }
     }
@@ -115,7 +119,8 @@ record BackupScript(Pattern technologies, String copied, SourceLocation at) {
         && NAMED_SHELL_SCRIPT.matcher(file.name()).matches()
         && !isNamedAfterOtherThings(file)) {
       // It calls a command of the product or another script, which can back up anything.
-      return Stream.of(new BackupScript(ANY_TECHNOLOGY, "", SourceLocation.startOf(file.path())));
+      return Stream.of(
+          new BackupScript(ANY_TECHNOLOGY, /* copied= */ "", SourceLocation.startOf(file.path())));
     }
     if (isNamedBackup) {
       IntStream.range(0, lines.size())

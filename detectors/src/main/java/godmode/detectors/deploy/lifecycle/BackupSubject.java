@@ -20,8 +20,9 @@ import java.util.stream.Stream;
  *
  * @param name the name of its component
  * @param namespace empty if it is not known
- * @param objects the unit that deploys it
+ * @param objects the manifests, chart or overlay that deploy it
  * @param object the workload, the operator's resource or a claim; empty for a chart
+ * @param chart the third-party chart that deploys it; empty for an object
  * @param claims the names of its claims; empty if the files do not show them
  */
 record BackupSubject(
@@ -41,6 +42,8 @@ record BackupSubject(
               .flatMap(it -> it.mounts().stream())
               .flatMap(it -> claim(object, it).stream())
               .toList();
+      // An object is a subject if it is an operator's resource for a store, or a workload that
+      // mounts a claim.
       stores
           .operated(object)
           .map(ManifestStores.Operated::name)
@@ -56,7 +59,8 @@ record BackupSubject(
                           Optional.empty(),
                           claims)));
     }
-    // A chart that is not in the repository uses such a claim, which is often named after it.
+    // A claim that no workload here mounts is a subject of its own: a chart that is not in the
+    // repository uses it, and it is often named after that chart.
     Set<String> mountedClaims =
         subjects.stream().flatMap(it -> it.claims().stream()).collect(Collectors.toSet());
     objects.objects().stream()
@@ -71,6 +75,8 @@ record BackupSubject(
                         Optional.of(claim),
                         Optional.empty(),
                         List.of(claim.name()))));
+    // "Absent" charts are not in the repository, and their parts are the subcharts that are
+    // switched on.
     for (ExternalChart chart : objects.absent()) {
       List<ExternalChart> parts =
           ChartServer.of(chart, catalog).map(ChartServer::parts).orElse(List.of());
@@ -106,6 +112,7 @@ record BackupSubject(
 
   /** Whether another object can be in its namespace. */
   boolean mayBeIn(String otherNamespace) {
+    // A namespace that is not written, or that is a variable, may be any.
     return namespace.equals(otherNamespace)
         || !hasKnownNamespace()
         || otherNamespace.isEmpty()

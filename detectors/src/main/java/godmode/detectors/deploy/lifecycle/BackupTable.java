@@ -21,7 +21,10 @@ final class BackupTable {
     return section(section).at(object.group() + "/" + object.kind());
   }
 
-  /** The first value that is set, and not false, at one of the paths under a key of an entry. */
+  /**
+   * The first value of a document that is set, and not false, at one of the paths under a key of a
+   * table entry. The root is the document, such as a manifest.
+   */
   static Optional<ConfigNode> value(ConfigNode entry, String key, ConfigNode root) {
     return Tables.texts(entry, key).stream().flatMap(path -> at(root, path).stream()).findFirst();
   }
@@ -45,6 +48,7 @@ final class BackupTable {
 
   /** Whether the files of one environment can back up what runs in another. */
   static boolean reaches(Environment backup, Environment store) {
+    // Files in the DEFAULT environment name none, and so may belong to any.
     return backup.equals(store)
         || backup.equals(Environment.DEFAULT)
         || store.equals(Environment.DEFAULT);

@@ -29,6 +29,7 @@ final class CanonicalValues {
       Pattern.compile(
           "(\\d{1,24}(?:\\.\\d{0,9})?|\\.\\d{1,9})(?:([KMGTPE])i|([mkMGTPE])|[eE](\\d))?");
 
+  /** The keys below which Kubernetes has resource quantities, so that 1Gi equals 1024Mi. */
   private static final Set<String> QUANTITY_KEYS = Set.of("requests", "limits");
 
   /** Set by the server, or with a default that depends on other fields. */
@@ -63,7 +64,7 @@ final class CanonicalValues {
 
   /** Any value. Structures are not shown, and empty ones count as unset. */
   static FieldValue of(ConfigNode value) {
-    String text = canonicalText(value, false);
+    String text = canonicalText(value, /* isQuantity= */ false);
     if (isUnknown(value)) {
       return FieldValue.unknown(text);
     } else if (text.isEmpty()) {
@@ -91,6 +92,7 @@ final class CanonicalValues {
       for (ConfigNode.Entry entry : value.entries()) {
         String text =
             canonicalText(entry.value(), isQuantity || QUANTITY_KEYS.contains(entry.key()));
+        // An entry that is empty, ignored or at its default is the same as one that is left out.
         if (!text.isEmpty()
             && !IGNORED_KEYS.contains(entry.key())
             && !text.equals(DEFAULTS.get(entry.key()))) {
@@ -99,7 +101,8 @@ final class CanonicalValues {
       }
       return entries.isEmpty() ? "" : entries.toString();
     } else if (value.isSequence()) {
-      List<String> items = value.items().stream().map(item -> canonicalText(item, false)).toList();
+      List<String> items =
+          value.items().stream().map(item -> canonicalText(item, /* isQuantity= */ false)).toList();
       return items.isEmpty() ? "" : items.toString();
     }
     String written = value.isNull() ? "" : value.written();

@@ -29,7 +29,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The storage of a chart whose templates are not in the repository, by {@code chart-claims.yaml}.
+ * Derives the StatefulSets and claims of a chart whose templates are not in the repository, from
+ * the table {@code chart-claims.yaml}. Two revisions of them are compared to find changes that lose
+ * data or that Kubernetes refuses.
  */
 final class ChartResources {
   private static final ConfigNode TABLE = Tables.read("chart-claims.yaml");
@@ -39,10 +41,18 @@ final class ChartResources {
    */
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w.]+)}");
 
+  /** The name of the store that the chart deploys. */
   private final String component;
+
   private final ExternalChart chart;
+
+  /** The set of manifests that releases the chart. */
   private final KubernetesObjects objects;
+
+  /** The table's entry for this chart and version. */
   private final ConfigNode tableEntry;
+
+  /** Collects the values that decide about the storage and cannot be read. */
   private final HiddenInputs hiddenInputs;
 
   private ChartResources(
@@ -61,6 +71,8 @@ final class ChartResources {
   /** Empty unless the table describes the chart of this publisher in this version. */
   static Optional<ChartResources> of(
       ExternalChart chart, KubernetesObjects objects, Appliers appliers, TechnologyLookup catalog) {
+    // An assumed chart is only guessed from a values file, which is too little to describe its
+    // storage.
     Optional<ChartServer> server = ChartServer.of(chart, catalog).filter(it -> !chart.isAssumed());
     ExternalChart readableChart =
         new ExternalChart(
@@ -75,6 +87,7 @@ final class ChartResources {
                 .filter(it -> it.tool() == Tool.HELM && it.parent().isPresent())
                 .map(it -> it.object().name())
                 .orElse(chart.release()),
+            // A values file that cannot be read is no mapping; it counts as a hidden input instead.
             chart.values().stream().filter(ConfigNode::isMapping).toList(),
             chart.at());
     return server
@@ -92,6 +105,8 @@ final class ChartResources {
   }
 
   private static Optional<ConfigNode> forVersion(ConfigNode entry, ExternalChart chart) {
+    // An entry applies from its version "from" on, and nests the one for older versions under
+    // "earlier".
     return chart.chart().mayBe(ChartVersion.of(entry.text("from").orElse("0")), Optional.empty())
         ? Optional.of(entry)
         : entry.at("earlier").flatMap(it -> forVersion(it, chart));
@@ -108,6 +123,7 @@ final class ChartResources {
         .findFirst()
         .ifPresentOrElse(
             layout -> resources.addAll(new Layout(layout, claims).resources()),
+            // No known layout fits the values, so what the chart creates is unknown.
             () -> hiddenInputs.add("layout"));
     ResourceId id = Declared.id("chart", namespace(), chart.release() + "/" + chart.key());
     resources.add(
@@ -130,13 +146,14 @@ final class ChartResources {
   private Optional<ConfigNode> value(String path) {
     return chart
         .value(path)
+        // A null or empty value leaves the chart's default in effect.
         .filter(it -> !it.isNull() && !(it.isScalar() && it.written().isEmpty()))
         .or(
             () ->
                 tableEntry
                     .at("defaults")
                     .flatMap(it -> it.at(path))
-                    .map(it -> ConfigNode.scalar(chart.at(), it.written(), false)));
+                    .map(it -> ConfigNode.scalar(chart.at(), it.written(), /* quoted= */ false)));
   }
 
   private Optional<String> text(String path) {
@@ -186,8 +203,11 @@ final class ChartResources {
     List<Resource> resources() {
       Optional<ConfigNode> existingClaim =
           value(valuesPrefix + ".existingClaim")
+              // The table marks the layouts whose templates do not read this value.
               .filter(it -> entry.at("ignores-existing-claim").isEmpty());
       boolean isPersistenceOff = holds(valuesPrefix + ".enabled=false");
+      // The chart then creates no claim. Its StatefulSet still exists, and uses the existing claim
+      // unless persistence is off.
       if (isPersistenceOff || existingClaim.isPresent()) {
         List<Resource> resources = new ArrayList<>();
         if (entry.at("statefulset").isPresent()) {
@@ -199,6 +219,8 @@ final class ChartResources {
             .ifPresent(resources::add);
         return resources;
       } else if (entry.at("cluster").isPresent()) {
+        // The key "cluster" marks a layout that creates an operator's resource, and "claim" one
+        // that creates a claim itself; the others have a StatefulSet with a claim template.
         return ofOperator();
       }
       return entry.at("claim").isPresent() ? ofClaim() : ofStatefulSet();
@@ -222,6 +244,7 @@ final class ChartResources {
     }
 
     private Optional<ConfigNode> storageClass() {
+      // The paths that name the class come from the layout, or else from the chart's entry.
       List<String> paths =
           Tables.texts(entry.at("class").isPresent() ? entry : tableEntry, "class");
       return (paths.isEmpty() ? List.of("{values}.storageClass") : paths)
@@ -230,7 +253,11 @@ final class ChartResources {
               .findFirst()
               // By Helm convention, "-" stands for the empty class name, which disables dynamic
               // provisioning.
-              .map(it -> it.written().equals("-") ? ConfigNode.scalar(it.place(), "", true) : it);
+              .map(
+                  it ->
+                      it.written().equals("-")
+                          ? ConfigNode.scalar(it.place(), "", /* quoted= */ true)
+                          : it);
     }
 
     /** The claim as far as the values show it. */
@@ -267,7 +294,7 @@ final class ChartResources {
               () ->
                   tableEntry
                       .at("size")
-                      .map(it -> ConfigNode.scalar(chart.at(), it.written(), false)));
+                      .map(it -> ConfigNode.scalar(chart.at(), it.written(), /* quoted= */ false)));
     }
 
     /** Its fields have the names of values, so they cannot be compared with those of a manifest. */
@@ -278,6 +305,12 @@ final class ChartResources {
           id, Declared.label(statefulSet.object()), Presence.DECLARED, statefulSet.object().at());
     }
 
+    /**
+     * The fields of the claim template, which Kubernetes does not let change.
+     *
+     * @param name the name of the template
+     * @param behavior what happens when one of them is changed
+     */
     private List<Field> fieldsOfTemplate(String name, Behavior behavior) {
       String kind = "claim template";
       List<Field> fields = new ArrayList<>();
@@ -297,6 +330,8 @@ final class ChartResources {
                           CanonicalValues.storageClass(className),
                           anyChangeRule,
                           className.place())));
+      // "copied" lists further values that the chart copies into its claim template. An empty
+      // mapping adds nothing.
       for (String key : Tables.texts(tableEntry, "copied")) {
         String path = valuesPrefix + "." + key;
         value(path)
@@ -319,6 +354,8 @@ final class ChartResources {
               && holds(retentionPolicyPath + ".whenDeleted=Delete");
       String template = fillPlaceholders(entry.text("template").orElse("data"));
       String firstClaimName = template + "-" + statefulSet.object().name() + "-0";
+      // Some appliers replace the StatefulSet when Kubernetes refuses a change, so that the change
+      // succeeds.
       boolean isRefused = claims.onImmutableChange(statefulSet) == Behavior.REJECT;
       return List.of(
           statefulSet(statefulSet)
@@ -338,7 +375,7 @@ final class ChartResources {
       Declared claim =
           new Declared(
               new KubernetesObject(
-                  "",
+                  /* apiVersion= */ "",
                   claimStandIn.kind(),
                   claimStandIn.name(),
                   claimStandIn.name(),
@@ -352,6 +389,8 @@ final class ChartResources {
     private List<Resource> ofOperator() {
       Declared cluster =
           new Declared(standIn(entry.text("kind").orElse("Cluster"), "cluster"), objects);
+      // A fate says what becomes of the data; this is its fate once the claim is deleted, which the
+      // storage class decides.
       Fate fateWithoutClaim = claims.classes(objects).fateOfClass(storageClass());
       boolean keepsClaims = Tables.texts(entry, "keeps-claims").stream().anyMatch(it -> holds(it));
       Fate fate = OperatorResources.fate(Optional.of(!keepsClaims), chart.at(), fateWithoutClaim);
@@ -360,6 +399,7 @@ final class ChartResources {
               .holdingData(
                   OperatorResources.storage(cluster.object()), cluster, fate, fateWithoutClaim)
               .with(size().map(it -> OperatorResources.size(sizePath(), it)).stream().toList())
+              // A prefilled cluster starts from other data, such as a backup, instead of empty.
               .prefilled(entry.at("prefilled").isPresent()));
     }
   }

@@ -28,6 +28,7 @@ final class ChartStorageValues {
   private static final Pattern STORAGE_PATH =
       Pattern.compile("(?i)persist|storage|volume|claim|pvc");
 
+  /** What a change of any such value does, which is unknown without the templates. */
   private static final FieldRule RULE =
       FieldRule.of(
           Behavior.UNKNOWN,
@@ -35,6 +36,7 @@ final class ChartStorageValues {
               + " templates",
           List.of());
 
+  /** The storage values that were found, by their path. */
   private final Map<String, Field> fields = new TreeMap<>();
 
   private ChartStorageValues() {}
@@ -53,6 +55,7 @@ final class ChartStorageValues {
     }
     String name = chart.release() + "/" + chart.key();
     ResourceId id = Declared.id("chart values", objects.destination().namespace(), name);
+    // The release is only named if it adds something to the chart's name or alias.
     String label =
         chart.release().isEmpty() || chart.release().equals(chart.key()) ? chart.key() : name;
     return Resource.of(id, "chart " + label, Presence.DECLARED, chart.at())
@@ -64,10 +67,12 @@ final class ChartStorageValues {
    * keeps its first value.
    */
   private void collect(String path, String key, ConfigNode node) {
+    // A mapping under such a key is a group of settings, which is searched further.
     if (CLAIM_KEY.matcher(key).matches() && !node.isMapping()) {
       fields.putIfAbsent(path, new Field(path, CanonicalValues.of(node), RULE, node.place()));
     } else if (SIZE_KEY.matcher(key).matches() && node.isScalar()) {
       FieldValue size = CanonicalValues.size(node);
+      // A size is known if it reads as a quantity, such as 10Gi.
       if (size.isKnown() && STORAGE_PATH.matcher(path).find()) {
         fields.putIfAbsent(path, new Field(path, size, RULE, node.place()));
       }
@@ -76,7 +81,7 @@ final class ChartStorageValues {
       List<ConfigNode> items = node.items();
       for (int i = 0; i < items.size(); i++) {
         String itemName = items.get(i).text("name").orElse(String.valueOf(i));
-        collect(path + "[" + itemName + "]", "", items.get(i));
+        collect(path + "[" + itemName + "]", /* key= */ "", items.get(i));
       }
     }
   }

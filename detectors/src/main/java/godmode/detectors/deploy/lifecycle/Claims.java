@@ -22,11 +22,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Makes resources of claims, whether the files declare them, imply them or refer to them. */
+/**
+ * Makes resources of PersistentVolumeClaims, whether the files declare them, imply them or refer to
+ * them. A resource is what two revisions are compared by. A fate says what becomes of its data when
+ * something is deleted, and an applier is the tool, such as Helm or Flux, that deletes objects
+ * which leave the files.
+ */
 final class Claims {
   static final String KIND = "PersistentVolumeClaim";
+
+  /** The data stays, which needs no reason. */
   static final Fate KEPT = Fate.of(Outcome.KEPT, "");
 
+  /** The advice for a change that would give a claim another identity. */
   private static final List<String> KEEP_IDENTITY =
       List.of(
           "Keep the former names and the namespace, so that the pods find their claims.",
@@ -43,9 +51,15 @@ final class Claims {
 
   private final Appliers appliers;
   private final StorageClassIndex classes;
+
+  /** The declared claims and namespaces, by environment and deployed name. */
   private final Map<Key, List<Declared>> declarationsById = new HashMap<>();
+
+  /** The same for each set of manifests, by {@code kind/namespace/name} as written. */
   private final IdentityHashMap<KubernetesObjects, Map<String, Declared>>
       declarationsByWrittenName = new IdentityHashMap<>();
+
+  /** The declared claims that some pod has named so far. */
   private final Set<KubernetesObject> usedClaims =
       Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -98,6 +112,8 @@ final class Claims {
         .or(
             () ->
                 onlyDeclaration(objects, Declared.id(KIND, namespace, name))
+                    // Without a known namespace, claims of the same name in different builds may be
+                    // different ones.
                     .filter(it -> !it.id().hasUnknownScope()));
   }
 
@@ -126,6 +142,7 @@ final class Claims {
     Fate ifDeleted = storageClasses.fateOfClaim(object.deployedName(), object.root());
     return holdingData(claim.resource(), claim, ifDeleted, ifDeleted)
         .with(ImmutableFields.of(object, onImmutableChange(claim), storageClasses))
+        // A prefilled claim starts with data, such as that of a snapshot.
         .prefilled(storageClasses.isPrefilled(object.deployedName(), object.root()));
   }
 
@@ -133,6 +150,7 @@ final class Claims {
     return appliers
         .of(declared.objects())
         .map(applier -> applier.onImmutableChange(declared.object()))
+        // Without an applier, kubectl is used, which fails on such a change.
         .orElse(Behavior.REJECT);
   }
 
@@ -147,6 +165,7 @@ final class Claims {
         appliers
             .of(owner.objects())
             .map(applier -> applier.deletionOf(owner.object(), withoutObject))
+            // Without an applier, nothing deletes an object that leaves the files.
             .orElse(Deletion.of(KEPT));
     return storage.holdingData(
         withNamespaceDeletion(deletion, owner.objects(), owner.object().namespace(), withoutClaim),
@@ -159,7 +178,7 @@ final class Claims {
    */
   private Deletion withNamespaceDeletion(
       Deletion ownDeletion, KubernetesObjects objects, String namespaceName, Fate withoutClaim) {
-    ResourceId id = Declared.id("Namespace", "", namespaceName);
+    ResourceId id = Declared.id("Namespace", /* namespace= */ "", namespaceName);
     Optional<Deletion.Enclosure> namespace =
         onlyDeclaration(objects, id)
             .filter(it -> withoutClaim.outcome() == Outcome.DELETED)
@@ -193,7 +212,8 @@ final class Claims {
     Fate withoutClaim = classes(objects).fateOfClaim(firstName, template);
     Fate withoutSet =
         deletesClaims
-            ? Applier.after("its retention policy deletes the claims", true, at, withoutClaim)
+            ? Applier.after(
+                "its retention policy deletes the claims", /* isCertain= */ true, at, withoutClaim)
             : KEPT;
     ResourceId id = Declared.id(KIND, namespace, firstName);
     Resource claim = Resource.of(id, Declared.labelOfClaim(id), Presence.DECLARED, at);

@@ -7,7 +7,11 @@ import godmode.formats.kubernetes.KubernetesObjects;
 import godmode.formats.yaml.ConfigNode;
 import java.util.Set;
 
-/** An object together with the unit that deploys it. */
+/**
+ * A Kubernetes object together with the unit that deploys it.
+ *
+ * @param objects that unit: a set of manifests, a chart or an overlay, in one environment
+ */
 record Declared(KubernetesObject object, KubernetesObjects objects) {
   private static final Set<String> CLUSTER_SCOPED =
       Set.of("Namespace", "PersistentVolume", "StorageClass");
@@ -17,7 +21,7 @@ record Declared(KubernetesObject object, KubernetesObjects objects) {
    */
   static ResourceId id(String kind, String namespace, String name) {
     if (CLUSTER_SCOPED.contains(kind)) {
-      return new ResourceId(kind, "", name);
+      return new ResourceId(kind, /* scope= */ "", name);
     }
     boolean isKnown = !namespace.isEmpty() && !CanonicalValues.isExpression(namespace);
     return new ResourceId(kind, isKnown ? namespace : ResourceId.UNKNOWN_SCOPE, name);

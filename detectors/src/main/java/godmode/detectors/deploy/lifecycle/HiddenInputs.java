@@ -26,6 +26,9 @@ final class HiddenInputs {
           "its storage may change, together with values or templates that the files do not show",
           List.of());
 
+  /**
+   * A text for each such input, such as an unresolved expression. Only whether they change matters.
+   */
   private final Set<String> inputs = new TreeSet<>();
 
   HiddenInputs(KubernetesObjects objects, Optional<Applier> applier) {
@@ -33,11 +36,14 @@ final class HiddenInputs {
     applier
         // The chart was rendered under another release name than the one that Helm will use.
         .filter(it -> it.tool() == Tool.HELM && !it.object().name().equals(renderedAs))
+        // The name matters if objects were rendered with the wrong one, or if none is written. A
+        // chart without rendered objects is otherwise described under Helm's name directly.
         .filter(it -> !objects.objects().isEmpty() || renderedAs.isEmpty())
         .ifPresent(it -> add("the name of the release"));
     for (ChartReference release : objects.release().stream().toList()) {
       release.values().stream().filter(ConfigNode::isUnresolved).forEach(this::text);
-      // Its objects are derived without its templates, whose names differ between major versions.
+      // The objects of the generic chart app-template are derived without its templates, whose
+      // names differ between major versions.
       release
           .chart()
           .filter(AppTemplateChartExpander::matches)

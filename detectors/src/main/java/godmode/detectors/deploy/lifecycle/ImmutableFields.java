@@ -19,9 +19,15 @@ import java.util.Optional;
 final class ImmutableFields {
   private static final ConfigNode TABLE = Tables.read("immutable-fields.yaml");
 
+  /** What the tool that applies the object does when the server refuses a change. */
   private final Behavior behavior;
+
+  /** The storage classes of the object's environment. */
   private final StorageClassIndex.View classes;
+
+  /** The place of the object, which is cited for a field that has its default. */
   private final SourceLocation objectAt;
+
   private final List<Field> fields = new ArrayList<>();
 
   private ImmutableFields(
@@ -47,27 +53,42 @@ final class ImmutableFields {
   static List<Field> of(
       KubernetesObject object, Behavior behavior, StorageClassIndex.View classes) {
     ImmutableFields collector = new ImmutableFields(behavior, classes, object.at());
-    TABLE.at(key(object)).ifPresent(kind -> collector.addAll(kind, object.root(), ""));
+    TABLE
+        .at(key(object))
+        .ifPresent(kind -> collector.addAll(kind, object.root(), /* prefix= */ ""));
     return collector.fields;
   }
 
   /** A rule with the reason and the steps that the table gives for a kind. */
   static FieldRule rule(String kind, Behavior behavior, Trigger trigger) {
     ConfigNode kindEntry = TABLE.at(kind).orElseThrow();
-    return rule(kindEntry, kindEntry, behavior, trigger, false);
+    return rule(kindEntry, kindEntry, behavior, trigger, /* isChosenByCluster= */ false);
   }
 
   /** The same for the first field of a kind. */
   static FieldRule firstRule(String kind, Behavior behavior, Trigger trigger) {
     ConfigNode kindEntry = TABLE.at(kind).orElseThrow();
-    return rule(kindEntry, Tables.items(kindEntry, "fields").get(0), behavior, trigger, false);
+    return rule(
+        kindEntry,
+        Tables.items(kindEntry, "fields").get(0),
+        behavior,
+        trigger,
+        /* isChosenByCluster= */ false);
   }
 
+  /**
+   * Adds the fields that the table lists for a kind.
+   *
+   * @param kind the table's entry for the kind, or for the items of a list
+   * @param root the object or list item that has the fields
+   * @param prefix the path of that item within the object
+   */
   private void addAll(ConfigNode kind, ConfigNode root, String prefix) {
     for (ConfigNode field : Tables.items(kind, "fields")) {
       for (String path : Tables.texts(field, "path")) {
         String name = prefix + path;
         Optional<ConfigNode> unknownAncestor = unknownAbove(root, path);
+        // "items" names the entry of the table that describes each item of this list.
         if (field.at("items").isPresent()) {
           ConfigNode item = TABLE.at(field.text("items").orElseThrow()).orElseThrow();
           List<ConfigNode> items = Tables.items(root, path);
@@ -124,6 +145,7 @@ final class ImmutableFields {
     for (String word : triggers.isEmpty() ? List.of("any") : triggers) {
       Trigger trigger = Trigger.valueOf(word.toUpperCase(Locale.ROOT));
       Optional<Boolean> applies = applies(field.text("if").orElse(""), value, root);
+      // If the further condition does not hold, the change is simply applied.
       Behavior effectiveBehavior = applies.orElse(true) ? behavior : Behavior.IN_PLACE;
       fields.add(
           new Field(
@@ -134,13 +156,21 @@ final class ImmutableFields {
     }
   }
 
-  /** Empty if it depends on a value that the cluster has chosen. */
+  /**
+   * Whether the further condition of a field holds, so that its change is refused. Empty if it
+   * depends on a value that the cluster has chosen.
+   */
   private Optional<Boolean> applies(String condition, FieldValue value, ConfigNode root) {
     return switch (condition) {
       case "" -> Optional.of(true);
       case "class-cannot-expand" -> Optional.of(classes.cannotExpand(root));
+      // The server has filled in the default class, so adding that same name changes nothing.
       case "not-default-class" -> classes.defaultName().map(name -> !name.equals(value.shown()));
+      // The server has assigned an IP, so adding "None" is refused. Any other address may be the
+      // assigned one.
       case "headless" -> Optional.of(true).filter(it -> value.shown().equals("None"));
+      // The server has filled in rollingUpdate, which OnDelete does not allow unless the manifest
+      // handles that field too.
       case "on-delete" ->
           Optional.of(
               value.shown().equals("OnDelete")

@@ -68,7 +68,11 @@ public final class KubernetesBackupDetector implements Detector {
     }
   }
 
-  /** A tool that the table lacks, or a job whose script is in its image. */
+  /**
+   * Whether an object may make backups although the table does not describe it: a CronJob that is
+   * named so and not suspended, whose script may be in its image, or the schedule of an unknown
+   * tool.
+   */
   private static boolean looksLikeBackup(KubernetesObject object) {
     boolean isJob =
         object.kind().startsWith("Cron")
@@ -132,6 +136,12 @@ public final class KubernetesBackupDetector implements Detector {
     return Stream.concat(ofOperator, ofChart).findFirst();
   }
 
+  /**
+   * Returns the backup that an entry of the table describes, if a document enables it.
+   *
+   * @param root the operator's resource, or a values file of the chart
+   * @param mechanism who makes the backup, for the message
+   */
   private static Optional<Backup> describedBackup(
       ConfigNode entry,
       ConfigNode root,
@@ -149,6 +159,8 @@ public final class KubernetesBackupDetector implements Detector {
       return Optional.empty();
     }
     SourceLocation location = BackupTable.at(root, path.get()).orElseThrow().place();
+    // An archived log can only be restored on top of a base backup; "needs" names the kind that
+    // schedules one.
     Optional<String> requiredScheduleKind = entry.text("needs");
     Optional<Backup> baseBackup =
         requiredScheduleKind.flatMap(kind -> schedules.madeBy(kind, subject));
@@ -160,7 +172,8 @@ public final class KubernetesBackupDetector implements Detector {
               "its log is archived, but no " + requiredScheduleKind.get() + " makes a base backup",
               location));
     }
-    // "goes-along" marks backups that are deleted together with the resource.
+    // "goes-along" marks backups that are deleted together with the resource, and "location" those
+    // that are kept elsewhere.
     Separation separation =
         entry.at("goes-along").isPresent()
             ? Separation.SAME_RESOURCE
